@@ -18,7 +18,7 @@ from bot.domain.common.references import RecordKind, parse
 from bot.services.actions import assignments, creation
 from bot.services.actions import commands as action_commands
 from bot.services.actions import queries as action_queries
-from bot.slack import shortcuts as chosen
+from bot.slack import shortcuts
 from bot.slack.listeners import SubcommandHandler
 from bot.slack.payloads import is_ephemeral, is_on_home
 from bot.slack.router import Request, Router
@@ -128,10 +128,10 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "show", handler=_show)
     on.action(formatting.SHOW, handler=lambda request: _show(*_pressed(request)))
     on.subcommand(COMMAND, "export", handler=_export)
-    for action_id, step in _OPERATIONS.items():
+    for action_id, operation in _OPERATIONS.items():
         word = action_id.removeprefix("action_")
-        on.subcommand(COMMAND, word, handler=partial(_run_command, word, step))
-        on.action(action_id, handler=partial(_run_button, step))
+        on.subcommand(COMMAND, word, handler=partial(_run_command, word, operation))
+        on.action(action_id, handler=partial(_run_button, operation))
     on.subcommand(COMMAND, "unlink", handler=partial(_run_command, "unlink", _UNLINK))
     on.action(formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
     on.form(*_FORMS, on_submit=_submit)
@@ -148,31 +148,31 @@ def _allow_leading_verbs(on: Router) -> None:
     command = on.listeners.commands[COMMAND]
     show = command.words["show"]
 
-    def typed(args: Args, line: str) -> None:
+    def propose_or_show(args: Args, line: str) -> None:
         if drafts.is_action_reference(line):
             show(args, line)
         else:
             _propose(on.request(args))
 
-    def begun(word: str, then: SubcommandHandler, args: Args, rest: str) -> None:
+    def dispatch(word: str, handler: SubcommandHandler, args: Args, rest: str) -> None:
         if drafts.starts_task(word, rest):
             _propose(on.request(args))
         else:
-            then(args, rest)
+            handler(args, rest)
 
-    command.otherwise = typed
+    command.otherwise = propose_or_show
     for word in drafts.VERBS + drafts.LISTING_VERBS:
-        command.words[word] = partial(begun, word, command.words[word])
+        command.words[word] = partial(dispatch, word, command.words[word])
 
 
-def _form(request: Request, draft: ActionDraft, source: str, **on_top: str) -> View:
+def _form(request: Request, draft: ActionDraft, source: str, **notices: str) -> View:
     """Return the new action item modal, pre-filled from the draft.
 
     ``source`` is the idempotency key: one source creates at most one action.
     """
-    offered = request.read(creation.form_options, draft=draft)
+    options = request.read(creation.form_options, draft=draft)
     return create_modal.form(
-        offered, source=source, group=request.caller.sig.id, **on_top
+        options, source=source, group=request.caller.sig.id, **notices
     )
 
 
@@ -195,12 +195,12 @@ def _propose(request: Request) -> None:
     """Preview a typed action item, or open the modal if it exceeds a limit."""
     body = request.args.body
     # Use the raw text: decoding a mention loses its user id.
-    typed = str(body.get("text") or "")
-    names = {} if typed.startswith("<@") else slack_names(request)
-    parsed = request.read(creation.interpret, typed=typed, names=names)
+    text = str(body.get("text") or "")
+    names = {} if text.startswith("<@") else slack_names(request)
+    parsed = request.read(creation.interpret, typed=text, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
-    helpers = len(parsed.draft.co_owners)
-    if 0 < len(parsed.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
+    co_owners = len(parsed.draft.co_owners)
+    if 0 < len(parsed.whole) <= MAX_TITLE and co_owners <= MAX_CO_OWNERS:
         request.reply(
             previews.preview(parsed, source=source, group=request.caller.sig.id)
         )
@@ -210,7 +210,7 @@ def _propose(request: Request) -> None:
         draft = replace(parsed.draft, co_owners=parsed.draft.co_owners[:MAX_CO_OWNERS])
         if len(parsed.whole) > MAX_TITLE:
             draft = replace(draft, title=parsed.whole, detail=parsed.whole)
-        problem = create_modal.problem_of(parsed.whole, helpers=helpers)
+        problem = create_modal.problem_of(parsed.whole, helpers=co_owners)
         request.open_modal(_form(request, draft, source, problem=problem))
 
 
@@ -236,15 +236,15 @@ def _handle_preview(request: Request) -> None:
 
 def _save_message(request: Request) -> None:
     """Open the modal for saving a message, asking for the group first if needed."""
-    groups = chosen.groups_of(request)
+    groups = shortcuts.groups_of(request)
     if len(groups) == 1:
         # Check before opening the loading modal: a new user's welcome needs the trigger
         # id.
         request = request.for_group(groups[0].id)
         request.require(Permission.RECORD_ACTION)
 
-    def work() -> None:
-        message = chosen.read(request, drafts.parse_message, drafts.mentioned)
+    def open_form() -> None:
+        message = shortcuts.read(request, drafts.parse_message, drafts.mentioned)
         # One message creates one action item, no matter who saves it.
         ts = request.args.body["message"]["ts"]
         source = f"message:{request.origin.team_id}:{request.channel}:{ts}"
@@ -253,52 +253,56 @@ def _save_message(request: Request) -> None:
         else:
             request.open_modal(_message_form(request, message, source))
 
-    chosen.in_waiting_view(request, work, title=previews.SAVE_AS, said=previews.SAVING)
+    shortcuts.in_waiting_view(
+        request, open_form, title=previews.SAVE_AS, said=previews.SAVING
+    )
 
 
 def _submit_group(request: Request) -> dict[str, Any]:
     """Return the fully expanded modal once the group has been chosen."""
     pending = previews.read_group(request.view)
     view = _message_form(
-        chosen.in_group(request, pending.sig_id), pending.said, pending.source
+        shortcuts.in_group(request, pending.sig_id), pending.said, pending.source
     )
     return view.to_dict()
 
 
 def _message_form(request: Request, message: drafts.SourceMessage, source: str) -> View:
     """Return the modal for a message, or its action item if it was saved before."""
-    collected = request.read(
+    parsed = request.read(
         creation.draft_from_message,
         said=message,
         source=source,
         names=slack_names(request),
     )
-    if collected.known is not None:
-        return previews.already_saved_modal(collected.known)
+    if parsed.known is not None:
+        return previews.already_saved_modal(parsed.known)
     problem, remark = (
-        previews.form_warning(collected),
-        previews.due_date_note(collected),
+        previews.form_warning(parsed),
+        previews.due_date_note(parsed),
     )
-    return _form(request, collected.draft, source, problem=problem, remark=remark)
+    return _form(request, parsed.draft, source, problem=problem, remark=remark)
 
 
-def _list(request: Request, which: ActionFilter) -> None:
-    request.reply(cards.listing(request.read(action_queries.listed, chosen=which)))
+def _list(request: Request, filters: ActionFilter) -> None:
+    request.reply(cards.listing(request.read(action_queries.listed, chosen=filters)))
 
 
 def _turn_page(request: Request) -> None:
-    place = cards.read_page(request.value)
-    listing = request.for_group(place.sig_id).read(
-        action_queries.listed, chosen=place.chosen
+    page = cards.read_page(request.value)
+    listing = request.for_group(page.sig_id).read(
+        action_queries.listed, chosen=page.chosen
     )
-    request.reply(cards.listing(listing, offset=place.offset), instead=True)
+    request.reply(cards.listing(listing, offset=page.offset), instead=True)
 
 
-def _show(request: Request, named: str | int) -> None:
-    if named == "":
+def _show(request: Request, reference: str | int) -> None:
+    if reference == "":
         request.reply(cards.ask_which_action("show"))
     else:
-        request.reply(cards.detail_card(request.read(action_queries.show, named=named)))
+        request.reply(
+            cards.detail_card(request.read(action_queries.show, named=reference))
+        )
 
 
 def _export(request: Request, filters: str) -> None:
@@ -307,36 +311,38 @@ def _export(request: Request, filters: str) -> None:
     request.send_files(make, files.sending(listing))
 
 
-def _run_command(word: str, step: _Operation, request: Request, rest: str) -> None:
+def _run_command(word: str, operation: _Operation, request: Request, rest: str) -> None:
     name, _, more = rest.strip().partition(" ")
     if not name:
         request.reply(cards.ask_which_action(word))
         return
-    if step is _ASSIGN and more:
+    if operation is _ASSIGN and more:
         # Use the raw text: decoding a mention loses its user id.
         more = str(request.args.body.get("text") or "").split(maxsplit=2)[2]
-    _run(step, request, parse(name, RecordKind.ACTION), more.strip())
+    _run(operation, request, parse(name, RecordKind.ACTION), more.strip())
 
 
-def _run_button(step: _Operation, request: Request) -> None:
-    _run(step, *_pressed(request))
+def _run_button(operation: _Operation, request: Request) -> None:
+    _run(operation, *_pressed(request))
 
 
-def _run(step: _Operation, request: Request, number: int, more: str = "") -> None:
+def _run(
+    operation: _Operation, request: Request, number: int, argument: str = ""
+) -> None:
     """Run the operation, or open its modal if more input is needed."""
-    if step is _ASSIGN and not more:
+    if operation is _ASSIGN and not argument:
         request.open_modal(
             edit_modals.assign(*request.read(assignments.assign_form, number=number))
         )
-    elif step.form and not more:
+    elif operation.form and not argument:
         request.open_modal(
-            step.form(request.read(action_queries.editable, number=number))
+            operation.form(request.read(action_queries.editable, number=number))
         )
     else:
-        arguments: dict[str, Any] = {step.more: more} if step.more else {}
-        if step is _ASSIGN:
+        arguments: dict[str, Any] = {operation.more: argument} if operation.more else {}
+        if operation is _ASSIGN:
             arguments["names"] = slack_names(request)
-        post = step.answer(request.save(step.say, number=number, **arguments))
+        post = operation.answer(request.save(operation.say, number=number, **arguments))
         # Replace ephemeral replies only, never a permanent message.
         request.reply(
             post,
@@ -345,9 +351,11 @@ def _run(step: _Operation, request: Request, number: int, more: str = "") -> Non
 
 
 def _submit(request: Request) -> Post:
-    step, read = _FORMS[request.callback_id]
+    operation, read = _FORMS[request.callback_id]
     number = edit_modals.read_number(request.view)
-    return step.answer(request.save(step.say, number=number, **read(request.view)))
+    return operation.answer(
+        request.save(operation.say, number=number, **read(request.view))
+    )
 
 
 def _pressed(request: Request) -> tuple[Request, int]:

@@ -50,11 +50,11 @@ def register(on: Router) -> None:
     on.form(cards.WORDING_FORM, on_submit=_submit_wording)
 
 
-def _by_text(request: Request, typed: str) -> None:
-    if is_reference(typed, RecordKind.DECISION):
-        _show(request, typed)
+def _by_text(request: Request, text: str) -> None:
+    if is_reference(text, RecordKind.DECISION):
+        _show(request, text)
     else:
-        _open(request, text=typed)
+        _open(request, text=text)
 
 
 def _list(request: Request) -> None:
@@ -71,11 +71,11 @@ def _show(request: Request, name: str) -> None:
 
 def _card(request: Request, number: int) -> Post:
     view = request.read(decisions.get_decision, number=number)
-    around = request.read(
+    related = request.read(
         action_queries.related_to, kind=RecordKind.DECISION, number=number
     )
     may_edit = request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
-    return with_actions(cards.card(view, is_public=not may_edit), around)
+    return with_actions(cards.card(view, is_public=not may_edit), related)
 
 
 def _supersede(request: Request, names: str) -> None:
@@ -127,8 +127,8 @@ def _open_votes(request: Request) -> None:
 
 def _submit_votes(request: Request) -> Post:
     number = request.modal_state.record_id
-    typed = {each: request.inputs.get(each.value) or () for each in VoteChoice}
-    return cards.card(request.save(decisions.enter_votes, number=number, typed=typed))
+    choices = {c: request.inputs.get(c.value) or () for c in VoteChoice}
+    return cards.card(request.save(decisions.enter_votes, number=number, typed=choices))
 
 
 def _end(request: Request) -> None:
@@ -152,7 +152,7 @@ def _submit_wording(request: Request) -> Post | View:
     )
     if edited.typed is None:
         return _card(request, number)
-    now, mine = edited.stored.decision, edited.typed.decision
+    stored, unsaved = edited.stored.decision, edited.typed.decision
     return cards.wording_form(
-        replace(request.modal_state, version=now.version), now, mine
+        replace(request.modal_state, version=stored.version), stored, unsaved
     )

@@ -44,10 +44,10 @@ def _poll_command(request: Request, text: str) -> None:
                 _blank(request, text.partition(" ")[2]),
                 request.new_modal_state().nonce,
             )
-            about = PollModalState(
+            state = PollModalState(
                 sig_id=request.caller.sig.id, nonce=nonce, generation=draft.generation
             )
-            request.open_modal(poll_modals.collapsed(about, draft))
+            request.open_modal(poll_modals.collapsed(state, draft))
         case ["list"]:
             request.reply(
                 cards.listing(request.read(polls.listed), sig_id=request.caller.sig.id)
@@ -76,9 +76,10 @@ def _blank(request: Request, first_day: str) -> PollDraft:
 
 
 def _turn_page(request: Request) -> None:
-    boards, offset = request.read(polls.listed), int(request.value)
+    all_polls, offset = request.read(polls.listed), int(request.value)
     request.reply(
-        cards.listing(boards, sig_id=request.caller.sig.id, offset=offset), instead=True
+        cards.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
+        instead=True,
     )
 
 
@@ -91,35 +92,35 @@ def _redraw(request: Request) -> None:
 
 
 def _expanded_form(
-    request: Request, does: UseCase[..., PollDraft] = polls.add_slots
+    request: Request, use_case: UseCase[..., PollDraft] = polls.add_slots
 ) -> View:
-    about, values = poll_modals.read(request.view)
-    draft = request.read(does, values=values, shown=about.shown)
-    draft = replace(draft, generation=draft.generation + about.generation)
-    about = replace(about, shown=draft.shown, generation=draft.generation)
-    return poll_modals.expanded(about, draft)
+    state, values = poll_modals.read(request.view)
+    draft = request.read(use_case, values=values, shown=state.shown)
+    draft = replace(draft, generation=draft.generation + state.generation)
+    state = replace(state, shown=draft.shown, generation=draft.generation)
+    return poll_modals.expanded(state, draft)
 
 
 def _submit_new(request: Request) -> Post:
-    about, values = poll_modals.read(request.view)
-    return cards.opened(request.save(polls.open_poll, nonce=about.nonce, values=values))
+    state, values = poll_modals.read(request.view)
+    return cards.opened(request.save(polls.open_poll, nonce=state.nonce, values=values))
 
 
 def _open_ballot(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
-    sheet = request.for_group(sig_id).read(polls.voter_answers, poll_id=poll_id)
-    request.open_modal(poll_modals.ballot(_form_state(sig_id, sheet.poll), sheet))
+    ballot = request.for_group(sig_id).read(polls.voter_answers, poll_id=poll_id)
+    request.open_modal(poll_modals.ballot(_form_state(sig_id, ballot.poll), ballot))
 
 
 def _submit_ballot(request: Request) -> Post | View:
-    about, values = poll_modals.read(request.view)
+    state, values = poll_modals.read(request.view)
     answers = poll_modals.read_answers(values)
-    sheet = request.save(
-        polls.answer, poll_id=about.poll_id, zone=about.zone, answers=answers
+    ballot = request.save(
+        polls.answer, poll_id=state.poll_id, zone=state.zone, answers=answers
     )
-    if sheet.is_saved:
-        return cards.answered(sheet.poll)
-    return poll_modals.ballot(replace(about, zone=sheet.poll.zone), sheet)
+    if ballot.is_saved:
+        return cards.answered(ballot.poll)
+    return poll_modals.ballot(replace(state, zone=ballot.poll.zone), ballot)
 
 
 def _show(request: Request) -> None:
@@ -131,18 +132,18 @@ def _show(request: Request) -> None:
 
 def _close_or_cancel(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
-    board = request.for_group(sig_id).save(
+    view = request.for_group(sig_id).save(
         _CHAIR_ACTIONS[request.action_id], poll_id=poll_id
     )
-    request.reply(cards.card(board), instead=request.is_private)
+    request.reply(cards.card(view), instead=request.is_private)
 
 
 def _decide(request: Request) -> None:
     poll_id, sig_id, slot_id = request.numbers
-    board = request.for_group(sig_id).save(
+    view = request.for_group(sig_id).save(
         polls.decide, poll_id=poll_id, slot_id=slot_id
     )
-    request.reply(cards.card(board), instead=request.is_private)
+    request.reply(cards.card(view), instead=request.is_private)
 
 
 def _open_change(request: Request) -> None:
@@ -153,16 +154,16 @@ def _open_change(request: Request) -> None:
 
 def _submit_change(request: Request) -> Post:
     """Save a new deadline or time zone, depending on the modal."""
-    about, values = poll_modals.read(request.view)
+    state, values = poll_modals.read(request.view)
     use_case = (
         polls.extend
         if request.callback_id == poll_modals.NEW_DEADLINE
         else polls.correct_zone
     )
-    board = request.save(
-        use_case, poll_id=about.poll_id, version=about.version, values=values
+    view = request.save(
+        use_case, poll_id=state.poll_id, version=state.version, values=values
     )
-    return cards.card(board)
+    return cards.card(view)
 
 
 def _form_state(sig_id: int, poll: Poll) -> PollModalState:

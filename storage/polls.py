@@ -80,10 +80,12 @@ def save(session: Session, poll: Poll, **links: int) -> Poll:
 def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[PollVote, ...]:
     """Return a poll's votes, with the cluster that each voter now represents."""
     keys = {row.id: row.key for row in CLUSTERS.rows(session, sig_id=sig_id)}
-    places = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
-    now = {row.person_id: keys.get(row.cluster_id) for row in places}
+    members = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
+    current = {row.person_id: keys.get(row.cluster_id) for row in members}
     rows = _ANSWERS.rows(session, poll_id=poll_id)
-    return tuple(record_of(PollVote, e, speaks_for=now.get(e.person_id)) for e in rows)
+    return tuple(
+        record_of(PollVote, r, speaks_for=current.get(r.person_id)) for r in rows
+    )
 
 
 def answers_of(
@@ -103,11 +105,11 @@ def answer(
     cluster_id: int,
 ) -> None:
     """Replace one person's answers."""
-    ours = [slot.id for slot in poll.slots]
-    delete_rows(session, PollAnswerRow, person_id=person_id, slot_id=ours)
-    who = {"person_id": person_id, "cluster_id": cluster_id}
+    slot_ids = [slot.id for slot in poll.slots]
+    delete_rows(session, PollAnswerRow, person_id=person_id, slot_id=slot_ids)
+    voter = {"person_id": person_id, "cluster_id": cluster_id}
     for slot_id, choice in answers.items():
-        insert_new(session, PollAnswerRow, slot_id=slot_id, answer=choice, **who)
+        insert_new(session, PollAnswerRow, slot_id=slot_id, answer=choice, **voter)
 
 
 def voter_ids(session: Session, poll_id: int) -> frozenset[int]:

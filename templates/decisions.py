@@ -51,7 +51,7 @@ ASK_WHICH_DECISION = paragraph(
     "to record a replacement, `/decision supersede D-5 D-8` if D-8 replaces it, or "
     "`/decision list` to see them all."
 )
-_FIELDS = {each.attribute: each for each in declared_fields(DecisionProposal)}
+_FIELDS = {field.attribute: field for field in declared_fields(DecisionProposal)}
 _KIND_LABELS = {
     DecisionKind.VOTE: "Vote: one vote per cluster",
     DecisionKind.WRITTEN: "Written procedure: clusters vote by a deadline",
@@ -59,44 +59,44 @@ _KIND_LABELS = {
 _COUNTED = "The votes cast so far will be counted. This can't be undone."
 
 
-def card(standing: DecisionView, *, is_public: bool = False) -> Post:
+def card(view: DecisionView, *, is_public: bool = False) -> Post:
     """Show a decision. The public card leaves out the editing buttons."""
-    decision = standing.decision
+    decision = view.decision
     dissent = decision.dissent and mrkdwn(truncate(decision.dissent, _ASIDE))
     prefix = f"{decision.ref} ({STATES[decision.status]}): "
     return Post.of(
         f"*{decision.ref}* {mrkdwn(truncate(decision.text, _TEXT))}",
-        "\n".join(filter(None, _facts(standing))),
+        "\n".join(filter(None, _facts(view))),
         dissent and f"*Dissent:* {dissent}",
-        _buttons(standing.recorded, is_public=is_public),
+        _buttons(view.recorded, is_public=is_public),
         text=prefix + mrkdwn(truncate(decision.text, _LINE)),
     )
 
 
-def public(standing: DecisionView) -> Post:
+def public(view: DecisionView) -> Post:
     """Render a decision for the channel."""
-    return card(standing, is_public=True)
+    return card(view, is_public=True)
 
 
-def _facts(standing: DecisionView) -> Iterator[str]:
-    decision, recorded = standing.decision, standing.recorded
+def _facts(view: DecisionView) -> Iterator[str]:
+    decision, recorded = view.decision, view.recorded
     where = f" in M-{recorded.meeting}" if recorded.meeting else ""
     when = f", {long_date(decision.decided_on)}" if decision.decided_on else ""
     yield f"{method_label(decision)}{where}{when}: *{STATES[decision.status]}*."
     if recorded.is_open:
-        yield from _open_vote_lines(standing)
+        yield from _open_vote_lines(view)
     else:
         yield f"Votes: {votes_line(decision)}." if decision.votes else ""
-        yield _quorum(standing)
+        yield _quorum(view)
     if decision.supersedes is not None:
         yield f"Supersedes D-{decision.supersedes}."
     if recorded.superseded_by is not None:
         yield f":arrow_right: Superseded by D-{recorded.superseded_by}."
 
 
-def _open_vote_lines(standing: DecisionView) -> Iterator[str]:
+def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
-    due, count, until = standing.decision.due_at, standing.count, ""
+    due, count, until = view.decision.due_at, view.count, ""
     if due is not None:
         stamp, fallback = int(due.timestamp()), f"{due:%Y-%m-%d %H:%M} UTC"
         when = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
@@ -105,8 +105,8 @@ def _open_vote_lines(standing: DecisionView) -> Iterator[str]:
         f"{until}Vote with the buttons below. Each cluster has one vote, and its "
         "latest vote counts."
     )
-    for choice, keys in standing.counted.by_choice.items():
-        if names := sorted(standing.names.get(key, key) for key in keys):
+    for choice, keys in view.counted.by_choice.items():
+        if names := sorted(view.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn(', '.join(names))}"
     met = "Quorum met" if count.is_met else "No quorum yet"
     yield (
@@ -114,8 +114,8 @@ def _open_vote_lines(standing: DecisionView) -> Iterator[str]:
     )
 
 
-def _quorum(standing: DecisionView) -> str:
-    decision, count = standing.decision, standing.count
+def _quorum(view: DecisionView) -> str:
+    decision, count = view.decision, view.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
         needs_quorum = decision.status is DecisionStatus.ADOPTED and is_counted
@@ -131,25 +131,25 @@ def _quorum(standing: DecisionView) -> str:
 def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonElement]:
     value = recorded.decision.number
     if recorded.is_open:
-        yield from (button(each.word, VOTE[each], value) for each in VoteChoice)
+        yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
-        sure = Confirm("Close the vote?", _COUNTED, "Close vote", "Keep open")
-        yield button("Close vote", CLOSE, value, sure=sure)
+        confirm = Confirm("Close the vote?", _COUNTED, "Close vote", "Keep open")
+        yield button("Close vote", CLOSE, value, sure=confirm)
         warning = f"Voting on {recorded.ref} will stop. Its number won't be reused."
-        sure = Confirm(
+        confirm = Confirm(
             "Withdraw this proposal?", warning, "Withdraw", "Keep open", is_danger=True
         )
-        yield button("Withdraw", WITHDRAW, value, sure=sure)
+        yield button("Withdraw", WITHDRAW, value, sure=confirm)
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
         yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
 
 
-def decided(standing: DecisionView) -> Post:
+def decided(view: DecisionView) -> Post:
     """Announce the result of a written procedure."""
-    post = card(standing, is_public=True)
-    text = f"The written procedure on {standing.decision.ref} has closed."
+    post = card(view, is_public=True)
+    text = f"The written procedure on {view.decision.ref} has closed."
     return Post.of(text, post.blocks, text=f"{text} {post.text}")
 
 
@@ -160,10 +160,10 @@ def listing(found: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
             "No decisions have been recorded yet. Use `/decision` to record one."
         )
     page, rows = pagination.ListPage(found, offset), []
-    for each in page.entries:
-        newer = f" → D-{each.superseded_by}" if each.superseded_by else ""
+    for entry in page.entries:
+        newer = f" → D-{entry.superseded_by}" if entry.superseded_by else ""
         rows.append(
-            pagination.row(decision_line(each) + newer, SHOW, each.decision.number)
+            pagination.row(decision_line(entry) + newer, SHOW, entry.decision.number)
         )
     head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*1 decision*"
     return Post.of(head, rows, page.buttons(FEATURE))
@@ -210,20 +210,20 @@ def superseded(new: RecordedDecision) -> Post:
 
 
 def new_form(
-    state: RecordModalState, choices: DecisionOptions, *, text: str = ""
+    state: RecordModalState, options: DecisionOptions, *, text: str = ""
 ) -> View:
     """Return the modal for recording a decision."""
-    meeting, old = choices.meeting, choices.old
+    meeting, old = options.meeting, options.old
     where = (
         f"This will be recorded under {meeting.ref}."
         if meeting
         else "No meeting is in progress."
     )
-    kinds = {each.value: _KIND_LABELS.get(each, each.word) for each in choices.kinds}
+    kinds = {k.value: _KIND_LABELS.get(k, k.word) for k in options.kinds}
     blocks = (
         forms.note(where),
         fields.input_for(_FIELDS["text"], text),
-        fields.input_for(_FIELDS["kind"], choices.kinds[0], words=kinds),
+        fields.input_for(_FIELDS["kind"], options.kinds[0], words=kinds),
         fields.input_for(_FIELDS["ends_on"], None),
         *(agenda_item_menu(meeting, None) if meeting else ()),
         fields.input_for(_FIELDS["supersedes"], old.ref if old else None, limit=10),
@@ -235,22 +235,22 @@ def new_form(
     return ExpandableModal(view, Decision)
 
 
-def read_new(typed: Mapping[str, Any]) -> DecisionProposal:
+def read_new(values: Mapping[str, Any]) -> DecisionProposal:
     """Parse the submitted decision.
 
     Raises:
         InvalidInputError: The decision method or the superseded reference is invalid.
     """
-    kind, ends_on = str(typed.get("kind")), typed.get("ends_on")
+    kind, ends_on = str(values.get("kind")), values.get("ends_on")
     if kind not in set(DecisionKind):
         raise InvalidInputError({"kind": "Select how the decision is taken."})
     return DecisionProposal(
-        text=str(typed.get("text") or ""),
+        text=str(values.get("text") or ""),
         kind=DecisionKind(kind),
         ends_on=date.fromisoformat(str(ends_on)) if ends_on else None,
-        agenda_item_id=read_agenda_item(typed),
-        supersedes=parse_superseded(str(typed.get("supersedes") or "")),
-        dissent=str(typed.get("dissent") or ""),
+        agenda_item_id=read_agenda_item(values),
+        supersedes=parse_superseded(str(values.get("supersedes") or "")),
+        dissent=str(values.get("dissent") or ""),
     )
 
 
@@ -258,12 +258,12 @@ def votes_form(
     state: RecordModalState, decision: RecordedDecision, clusters: Sequence[Cluster]
 ) -> View:
     """Return the modal for entering all votes, pre-filled with those already cast."""
-    names = {each.key: each.name for each in clusters}
-    ballots = [each for each in decision.ballots if each.cluster in names]
+    names = {cluster.key: cluster.name for cluster in clusters}
+    ballots = [b for b in decision.ballots if b.cluster in names]
     text = mrkdwn(truncate(decision.decision.text, _SHOWN))
     blocks: list[Content] = [forms.note(f"*{decision.ref}* {text}")]
     for choice in VoteChoice:
-        voters = [each.cluster for each in ballots if each.choice is choice]
+        voters = [b.cluster for b in ballots if b.choice is choice]
         blocks += forms.multi_select(choice.value, choice.word, names, voters)
     closes = "One vote per cluster. Submitting counts the votes and closes the vote."
     blocks.append(forms.note(closes))
@@ -272,7 +272,7 @@ def votes_form(
 
 
 def wording_form(
-    state: RecordModalState, stored: Decision, typed: Decision | None = None
+    state: RecordModalState, stored: Decision, unsaved: Decision | None = None
 ) -> View:
     """Return the wording modal. ``typed`` is unsaved input after a conflict."""
     blocks = [
@@ -280,10 +280,10 @@ def wording_form(
             "Use this to correct the wording only. To change what was decided, record "
             "a new decision."
         ),
-        fields.input_for(_FIELDS["text"], (typed or stored).text),
-        fields.input_for(_FIELDS["dissent"], (typed or stored).dissent, hint=None),
+        fields.input_for(_FIELDS["text"], (unsaved or stored).text),
+        fields.input_for(_FIELDS["dissent"], (unsaved or stored).dissent, hint=None),
     ]
-    if typed is not None:
+    if unsaved is not None:
         current = mrkdwn(truncate(stored.text, _SHOWN))
         warning = (
             f":warning: Someone else has just edited this. It now reads: {current}"
@@ -305,15 +305,17 @@ _NO_ITEM = "none"
 
 def agenda_item_menu(meeting: Meeting, item_id: int | None) -> list[Block]:
     """Return the agenda item menu, if the meeting has an agenda."""
-    points = {str(e.id): f"{at}. {e.title}" for at, e in enumerate(meeting.agenda, 1)}
-    chosen = str(item_id) if str(item_id) in points else _NO_ITEM
-    words = {_NO_ITEM: "No agenda item"} | points
-    return [forms.menu("item", "Agenda item", words, chosen)] if points else []
+    titles = {
+        str(item.id): f"{n}. {item.title}" for n, item in enumerate(meeting.agenda, 1)
+    }
+    selected = str(item_id) if str(item_id) in titles else _NO_ITEM
+    options = {_NO_ITEM: "No agenda item"} | titles
+    return [forms.menu("item", "Agenda item", options, selected)] if titles else []
 
 
-def read_agenda_item(typed: FormValues) -> int | None:
+def read_agenda_item(values: FormValues) -> int | None:
     """Return the id of the selected agenda item."""
-    item = str(typed.get("item"))
+    item = str(values.get("item"))
     return int(item) if item.isdecimal() else None
 
 

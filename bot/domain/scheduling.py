@@ -61,59 +61,63 @@ class OpenBusiness:
 
 
 def standing_items(
-    meeting: Meeting, situation: OpenBusiness
+    meeting: Meeting, business: OpenBusiness
 ) -> tuple[StandingItem, ...]:
     """Return the standing items that the meeting's agenda does not already cover."""
     if meeting.status not in OPEN:
         return ()
-    candidates = _approval(meeting, situation), _review(situation), _liaison(situation)
-    planned = {each.kind for each in accepted_items(meeting)}
-    return tuple(each for each in candidates if each and each.kind not in planned)
+    candidates = _approval(meeting, business), _review(business), _liaison(business)
+    planned = {item.kind for item in accepted_items(meeting)}
+    return tuple(item for item in candidates if item and item.kind not in planned)
 
 
-def suggestion(meeting: Meeting, situation: OpenBusiness) -> Practice | None:
+def suggestion(meeting: Meeting, business: OpenBusiness) -> Practice | None:
     """Suggest a practice to present, unless a presentation is already planned."""
     is_planned = any(
-        each.practice is not None or each.kind == AgendaKind.PRACTICE_PRESENTATION
-        for each in in_state(meeting, *TAKES_SPACE)
+        item.practice is not None or item.kind == AgendaKind.PRACTICE_PRESENTATION
+        for item in in_state(meeting, *TAKES_SPACE)
     )
     is_open = meeting.status in OPEN
-    return situation.practice if is_open and not is_planned else None
+    return business.practice if is_open and not is_planned else None
 
 
 def last_held(meetings: Iterable[Meeting], before: Meeting) -> Meeting | None:
     """Return the last meeting that was held before another one."""
-    held = (each for each in meetings if each.status is MeetingStatus.HELD)
-    earlier = [each for each in held if each.starts_at < before.starts_at]
-    return max(earlier, key=lambda each: (each.starts_at, each.number), default=None)
+    held = (meeting for meeting in meetings if meeting.status is MeetingStatus.HELD)
+    earlier = [meeting for meeting in held if meeting.starts_at < before.starts_at]
+    return max(
+        earlier, key=lambda meeting: (meeting.starts_at, meeting.number), default=None
+    )
 
 
-def _approval(meeting: Meeting, situation: OpenBusiness) -> StandingItem | None:
+def _approval(meeting: Meeting, business: OpenBusiness) -> StandingItem | None:
     """Return the item for approving the last minutes, if they have been circulated."""
-    last = last_held(situation.meetings, meeting)
+    last = last_held(business.meetings, meeting)
     if last is None or last.minutes_status is not MinutesStatus.CIRCULATED:
         return None
     return StandingItem(kind=StandingItemKind.MINUTES, meeting=last)
 
 
-def _review(situation: OpenBusiness) -> StandingItem | None:
+def _review(business: OpenBusiness) -> StandingItem | None:
     """Return the review of actions, sorted by due date."""
-    waiting = [each for each in situation.actions if each.is_open]
-    if not waiting and not situation.done:
+    actions = [action for action in business.actions if action.is_open]
+    if not actions and not business.done:
         return None
-    waiting.sort(key=lambda each: (each.due_on or date.max, each.number))
+    actions.sort(key=lambda action: (action.due_on or date.max, action.number))
     return StandingItem(
         kind=StandingItemKind.ACTIONS,
         minutes=10,
-        actions=tuple(waiting),
-        overdue=sum(each.is_overdue(situation.today) for each in waiting),
-        done=situation.done,
+        actions=tuple(actions),
+        overdue=sum(action.is_overdue(business.today) for action in actions),
+        done=business.done,
     )
 
 
-def _liaison(situation: OpenBusiness) -> StandingItem | None:
+def _liaison(business: OpenBusiness) -> StandingItem | None:
     silent = [
-        each for each in situation.networks if needs_contact(each, situation.today)
+        network
+        for network in business.networks
+        if needs_contact(network, business.today)
     ]
     return (
         StandingItem(kind=StandingItemKind.NETWORKS, networks=(*silent,))
@@ -135,10 +139,10 @@ class AgendaTiming:
         return max(0, self.planned - self.available)
 
 
-def timing(meeting: Meeting, openings: Iterable[StandingItem] = ()) -> AgendaTiming:
+def timing(meeting: Meeting, standing: Iterable[StandingItem] = ()) -> AgendaTiming:
     """Add up the accepted and standing items."""
-    planned = sum(each.minutes for each in accepted_items(meeting))
-    planned += sum(each.minutes for each in openings)
+    planned = sum(item.minutes for item in accepted_items(meeting))
+    planned += sum(item.minutes for item in standing)
     return AgendaTiming(planned=planned, available=meeting.duration_minutes)
 
 

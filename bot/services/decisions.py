@@ -79,14 +79,14 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
 
     The quorum counts the clusters that voted, plus those present if it is in a meeting.
     """
-    line, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
-    counted = rules.tally(recorded.ballots, line.voice)
+    history, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
+    tally = rules.tally(recorded.ballots, history.voice)
     present = meeting.attendance.present if meeting else ()
     return DecisionView(
         recorded=recorded,
-        counted=counted,
-        names={key: line.name(key) for key in counted.voices},
-        count=quorum_count(work, (*present, *counted.voices)),
+        counted=tally,
+        names={key: history.name(key) for key in tally.voices},
+        count=quorum_count(work, (*present, *tally.voices)),
     )
 
 
@@ -96,20 +96,22 @@ def meeting_of(work: UnitOfWork, recorded: RecordedDecision) -> Meeting | None:
     return meeting_rows.find(work.session, work.sig.id, number) if number else None
 
 
-def key_of(decision_id: int, what: str) -> str:
+def key_of(decision_id: int, suffix: str) -> str:
     """Return a decision's outbox key. The ``due`` message ends a written procedure."""
-    return f"decision:{decision_id}:{what}"
+    return f"decision:{decision_id}:{suffix}"
 
 
 def post(
-    work: UnitOfWork, decision: RecordedDecision, kind: MessageKind, what: str
+    work: UnitOfWork, decision: RecordedDecision, kind: MessageKind, suffix: str
 ) -> None:
     """Post about a decision in its meeting's thread, or else in the channel."""
-    about = decision.decision.id
+    decision_id = decision.decision.id
     thread = (
         threads.thread_of(work, decision.meeting_id) if decision.meeting_id else None
     )
-    work.post_news(kind, about, key=key_of(about, what), thread_key=thread)
+    work.post_news(
+        kind, decision_id, key=key_of(decision_id, suffix), thread_key=thread
+    )
 
 
 def refresh(
@@ -146,10 +148,10 @@ def form(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptions:
             work.session, work.sig.id, parse(supersedes, RecordKind.DECISION)
         )
         rules.require_in_force(old.decision)
-    left_out = set() if work.may(Permission.RULE) else {DecisionKind.RULING}
+    excluded = set() if work.may(Permission.RULE) else {DecisionKind.RULING}
     if meeting is None:
-        left_out |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
-    kinds = tuple(each for each in DecisionKind if each not in left_out)
+        excluded |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
+    kinds = tuple(kind for kind in DecisionKind if kind not in excluded)
     return DecisionOptions(kinds=kinds, meeting=meeting, old=old)
 
 
@@ -183,11 +185,11 @@ def record(
     if old is not None and stored.decision.status is DecisionStatus.ADOPTED:
         store(work, rules.supersede(old.decision), "superseded")
     post(work, stored, MessageKind.DECISION_RECORDED, "recorded")
-    about, due = stored.decision.id, stored.decision.due_at
+    decision_id, due = stored.decision.id, stored.decision.due_at
     if due is not None:  # this message closes the procedure, so it never expires
-        key = key_of(about, "due")
-        work.notify_channel(MessageKind.DECISION_DECIDED, about, key=key, due=due)
-    work.audit("recorded", "decision", about)
+        key = key_of(decision_id, "due")
+        work.notify_channel(MessageKind.DECISION_DECIDED, decision_id, key=key, due=due)
+    work.audit("recorded", "decision", decision_id)
     return stored
 
 
@@ -221,8 +223,8 @@ def supersede(work: UserUnitOfWork, *, old: int, new: int) -> RecordedDecision:
     )
     if after.decision.supersedes == old and before.superseded_by == new:
         return after
-    decisions = [each.decision for each in decision_rows.all_decisions(session, sig_id)]
-    replaced = {each.number: each.supersedes for each in decisions if each.supersedes}
+    decisions = [row.decision for row in decision_rows.all_decisions(session, sig_id)]
+    replaced = {d.number: d.supersedes for d in decisions if d.supersedes}
     rules.require_no_cycle(old, new, replaced)
     rules.require_in_force(before.decision)
     rules.require_in_force(after.decision)
@@ -293,11 +295,17 @@ def vote(work: UserUnitOfWork, *, number: int, choice: VoteChoice) -> VoteResult
         work, decision_rows.lock(work.session, work.sig.id, number)
     )
     cluster = voting_cluster_of(work)
-    line = lineage(work.session, work.sig.id)
-    mine = [
-        each for each in recorded.ballots if line.voice(each.cluster) == cluster.key
+    history = lineage(work.session, work.sig.id)
+    own_ballots = [
+        ballot
+        for ballot in recorded.ballots
+        if history.voice(ballot.cluster) == cluster.key
     ]
-    before = max(mine, key=lambda each: each.cast_at).choice if mine else None
+    before = (
+        max(own_ballots, key=lambda ballot: ballot.cast_at).choice
+        if own_ballots
+        else None
+    )
     if _cast(work, recorded, cluster.id, choice):
         decision_rows.touch(work.session, recorded.decision.id)
         recorded = refresh(
@@ -315,7 +323,7 @@ def votes_form(
     """Return a decision whose votes the caller may enter, and the voting clusters."""
     recorded = _enterable(work, decision_rows.find(work.session, work.sig.id, number))
     voting = seats_of(work).voting
-    return recorded, tuple(e for e in work.active_clusters() if e.key in voting)
+    return recorded, tuple(c for c in work.active_clusters() if c.key in voting)
 
 
 @command(Permission.RECORD_DECISION)
@@ -328,7 +336,7 @@ def enter_votes(
     """
     recorded = _enterable(work, decision_rows.lock(work.session, work.sig.id, number))
     votes = rules.read_choices(typed)
-    cluster_ids = {e.key: e.id for e in work.active_clusters()}
+    cluster_ids = {c.key: c.id for c in work.active_clusters()}
     if not votes.keys() <= cluster_ids.keys():
         unknown = (
             "One of these clusters is no longer in the group. Please select them again."
@@ -336,26 +344,26 @@ def enter_votes(
         raise InvalidInputError({VoteChoice.FOR.value: unknown})
     for key, choice in votes.items():
         _cast(work, recorded, cluster_ids[key], choice)
-    now = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
-    if not now.count.is_met:
-        message = f"There's no quorum: {rules.quorum_words(now.count)}"
+    view = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
+    if not view.count.is_met:
+        message = f"There's no quorum: {rules.quorum_words(view.count)}"
         raise InvalidInputError({VoteChoice.FOR.value: message})
-    return _close_vote(work, now)
+    return _close_vote(work, view)
 
 
 @command(Permission.RULE)
 def close(work: UserUnitOfWork, *, number: int) -> DecisionView:
     """Close a vote, or a written procedure before its deadline. Idempotent."""
     recorded = decision_rows.lock(work.session, work.sig.id, number)
-    now = decision_view(work, recorded)
+    view = decision_view(work, recorded)
     if not recorded.is_open:
-        return now
-    if not now.count.is_met and not recorded.is_over(work.now):
+        return view
+    if not view.count.is_met and not recorded.is_over(work.now):
         raise InvalidTransitionError(
-            f"There's no quorum on {recorded.ref}: {rules.quorum_words(now.count)} "
+            f"There's no quorum on {recorded.ref}: {rules.quorum_words(view.count)} "
             "Leave the vote open until more have voted, or withdraw the proposal."
         )
-    closed = _close_vote(work, now)
+    closed = _close_vote(work, view)
     if recorded.decision.kind == DecisionKind.WRITTEN:
         key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was closed")
@@ -398,10 +406,12 @@ def decided_for_message(
     )
 
 
-def _close_vote(work: UnitOfWork, now: DecisionView) -> DecisionView:
+def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
-    is_met = now.count.is_met
-    decision = rules.apply_vote(now.decision, now.counted, on=work.today, quorum=is_met)
+    is_met = view.count.is_met
+    decision = rules.apply_vote(
+        view.decision, view.counted, on=work.today, quorum=is_met
+    )
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = decision_rows.lock(
             work.session, work.sig.id, decision.supersedes
@@ -410,7 +420,7 @@ def _close_vote(work: UnitOfWork, now: DecisionView) -> DecisionView:
             store(work, rules.supersede(old))
         else:  # another decision superseded it first, so both stay in force
             decision = replace(decision, supersedes=None)
-    return replace(now, recorded=store(work, decision, "closed"))
+    return replace(view, recorded=store(work, decision, "closed"))
 
 
 def _cast(
@@ -419,8 +429,10 @@ def _cast(
     cluster_id: int,
     choice: VoteChoice,
 ) -> bool:
-    who = {"cluster_id": cluster_id, "person_id": work.caller.person.id}
-    return decision_rows.cast(work.session, decision.decision.id, choice=choice, **who)
+    voter = {"cluster_id": cluster_id, "person_id": work.caller.person.id}
+    return decision_rows.cast(
+        work.session, decision.decision.id, choice=choice, **voter
+    )
 
 
 def _require_open(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecision:

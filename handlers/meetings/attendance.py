@@ -35,23 +35,23 @@ def _editable_sheet(request: Request, text: str) -> AttendanceSheet:
 
 
 def _open(request: Request, sheet: AttendanceSheet) -> None:
-    about = replace(
+    state = replace(
         request.new_modal_state(sheet.meeting.number), nonce=sheet.stored.digest
     )
-    request.open_modal(attendance_views.form(about, sheet))
+    request.open_modal(attendance_views.form(state, sheet))
 
 
 def _submit(request: Request) -> Post | View:
-    about = request.modal_state
+    state = request.modal_state
     edited = request.save(
         attendance.record,
-        number=about.record_id,
-        digest=about.nonce,
+        number=state.record_id,
+        digest=state.nonce,
         typed=request.inputs,
     )
     if edited.typed is None:
-        sheet = request.read(attendance.get_sheet, text=str(about.record_id))
+        sheet = request.read(attendance.get_sheet, text=str(state.record_id))
         return attendance_views.card(sheet, saved=True)
-    sheet = _editable_sheet(request, str(about.record_id))
-    about = replace(about, nonce=sheet.stored.digest)
-    return attendance_views.form(about, sheet, typed=edited.typed)
+    sheet = _editable_sheet(request, str(state.record_id))
+    state = replace(state, nonce=sheet.stored.digest)
+    return attendance_views.form(state, sheet, typed=edited.typed)

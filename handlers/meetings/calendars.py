@@ -48,8 +48,8 @@ def _send_file(request: Request) -> None:
 
 
 def _renew(request: Request) -> None:
-    sig_id, mark = calendar_views.read_feed(request.value)
-    feed = request.for_group(sig_id).save(feeds.renew, mark=mark)
+    sig_id, fingerprint = calendar_views.read_feed(request.value)
+    feed = request.for_group(sig_id).save(feeds.renew, mark=fingerprint)
     _show(request, feed, instead=request.is_private)
 
 

@@ -9,7 +9,7 @@ from templates.common.messages import Post
 from templates.meetings import rsvps as rsvp_views
 
 COMMAND = "/meeting"
-_REPLIES = {**{each.value: each for each in Rsvp}, "substitute": Rsvp.REPRESENTED}
+_REPLIES = {**{rsvp.value: rsvp for rsvp in Rsvp}, "substitute": Rsvp.REPRESENTED}
 
 
 def register(on: Router) -> None:
@@ -58,10 +58,10 @@ def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
 
 
 def _submit_substitute(request: Request) -> Post:
-    typed = request.inputs
+    values = request.inputs
     substitute = rules.parse_substitute(
-        str(typed.get("represented_by") or ""),
-        person=str(typed.get("person") or "") or None,
+        str(values.get("represented_by") or ""),
+        person=str(values.get("person") or "") or None,
         own=request.caller.person.user_id,
     )
     view = request.save(

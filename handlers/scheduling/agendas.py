@@ -41,9 +41,9 @@ def register(on: Router) -> None:
 
 
 def _agenda_command(request: Request, text: str) -> None:
-    meeting, words = split(text)
-    if words:
-        _open_new(request, request.read(agendas.choices, text=meeting), text=words)
+    meeting, topic = split(text)
+    if topic:
+        _open_new(request, request.read(agendas.choices, text=meeting), text=topic)
     else:
         request.reply(
             agenda_views.listing(request.read(agendas.get_agenda, text=meeting))
@@ -85,29 +85,29 @@ def _submit_new(request: Request) -> Post:
 
 
 def _open_edit(request: Request) -> None:
-    choices = request.read(agendas.editable, item_id=request.numbers[0])
-    about = replace(
-        request.new_modal_state().of(choices.item), nonce=choices.meeting.ref
+    options = request.read(agendas.editable, item_id=request.numbers[0])
+    state = replace(
+        request.new_modal_state().of(options.item), nonce=options.meeting.ref
     )
-    request.open_modal(agenda_views.edit_item_modal(about, choices))
+    request.open_modal(agenda_views.edit_item_modal(state, options))
 
 
 def _expanded_edit_form(request: Request) -> View:
-    choices = request.read(agendas.editable, item_id=request.modal_state.record_id)
-    return agenda_views.edit_item_modal(request.modal_state, choices)
+    options = request.read(agendas.editable, item_id=request.modal_state.record_id)
+    return agenda_views.edit_item_modal(request.modal_state, options)
 
 
 def _submit_edit(request: Request) -> Post | View:
-    about, typed = request.modal_state, request.inputs
+    state, values = request.modal_state, request.inputs
     edited = request.save(
-        agendas.edit, item_id=about.record_id, version=about.version, typed=typed
+        agendas.edit, item_id=state.record_id, version=state.version, typed=values
     )
     if edited.typed is None:
-        agenda = request.read(agendas.get_agenda, text=about.nonce)
+        agenda = request.read(agendas.get_agenda, text=state.nonce)
         return agenda_views.listing(agenda, said="Saved.")
-    choices = request.read(agendas.editable, item_id=about.record_id)
-    choices = replace(choices, item=edited.stored, person=typed.get("person") or None)
-    return agenda_views.edit_item_modal(about.of(edited.stored), choices, edited.typed)
+    options = request.read(agendas.editable, item_id=state.record_id)
+    options = replace(options, item=edited.stored, person=values.get("person") or None)
+    return agenda_views.edit_item_modal(state.of(edited.stored), options, edited.typed)
 
 
 def _change(request: Request) -> None:

@@ -33,14 +33,17 @@ from templates.scheduling import previews
 from templates.scheduling.modals import MeetingModalState
 
 COMMAND = "/meeting"
-_WORDS = {"": MeetingFilter.COMING, **{which.value: which for which in MeetingFilter}}
+_WORDS = {
+    "": MeetingFilter.COMING,
+    **{period.value: period for period in MeetingFilter},
+}
 
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "list", handler=_list)
     on.action(*cards.FILTERS.values(), *cards.PAGES, handler=_turn_page)
-    _register_for_meeting(on, cards.SHOW, "show", "next", then=_show)
-    _register_for_meeting(on, cards.NEW, "schedule", then=_schedule)
+    _register_for_meeting(on, cards.SHOW, "show", "next", handler=_show)
+    _register_for_meeting(on, cards.NEW, "schedule", handler=_schedule)
     on.form(
         scheduling_modals.SCHEDULE,
         on_submit=_preview,
@@ -48,7 +51,7 @@ def register(on: Router) -> None:
         whole=_expanded(scheduling_modals.schedule_modal),
     )
     on.form(previews.PREVIEW, on_submit=_submit_schedule, closes_all=True)
-    _register_for_meeting(on, cards.MOVE, "move", "change", then=_reschedule)
+    _register_for_meeting(on, cards.MOVE, "move", "change", handler=_reschedule)
     on.form(scheduling_modals.CHANGE, on_submit=_submit_edit, whole=_expanded_edit_form)
     on.form(
         scheduling_modals.RULE,
@@ -57,9 +60,9 @@ def register(on: Router) -> None:
         whole=_expanded(scheduling_modals.series_modal),
     )
     on.form(previews.RULE_PREVIEW, on_submit=_submit_recurrence, closes_all=True)
-    _register_for_meeting(on, cards.CANCEL, "cancel", then=_cancel)
+    _register_for_meeting(on, cards.CANCEL, "cancel", handler=_cancel)
     on.form(scheduling_modals.CANCEL, on_submit=_submit_cancel)
-    _register_for_meeting(on, cards.REOPEN, "reopen", then=_reopen)
+    _register_for_meeting(on, cards.REOPEN, "reopen", handler=_reopen)
     on.subcommand(COMMAND, "link", handler=_link)
     on.action(
         cards.LINK,
@@ -72,23 +75,23 @@ def register(on: Router) -> None:
 
 
 def _register_for_meeting(
-    on: Router, action: str, *words: str, then: Callable[[Request, str], None]
+    on: Router, action: str, *words: str, handler: Callable[[Request, str], None]
 ) -> None:
     """Register a button and the subcommands that do the same for a named meeting."""
-    on.subcommand(COMMAND, *words, handler=then)
-    on.action(action, handler=lambda request: then(request, request.value))
+    on.subcommand(COMMAND, *words, handler=handler)
+    on.action(action, handler=lambda request: handler(request, request.value))
 
 
-def _expanded(shown: Callable[[MeetingModalState], View]) -> Callable[[Request], View]:
-    return lambda request: shown(scheduling_modals.read(request.view))
+def _expanded(render: Callable[[MeetingModalState], View]) -> Callable[[Request], View]:
+    return lambda request: render(scheduling_modals.read(request.view))
 
 
 def _expanded_edit_form(request: Request) -> View:
-    about = scheduling_modals.read(request.view)
+    state = scheduling_modals.read(request.view)
     editable = request.read(
-        scheduling_commands.editable, text=label(RecordKind.MEETING, about.number)
+        scheduling_commands.editable, text=label(RecordKind.MEETING, state.number)
     )
-    return scheduling_modals.edit_modal(about, editable, reader=request.zone)
+    return scheduling_modals.edit_modal(state, editable, reader=request.zone)
 
 
 def _list(request: Request, rest: str) -> None:
@@ -99,46 +102,49 @@ def _list(request: Request, rest: str) -> None:
 
 
 def _turn_page(request: Request) -> None:
-    which, offset = cards.read_page(request.value)
-    request.reply(_listing(request, which, offset=offset), instead=True)
+    period, offset = cards.read_page(request.value)
+    request.reply(_listing(request, period, offset=offset), instead=True)
 
 
-def _listing(request: Request, which: MeetingFilter, *, offset: int = 0) -> Post:
-    meetings = request.read(meeting_queries.listed, which=which)
+def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Post:
+    meetings = request.read(meeting_queries.listed, which=period)
     return cards.listing(meetings, offset=offset, reader=request.zone)
 
 
 def _show(request: Request, text: str) -> None:
     view = request.read(meeting_queries.show, text=text)
     number = view.meeting.number
-    around = request.read(
+    related = request.read(
         action_queries.related_to, kind=RecordKind.MEETING, number=number
     )
-    request.reply(with_actions(cards.card(view, reader=request.zone), around))
+    request.reply(with_actions(cards.card(view, reader=request.zone), related))
 
 
 def _schedule(request: Request, text: str) -> None:
-    blank, nonce = request.read(creation.form_defaults), request.new_modal_state().nonce
-    day, zone = today(request.deps.clock, request.caller.sig), str(blank["zone"])
-    typed = {**blank, **read_schedule(text, today=day, zone=zone)}
+    defaults, nonce = (
+        request.read(creation.form_defaults),
+        request.new_modal_state().nonce,
+    )
+    day, zone = today(request.deps.clock, request.caller.sig), str(defaults["zone"])
+    values = {**defaults, **read_schedule(text, today=day, zone=zone)}
     request.open_modal(
         scheduling_modals.schedule_modal(
-            MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=typed)
+            MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=values)
         )
     )
 
 
 def _preview(request: Request) -> View:
-    about = scheduling_modals.read(request.view)
+    state = scheduling_modals.read(request.view)
     return previews.schedule_preview(
-        about, request.read(creation.preview, typed=about.typed)
+        state, request.read(creation.preview, typed=state.typed)
     )
 
 
 def _submit_schedule(request: Request) -> Post:
-    about = scheduling_modals.read(request.view)
-    done = request.save(creation.schedule, nonce=about.nonce, typed=about.typed)
-    return meeting_messages.scheduled(done, reader=request.zone)
+    state = scheduling_modals.read(request.view)
+    result = request.save(creation.schedule, nonce=state.nonce, typed=state.typed)
+    return meeting_messages.scheduled(result, reader=request.zone)
 
 
 def _reschedule(request: Request, text: str) -> None:
@@ -149,68 +155,68 @@ def _reschedule(request: Request, text: str) -> None:
         editable.meeting.starts_local.date(),
     )
     requested = day_and_time(when, today=day, near=near, zone=editable.meeting.zone)
-    about = replace(
+    state = replace(
         _form_state(request, editable),
         typed={**meeting_form_values(editable.meeting), **requested},
     )
     request.open_modal(
-        scheduling_modals.edit_modal(about, editable, reader=request.zone)
+        scheduling_modals.edit_modal(state, editable, reader=request.zone)
     )
 
 
 def _submit_edit(request: Request) -> Post | View:
     """Reschedule one meeting, or ask for the recurrence if the series is to change."""
-    about = scheduling_modals.read(request.view)
-    if about.scope is SeriesScope.THIS:
-        seen = about.seen.meeting
-        done = request.save(
+    state = scheduling_modals.read(request.view)
+    if state.scope is SeriesScope.THIS:
+        seen = state.seen.meeting
+        result = request.save(
             scheduling_commands.reschedule,
-            number=about.number,
+            number=state.number,
             version=seen,
-            typed=about.typed,
+            typed=state.typed,
         )
-        if done.is_stale:
+        if result.is_stale:
             return scheduling_modals.edit_modal(
-                _with_current_version(about, done), done, reader=request.zone
+                _with_current_version(state, result), result, reader=request.zone
             )
-        return meeting_messages.saved(done, reader=request.zone)
+        return meeting_messages.saved(result, reader=request.zone)
     checked = request.read(
-        scheduling_commands.validate_reschedule, number=about.number, typed=about.typed
+        scheduling_commands.validate_reschedule, number=state.number, typed=state.typed
     )
     current = meeting_form_values(checked.meeting)
-    changed = {k for k, old in current.items() if (about.typed.get(k) or "") != old}
-    if changed == {"join_url"} and about.typed.get("join_url"):
-        return _save_link(request, about.number, about.typed)
+    changed = {k for k, old in current.items() if (state.typed.get(k) or "") != old}
+    if changed == {"join_url"} and state.typed.get("join_url"):
+        return _save_link(request, state.number, state.typed)
     rule = recurrence_form_values(checked.series) if checked.series else {}
-    return scheduling_modals.series_modal(replace(about, typed={**rule, **about.typed}))
+    return scheduling_modals.series_modal(replace(state, typed={**rule, **state.typed}))
 
 
 def _preview_recurrence(request: Request) -> View:
-    about = scheduling_modals.read(request.view)
+    state = scheduling_modals.read(request.view)
     preview = request.read(
         series_service.preview,
-        number=about.number,
-        scope=about.scope,
-        typed=about.typed,
+        number=state.number,
+        scope=state.scope,
+        typed=state.typed,
     )
     # Show any concurrent edit here, before anything is saved.
-    preview = replace(preview, is_stale=preview.seen != about.seen)
-    return previews.series_change_preview(replace(about, seen=preview.seen), preview)
+    preview = replace(preview, is_stale=preview.seen != state.seen)
+    return previews.series_change_preview(replace(state, seen=preview.seen), preview)
 
 
 def _submit_recurrence(request: Request) -> Post | View:
-    about = scheduling_modals.read(request.view)
-    done = request.save(
+    state = scheduling_modals.read(request.view)
+    result = request.save(
         series_service.save,
-        number=about.number,
-        scope=about.scope,
-        seen=about.seen,
-        nonce=about.nonce,
-        typed=about.typed,
+        number=state.number,
+        scope=state.scope,
+        seen=state.seen,
+        nonce=state.nonce,
+        typed=state.typed,
     )
-    if done.is_stale:
-        return previews.series_change_preview(replace(about, seen=done.seen), done)
-    return meeting_messages.series_changed(done)
+    if result.is_stale:
+        return previews.series_change_preview(replace(state, seen=result.seen), result)
+    return meeting_messages.series_changed(result)
 
 
 def _link(request: Request, text: str) -> None:
@@ -230,41 +236,41 @@ def _link(request: Request, text: str) -> None:
 
 
 def _submit_link(request: Request) -> Post:
-    about = scheduling_modals.read(request.view)
-    return _save_link(request, about.number, about.typed)
+    state = scheduling_modals.read(request.view)
+    return _save_link(request, state.number, state.typed)
 
 
-def _save_link(request: Request, number: int, typed: FormValues) -> Post:
+def _save_link(request: Request, number: int, values: FormValues) -> Post:
     return meeting_messages.link_saved(
-        request.save(scheduling_commands.set_link, number=number, typed=typed)
+        request.save(scheduling_commands.set_link, number=number, typed=values)
     )
 
 
 def _cancel(request: Request, text: str) -> None:
     name, _, reason = f" {text}".partition(" because ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
-    about = replace(
+    state = replace(
         _form_state(request, editable), typed={"reason": reason[:REASON_LIMIT]}
     )
     request.open_modal(
-        scheduling_modals.cancel_modal(about, editable, reader=request.zone)
+        scheduling_modals.cancel_modal(state, editable, reader=request.zone)
     )
 
 
 def _submit_cancel(request: Request) -> Post | View:
     """Cancel one meeting, or this and all following meetings."""
-    about = scheduling_modals.read(request.view)
-    is_single = about.scope is SeriesScope.THIS
+    state = scheduling_modals.read(request.view)
+    is_single = state.scope is SeriesScope.THIS
     use_case = scheduling_commands.cancel if is_single else series_service.end
-    done = request.save(
-        use_case, number=about.number, version=about.seen.meeting, typed=about.typed
+    result = request.save(
+        use_case, number=state.number, version=state.seen.meeting, typed=state.typed
     )
-    if done.is_stale:
+    if result.is_stale:
         return scheduling_modals.cancel_modal(
-            _with_current_version(about, done), done, reader=request.zone
+            _with_current_version(state, result), result, reader=request.zone
         )
     return (meeting_messages.saved if is_single else meeting_messages.ended)(
-        done, reader=request.zone
+        result, reader=request.zone
     )
 
 
@@ -296,6 +302,6 @@ def _form_state(request: Request, change: MeetingChange) -> MeetingModalState:
 
 
 def _with_current_version(
-    state: MeetingModalState, done: MeetingChange
+    state: MeetingModalState, result: MeetingChange
 ) -> MeetingModalState:
-    return replace(state, seen=replace(state.seen, meeting=done.meeting.version))
+    return replace(state, seen=replace(state.seen, meeting=result.meeting.version))

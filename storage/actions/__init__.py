@@ -79,17 +79,19 @@ def all_actions(
     if not rows:
         return ()
     who = who or directory(session, sig_id)
-    theirs: dict[str, Any] = (
-        {"action_id": [e.id for e in rows]} if where else {"sig_id": sig_id}
+    scope: dict[str, Any] = (
+        {"action_id": [row.id for row in rows]} if where else {"sig_id": sig_id}
     )
-    helpers = _CO_OWNERS.by(session, "action_id", **theirs)
-    carried = _CARRIED.by(session, "action_id", read_out=False, **theirs)
+    co_owners = _CO_OWNERS.by(session, "action_id", **scope)
+    carried = _CARRIED.by(session, "action_id", read_out=False, **scope)
     return tuple(
         record_of(
             ActionItem,
             row,
             owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
-            co_owners=tuple(filter(None, (who.key_of(*e) for e in helpers[row.id]))),
+            co_owners=tuple(
+                filter(None, (who.key_of(*ids) for ids in co_owners[row.id]))
+            ),
             said_by=who.key_of(row.said_by_id, None),
             carried=len(carried[row.id]),
         )
@@ -119,9 +121,9 @@ def _source_in(sig_id: int, source: str) -> str:
 
 def has_finished(session: Session, sig_id: int, person_id: int) -> bool:
     """Whether a person owns or has completed any done action."""
-    who = ActionItemRow.owner_person_id, ActionItemRow.done_by_id
-    done = columns(session, *who, sig_id=sig_id, status=ActionStatus.DONE)
-    return any(person_id in each for each in done)
+    owner_columns = ActionItemRow.owner_person_id, ActionItemRow.done_by_id
+    done = columns(session, *owner_columns, sig_id=sig_id, status=ActionStatus.DONE)
+    return any(person_id in row for row in done)
 
 
 def section_ids(session: Session, sig_id: int) -> dict[str, int]:
@@ -134,8 +136,8 @@ def latest_actor(
     session: Session, sig_id: int, action_id: int, *, verb: str
 ) -> int | None:
     """Return the id of the person who last did this, or None if no person did."""
-    what = {"object_kind": "action", "object_id": action_id, "verb": verb}
-    actors = column(session, AuditEventRow.actor_id, sig_id=sig_id, **what)
+    event = {"object_kind": "action", "object_id": action_id, "verb": verb}
+    actors = column(session, AuditEventRow.actor_id, sig_id=sig_id, **event)
     return actors[-1] if actors else None
 
 
@@ -149,15 +151,15 @@ def add(
     Raises:
         InvalidInputError: Its owner or a linked record is unknown.
     """
-    number, who = (
+    number, parties = (
         next_number(session, sig_id, RecordKind.ACTION),
         directory(session, sig_id),
     )
-    values = _values(replace(action, number=number), who, _ids(session, sig_id))
+    values = _values(replace(action, number=number), parties, _ids(session, sig_id))
     values["source"] = _source_in(sig_id, source) if source else None
     action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
-    _write_co_owners(session, action_id, action, who)
-    return all_actions(session, sig_id, who=who, number=number)[0]
+    _write_co_owners(session, action_id, action, parties)
+    return all_actions(session, sig_id, who=parties, number=number)[0]
 
 
 def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
@@ -167,15 +169,15 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
         InvalidInputError: Its owner or a linked record is unknown.
         StaleVersionError: It was changed after it was read.
     """
-    who = directory(session, sig_id)
-    values = _values(action, who, _ids(session, sig_id))
+    parties = directory(session, sig_id)
+    values = _values(action, parties, _ids(session, sig_id))
     stale = (
         f"Someone else has just changed {action.ref}, so your change wasn't saved. "
         f"Check it with /action show {action.ref} and try again."
     )
     update_versioned(session, ActionItemRow, action, stale=stale, **values)
-    _write_co_owners(session, action.id, action, who)
-    return all_actions(session, sig_id, who=who, id=action.id)[0]
+    _write_co_owners(session, action.id, action, parties)
+    return all_actions(session, sig_id, who=parties, id=action.id)[0]
 
 
 def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:
@@ -184,35 +186,35 @@ def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:
     Raises:
         InvalidInputError: An owner or a linked record is unknown.
     """
-    who, ids = directory(session, sig_id), _ids(session, sig_id)
+    parties, ids = directory(session, sig_id), _ids(session, sig_id)
     ids_by_number = pairs(
         session, ActionItemRow.number, ActionItemRow.id, sig_id=sig_id
     )
     for action in changed:
-        values = _values(action, who, ids)
+        values = _values(action, parties, ids)
         if action_id := ids_by_number.get(action.number):
             revise_rows(session, ActionItemRow, values, id=action_id)
         else:
             action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
-        _write_co_owners(session, action_id, action, who)
+        _write_co_owners(session, action_id, action, parties)
 
 
 def _ids(session: Session, sig_id: int) -> _Ids:
     meetings = meeting_ids(session, sig_id)
-    points = column(session, AgendaItemRow.id, meeting_id=meetings.values())
+    item_ids = column(session, AgendaItemRow.id, meeting_id=meetings.values())
     return {
         "meeting": meetings,
         "decision": decision_ids(session, sig_id),
         "practice": practice_ids(session, sig_id),
         "section": section_ids(session, sig_id),
-        "agenda_item": {each: each for each in points},
+        "agenda_item": {id_: id_ for id_ in item_ids},
     }
 
 
-def _values(action: ActionItem, who: Directory, ids: _Ids) -> dict[str, Any]:
+def _values(action: ActionItem, parties: Directory, ids: _Ids) -> dict[str, Any]:
     values = values_of(action, ActionItemRow)
-    values["owner_person_id"], values["owner_cluster_id"] = who.ids_of(action.owner)
-    values["said_by_id"], _ = who.find(action.said_by)
+    values["owner_person_id"], values["owner_cluster_id"] = parties.ids_of(action.owner)
+    values["said_by_id"], _ = parties.find(action.said_by)
     for name, reference in action.links.items():
         if getattr(action, name) not in ids[name]:
             raise InvalidInputError({name: f"There is no {name} {reference}."})
@@ -221,11 +223,11 @@ def _values(action: ActionItem, who: Directory, ids: _Ids) -> dict[str, Any]:
 
 
 def _write_co_owners(
-    session: Session, action_id: int, action: ActionItem, who: Directory
+    session: Session, action_id: int, action: ActionItem, parties: Directory
 ) -> None:
     delete_rows(session, ActionCoOwnerRow, action_id=action_id)
     for position, key in enumerate(action.co_owners):
-        person_id, cluster_id = who.ids_of(key)
+        person_id, cluster_id = parties.ids_of(key)
         link = {"person_id": person_id, "cluster_id": cluster_id, "position": position}
         insert_row(session, ActionCoOwnerRow, action_id=action_id, **link)
 

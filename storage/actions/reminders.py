@@ -54,8 +54,8 @@ def plan(
     mark as missed. A missed row is revived if it has a new delivery window.
     """
     planned = pending_rows(session, sig_id, [kind], about)
-    going = (row for row in planned if row.not_after is None or row.not_after >= now)
-    return diff(session, wanted, going, change=_changes, now=now)
+    live = (row for row in planned if row.not_after is None or row.not_after >= now)
+    return diff(session, wanted, live, change=_changes, now=now)
 
 
 def sent(
@@ -98,12 +98,12 @@ def _changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[st
         "due_at": wanted.due_at,
         "not_after": wanted.not_after,
     }
-    again = values | {"state": MessageState.PENDING, "reason": None, "retry_at": None}
+    revived = values | {"state": MessageState.PENDING, "reason": None, "retry_at": None}
     if row.state is MessageState.CANCELLED:
-        return again if min(row.due_at, wanted.due_at) > now else {}
+        return revived if min(row.due_at, wanted.due_at) > now else {}
     if row.state is MessageState.MISSED:
-        is_of_use = wanted.not_after is not None and wanted.not_after > now
-        return again if is_of_use and row.not_after != wanted.not_after else {}
+        is_useful = wanted.not_after is not None and wanted.not_after > now
+        return revived if is_useful and row.not_after != wanted.not_after else {}
     if row.state is not MessageState.PENDING:
         return {}
     return {name: new for name, new in values.items() if getattr(row, name) != new}

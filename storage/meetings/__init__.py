@@ -59,7 +59,7 @@ def all_meetings(
         record_of(
             Meeting,
             row,
-            agenda=tuple(_item(each, who) for each in items[row.id]),
+            agenda=tuple(_item(item, who) for item in items[row.id]),
             decisions=decisions[row.id],
             attendance=_to_attendance(attendance[row.id], who),
         )
@@ -78,7 +78,7 @@ def between(
     """Return the meetings that start between two moments."""
     later = {"sig_id": sig_id, "starts_at": After(after)}
     starts = pairs(session, MeetingRow.id, MeetingRow.starts_at, **later)
-    return all_meetings(session, sig_id, id=[e for e in starts if starts[e] <= until])
+    return all_meetings(session, sig_id, id=[n for n in starts if starts[n] <= until])
 
 
 def last(session: Session, sig_id: int) -> Meeting | None:
@@ -112,20 +112,22 @@ def save(
         InvalidInputError: A meeting refers to an unknown person, cluster or record.
     """
     changed = list(changed)
-    who, practices = directory(session, sig_id), practice_ids(session, sig_id)
+    parties, practices = directory(session, sig_id), practice_ids(session, sig_id)
     networks = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
     # These fields are not in the exchange format.
     local_fields = {"series_id", "thread_channel_id", "thread_ts", "minutes_waived"}
-    values = [values_of(each, MeetingRow, leave=local_fields) for each in changed]
+    values = [values_of(m, MeetingRow, leave=local_fields) for m in changed]
     rows = write_numbered(session, MeetingRow, sig_id, values)
-    held: list[tuple[Decision, int | None, int]] = []
-    for each in changed:
-        meeting = replace(each, id=rows[each.number].id)
-        write_agenda(session, meeting, who=who, practices=practices, networks=networks)
-        write_attendance(session, meeting, who=who)
-        held += [(e, meeting.id, at) for at, e in enumerate(meeting.decisions)]
+    in_meetings: list[tuple[Decision, int | None, int]] = []
+    for entry in changed:
+        meeting = replace(entry, id=rows[entry.number].id)
+        write_agenda(
+            session, meeting, who=parties, practices=practices, networks=networks
+        )
+        write_attendance(session, meeting, who=parties)
+        in_meetings += [(d, meeting.id, at) for at, d in enumerate(meeting.decisions)]
     # Decisions outside meetings are ordered by number.
-    write_decisions(session, sig_id, [*held, *((each, None, 0) for each in outside)])
+    write_decisions(session, sig_id, [*in_meetings, *((d, None, 0) for d in outside)])
 
 
 def decision_ids(session: Session, sig_id: int) -> dict[int, int]:
@@ -143,25 +145,25 @@ def practice_ids(session: Session, sig_id: int) -> dict[int, int]:
     return pairs(session, PracticeRow.number, PracticeRow.id, sig_id=sig_id)
 
 
-def _item(row: Row, who: Directory) -> AgendaItem:
-    presenter = who.key_of(row.presenter_person_id, row.presenter_cluster_id)
+def _item(row: Row, parties: Directory) -> AgendaItem:
+    presenter = parties.key_of(row.presenter_person_id, row.presenter_cluster_id)
     return record_of(AgendaItem, row, presenter=presenter)
 
 
 def decisions_outside(session: Session, sig_id: int) -> tuple[Decision, ...]:
     """Return the decisions that were taken outside of meetings, by number."""
     decisions = DECISIONS.all(session, sig_id=sig_id, meeting_id=None)
-    return tuple(sorted(decisions, key=lambda each: each.number))
+    return tuple(sorted(decisions, key=lambda decision: decision.number))
 
 
-def _to_attendance(rows: Sequence[Row], who: Directory) -> Attendance:
+def _to_attendance(rows: Sequence[Row], parties: Directory) -> Attendance:
     def keys(state: str, *, external: bool) -> tuple[str, ...]:
-        found = (
-            who.key_of(row.person_id, row.cluster_id)
+        row_keys = (
+            parties.key_of(row.person_id, row.cluster_id)
             for row in rows
             if row.state == state and (row.person_id is not None) == external
         )
-        return tuple(key for key in found if key)
+        return tuple(key for key in row_keys if key)
 
     return Attendance(
         present=keys("present", external=False),
@@ -201,8 +203,8 @@ def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
         NotFoundError: The group has no such meeting.
         StaleVersionError: It was changed after it was read.
     """
-    same = {"sig_id": sig_id, "number": meeting.number, "version": meeting.version}
-    if revise_rows(session, MeetingRow, values_of(meeting, MeetingRow), **same):
+    where = {"sig_id": sig_id, "number": meeting.number, "version": meeting.version}
+    if revise_rows(session, MeetingRow, values_of(meeting, MeetingRow), **where):
         return replace(meeting, version=meeting.version + 1)
     if find(session, sig_id, meeting.number) is None:
         raise NotFoundError(f"There's no meeting {meeting.ref} in this group.")

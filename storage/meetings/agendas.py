@@ -69,9 +69,9 @@ def reorder(
     Raises:
         StaleVersionError: One of the items was changed after it was read.
     """
-    places = {each.id: each.position for each in before}
+    positions = {item.id: item.position for item in before}
     for item in after:
-        if places.get(item.id) != item.position:
+        if positions.get(item.id) != item.position:
             update_versioned(
                 session, AgendaItemRow, item, stale=_STALE, position=item.position
             )
@@ -87,9 +87,9 @@ def number_of(session: Session, sig_id: int, item_id: int) -> int:
 
 
 def _values(
-    session: Session, sig_id: int, item: AgendaItem, who: Directory
+    session: Session, sig_id: int, item: AgendaItem, parties: Directory
 ) -> dict[str, Any]:
-    person_id, cluster_id = who.find(item.presenter)
+    person_id, cluster_id = parties.find(item.presenter)
     practices = practice_ids(session, sig_id)
     if item.practice is not None and item.practice not in practices:
         message = f"There's no practice P-{item.practice} in this group."

@@ -17,8 +17,8 @@ def save(
     Raises:
         InvalidInputError: It refers to an unknown person or cluster.
     """
-    who = directory(session, sig_id)
+    parties = directory(session, sig_id)
     delete_rows(session, AttendanceRow, meeting_id=meeting_id)
-    for (person_id, cluster_id), values in attendance_values(attendance, who):
+    for (person_id, cluster_id), values in attendance_values(attendance, parties):
         values |= {"person_id": person_id, "cluster_id": cluster_id}
         insert_row(session, AttendanceRow, meeting_id=meeting_id, **values)

@@ -49,14 +49,14 @@ def changed_at(session: Session, sig_id: int) -> dict[int, datetime]:
     Proposed agenda items are not counted.
     """
     item = AgendaItemRow
-    is_on_it = sa.and_(
+    is_on_agenda = sa.and_(
         col(item.meeting_id) == MeetingRow.id,
         col(item.state) != AgendaState.PROPOSED,
     )
     agenda = sa.func.coalesce(sa.func.max(item.updated_at), MeetingRow.updated_at)
     query = (
         select(MeetingRow.id, MeetingRow.updated_at, agenda)
-        .join(item, is_on_it, isouter=True)
+        .join(item, is_on_agenda, isouter=True)
         .where(MeetingRow.sig_id == sig_id)
         .group_by(col(MeetingRow.id), col(MeetingRow.updated_at))
     )
@@ -68,35 +68,35 @@ def guests(session: Session, sig_id: int) -> tuple[EmailRecipient, ...]:
     where = {"sig_id": sig_id, "role": Role.EXTERNAL, "email": Not("")}
     addresses = pairs(session, MembershipRow.person_id, MembershipRow.email, **where)
     return tuple(
-        EmailRecipient(member=each, email=addresses[each.person.id])
-        for each in members.roster(session, sig_id)
-        if each.person.id in addresses
-        and each.person.user_id is None
-        and each.person.state is PersonState.ACTIVE
+        EmailRecipient(member=member, email=addresses[member.person.id])
+        for member in members.roster(session, sig_id)
+        if member.person.id in addresses
+        and member.person.user_id is None
+        and member.person.state is PersonState.ACTIVE
     )
 
 
 def email_recipients(session: Session, sig_id: int) -> tuple[EmailRecipient, ...]:
     """Return everyone invited by email: guests, and people who opted in."""
     agreed = {
-        person_id: EmailRecipient(member=each.member, email=each.address)
-        for person_id, each in mailboxes.of_group(session, sig_id).items()
-        if each.agreed_at
+        person_id: EmailRecipient(member=box.member, email=box.address)
+        for person_id, box in mailboxes.of_group(session, sig_id).items()
+        if box.agreed_at
     }
-    invited = {each.member.person.id: each for each in guests(session, sig_id)}
+    invited = {guest.member.person.id: guest for guest in guests(session, sig_id)}
     return tuple((invited | agreed).values())
 
 
 def set_email(session: Session, sig_id: int, person_id: int, email: str) -> None:
     """Store a member's email address."""
-    theirs = {"sig_id": sig_id, "person_id": person_id}
-    update_rows(session, MembershipRow, {"email": email}, **theirs)
+    owner = {"sig_id": sig_id, "person_id": person_id}
+    update_rows(session, MembershipRow, {"email": email}, **owner)
 
 
 def revive(session: Session, key: str, *, due: datetime) -> None:
     """Revive a message that was cancelled as obsolete."""
-    again = {"state": MessageState.PENDING, "reason": None, "due_at": due}
-    update_rows(session, OutboxRow, again, key=key, state=MessageState.CANCELLED)
+    pending = {"state": MessageState.PENDING, "reason": None, "due_at": due}
+    update_rows(session, OutboxRow, pending, key=key, state=MessageState.CANCELLED)
 
 
 def recipients(
@@ -112,8 +112,8 @@ def recipients(
 
 def token_of(session: Session, sig_id: int, person_id: int) -> str | None:
     """Return the hash of a person's feed secret, if they have one."""
-    theirs = {"sig_id": sig_id, "person_id": person_id}
-    return next(iter(column(session, CalendarFeedRow.token_sha256, **theirs)), None)
+    owner = {"sig_id": sig_id, "person_id": person_id}
+    return next(iter(column(session, CalendarFeedRow.token_sha256, **owner)), None)
 
 
 def replace(
@@ -124,10 +124,10 @@ def replace(
     Returns:
         False if the stored hash is no longer ``seen``.
     """
-    theirs, new = {"sig_id": sig_id, "person_id": person_id}, {"token_sha256": token}
+    owner, new = {"sig_id": sig_id, "person_id": person_id}, {"token_sha256": token}
     if seen is None:
-        return insert_new(session, CalendarFeedRow, **theirs, **new)
-    return update_rows(session, CalendarFeedRow, new, token_sha256=seen, **theirs)
+        return insert_new(session, CalendarFeedRow, **owner, **new)
+    return update_rows(session, CalendarFeedRow, new, token_sha256=seen, **owner)
 
 
 def remove(session: Session, sig_id: int, person_id: int) -> bool:

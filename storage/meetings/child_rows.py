@@ -22,12 +22,12 @@ R = TypeVar("R", MeetingRow, DecisionRow, RecommendationRow)
 
 
 def write_numbered(
-    session: Session, table: type[R], sig_id: int, said: Iterable[dict[str, Any]]
+    session: Session, table: type[R], sig_id: int, records: Iterable[dict[str, Any]]
 ) -> dict[int, R]:
     """Insert or update rows by number, and return all the group's rows by number."""
-    same = select(table).where(table.sig_id == sig_id)
-    rows = {row.number: row for row in session.exec(same)}
-    for values in said:
+    query = select(table).where(table.sig_id == sig_id)
+    rows = {row.number: row for row in session.exec(query)}
+    for values in records:
         if row := rows.get(values["number"]):
             row.sqlmodel_update(values | {"version": row.version + 1})
         else:
@@ -52,15 +52,15 @@ def write_agenda(
     Raises:
         InvalidInputError: An item refers to an unknown person, cluster or record.
     """
-    same = select(AgendaItemRow).where(AgendaItemRow.meeting_id == meeting.id)
-    by_id = {row.id: row for row in session.exec(same)}
-    placed = _with_rows(meeting.agenda, by_id)
-    kept = {row.id for _, row in placed if row is not None}
+    query = select(AgendaItemRow).where(AgendaItemRow.meeting_id == meeting.id)
+    by_id = {row.id: row for row in session.exec(query)}
+    paired = _with_rows(meeting.agenda, by_id)
+    kept = {row.id for _, row in paired if row is not None}
     for row_id, surplus in by_id.items():
         if row_id not in kept:
             session.delete(surplus)
-    for item, row in placed:
-        values = _values(item, row, who=who)
+    for item, row in paired:
+        values = _values(item, row, parties=who)
         values["practice_id"] = _lookup(practices, item.practice, "practice P-{}")
         values["network_id"] = _lookup(networks, item.network, "network {}")
         if row is None:
@@ -77,26 +77,26 @@ def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> N
 
     Rows of people who are no longer known are kept, as the input cannot name them.
     """
-    same = select(AttendanceRow).where(AttendanceRow.meeting_id == meeting.id)
-    left = {
+    query = select(AttendanceRow).where(AttendanceRow.meeting_id == meeting.id)
+    remaining = {
         (row.person_id, row.cluster_id): row
-        for row in session.exec(same)
+        for row in session.exec(query)
         if who.key_of(row.person_id, row.cluster_id)
     }
     for (person_id, cluster_id), values in attendance_values(meeting.attendance, who):
-        row = left.pop((person_id, cluster_id), None)
+        row = remaining.pop((person_id, cluster_id), None)
         if row is None:
             values |= {"person_id": person_id, "cluster_id": cluster_id}
             session.add(AttendanceRow(meeting_id=meeting.id, **values))
         else:
             row.sqlmodel_update(values)
-    for row in left.values():
+    for row in remaining.values():
         session.delete(row)
     session.flush()
 
 
 def write_decisions(
-    session: Session, sig_id: int, held: Sequence[tuple[Decision, int | None, int]]
+    session: Session, sig_id: int, entries: Sequence[tuple[Decision, int | None, int]]
 ) -> None:
     """Write decisions by number, each with its meeting id and position.
 
@@ -105,10 +105,10 @@ def write_decisions(
     """
     values = (
         decision_values(decision) | {"meeting_id": meeting_id, "position": position}
-        for decision, meeting_id, position in held
+        for decision, meeting_id, position in entries
     )
     rows = write_numbered(session, DecisionRow, sig_id, values)
-    for decision, *_ in held:
+    for decision, *_ in entries:
         old = decision.supersedes
         if old is not None and old not in rows:
             raise InvalidInputError({"supersedes": f"There is no decision D-{old}."})
@@ -120,41 +120,41 @@ def _with_rows(
     items: Sequence[AgendaItem], by_id: Mapping[int, AgendaItemRow]
 ) -> list[tuple[AgendaItem, AgendaItemRow | None]]:
     """Pair each agenda item with its existing row, if any."""
-    meant = {item.id for item in items}
+    claimed = {item.id for item in items}
     free: defaultdict[int, list[AgendaItemRow]] = defaultdict(list)
     for row_id in sorted(by_id, reverse=True):
-        if row_id not in meant:
+        if row_id not in claimed:
             free[by_id[row_id].position].append(by_id[row_id])
-    placed = []
+    paired = []
     for item in items:
         row = by_id.get(item.id)
         if not item.id and free[item.position]:
             row = free[item.position].pop()
-        placed.append((item, row))
-    return placed
+        paired.append((item, row))
+    return paired
 
 
 def _values(
-    item: AgendaItem, row: AgendaItemRow | None, *, who: Directory
+    item: AgendaItem, row: AgendaItemRow | None, *, parties: Directory
 ) -> dict[str, Any]:
-    person_id, cluster_id = who.ids_of(item.presenter)
+    person_id, cluster_id = parties.ids_of(item.presenter)
     if row is not None and item.presenter is None:
         before = row.presenter_person_id, row.presenter_cluster_id
-        if who.key_of(*before) is None:  # a presenter that a file cannot name
+        if parties.key_of(*before) is None:  # a presenter that a file cannot name
             person_id, cluster_id = before
     values = values_of(item, AgendaItemRow, leave={"proposed_by", "carried_from_id"})
     links = {"presenter_person_id": person_id, "presenter_cluster_id": cluster_id}
     return values | links
 
 
-def _lookup(ids: Mapping[Any, int], key: Any, shown: str) -> int | None:
+def _lookup(ids: Mapping[Any, int], key: Any, label: str) -> int | None:
     if key is not None and key not in ids:
-        raise InvalidInputError({"agenda": f"There is no {shown.format(key)}."})
+        raise InvalidInputError({"agenda": f"There is no {label.format(key)}."})
     return ids.get(key)
 
 
 def attendance_values(
-    attendance: Attendance, who: Directory
+    attendance: Attendance, parties: Directory
 ) -> Iterator[tuple[tuple[int | None, int | None], dict[str, Any]]]:
     """Yield each attendee's person and cluster ids with their row values."""
     lists = (
@@ -165,7 +165,7 @@ def attendance_values(
     )
     for state, keys in lists:
         for position, key in enumerate(keys):
-            yield who.ids_of(key), {"state": state, "position": position}
+            yield parties.ids_of(key), {"state": state, "position": position}
 
 
 def decision_values(

@@ -43,7 +43,7 @@ def _load(session: Session, **where: Any) -> tuple[RecordedDecision, ...]:
             RecordedDecision,
             row,
             decision=to_decision(row),
-            superseded_by=min((e.number for e in later[row.id]), default=None),
+            superseded_by=min((d.number for d in later[row.id]), default=None),
             ballots=ballots[row.id],
         )
         for row in rows
@@ -81,9 +81,9 @@ def add(
 ) -> RecordedDecision:
     """Store a new decision with the group's next number."""
     number = next_number(session, sig_id, RecordKind.DECISION)
-    place = {"sig_id": sig_id, "meeting_id": meeting_id}
-    last = max(column(session, DecisionRow.position, **place), default=-1)
-    values = decision_values(replace(decision, number=number), leave=()) | place
+    scope = {"sig_id": sig_id, "meeting_id": meeting_id}
+    last = max(column(session, DecisionRow.position, **scope), default=-1)
+    values = decision_values(replace(decision, number=number), leave=()) | scope
     values["supersedes_id"] = _id_of(session, sig_id, decision.supersedes)
     insert_row(session, DecisionRow, position=last + 1, source=source, **values)
     return find(session, sig_id, number)

@@ -115,13 +115,13 @@ def occasions(
     With ``lock``, a meeting that another transaction is changing is skipped. That
     transaction plans for it, so no one plans from outdated data.
     """
-    which: dict[str, Any] = {"starts_at": After(now - ASKED_FOR - _LONG)}
+    where: dict[str, Any] = {"starts_at": After(now - ASKED_FOR - _LONG)}
     if numbers is not None:
-        which = {"number": numbers}
+        where = {"number": numbers}
     if lock:
-        ids = column(session, MeetingRow.id, sig_id=sig_id, **which)
+        ids = column(session, MeetingRow.id, sig_id=sig_id, **where)
         free = select(MeetingRow.id).where(col(MeetingRow.id).in_(ids))
-        which = {"id": session.exec(free.with_for_update(skip_locked=True)).all()}
+        where = {"id": session.exec(free.with_for_update(skip_locked=True)).all()}
     return tuple(
         record_of(
             ReminderMeeting,
@@ -129,5 +129,5 @@ def occasions(
             ends_at=row.starts_at + timedelta(minutes=row.duration_minutes),
             ladder=DEFAULT_LEAD_TIMES if row.ladder is None else tuple(row.ladder),
         )
-        for row in _MEETINGS.rows(session, sig_id=sig_id, **which)
+        for row in _MEETINGS.rows(session, sig_id=sig_id, **where)
     )

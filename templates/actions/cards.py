@@ -48,7 +48,7 @@ _LISTS = {
 
 def detail_card(details: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
-    shown, action = details.shown, details.shown.action
+    view, action = details.shown, details.shown.action
     first = (
         [formatting.DONE, formatting.SNOOZE]
         if details.may_work and action.is_open
@@ -56,11 +56,11 @@ def detail_card(details: ActionDetails) -> Post:
     )
     first += [formatting.TAKE] if action.needs_owner else []
     return Post.of(
-        "\n".join(filter(None, _facts(shown, details.today))),
+        "\n".join(filter(None, _facts(view, details.today))),
         mrkdwn(truncate(action.detail, _DETAIL)),
         "\n↳ ".join(_origins(details)),
-        formatting.row(shown, *first),
-        formatting.row(shown, *formatting.SECONDARY_BUTTONS[action.status])
+        formatting.row(view, *first),
+        formatting.row(view, *formatting.SECONDARY_BUTTONS[action.status])
         if details.may_work
         else None,
         text=f"{action.ref} ({formatting.state(action)}): {_title(action.title)}",
@@ -96,9 +96,9 @@ def _owner_line(view: ActionView) -> str:
             if view.action.is_open
             else "No owner was assigned."
         )
-    helpers = formatting.co_owners(view)
-    with_help = f", with {helpers}" if helpers else ""
-    return f"Owner: {formatting.owner(view)}{with_help}."
+    names = formatting.co_owners(view)
+    suffix = f", with {names}" if names else ""
+    return f"Owner: {formatting.owner(view)}{suffix}."
 
 
 def _due_line(action: ActionItem, today: date) -> str:
@@ -142,12 +142,10 @@ def ask_which_action(word: str) -> Post:
 
 def with_actions(post: Post, records: RelatedRecords) -> Post:
     """Append the related decisions and action items to a record's card."""
-    decided = [
-        f"*{each.ref}* {_title(each.decision.text)}" for each in records.decisions
-    ]
+    decided = [f"*{d.ref}* {_title(d.decision.text)}" for d in records.decisions]
     parts = {
         "*Decisions*": decided,
-        "*Actions*": [_line(each, records) for each in records.actions],
+        "*Actions*": [_line(view, records) for view in records.actions],
     }
     texts = [
         "\n".join([heading, *truncate_list(lines, _MAX_ROWS, "• and {} more")])
@@ -163,15 +161,15 @@ def with_actions(post: Post, records: RelatedRecords) -> Post:
 def _line(view: ActionView, records: RelatedRecords) -> str:
     text = formatting.line(view, records.today).replace("\n", " · ")
     number = view.action.decision
-    named = {each.decision.number for each in records.decisions}
+    numbers = {d.decision.number for d in records.decisions}
     by = (
         f" · from {label(RecordKind.DECISION, number)}"
-        if number in named and number
+        if number in numbers and number
         else ""
     )
-    point = records.points.get(view.action.agenda_item or 0)
-    about = f" · under _{_title(point)}_" if point else ""
-    return f"• {text}{by}{about}"
+    item_title = records.points.get(view.action.agenda_item or 0)
+    under = f" · under _{_title(item_title)}_" if item_title else ""
+    return f"• {text}{by}{under}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,19 +194,19 @@ def listing(found: ActionList, *, offset: int = 0) -> Post:
         return paragraph(f"{title}: none. {hint}")
     page, rows = pagination.ListPage(found.found, offset), []
     text = f"*{title}: {total}*{page.shown}"
-    is_alone = found.chosen.is_mine and all(len(e.people) == 1 for e in found.found)
-    for each in page.entries:
-        line = formatting.line(each, found.today, with_owner=not is_alone)
-        rows.append(section(line, formatting.button(formatting.SHOW, each)))
-    turning = page.buttons("action", partial(_page_value, found))
-    return Post.of(text + _warnings(found.work), rows, turning, text=text)
+    is_alone = found.chosen.is_mine and all(len(v.people) == 1 for v in found.found)
+    for view in page.entries:
+        line = formatting.line(view, found.today, with_owner=not is_alone)
+        rows.append(section(line, formatting.button(formatting.SHOW, view)))
+    paging = page.buttons("action", partial(_page_value, found))
+    return Post.of(text + _warnings(found.work), rows, paging, text=text)
 
 
 def _heading(action_list: ActionList) -> str:
-    chosen = action_list.chosen
-    title = "Your actions" if chosen.is_mine else _LISTS[chosen.which]
-    if chosen.meeting is not None:
-        title += f" from {label(RecordKind.MEETING, chosen.meeting)}"
+    filters = action_list.chosen
+    title = "Your actions" if filters.is_mine else _LISTS[filters.which]
+    if filters.meeting is not None:
+        title += f" from {label(RecordKind.MEETING, filters.meeting)}"
     if action_list.cluster:
         title += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
     return title
@@ -225,12 +223,12 @@ def _warnings(actions: OpenActions) -> str:
 
 
 def _page_value(action_list: ActionList, offset: int) -> str:
-    typed, is_mine = (
+    text, is_mine = (
         truncate(action_list.chosen.typed, _TYPED),
         action_list.chosen.is_mine,
     )
     return forms.pack_metadata(
-        {"g": action_list.sig_id, "f": typed, "m": is_mine, "o": offset}
+        {"g": action_list.sig_id, "f": text, "m": is_mine, "o": offset}
     )
 
 
@@ -241,7 +239,7 @@ def read_page(value: str) -> ActionListPage:
         ValueError: The value is malformed.
     """
     payload = read_value(value)
-    chosen = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
+    filters = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
     return ActionListPage(
-        sig_id=int(payload["g"]), chosen=chosen, offset=int(payload.get("o", 0))
+        sig_id=int(payload["g"]), chosen=filters, offset=int(payload.get("o", 0))
     )

@@ -24,93 +24,87 @@ _CHANGED = {
 }
 
 
-def changed(worked: ActionResult) -> Post:
+def changed(result: ActionResult) -> Post:
     """Confirm the new status with an undo button, or say who had already set it."""
-    action = worked.shown.action
-    if worked.is_new:
+    action = result.shown.action
+    if result.is_new:
         text = _CHANGED[action.status].format(action.ref)
-        return _confirmation(worked, text, may_undo=not action.is_open)
-    by = f"<@{worked.by_user_id}>" if worked.by_user_id else mrkdwn(worked.by)
-    by = "you" if worked.by == "you" else by
+        return _confirmation(result, text, may_undo=not action.is_open)
+    by = f"<@{result.by_user_id}>" if result.by_user_id else mrkdwn(result.by)
+    by = "you" if result.by == "you" else by
     text = f"{action.ref} {_UNCHANGED[action.status]}" + (f" by {by}" if by else "")
     if action.status is ActionStatus.DONE and action.done_on:
         text += f" on {long_date(action.done_on)}"
-    return _confirmation(worked, f"{text}.")
+    return _confirmation(result, f"{text}.")
 
 
-def assigned(worked: ActionResult) -> Post:
+def assigned(result: ActionResult) -> Post:
     """Confirm the new owner."""
-    ref, owner = worked.shown.action.ref, formatting.owner(worked.shown)
-    when = "now" if worked.is_new else "already"
-    return _confirmation(worked, f"{ref} is {when} assigned to {owner}.")
+    ref, owner = result.shown.action.ref, formatting.owner(result.shown)
+    when = "now" if result.is_new else "already"
+    return _confirmation(result, f"{ref} is {when} assigned to {owner}.")
 
 
-def taken(worked: ActionResult) -> Post:
+def taken(result: ActionResult) -> Post:
     """Confirm that the caller now owns the action."""
     return _confirmation(
-        worked, f"{worked.shown.action.ref} is now assigned to you. Thank you!"
+        result, f"{result.shown.action.ref} is now assigned to you. Thank you!"
     )
 
 
-def due_date_changed(worked: ActionResult) -> Post:
+def due_date_changed(result: ActionResult) -> Post:
     """Confirm the new due date."""
-    action, when = worked.shown.action, "now" if worked.is_new else "already"
-    said = f"is {when} due {long_date(action.due_on)}" if action.due_on else ""
-    return _confirmation(worked, f"{action.ref} {said or 'has no due date'}.")
+    action, when = result.shown.action, "now" if result.is_new else "already"
+    phrase = f"is {when} due {long_date(action.due_on)}" if action.due_on else ""
+    return _confirmation(result, f"{action.ref} {phrase or 'has no due date'}.")
 
 
-def snoozed(worked: ActionResult) -> Post:
+def snoozed(result: ActionResult) -> Post:
     """Confirm how long reminders are snoozed."""
-    action = worked.shown.action
+    action = result.shown.action
     until = action.snoozed_until
     text = f"{action.ref} is no longer snoozed."
     if until is not None:
         text = f"Reminders for {action.ref} are snoozed until {long_date(until)}."
         if action.due_on == until:
             text += " That's also its due date."
-    return _confirmation(worked, text)
+    return _confirmation(result, text)
 
 
-def result_added(worked: ActionResult) -> Post:
+def result_added(result: ActionResult) -> Post:
     """Confirm that the result has been saved."""
     return _confirmation(
-        worked, f"The result has been added to {worked.shown.action.ref}."
+        result, f"The result has been added to {result.shown.action.ref}."
     )
 
 
-def linked(worked: ActionResult) -> Post:
+def linked(result: ActionResult) -> Post:
     """Confirm what the action is now linked to."""
-    action = worked.shown.action
+    action = result.shown.action
     refs = ", ".join(map(mrkdwn, action.links.values()))
     text = f"is now linked to {refs}" if refs else "is no longer linked to anything"
-    return _confirmation(worked, f"{action.ref} {text}.")
+    return _confirmation(result, f"{action.ref} {text}.")
 
 
-def _confirmation(worked: ActionResult, text: str, *, may_undo: bool = False) -> Post:
+def _confirmation(result: ActionResult, text: str, *, may_undo: bool = False) -> Post:
     """Build a confirmation from the sentence ``text``, the action and its buttons."""
-    shown = worked.shown
+    view = result.shown
     buttons = (
-        [formatting.button(formatting.REOPEN, shown, text="Undo")] if may_undo else []
+        [formatting.button(formatting.REOPEN, view, text="Undo")] if may_undo else []
     )
-    if (
-        buttons
-        and shown.action.status is ActionStatus.DONE
-        and not shown.action.evidence
-    ):
-        buttons.append(formatting.button(formatting.EVIDENCE, shown))
-    buttons.append(formatting.button(formatting.SHOW, shown))
-    return Post.of(
-        f"{text}\n{formatting.line(shown, worked.today)}", buttons, text=text
-    )
+    if buttons and view.action.status is ActionStatus.DONE and not view.action.evidence:
+        buttons.append(formatting.button(formatting.EVIDENCE, view))
+    buttons.append(formatting.button(formatting.SHOW, view))
+    return Post.of(f"{text}\n{formatting.line(view, result.today)}", buttons, text=text)
 
 
 def notice(notification: ActionNotification) -> Post:
     """Notify someone of a change to an action item that affects them."""
-    shown, action = notification.shown, notification.shown.action
+    view, action = notification.shown, notification.shown.action
     by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."
-    owner = formatting.owner(shown) or "no one"
+    owner = formatting.owner(view) or "no one"
     due = long_date(action.due_on) if action.due_on else "none"
     text = {
         ActionChange.DONE: f":white_check_mark: {by} marked *{action.ref}* as done.",
@@ -127,9 +121,14 @@ def notice(notification: ActionNotification) -> Post:
             f"{by} assigned *{action.ref}* to {owner}, a guest invited by your cluster."
         ),
     }.get(notification.verb, f"{by} updated *{action.ref}*.")
-    details = formatting.line(shown, notification.today)
-    is_over = notification.verb in {ActionChange.TAKEN_AWAY, ActionChange.SPONSORED}
-    rest = (
-        formatting.row(shown, formatting.SHOW) if is_over else formatting.buttons(shown)
+    details = formatting.line(view, notification.today)
+    is_view_only = notification.verb in {
+        ActionChange.TAKEN_AWAY,
+        ActionChange.SPONSORED,
+    }
+    buttons = (
+        formatting.row(view, formatting.SHOW)
+        if is_view_only
+        else formatting.buttons(view)
     )
-    return Post.of(f"{text}\n{details}", rest, text=f"{text} {title}")
+    return Post.of(f"{text}\n{details}", buttons, text=f"{text} {title}")

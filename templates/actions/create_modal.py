@@ -49,7 +49,7 @@ class PendingAction:
 
 
 def form(
-    offered: ActionFormOptions,
+    options: ActionFormOptions,
     *,
     source: str,
     group: int,
@@ -61,7 +61,7 @@ def form(
     ``problem`` (something to fix) and ``remark`` (a hint) are escaped mrkdwn, shown at
     the top.
     """
-    draft = offered.draft
+    draft = options.draft
     links = {name: value for name in _LINKS if (value := getattr(draft, name))}
     meta = {"n": source, "g": group, "l": links}
     linked = "A link to the original message will be saved with the action."
@@ -69,16 +69,16 @@ def form(
         problem and f":warning: {problem}",
         remark and forms.note(remark),
         draft.permalink and forms.note(linked),
-        _inputs(offered),
+        _inputs(options),
     )
     view = forms.modal(FORM, meta, content, title="New action item", submit="Create")
     return ExpandableModal(view, ActionItem)
 
 
-def _inputs(offered: ActionFormOptions) -> list[InputBlock]:
-    draft, title = offered.draft, truncate(offered.draft.title, MAX_TITLE)
+def _inputs(options: ActionFormOptions) -> list[InputBlock]:
+    draft, title = options.draft, truncate(options.draft.title, MAX_TITLE)
     hint = "Select one person, or assign it to a cluster instead."
-    helpers = UserMultiSelectElement(
+    co_owners = UserMultiSelectElement(
         action_id=forms.VALUE,
         initial_users=list(draft.co_owners) or None,
         max_selected_items=MAX_CO_OWNERS,
@@ -86,25 +86,25 @@ def _inputs(offered: ActionFormOptions) -> list[InputBlock]:
     return [
         forms.text("title", "Action", title, limit=MAX_TITLE, required=True),
         forms.user_select("owner", "Owner", draft.owner or None, hint=hint),
-        *cluster_menu(offered.clusters, draft.cluster, offers_all=True),
-        forms.field("co_owners", "Co-owners", helpers),
+        *cluster_menu(options.clusters, draft.cluster, offers_all=True),
+        forms.field("co_owners", "Co-owners", co_owners),
         forms.date_picker("due_on", "Due date", draft.due_on),
-        *_meeting(offered.meetings, draft),
+        *_meeting(options.meetings, draft),
         forms.text("detail", "Details", draft.detail, limit=MAX_DETAIL, lines=True),
     ]
 
 
 def read(view: Mapping[str, Any]) -> PendingAction:
     """Parse the submitted modal."""
-    meta, typed = forms.unpack_metadata(view), forms.read_values(view)
-    meeting = typed.get("meeting")
+    meta, values = forms.unpack_metadata(view), forms.read_values(view)
+    meeting = values.get("meeting")
     draft = ActionDraft(
-        title=str(typed.get("title") or ""),
-        detail=str(typed.get("detail") or ""),
-        owner=str(typed.get("owner") or ""),
-        co_owners=tuple(typed.get("co_owners") or ()),
-        cluster=str(typed["cluster"]) if typed.get("cluster") else None,
-        due_on=read_day(typed.get("due_on")),
+        title=str(values.get("title") or ""),
+        detail=str(values.get("detail") or ""),
+        owner=str(values.get("owner") or ""),
+        co_owners=tuple(values.get("co_owners") or ()),
+        cluster=str(values["cluster"]) if values.get("cluster") else None,
+        due_on=read_day(values.get("due_on")),
         meeting=int(str(meeting)) if meeting and meeting != NO_MEETING else None,
         **(meta.get("l") or {}),
     )
@@ -118,8 +118,8 @@ def _meeting(meetings: Sequence[Meeting], draft: ActionDraft) -> list[InputBlock
         str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
         for m in meetings
     }
-    chosen = str(draft.meeting) if draft.meeting is not None else NO_MEETING
-    return [forms.menu("meeting", "Related meeting", options, chosen)]
+    selected = str(draft.meeting) if draft.meeting is not None else NO_MEETING
+    return [forms.menu("meeting", "Related meeting", options, selected)]
 
 
 def problem_of(title: str, *, helpers: int) -> str:
@@ -144,41 +144,41 @@ def announcement(view: ActionView) -> Post:
     if view.action.is_open and not view.copies:
         names = [formatting.DONE, formatting.SNOOZE, *names]
         names += [] if view.owner else [formatting.TAKE]
-    return paragraph(text, *(formatting.button(each, view) for each in names))
+    return paragraph(text, *(formatting.button(name, view) for name in names))
 
 
 def confirmation(recorded: SavedAction) -> Post:
     """Confirm a new action item to its creator and point out a missing owner."""
-    shown = recorded.shown
+    view = recorded.shown
     if not recorded.is_new:
-        return paragraph(f"That's already been saved as {_summary(shown)}")
-    text = f"Saved as {_summary(shown)}"
-    if not shown.owner:
+        return paragraph(f"That's already been saved as {_summary(view)}")
+    text = f"Saved as {_summary(view)}"
+    if not view.owner:
         text += "\nAnyone can volunteer for it, or the chair can assign it."
     if recorded.told:
         text += "\nI've notified the cluster that invited this guest."
-    offers = () if shown.owner else (formatting.TAKE, formatting.ASSIGN)
-    return paragraph(text, *(formatting.button(each, shown) for each in offers))
+    action_ids = () if view.owner else (formatting.TAKE, formatting.ASSIGN)
+    return paragraph(text, *(formatting.button(name, view) for name in action_ids))
 
 
-def too_long(typed: str) -> Post:
+def too_long(raw_text: str) -> Post:
     """Return an over-long text to its author so that it is not lost."""
     text = (
         "That's too long for an action item, so I haven't saved it. Please describe "
         "the task in one sentence and keep the rest in a document. Here's what you "
         "wrote:"
     )
-    return Post.of(text, map(mrkdwn, split_for_sections(typed)[:_MOST_PIECES]))
+    return Post.of(text, map(mrkdwn, split_for_sections(raw_text)[:_MOST_PIECES]))
 
 
 def _summary(view: ActionView) -> str:
     action = view.action
-    who = formatting.owner(view)
-    owned = f"Owner: {who}." if who else ":warning: It needs an owner."
-    helped = formatting.co_owners(view)
-    helping = f" With {helped}." if helped else ""
+    owner = formatting.owner(view)
+    owner_text = f"Owner: {owner}." if owner else ":warning: It needs an owner."
+    co_owners = formatting.co_owners(view)
+    co_owner_text = f" With {co_owners}." if co_owners else ""
     due = f" Due {day(action.due_on)}." if action.due_on else ""
     is_new = action.status is ActionStatus.OPEN or view.copies
     state = "" if is_new else f" Status: {formatting.state(action)}."
     title = mrkdwn(truncate(action.title, _SHORT))
-    return f"*{formatting.ref(view)}* {title}\n{owned}{helping}{due}{state}"
+    return f"*{formatting.ref(view)}* {title}\n{owner_text}{co_owner_text}{due}{state}"

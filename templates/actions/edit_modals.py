@@ -52,9 +52,9 @@ def read_due(view: Mapping[str, Any]) -> dict[str, Any]:
 
 def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the snooze date and whether the due date moves with it."""
-    typed = forms.read_values(view)
-    moves_due = MOVES in (typed.get("due") or ())
-    return {"until": read_day(typed.get("until")), "moves_due": moves_due}
+    values = forms.read_values(view)
+    moves_due = MOVES in (values.get("due") or ())
+    return {"until": read_day(values.get("until")), "moves_due": moves_due}
 
 
 def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
@@ -64,27 +64,27 @@ def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
 
 def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the new owner: the person or the cluster, whichever was changed."""
-    typed, before = forms.read_values(view), forms.unpack_metadata(view).get("o")
-    user, cluster = typed.get("owner"), typed.get("cluster")
+    values, before = forms.read_values(view), forms.unpack_metadata(view).get("o")
+    user, cluster = values.get("owner"), values.get("cluster")
     if cluster and (not user or user == before):
         return {"cluster": cluster, **_opened_version(view)}
     return {"user_id": user, **_opened_version(view)}
 
 
-def read_day(chosen: object) -> date | None:
+def read_day(value: object) -> date | None:
     """Parse the value of a date picker."""
-    return date.fromisoformat(str(chosen)) if chosen else None
+    return date.fromisoformat(str(value)) if value else None
 
 
 def _modal(
-    callback_id: str, view: ActionView, *asked: Block, title: str, submit: str = "Save"
+    callback_id: str, view: ActionView, *inputs: Block, title: str, submit: str = "Save"
 ) -> View:
     """Return a modal whose metadata holds the action's number, version and owner."""
     action, owner = view.action, view.owner_user_id
     meta = {"g": view.sig_id, "a": action.number, "v": action.version, "o": owner}
     head = f"*{action.ref}* {mrkdwn(truncate(action.title, _TITLE))}"
     return forms.modal(
-        callback_id, meta, head, asked, title=title, submit=submit, close="Close"
+        callback_id, meta, head, inputs, title=title, submit=submit, close="Close"
     )
 
 
@@ -147,16 +147,16 @@ def assign(view: ActionView, clusters: Sequence[Cluster]) -> View:
 
 def cluster_menu(
     clusters: Sequence[Cluster],
-    chosen: str | None,
+    key: str | None,
     *,
     hint: str | None = None,
     offers_all: bool = False,
 ) -> list[InputBlock]:
     """Return the menu of clusters that can own an action, if there are any."""
-    names = {each.key: each.name for each in clusters}
+    names = {cluster.key: cluster.name for cluster in clusters}
     if names and offers_all:
         names = {ALL_CLUSTERS: "All clusters"} | names
-    selected = chosen if chosen in names else None
+    selected = key if key in names else None
     menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
     return [menu(names, selected)] if names else []
 
@@ -190,9 +190,9 @@ def link(details: ActionDetails) -> View:
         )
         fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
     if action.meeting and details.meeting and details.meeting.agenda:
-        titles = {str(each.id): each.title for each in details.meeting.agenda}
-        chosen = str(details.point.id) if details.point else None
-        fields.insert(1, forms.menu("point", "Agenda item", titles, chosen))
+        titles = {str(item.id): item.title for item in details.meeting.agenda}
+        selected = str(details.point.id) if details.point else None
+        fields.insert(1, forms.menu("point", "Agenda item", titles, selected))
     hint = "Enter its short name, as shown by /whitepaper."
     paper = forms.text(
         "section", "White paper section", action.section, limit=100, hint=hint

@@ -39,7 +39,7 @@ COLUMNS = (
 
 def export_files(action_list: ActionList, *, group: str) -> list[OutgoingFile]:
     """Return the CSV and JSON files."""
-    many = _count_label(action_list)
+    total = _count_label(action_list)
     contents = {
         "csv": table(action_list.found, action_list.today),
         "json": exchange(action_list.found),
@@ -47,9 +47,9 @@ def export_files(action_list: ActionList, *, group: str) -> list[OutgoingFile]:
     return [
         OutgoingFile(
             name=f"actions.{kind}",
-            title=f"{group}: {many}",
+            title=f"{group}: {total}",
             content=content,
-            description=f"{many} from {group}.",
+            description=f"{total} from {group}.",
         )
         for kind, content in contents.items()
     ]
@@ -57,7 +57,7 @@ def export_files(action_list: ActionList, *, group: str) -> list[OutgoingFile]:
 
 def table(views: Sequence[ActionView], today: date) -> bytes:
     """Return action items as CSV, escaped so that no cell is read as a formula."""
-    return to_csv(COLUMNS, *(map(cell, cells(e, today).values()) for e in views))
+    return to_csv(COLUMNS, *(map(cell, cells(v, today).values()) for v in views))
 
 
 def cells(view: ActionView, today: date) -> Mapping[str, str]:
@@ -92,7 +92,7 @@ def exchange(views: Sequence[ActionView]) -> bytes:
 
     People are identified by job title, as in everything that leaves the group.
     """
-    value = {"action_items": [_record(each) for each in views]}
+    value = {"action_items": [_record(view) for view in views]}
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
 
 
@@ -128,11 +128,11 @@ def _count_label(action_list: ActionList) -> str:
 
 def sending(action_list: ActionList) -> DeliveryMessages:
     """Return the progress and error messages for the export."""
-    many = _count_label(action_list)
+    total = _count_label(action_list)
     return DeliveryMessages(
-        coming=f"I'll send you {many} as CSV and JSON files in a direct message.",
-        making=f"Exporting {many}…",
-        done=f"Here's your export of {many}, as CSV and JSON.",
+        coming=f"I'll send you {total} as CSV and JSON files in a direct message.",
+        making=f"Exporting {total}…",
+        done=f"Here's your export of {total}, as CSV and JSON.",
         refused=f"{NO_PERMISSION} `files:write`.",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear here, run "
@@ -162,7 +162,7 @@ _ELSEWHERE = "use /action link to change what an action is linked to."
 _ONLY_NEW = (
     "To assign an action to all clusters, add a new row with “all” as the owner."
 )
-_STATES = {said: status for status, said in formatting.STATES.items()}
+_STATES = {label: status for status, label in formatting.STATES.items()}
 
 
 def is_export(data: bytes) -> bool:
@@ -181,8 +181,8 @@ def _json_to_csv(data: bytes) -> bytes:
     names = {column: _NAMES.get(column, _FIELDS.get(column)) for column in COLUMNS}
     rows = csv.writer(text)
     rows.writerow([column for column in COLUMNS if names[column]])
-    for each in decode(data)["action_items"]:
-        record = each | {"status": str(each.get("status")).replace("_", " ")}
+    for entry in decode(data)["action_items"]:
+        record = entry | {"status": str(entry.get("status")).replace("_", " ")}
         rows.writerow([cell(record.get(name)) for name in names.values() if name])
     return text.getvalue().encode()
 
@@ -203,14 +203,14 @@ def read(
     Raises:
         InvalidInputError: The file is not a table of action items.
     """
-    by_ref = {each.action.ref: each for each in views}
-    written = {name: cells(each, today) for name, each in by_ref.items()}
+    by_ref = {view.action.ref: view for view in views}
+    exported = {name: cells(view, today) for name, view in by_ref.items()}
     table = _json_to_csv(data) if _is_exchange(data) else data
-    rows = reimport.read(table, COLUMNS, written)
-    named = partial(_owner, parties=parties, owners=owners)
+    rows = reimport.read(table, COLUMNS, exported)
+    resolve = partial(_owner, parties=parties, owners=owners)
     changes, problems = [], []
     for row in rows:
-        values, row_problems = _values(row, named, today=today)
+        values, row_problems = _values(row, resolve, today=today)
         if row.is_old or not (values or row_problems):
             continue
         problems += row_problems
@@ -229,7 +229,7 @@ def read(
 
 
 def _values(
-    row: EditedRow, named: Callable[[str], str], *, today: date
+    row: EditedRow, resolve: Callable[[str], str], *, today: date
 ) -> tuple[Mapping[str, Any], list[FileProblem]]:
     """Return a row's new values and any problems with its cells."""
     values: dict[str, Any] = {}
@@ -240,7 +240,7 @@ def _values(
         if name is None or (name == "done_on" and not text):
             continue
         try:
-            values[name] = _value(name, text, named, today=today)
+            values[name] = _value(name, text, resolve, today=today)
             if name == "owner" and row.name and values[name] == ALL_CLUSTERS:
                 raise NotFoundError(_ONLY_NEW)
         except (ConvenorError, ValueError) as error:
@@ -255,14 +255,14 @@ def _owner(text: str, *, parties: Mapping[str, str], owners: OwnerKeys | None) -
     if owners and means_everyone(text):
         return ALL_CLUSTERS
     key = owners.find(text) if owners and text not in parties.values() else None
-    return key or find("cluster", text, [(e, e, key) for key, e in parties.items()])
+    return key or find("cluster", text, [(n, n, key) for key, n in parties.items()])
 
 
-def _value(name: str, text: str, named: Callable[[str], str], *, today: date) -> Any:
+def _value(name: str, text: str, resolve: Callable[[str], str], *, today: date) -> Any:
     if name == "owner":
-        return named(text) if text else None
+        return resolve(text) if text else None
     if name == "co_owners":
-        keys = tuple(named(each) for each in text.split("; ") if each)
+        keys = tuple(resolve(part) for part in text.split("; ") if part)
         if ALL_CLUSTERS in keys:
             raise NotFoundError(_ONLY_NEW)
         return keys
@@ -272,8 +272,8 @@ def _value(name: str, text: str, named: Callable[[str], str], *, today: date) ->
         return _STATES[text.lower()]
     if name in {"due_on", "snoozed_until"}:
         return parse_day(text, today=today, name=name) if text else None
-    typed = FormReader({name: dates.parse_partial(text) if name == "done_on" else text})
-    item = read_form(typed, ActionItem(number=0, title=""), name)
-    if typed.problems:
-        raise InvalidInputError(typed.problems)
+    form = FormReader({name: dates.parse_partial(text) if name == "done_on" else text})
+    item = read_form(form, ActionItem(number=0, title=""), name)
+    if form.problems:
+        raise InvalidInputError(form.problems)
     return getattr(item, name)

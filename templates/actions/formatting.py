@@ -18,7 +18,7 @@ _NAMES = 600
 _TIMES = {1: "once", 2: "twice"}
 NEEDS_OWNER = ":warning: needs an owner"
 NEEDS_DATE = ":warning: needs a due date"
-STATES = {each: each.replace("_", " ") for each in ActionStatus}
+STATES = {status: status.replace("_", " ") for status in ActionStatus}
 
 
 def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
@@ -27,10 +27,10 @@ def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
     facts = [owner(view)] if with_owner and view.owner else []
     facts += _open_facts(view, today) if action.is_open else [state(action)]
     if view.copies:
-        left = [each for each in view.copies if each.action.is_open]
-        facts[1:] = [due(left[0].action, today)] if left else []
-        if len(left) < len(view.copies) and left:
-            names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
+        remaining = [copy for copy in view.copies if copy.action.is_open]
+        facts[1:] = [due(remaining[0].action, today)] if remaining else []
+        if len(remaining) < len(view.copies) and remaining:
+            names = ", ".join(f"{mrkdwn(c.owner)} ({c.action.ref})" for c in remaining)
             facts.append(f"still open: {truncate(names, _NAMES)}")
     title = truncate(mrkdwn(truncate(action.title, _SHORT)), 2 * _SHORT)
     return f"*{ref(view)}* {title}\n{' · '.join(facts)}"
@@ -60,7 +60,7 @@ def _open_facts(view: ActionView, today: date) -> Iterator[str]:
 def owner(view: ActionView) -> str:
     """Return the owner as a mention if possible, otherwise as a job title or name."""
     if view.copies:
-        done = sum(not each.action.is_open for each in view.copies)
+        done = sum(not copy.action.is_open for copy in view.copies)
         return f"{len(view.copies)} clusters, {done} done"
     user = view.owner_user_id
     return f"<@{user}>" if user else mrkdwn(view.owner)
@@ -69,8 +69,8 @@ def owner(view: ActionView) -> str:
 def co_owners(view: ActionView) -> str:
     """Return the co-owners as mentions if possible, otherwise as titles or names."""
     users = view.helper_user_ids or (None,) * len(view.helpers)
-    named = zip(users, view.helpers, strict=True)
-    return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in named)
+    pairs = zip(users, view.helpers, strict=True)
+    return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in pairs)
 
 
 def state(action: ActionItem) -> str:
@@ -144,7 +144,7 @@ def button(action_id: str, view: ActionView, *, text: str = "") -> ButtonElement
 
 def row(view: ActionView, *action_ids: str) -> list[Block]:
     """Return a row of the given buttons."""
-    return messages.row(*(button(each, view) for each in action_ids))
+    return messages.row(*(button(name, view) for name in action_ids))
 
 
 def buttons(view: ActionView) -> list[Block]:
@@ -159,8 +159,8 @@ def buttons(view: ActionView) -> list[Block]:
 def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
     """Return each distinct task once, with a suffix that counts its owners."""
     groups: dict[object, list[ActionItem]] = {}
-    for each in actions:
-        groups.setdefault((each.title, each.meeting), []).append(each)
+    for action in actions:
+        groups.setdefault((action.title, action.meeting), []).append(action)
     return [
         (first, f" ({len(rest) + 1} owners)" if rest else "")
         for first, *rest in groups.values()

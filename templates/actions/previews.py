@@ -27,7 +27,7 @@ from templates.actions.create_modal import PendingAction
 from templates.actions.edit_modals import read_day
 from templates.common import forms
 from templates.common.messages import Post, info_modal, paragraph, read_value, row
-from templates.common.messages import button as made
+from templates.common.messages import button as make_button
 from templates.common.text import mrkdwn, truncate, utf16_length
 from templates.group.picker import group_modal
 from templates.meetings import day
@@ -35,7 +35,7 @@ from templates.meetings import day
 # One id per save button: Slack requires unique action ids within a block.
 SAVES = ("action_save", "action_save_second", "action_save_third")
 # One id per person or cluster that an ambiguous name could refer to.
-SAVES_FOR = tuple(f"action_save_for_{each}" for each in range(5))
+SAVES_FOR = tuple(f"action_save_for_{n}" for n in range(5))
 CHANGE = "action_save_changed"
 DISCARD = "action_save_not"
 _BUTTON = 75
@@ -87,7 +87,7 @@ def preview(proposal: ActionProposal, *, source: str, group: int) -> Post:
     if proposal.meeting is not None:
         title = mrkdwn(truncate(proposal.meeting.title, _SHORT))
         lines.append(f"*Meeting:* {proposal.meeting.ref}, {title}")
-    warnings = [f":warning: {each}" for each in _warnings(proposal)]
+    warnings = [f":warning: {text}" for text in _warnings(proposal)]
     return Post.of(
         "\n".join([*lines, *warnings]),
         forms.note(f"Today is {day(proposal.today)} in your time zone.")
@@ -107,7 +107,7 @@ def parse_button_value(value: str) -> PendingAction:
     draft = ActionDraft(
         title=str(payload["t"]),
         owner=str(payload.get("o") or ""),
-        co_owners=tuple(str(each) for each in payload.get("c") or ()),
+        co_owners=tuple(str(user_id) for user_id in payload.get("c") or ()),
         cluster=str(payload["k"]) if payload.get("k") else None,
         due_on=read_day(payload.get("u")),
         meeting=int(payload["m"]) if payload.get("m") else None,
@@ -139,9 +139,9 @@ def _owner_text(proposal: ActionProposal) -> str:
         return f"Who do you mean by “{mrkdwn(proposal.ambiguous.written)}”?"
     cluster = "every cluster" if draft.cluster == ALL_CLUSTERS else proposal.cluster
     owner = f"<@{draft.owner}>" if draft.owner else mrkdwn(cluster)
-    helpers = ", ".join(f"<@{each}>" for each in draft.co_owners if each)
-    helped = f", with {helpers}" if helpers else ""
-    return f"{owner}{helped}" if owner else "unassigned"
+    co_owners = ", ".join(f"<@{id_}>" for id_ in draft.co_owners if id_)
+    suffix = f", with {co_owners}" if co_owners else ""
+    return f"{owner}{suffix}" if owner else "unassigned"
 
 
 def _due_text(proposal: ActionProposal) -> str:
@@ -163,8 +163,8 @@ def _warnings(proposal: ActionProposal) -> Iterator[str]:
             "This action has no owner. Select “Edit” to assign it, or save it and "
             "assign it later."
         )
-    for account, concern in proposal.concerns.items():
-        yield _CONCERNS[concern].format(account)
+    for user_id, warning in proposal.concerns.items():
+        yield _CONCERNS[warning].format(user_id)
     if proposal.when is not None and proposal.when.has_hour:
         yield "Due dates don't have a time, so I've left the time in the title."
 
@@ -173,23 +173,23 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
     def button(
         text: str, action_id: str, draft: ActionDraft, *, words: str = ""
     ) -> ButtonElement:
-        said = {
+        payload = {
             "n": source,
             "g": group,
             **forms.to_short_keys(draft, _LETTERS),
             "w": words,
         }
-        said["u"] = draft.due_on and draft.due_on.isoformat()
+        payload["u"] = draft.due_on and draft.due_on.isoformat()
         value = forms.pack_metadata(
-            {letter: each for letter, each in said.items() if each}
+            {letter: value for letter, value in payload.items() if value}
         )
         style = "primary" if action_id == SAVES[0] else None
-        return made(truncate(text, _BUTTON), action_id, value, style=style)
+        return make_button(truncate(text, _BUTTON), action_id, value, style=style)
 
-    whole = replace(proposal.draft, title=proposal.whole)
+    undated = replace(proposal.draft, title=proposal.whole)
     is_open = proposal.when is not None and proposal.draft.due_on is None
-    changed = whole if is_open else proposal.draft
-    said = proposal.when.words if is_open and proposal.when else ""
+    changed = undated if is_open else proposal.draft
+    phrase = proposal.when.words if is_open and proposal.when else ""
     saves = [
         button(text, name, draft)
         for name, (text, draft) in zip(SAVES, _choices(proposal), strict=False)
@@ -201,18 +201,18 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
                 SAVES_FOR, _owners(changed, proposal.ambiguous), strict=False
             )
         ]
-    change = button("Edit", CHANGE, changed, words=said)
-    return row(*saves, change, button("Discard", DISCARD, whole))
+    change = button("Edit", CHANGE, changed, words=phrase)
+    return row(*saves, change, button("Discard", DISCARD, undated))
 
 
 def _owners(draft: ActionDraft, match: OwnerMatch) -> Iterator[tuple[str, ActionDraft]]:
     """Yield a label and a draft for each owner that the name could refer to."""
-    for each in match.candidates:
-        cluster = each.cluster.key if each.cluster else None
-        place = f" ({each.cluster.name})" if each.person and each.cluster else ""
-        account = account_of(each)
-        assigned = replace(draft, owner=account, cluster=None if account else cluster)
-        yield f"{each.name}{place}", assigned
+    for owner in match.candidates:
+        cluster = owner.cluster.key if owner.cluster else None
+        suffix = f" ({owner.cluster.name})" if owner.person and owner.cluster else ""
+        user_id = account_of(owner)
+        assigned = replace(draft, owner=user_id, cluster=None if user_id else cluster)
+        yield f"{owner.name}{suffix}", assigned
 
 
 def _choices(proposal: ActionProposal) -> Iterator[tuple[str, ActionDraft]]:
@@ -221,11 +221,11 @@ def _choices(proposal: ActionProposal) -> Iterator[tuple[str, ActionDraft]]:
     People who cannot be assigned are dropped, and the button's label says so.
     """
     draft, without = _assignable(proposal)
-    whole = replace(draft, title=proposal.whole, due_on=None)
+    undated = replace(draft, title=proposal.whole, due_on=None)
     match proposal.when:
         case AmbiguousDate(days=days):
-            for each in days:
-                yield f"Save{without}, due {day(each)}", replace(draft, due_on=each)
+            for due_on in days:
+                yield f"Save{without}, due {day(due_on)}", replace(draft, due_on=due_on)
         case PastDate(instead=instead) if instead is not None:
             yield f"Save{without}, due {day(instead)}", replace(draft, due_on=instead)
         case None:
@@ -235,23 +235,23 @@ def _choices(proposal: ActionProposal) -> Iterator[tuple[str, ActionDraft]]:
             yield f"Save{without}", draft
             if proposal.is_sure:
                 return
-    yield f"Save{without}, no due date", whole
+    yield f"Save{without}, no due date", undated
 
 
 def _assignable(proposal: ActionProposal) -> tuple[ActionDraft, str]:
     """Return the draft without unassignable people, and a suffix for the button."""
-    out = {
-        account
-        for account, concern in proposal.concerns.items()
-        if concern is not AssigneeWarning.EXTERNAL
+    excluded = {
+        user_id
+        for user_id, warning in proposal.concerns.items()
+        if warning is not AssigneeWarning.EXTERNAL
     }
     draft = proposal.draft
-    if not out:
+    if not excluded:
         return draft, ""
-    helpers = tuple(each for each in draft.co_owners if each not in out)
-    owner = "" if draft.owner in out else draft.owner
-    without = " without an owner" if draft.owner in out else " without them"
-    return replace(draft, owner=owner, co_owners=helpers), without
+    co_owners = tuple(id_ for id_ in draft.co_owners if id_ not in excluded)
+    owner = "" if draft.owner in excluded else draft.owner
+    without = " without an owner" if draft.owner in excluded else " without them"
+    return replace(draft, owner=owner, co_owners=co_owners), without
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -267,11 +267,11 @@ def already_saved_modal(details: ActionDetails) -> View:
     """Show the action item that was already created from this message."""
     ref = details.shown.action.ref
     head = f"This message has already been saved as *{ref}*."
-    shown = [
-        each for each in cards.detail_card(details).blocks if each.type == "section"
+    sections = [
+        block for block in cards.detail_card(details).blocks if block.type == "section"
     ]
     foot = f"To update it, type `/action show {ref}`."
-    return info_modal(SAVE_AS, head, *shown, foot)
+    return info_modal(SAVE_AS, head, *sections, foot)
 
 
 def form_warning(draft: MessageDraft) -> str:
@@ -333,7 +333,7 @@ def read_group(view: Mapping[str, Any]) -> PendingMessage:
             line=str(meta.get("t") or ""),
             whole=str(meta.get("d") or ""),
             written_at=datetime.fromtimestamp(float(meta.get("w") or 0), UTC),
-            named=tuple(str(each) for each in meta.get("m") or ()),
+            named=tuple(str(id_) for id_ in meta.get("m") or ()),
             author=meta.get("u"),
             permalink=str(meta.get("p") or ""),
         ),

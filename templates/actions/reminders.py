@@ -33,8 +33,8 @@ def reminder(action_reminder: ActionReminder) -> Post:
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
-    who = "your" if action_reminder.shown.owner_user_id else "your cluster's"
-    head = f":bell: *A reminder about {who} action in {group}:*"
+    possessive = "your" if action_reminder.shown.owner_user_id else "your cluster's"
+    head = f":bell: *A reminder about {possessive} action in {group}:*"
     if not action_reminder.is_waiting:
         status = _CLOSED_TEXTS.get(
             action.status, "This has changed since I reminded you."
@@ -52,44 +52,46 @@ def assigned(assignments: NewAssignments) -> Post:
         mrkdwn(truncate(assignments.sig.name, _NAME)),
         len(assignments.actions),
     )
-    meetings = {each.action.meeting for each in assignments.actions}
+    meetings = {view.action.meeting for view in assignments.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
     new = "a new action" if total == 1 else f"{total} new actions"
     head = f":pushpin: *You have {new}{source} in {group}*"
     rows = [
-        (formatting.line(e, assignments.today), formatting.buttons(e))
-        for e in assignments.actions[:_MAX_ROWS]
+        (formatting.line(view, assignments.today), formatting.buttons(view))
+        for view in assignments.actions[:_MAX_ROWS]
     ]
     more = (
         f"… and {total - _MAX_ROWS} more on my Home tab." if total > _MAX_ROWS else ""
     )
-    titles = (_title(each.action) for each in assignments.actions)
+    titles = (_title(view.action) for view in assignments.actions)
     return Post.of(head, rows, more, text=fallback_text(head, *titles))
 
 
-def with_open_work(post: Post, work: OpenActions) -> Post:
+def with_open_work(post: Post, summary: OpenActions) -> Post:
     """Append the open actions to a meeting reminder, without naming their owners."""
-    if not work.actions:
+    if not summary.actions:
         return post
     titles = [
-        f"• {_title(each)}{more}" for each, more in formatting.distinct(work.actions)
+        f"• {_title(item)}{more}" for item, more in formatting.distinct(summary.actions)
     ]
     lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
     text = fallback_text(
-        f"*Open actions:* {_numbers(work)}.", *lines, limit=SECTION_LIMIT
+        f"*Open actions:* {_numbers(summary)}.", *lines, limit=SECTION_LIMIT
     )
     return Post(text=f"{post.text}\n{text}", blocks=blocks_of(post.blocks, text))
 
 
-def _numbers(work: OpenActions) -> str:
+def _numbers(actions: OpenActions) -> str:
     """Summarise the gaps as counts, so that no one is singled out."""
     gaps = {
-        "overdue": work.overdue,
-        "without an owner": work.without_owner,
-        "without a due date": work.without_date,
+        "overdue": actions.overdue,
+        "without an owner": actions.without_owner,
+        "without a due date": actions.without_date,
     }
     summary = tally(gaps)
-    return f"{len(work.actions)} ({summary})" if summary else str(len(work.actions))
+    return (
+        f"{len(actions.actions)} ({summary})" if summary else str(len(actions.actions))
+    )
 
 
 def _title(action: ActionItem) -> str:
@@ -131,8 +133,8 @@ def to_assign(actions: EscalatedActions) -> Post:
 
 def _alert(text: str, actions: EscalatedActions, *action_ids: str) -> Post:
     rows = (
-        (formatting.line(each, actions.today), formatting.row(each, *action_ids))
-        for each in actions.actions[:_MAX_ROWS]
+        (formatting.line(view, actions.today), formatting.row(view, *action_ids))
+        for view in actions.actions[:_MAX_ROWS]
     )
     left = len(actions.actions) - _MAX_ROWS
     return Post.of(text, rows, f"And {left} more: `/action list`." if left > 0 else "")

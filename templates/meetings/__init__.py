@@ -51,16 +51,16 @@ def local_time(local: datetime, zone: str) -> str:
     return mrkdwn(f"{day(local.date())}, {local:%H:%M} {zone_label(zone)}")
 
 
-def day(of: date) -> str:
+def day(value: date) -> str:
     """Format a date with its weekday."""
-    return f"{WEEKDAYS[of.weekday()]} {long_date(of)}"
+    return f"{WEEKDAYS[value.weekday()]} {long_date(value)}"
 
 
 def duration(minutes: int) -> str:
     """Format a duration: 1 h 30 min."""
     hours, rest = divmod(minutes, _HOUR)
     parts = [f"{hours} h" if hours else "", f"{rest} min" if rest else ""]
-    return " ".join(each for each in parts if each)
+    return " ".join(part for part in parts if part)
 
 
 def where(meeting: Meeting) -> str:
@@ -119,11 +119,11 @@ def recurrence_notes(series: Series) -> list[str]:
     return sentences
 
 
-def holidays(found: Iterable[Holiday]) -> str:
+def holidays(days: Iterable[Holiday]) -> str:
     """Format holidays with their countries: Labour Day (Belgium, Estonia)."""
     by_name: dict[str, list[str]] = {}
-    for each in found:
-        by_name.setdefault(each.name, []).append(each.where)
+    for holiday in days:
+        by_name.setdefault(holiday.name, []).append(holiday.where)
     labels = [f"{name} ({', '.join(where)})" for name, where in by_name.items()]
     return truncate(mrkdwn("; ".join(labels)), _HOLIDAYS)
 

@@ -65,8 +65,8 @@ def form(
         ("apologies", sheet.clusters, marked.attendance.apologies),
         ("externals", sheet.externals, marked.attendance.external_present),
     ):
-        (label, hint), offered = _MENUS[name], [key for key in keys if key in options]
-        blocks += forms.multi_select(name, label, options, offered, hint=hint)
+        (label, hint), selected = _MENUS[name], [key for key in keys if key in options]
+        blocks += forms.multi_select(name, label, options, selected, hint=hint)
     guests, room = "\n".join(marked.guests), MAX_GUESTS * (GUEST_LIMIT + 1)
     blocks.append(
         forms.text(

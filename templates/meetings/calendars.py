@@ -36,8 +36,8 @@ NO_PUBLIC_URL = paragraph(
 
 def block(meeting: Meeting) -> ActionsBlock:
     """Return the button that sends the user a meeting's calendar file."""
-    take = button("Add to my calendar", ADD_TO_CALENDAR, meeting.id)
-    return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[take])
+    add = button("Add to my calendar", ADD_TO_CALENDAR, meeting.id)
+    return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[add])
 
 
 def file_requested(request: CalendarFileRequest) -> Post:
@@ -104,8 +104,8 @@ def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
 
 def read_feed(value: str) -> tuple[int, str]:
     """Parse a feed button's value into the group id and the feed's marker."""
-    sig_id, _, mark = value.partition(":")
-    return int(sig_id), mark
+    sig_id, _, fingerprint = value.partition(":")
+    return int(sig_id), fingerprint
 
 
 def _name(meeting: Meeting) -> str:

@@ -24,7 +24,7 @@ SHOW = "meeting_show"
 NEW = "meeting_new"
 LINK = "meeting_link"
 PAGES = pagination.paging_action_ids("meeting")
-FILTERS = {which: f"meeting_list_{which}" for which in MeetingFilter}
+FILTERS = {period: f"meeting_list_{period}" for period in MeetingFilter}
 _HEADINGS = {
     MeetingFilter.COMING: "Upcoming meetings",
     MeetingFilter.PAST: "Past meetings, most recent first",
@@ -70,19 +70,19 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
 
 def listing(found: MeetingList, *, offset: int = 0, reader: str | None = None) -> Post:
     """Return one page of the list. ``reader`` is the reader's time zone."""
-    page, which = pagination.ListPage(found.meetings, offset), found.which
+    page, period = pagination.ListPage(found.meetings, offset), found.which
     return Post.of(
-        f"*{_HEADINGS[which]}:* {page.total}{page.shown}",
+        f"*{_HEADINGS[period]}:* {page.total}{page.shown}",
         [
-            pagination.row(_line(each, reader), SHOW, each.number)
-            for each in page.entries
+            pagination.row(_line(meeting, reader), SHOW, meeting.number)
+            for meeting in page.entries
         ],
         "" if page.total else _empty_text(found),
-        page.buttons("meeting", lambda at: f"{which}:{at}", ("Back", "More")),
+        page.buttons("meeting", lambda at: f"{period}:{at}", ("Back", "More")),
         [
-            button(each.word, FILTERS[each], each, 0)
-            for each in MeetingFilter
-            if each is not which
+            button(other.word, FILTERS[other], other, 0)
+            for other in MeetingFilter
+            if other is not period
         ],
         button("Schedule a meeting", NEW, "new", style="primary")
         if found.may_schedule
@@ -92,8 +92,8 @@ def listing(found: MeetingList, *, offset: int = 0, reader: str | None = None) -
 
 def read_page(value: str) -> tuple[MeetingFilter, int]:
     """Parse a list button's value into its filter and offset."""
-    which, _, offset = value.partition(":")
-    return MeetingFilter(which), int(offset or 0)
+    period, _, offset = value.partition(":")
+    return MeetingFilter(period), int(offset or 0)
 
 
 def _lines(view: MeetingView, reader: str | None) -> Iterable[str]:

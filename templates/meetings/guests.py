@@ -64,27 +64,31 @@ def listed(guest_list: EmailGuestList) -> Post:
     return Post.of(text, rows, more, invite)
 
 
-def form(state: RecordModalState, offered: InvitationForm) -> View:
+def form(state: RecordModalState, options: InvitationForm) -> View:
     """Return the modal for inviting a guest by email."""
-    clusters = {str(each.id): each.name for each in offered.sponsors}
+    clusters = {str(c.id): c.name for c in options.sponsors}
     only = next(iter(clusters)) if len(clusters) == 1 else None
-    needed = partial(forms.text, value=None, required=True)
-    seen = "Only you, the chair and the secretariat can see this."
-    role = "For example: head of the hospital pharmacy."
-    latest = f"No later than {long_date(offered.latest_end)}."
-    some = "For example, M-4, M-7. Leave empty for all meetings."
+    required = partial(forms.text, value=None, required=True)
+    email_hint = "Only you, the chair and the secretariat can see this."
+    name_hint = "For example: head of the hospital pharmacy."
+    end_hint = f"No later than {long_date(options.latest_end)}."
+    scope_hint = "For example, M-4, M-7. Leave empty for all meetings."
     blocks = (
         _INTRO,
-        needed("email", "Email address", limit=EMAIL_LIMIT, hint=seen),
-        needed("name", "Name or role", limit=NAME_LIMIT, hint=role),
-        needed("organisation", "Organisation", limit=ORGANISATION_LIMIT),
+        required("email", "Email address", limit=EMAIL_LIMIT, hint=email_hint),
+        required("name", "Name or role", limit=NAME_LIMIT, hint=name_hint),
+        required("organisation", "Organisation", limit=ORGANISATION_LIMIT),
         forms.menu("sponsor", "Inviting cluster", clusters, only, required=True),
-        needed("purpose", "Reason for the invitation", limit=PURPOSE_LIMIT),
+        required("purpose", "Reason for the invitation", limit=PURPOSE_LIMIT),
         forms.date_picker(
-            "expires_on", "End date", offered.usual_end, hint=latest, required=True
+            "expires_on", "End date", options.usual_end, hint=end_hint, required=True
         ),
         forms.text(
-            "meetings", "Only these meetings", None, limit=_MEETINGS_LIMIT, hint=some
+            "meetings",
+            "Only these meetings",
+            None,
+            limit=_MEETINGS_LIMIT,
+            hint=scope_hint,
         ),
     )
     view = forms.modal(FORM, state, blocks, title="Invite by email", submit="Invite")

@@ -66,7 +66,7 @@ def serialise(
             vtimezone(zone, min(years[zone]), max(years[zone]))
             for zone in sorted(years)
         ),
-        *(_with_properties(icalendar.Event(), each) for each in events),
+        *(_with_properties(icalendar.Event(), event) for event in events),
     ]
     data: bytes = calendar.to_ical()
     return data
@@ -81,8 +81,8 @@ def vtimezone(zone: str, first_year: int, last_year: int) -> Timezone:
     state = _state(ZoneInfo(zone), begin)
     start = _Transition(begin.replace(tzinfo=None) + state.offset, state, state)
     component = _with_properties(Timezone(), {"tzid": zone})
-    for each in _rules(changes) or map(_observance, (start, *changes)):
-        component.add_component(each)
+    for observance in _rules(changes) or map(_observance, (start, *changes)):
+        component.add_component(observance)
     return component
 
 
@@ -100,27 +100,24 @@ def _rules(changes: list[_Transition]) -> list[Component]:
         kinds.setdefault((change.before, change.after), []).append(change)
     years = sorted({change.local.year for change in changes})
     observances: list[Component] = []
-    for each in kinds.values():
-        times = [change.local for change in each]
+    for group in kinds.values():
+        times = [change.local for change in group]
         day, is_yearly = _by_day(times), [local.year for local in times] == years
         if day is None or not is_yearly or len(years) < _RULE_YEARS:
             return []
         rule = {"freq": "yearly", "bymonth": times[0].month, "byday": day}
-        observances.append(_with_properties(_observance(each[0]), {"rrule": rule}))
+        observances.append(_with_properties(_observance(group[0]), {"rrule": rule}))
     return observances
 
 
 def _by_day(times: list[datetime]) -> str | None:
     """Return the BYDAY value (-1SU, 2SU) shared by all these transitions, if any."""
-    if (
-        len({(each.month, each.weekday(), each.hour, each.minute) for each in times})
-        > 1
-    ):
+    if len({(t.month, t.weekday(), t.hour, t.minute) for t in times}) > 1:
         return None
     name = _WEEKDAYS[times[0].weekday()]
-    if all((each + 7 * _DAY).month != each.month for each in times):
+    if all((t + 7 * _DAY).month != t.month for t in times):
         return f"-1{name}"
-    nth, *others = {(each.day - 1) // 7 + 1 for each in times}
+    nth, *others = {(t.day - 1) // 7 + 1 for t in times}
     return None if others else f"{nth}{name}"
 
 
@@ -146,7 +143,7 @@ def _transitions(
 
 def _transition(zone: ZoneInfo, day: datetime, after: _ZoneState) -> _Transition:
     before = _state(zone, day)
-    moment = first_second(lambda each: _state(zone, each) == after, day, day + _DAY)
+    moment = first_second(lambda t: _state(zone, t) == after, day, day + _DAY)
     return _Transition(moment.replace(tzinfo=None) + before.offset, before, after)
 
 

@@ -47,9 +47,9 @@ def _serialise(
     from templates.meetings import ical  # noqa: PLC0415 - only now: the start stays quick
 
     years: dict[str, list[int]] = {} if entries else _EMPTY
-    for meeting in (each.meeting for each in entries if _wall_zone(each.meeting)):
+    for meeting in (entry.meeting for entry in entries if _wall_zone(entry.meeting)):
         years.setdefault(meeting.zone, []).append(meeting.starts_local.year)
-    events = [_event(each, mail_from) for each in entries]
+    events = [_event(entry, mail_from) for entry in entries]
     return ical.serialise(method.value, events, years=years, name=name)
 
 
@@ -99,7 +99,7 @@ def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
         return None
     ends = meeting.starts_at.astimezone(zone), meeting.ends_at.astimezone(zone)
     is_plain = all(
-        e.utcoffset() == e.replace(fold=1 - e.fold).utcoffset() for e in ends
+        t.utcoffset() == t.replace(fold=1 - t.fold).utcoffset() for t in ends
     )
     is_stored = ends[0].replace(tzinfo=None) == meeting.starts_local
     return zone if is_plain and is_stored else None
@@ -118,9 +118,9 @@ def _description(invitation: Invitation) -> str:
         parts.append(f"Cancelled. {normalise(meeting.cancelled_reason)}".strip())
     elif address := _safe_url(meeting.join_url):
         parts.append(f"Join: {address}")
-    shown = enumerate((each for each in meeting.agenda if each.state in _SHOWN), 1)
+    items = enumerate((item for item in meeting.agenda if item.state in _SHOWN), 1)
     if agenda := [
-        f"{n}. {normalise_line(e.title)} ({e.minutes} min)" for n, e in shown
+        f"{n}. {normalise_line(item.title)} ({item.minutes} min)" for n, item in items
     ]:
         parts.append("\n".join(("Agenda", *agenda)))
     return "\n\n".join(parts)

@@ -39,7 +39,7 @@ _LIST = 2500
 
 
 def _card(lead: str) -> Callable[[MeetingView], Post]:
-    return lambda shown: cards.card(shown, lead=lead.format(shown.meeting.ref))
+    return lambda view: cards.card(view, lead=lead.format(view.meeting.ref))
 
 
 announced = _card(":calendar: *{} is coming up.*")
@@ -70,31 +70,31 @@ def cancelled(view: MeetingView) -> Post:
     return paragraph(text)
 
 
-def series(news: SeriesAnnouncement) -> Post:
+def series(notice: SeriesAnnouncement) -> Post:
     """Announce a new or rescheduled series."""
-    title, replaced = mrkdwn(news.series.title), news.series.replaces_id
+    title, replaced = mrkdwn(notice.series.title), notice.series.replaces_id
     verb = "has been rescheduled" if replaced else "has been scheduled"
     lines = [
-        f":calendar: *{title}* {verb}. We'll meet {meetings.recurrence(news.series)}."
+        f":calendar: *{title}* {verb}. We'll meet {meetings.recurrence(notice.series)}."
     ]
-    lines += meetings.recurrence_notes(news.series)
-    if replaced and (reason := news.meetings[0].note):
+    lines += meetings.recurrence_notes(notice.series)
+    if replaced and (reason := notice.meetings[0].note):
         lines.append(mrkdwn(reason))
-    return _post(*lines, *_listed(news.meetings))
+    return _post(*lines, *_listed(notice.meetings))
 
 
-def series_ended(news: SeriesAnnouncement) -> Post:
+def series_ended(notice: SeriesAnnouncement) -> Post:
     """Announce the end of a series and the meetings that it cancels."""
     lines = [
         (
-            f":x: The series *{mrkdwn(news.series.title)}* "
-            f"({meetings.recurrence(news.series)}) is ending."
+            f":x: The series *{mrkdwn(notice.series.title)}* "
+            f"({meetings.recurrence(notice.series)}) is ending."
         )
     ]
-    if news.called_off:
-        reason = mrkdwn(news.called_off[0].cancelled_reason)
+    if notice.called_off:
+        reason = mrkdwn(notice.called_off[0].cancelled_reason)
         lines += [reason] if reason else []
-        lines += ["These meetings have been cancelled:", *_listed(news.called_off)]
+        lines += ["These meetings have been cancelled:", *_listed(notice.called_off)]
     return _post(*lines)
 
 
@@ -108,7 +108,7 @@ def holiday_question(question: HolidayQuestion) -> Post:
     )
     value = f"{question.sig_id}:{meeting.number}"
     buttons = [
-        button(each.word, action, value) for action, each in HOLIDAY_CHOICES.items()
+        button(choice.word, action, value) for action, choice in HOLIDAY_CHOICES.items()
     ]
     return paragraph(text, *buttons)
 
@@ -125,69 +125,69 @@ def holiday_resolved(meeting: Meeting) -> Post:
     )
 
 
-def scheduled(done: ScheduledMeetings, *, reader: str | None = None) -> Post:
+def scheduled(result: ScheduledMeetings, *, reader: str | None = None) -> Post:
     """Confirm a new meeting or series to the person who scheduled it."""
-    if done.series is not None:
+    if result.series is not None:
         lines = [
-            f"Saved. The series repeats {meetings.recurrence(done.series)}.",
-            *_listed(done.meetings, reader),
+            f"Saved. The series repeats {meetings.recurrence(result.series)}.",
+            *_listed(result.meetings, reader),
         ]
-    elif done.meetings:
-        lines = ["Saved.", *_listed(done.meetings, reader)]
+    elif result.meetings:
+        lines = ["Saved.", *_listed(result.meetings, reader)]
     else:
         lines = [
             "This has already been scheduled. You'll find it under `/meeting list`."
         ]
-    if done.sig.channel_id is not None and done.meetings:
+    if result.sig.channel_id is not None and result.meetings:
         lines.append("I'll announce it in the channel.")
-    if done.meetings and lacks_link(first := done.meetings[0]):
+    if result.meetings and lacks_link(first := result.meetings[0]):
         text = "\n".join((*lines, f":warning: {NO_LINK}"))
-        return paragraph(text, cards.link_button(done.sig.id, first))
+        return paragraph(text, cards.link_button(result.sig.id, first))
     return _post(*lines)
 
 
-def saved(done: MeetingChange, *, reader: str | None = None) -> Post:
+def saved(result: MeetingChange, *, reader: str | None = None) -> Post:
     """Confirm a change to a meeting."""
-    meeting = done.meeting
-    first = "Saved." if done.is_new else "Nothing has changed."
+    meeting = result.meeting
+    first = "Saved." if result.is_new else "Nothing has changed."
     lines = [first, cards.summary(meeting, reader=reader)]
     if meeting.is_cancelled:
         lines.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
-    if done.is_new:
+    if result.is_new:
         lines.append("I'll announce it in the channel.")
     return _post(*lines)
 
 
-def series_changed(done: SeriesChange) -> Post:
+def series_changed(result: SeriesChange) -> Post:
     """Confirm a change to a series."""
-    lines = [f"Saved. The series repeats {meetings.recurrence(done.series)}."]
-    if names := ", ".join(meeting.ref for meeting, _ in done.moved):
+    lines = [f"Saved. The series repeats {meetings.recurrence(result.series)}."]
+    if names := ", ".join(meeting.ref for meeting, _ in result.moved):
         lines.append(f"Rescheduled: {names}.")
-    if names := ", ".join(meeting.ref for meeting in done.kept):
+    if names := ", ".join(meeting.ref for meeting in result.kept):
         lines.append(
             f"Left as they are, because they were changed individually: {names}."
         )
     return _post(*lines)
 
 
-def ended(done: MeetingChange, *, reader: str | None = None) -> Post:
+def ended(result: MeetingChange, *, reader: str | None = None) -> Post:
     """Confirm the end of a series and list the cancelled meetings."""
-    if not done.called_off:
+    if not result.called_off:
         return _post(
             "This series has already ended. Any remaining meetings are under "
             "`/meeting list`."
         )
     return _post(
         "The series has ended. These meetings have been cancelled:",
-        *_listed(done.called_off, reader),
+        *_listed(result.called_off, reader),
     )
 
 
-def _listed(found: Sequence[Meeting], reader: str | None = None) -> list[str]:
+def _listed(entries: Sequence[Meeting], reader: str | None = None) -> list[str]:
     """Return one line per meeting. ``reader`` is the only reader's time zone."""
     return [
-        f"• *{each.ref}* {meetings.when(each, reader=reader, both='{1} ({0})')}"
-        for each in found
+        f"• *{m.ref}* {meetings.when(m, reader=reader, both='{1} ({0})')}"
+        for m in entries
     ]
 
 
@@ -235,9 +235,9 @@ def agenda(meeting_reminder: MeetingReminder, posted: Post) -> Post:
     return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 
-def missing_link(found: tuple[int, Meeting]) -> Post:
+def missing_link(loaded: tuple[int, Meeting]) -> Post:
     """Warn the chair that an upcoming online meeting has no join link."""
-    sig_id, meeting = found
+    sig_id, meeting = loaded
     text = (
         f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
         "join link yet. Add one and I'll include it in the reminders."
@@ -247,7 +247,7 @@ def missing_link(found: tuple[int, Meeting]) -> Post:
 
 def link_saved(changed: Sequence[Meeting]) -> Post:
     """Confirm which meetings have the new link."""
-    refs = ", ".join(each.ref for each in changed)
+    refs = ", ".join(meeting.ref for meeting in changed)
     rest = " and the rest of the series" if len(changed) > 1 else ""
     return _post(f"The link has been saved for {refs}{rest}.")
 
@@ -258,8 +258,8 @@ def _name(meeting: Meeting) -> str:
 
 def _when(meeting: Meeting) -> str:
     """Return the start in the reader's and the meeting's time zones, and the length."""
-    own, there = reader_time(meeting.starts_at), meetings.local_start(meeting)
-    return f"{own} your time ({there}), {count(meeting.duration_minutes, 'minute')}."
+    own, local = reader_time(meeting.starts_at), meetings.local_start(meeting)
+    return f"{own} your time ({local}), {count(meeting.duration_minutes, 'minute')}."
 
 
 def _where(meeting: Meeting) -> Iterator[str]:

@@ -77,9 +77,9 @@ def _expected(forecast: AttendanceForecast, names: Mapping[str, str]) -> Iterato
         ("Not attending", forecast.declined),
         ("No reply yet", forecast.silent),
     ):
-        if named := sorted((names.get(key, key) for key in keys), key=str.casefold):
-            separator = "; " if any("," in name for name in named) else ", "
-            yield f"*{title}:* {truncate(mrkdwn(separator.join(named)), _LIST)}"
+        if labels := sorted((names.get(key, key) for key in keys), key=str.casefold):
+            separator = "; " if any("," in name for name in labels) else ", "
+            yield f"*{title}:* {truncate(mrkdwn(separator.join(labels)), _LIST)}"
 
 
 def own_reply(answer: Rsvp | None, represented_by: str) -> str:
@@ -91,37 +91,37 @@ def own_reply(answer: Rsvp | None, represented_by: str) -> str:
 
 def _substitute(represented_by: str) -> str:
     """Return the substitute as a mention or an escaped name."""
-    account = account_of(represented_by)
-    return f"<@{account}>" if account else mrkdwn(represented_by) or "a colleague"
+    user_id = account_of(represented_by)
+    return f"<@{user_id}>" if user_id else mrkdwn(represented_by) or "a colleague"
 
 
 def quorum_result(quorum_count: QuorumCount) -> str:
     """Return how many clusters attended and whether the quorum was met."""
     if not quorum_count.seats:
         return "The group has no clusters yet, so no quorum applies."
-    there = (
+    attended = (
         f"{len(quorum_count.present)} of {count(quorum_count.seats, 'cluster')} "
         "attended"
     )
     met = "met" if quorum_count.is_met else "not met"
-    return f"{there}. The quorum of {quorum_count.needed} was {met}."
+    return f"{attended}. The quorum of {quorum_count.needed} was {met}."
 
 
 def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
     """Ask for the substitute: a Slack user or a free-text name."""
-    meeting, known = replies.meeting, replies.own_represented_by
-    account = account_of(known)
+    meeting, current = replies.meeting, replies.own_represented_by
+    user_id = account_of(current)
     intro = (
         f"Who's attending *{meeting.ref}* {mrkdwn(meeting.title)} in your place? Your "
         "cluster will count as represented."
     )
     blocks = (
         intro,
-        forms.user_select("person", "Someone in this workspace", account),
+        forms.user_select("person", "Someone in this workspace", user_id),
         forms.text(
             "represented_by",
             "Or enter a name or role",
-            "" if account else known,
+            "" if user_id else current,
             limit=REPRESENTED_LIMIT,
             hint="For example, our innovation manager. Group members can see this.",
         ),
@@ -149,8 +149,8 @@ def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
         return paragraph(f"{title}\nNo replies yet.")
     page = pagination.ListPage(guests, offset)
     head, lines = title + page.shown, "\n".join(map(_line, page.entries))
-    turning = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
-    return Post.of(head, lines, turning, text=fallback_text(head, lines))
+    paging = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
+    return Post.of(head, lines, paging, text=fallback_text(head, lines))
 
 
 def _status_post(text: str, replies: RsvpView) -> Post:
@@ -172,9 +172,9 @@ def _status_post(text: str, replies: RsvpView) -> Post:
 
 def _line(guest: PersonReply) -> str:
     name = f"<@{guest.user_id}>" if guest.user_id else mrkdwn(guest.role)
-    place = mrkdwn(guest.cluster or guest.role)
+    affiliation = mrkdwn(guest.cluster or guest.role)
     reply = _WORDS[guest.answer][2].format(_substitute(guest.represented_by))
-    return truncate(f"• {name} ({place}) {reply}", _LINE)
+    return truncate(f"• {name} ({affiliation}) {reply}", _LINE)
 
 
 def reminded(number: int, *, in_channel: bool = False) -> Post:

@@ -7,7 +7,7 @@ from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from bot.domain.common.zones import place_of
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
-from bot.domain.polls.suggestions import outside_hours as unsocial
+from bot.domain.polls.suggestions import outside_hours as find_outside_hours
 from templates.common import forms, pagination, words
 from templates.common.messages import (
     SECTION_LIMIT,
@@ -72,7 +72,7 @@ def deadline(poll: Poll) -> str:
     return reader_time(poll.deadline_at)
 
 
-def counts(board: PollView, count: SlotCount) -> str:
+def counts(view: PollView, count: SlotCount) -> str:
     """Return the votes for one slot, naming clusters but never people."""
     groups = {
         PollAnswer.YES: (":white_check_mark:", count.yes),
@@ -80,7 +80,7 @@ def counts(board: PollView, count: SlotCount) -> str:
         PollAnswer.NO: (":x:", count.no),
     }
     parts = [
-        f"{emoji} {len(clusters)} {answer.word.lower()} ({_named(board, clusters)})"
+        f"{emoji} {len(clusters)} {answer.word.lower()} ({_named(view, clusters)})"
         for answer, (emoji, clusters) in groups.items()
         if clusters
     ]
@@ -89,24 +89,24 @@ def counts(board: PollView, count: SlotCount) -> str:
 
 def outside_hours(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
     """List the cities where a time is outside working hours, if any."""
-    outside = unsocial(moment, minutes, tuple(zones))
-    early = [f"{city(zone)} ({there:%H:%M})" for zone, there in outside.early]
-    late = [f"{city(zone)} (until {there:%H:%M})" for zone, there in outside.late]
+    outside = find_outside_hours(moment, minutes, tuple(zones))
+    early = [f"{city(zone)} ({local:%H:%M})" for zone, local in outside.early]
+    late = [f"{city(zone)} (until {local:%H:%M})" for zone, local in outside.late]
     parts = [
         f"early for {', '.join(early)}" if early else "",
         f"late for {', '.join(late)}" if late else "",
     ]
-    return truncate("; ".join(each for each in parts if each), _NAMES)
+    return truncate("; ".join(part for part in parts if part), _NAMES)
 
 
-def turnout(board: PollView) -> str:
+def turnout(view: PollView) -> str:
     """Return how many clusters have voted."""
-    seats, answered = len(board.tally.seats), len(board.tally.answered)
+    seats, answered = len(view.tally.seats), len(view.tally.answered)
     return f"{answered} of {seats} clusters have voted."
 
 
-def _named(board: PollView, keys: Iterable[str]) -> str:
-    names = sorted(board.names.get(key, key) for key in keys)
+def _named(view: PollView, keys: Iterable[str]) -> str:
+    names = sorted(view.names.get(key, key) for key in keys)
     return truncate(mrkdwn(", ".join(names)), _NAMES)
 
 
@@ -131,61 +131,61 @@ _CANCEL = Confirm(
 )
 
 
-def question(board: PollView) -> Post:
+def question(view: PollView) -> Post:
     """Render the channel post: the times, the votes so far and the vote button."""
-    return _poll_post(board, _answer(board))
+    return _poll_post(view, _answer(view))
 
 
-def card(board: PollView) -> Post:
+def card(view: PollView) -> Post:
     """Show a poll to one reader, with the buttons available to them."""
-    if board.may_lead and board.poll.state is PollState.CLOSED:
-        return result(board)
-    return _poll_post(board, _buttons(board))
+    if view.may_lead and view.poll.state is PollState.CLOSED:
+        return result(view)
+    return _poll_post(view, _buttons(view))
 
 
-def _poll_post(board: PollView, buttons: Iterable[ButtonElement]) -> Post:
-    slots = [_slot_text(board, count) for count in board.tally.counts]
-    note = forms.note(f"{turnout(board)} {RULE}")
-    return Post.of(_head(board), slots, buttons, note)
+def _poll_post(view: PollView, buttons: Iterable[ButtonElement]) -> Post:
+    slots = [_slot_text(view, count) for count in view.tally.counts]
+    note = forms.note(f"{turnout(view)} {RULE}")
+    return Post.of(_head(view), slots, buttons, note)
 
 
-def result(board: PollView) -> Post:
+def result(view: PollView) -> Post:
     """Show the result to the chair or secretariat, best time first."""
-    poll = board.poll
+    poll = view.poll
     if poll.state is not PollState.CLOSED:
-        return card(board)
-    head = f"{named(poll)} has closed. {turnout(board)}"
-    if not board.tally.answered:
+        return card(view)
+    head = f"{named(poll)} has closed. {turnout(view)}"
+    if not view.tally.answered:
         head += " You can extend the deadline or select a time yourself."
-    elif not _choosable(board):
+    elif not _choosable(view):
         head += (
             " All the proposed times have passed. Start a new poll with `/meeting "
             "poll`."
         )
     else:
         head += " Select a time and I'll schedule and announce the meeting."
-    slots = [_choice(board, count) for count in board.tally.ranked]
-    return Post.of(head, slots, _buttons(board), forms.note(f"{TIE_RULE} {RULE}"))
+    slots = [_choice(view, count) for count in view.tally.ranked]
+    return Post.of(head, slots, _buttons(view), forms.note(f"{TIE_RULE} {RULE}"))
 
 
-def reminder(board: PollView) -> Post:
+def reminder(view: PollView) -> Post:
     """Privately remind someone whose cluster has not voted."""
-    poll = board.poll
+    poll = view.poll
     text = (
         f"Your cluster hasn't voted in {named(poll)} yet. Voting closes "
         f"{deadline(poll)}. One vote per cluster is enough."
     )
-    return _with_buttons(text, board)
+    return _with_buttons(text, view)
 
 
-def zone_corrected(board: PollView) -> Post:
+def zone_corrected(view: PollView) -> Post:
     """Notify a voter that the poll's time zone, and so its times, have changed."""
-    poll = board.poll
+    poll = view.poll
     text = (
         f"The time zone of {named(poll)} has been corrected to {city(poll.zone)} "
         "time. I've kept your answers, so please check that they still apply:"
     )
-    return _with_buttons("\n".join((text, *map(when, poll.slots))), board)
+    return _with_buttons("\n".join((text, *map(when, poll.slots))), view)
 
 
 def opened(poll: Poll) -> Post:
@@ -218,53 +218,53 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     return Post.of(head, rows, page.buttons(FEATURE), text=fallback_text(head, *lines))
 
 
-def _head(board: PollView) -> str:
-    poll = board.poll
+def _head(view: PollView) -> str:
+    poll = view.poll
     status = {
         PollState.OPEN: f"When can your cluster attend? Vote by {deadline(poll)}.",
         PollState.CLOSED: "Voting has closed. The chair will now select a time.",
         PollState.CANCELLED: "This poll has been cancelled.",
         PollState.DECIDED: (
-            f"The meeting has been scheduled as *{board.meeting_ref}*. For details, "
-            f"use `/meeting show {board.meeting_ref}`."
+            f"The meeting has been scheduled as *{view.meeting_ref}*. For details, "
+            f"use `/meeting show {view.meeting_ref}`."
         ),
     }[poll.state]
     return f"{named(poll)}\n{facts(poll)}\n{status}"
 
 
-def _slot_text(board: PollView, count: SlotCount) -> str:
+def _slot_text(view: PollView, count: SlotCount) -> str:
     """Describe a slot: its time, its votes and where it is outside working hours."""
-    poll = board.poll
+    poll = view.poll
     slot = poll.slot(count.slot_id)
     if slot is None:
-        return counts(board, count)
-    lines = [when(slot), counts(board, count)]
-    note = outside_hours(slot.starts_at, poll.duration_minutes, board.zones)
+        return counts(view, count)
+    lines = [when(slot), counts(view, count)]
+    note = outside_hours(slot.starts_at, poll.duration_minutes, view.zones)
     if note and not poll.is_ended:
         lines.append(f"_{_OUTSIDE_HOURS}: {note}_")
     return truncate("\n".join(lines), SECTION_LIMIT)
 
 
-def _choice(board: PollView, count: SlotCount) -> SectionBlock:
+def _choice(view: PollView, count: SlotCount) -> SectionBlock:
     """Return a slot with the button that schedules the meeting."""
-    is_winner = count == board.tally.ranked[0] and bool(board.tally.answered)
-    text = _slot_text(board, count)
+    is_winner = count == view.tally.ranked[0] and bool(view.tally.answered)
+    text = _slot_text(view, count)
     if is_winner:
-        text = f":trophy: *{_winner_reason(board)}*\n{text}"
-    if count not in _choosable(board):
+        text = f":trophy: *{_winner_reason(view)}*\n{text}"
+    if count not in _choosable(view):
         return section(f"{text}\n_This time has passed._")
     choose = button(
         "Schedule this time",
         DECIDE,
-        value(board.poll, board.sig_id, count.slot_id),
+        value(view.poll, view.sig_id, count.slot_id),
         style="primary" if is_winner else None,
     )
     return section(text, choose)
 
 
-def _winner_reason(board: PollView) -> str:
+def _winner_reason(view: PollView) -> str:
     """Explain why the top slot won, including any tie-break."""
-    first, *others = board.tally.ranked
+    first, *others = view.tally.ranked
     if not others or first.available > others[0].available:
         return "Suits the most clusters"
     if len(first.yes) > len(others[0].yes):
@@ -272,15 +272,15 @@ def _winner_reason(board: PollView) -> str:
     return "The earliest of the best times"
 
 
-def _choosable(board: PollView) -> Sequence[SlotCount]:
-    return [each for each in board.tally.ranked if each.starts_at > board.as_of]
+def _choosable(view: PollView) -> Sequence[SlotCount]:
+    return [count for count in view.tally.ranked if count.starts_at > view.as_of]
 
 
-def _buttons(board: PollView) -> Iterator[ButtonElement]:
-    poll, button_value = board.poll, value(board.poll, board.sig_id)
-    if board.may_answer:
-        yield from _answer(board)
-    if not board.may_lead or poll.is_ended:
+def _buttons(view: PollView) -> Iterator[ButtonElement]:
+    poll, button_value = view.poll, value(view.poll, view.sig_id)
+    if view.may_answer:
+        yield from _answer(view)
+    if not view.may_lead or poll.is_ended:
         return
     if poll.is_open:
         yield button("Close now", CLOSE, button_value, sure=_CLOSE)
@@ -290,12 +290,12 @@ def _buttons(board: PollView) -> Iterator[ButtonElement]:
     yield button("Cancel poll", CANCEL, button_value, sure=_CANCEL)
 
 
-def _answer(board: PollView) -> Iterator[ButtonElement]:
-    if board.poll.is_open:
-        button_value = value(board.poll, board.sig_id)
+def _answer(view: PollView) -> Iterator[ButtonElement]:
+    if view.poll.is_open:
+        button_value = value(view.poll, view.sig_id)
         yield button("Vote", ANSWER, button_value, style="primary")
 
 
-def _with_buttons(text: str, board: PollView) -> Post:
-    view_button = button("View poll", SHOW, value(board.poll, board.sig_id))
-    return Post.of(text, _answer(board), view_button, text=fallback_text(text))
+def _with_buttons(text: str, view: PollView) -> Post:
+    view_button = button("View poll", SHOW, value(view.poll, view.sig_id))
+    return Post.of(text, _answer(view), view_button, text=fallback_text(text))

@@ -76,7 +76,7 @@ def collapsed(state: PollModalState, draft: PollDraft) -> View:
     times = forms.checkboxes(
         _TIMES,
         "Proposed times",
-        {each: f"{local:%A %-d %B, %H:%M}" for each, local in suggested.items()},
+        {key: f"{local:%A %-d %B, %H:%M}" for key, local in suggested.items()},
         suggested,
         hint="These suit most members. For other times, select More options.",
         required=True,
@@ -87,17 +87,17 @@ def collapsed(state: PollModalState, draft: PollDraft) -> View:
 
 def expanded(state: PollModalState, draft: PollDraft) -> View:
     """Return the expanded modal for a new poll."""
-    typed, blocks = FormReader(draft.values).raw, _details(draft)
+    value_of, blocks = FormReader(draft.values).raw, _details(draft)
     # Slack keeps what an input holds as long as its ids stay the same.
     fresh = f"{forms.VALUE}_{draft.generation}" if draft.generation else forms.VALUE
     for number in range(1, draft.shown + 1):
         day, time = f"day_{number}", f"time_{number}"
         blocks += [
             forms.date_picker(
-                day, f"Option {number}: date", typed(day), action_id=fresh
+                day, f"Option {number}: date", value_of(day), action_id=fresh
             ),
             forms.time_picker(
-                time, f"Option {number}: time", typed(time), action_id=fresh
+                time, f"Option {number}: time", value_of(time), action_id=fresh
             ),
         ]
     more = [button("Add more times", MORE, "more")] if draft.shown < MAX_SLOTS else []
@@ -105,15 +105,15 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
     return _new_poll_modal(state, [*blocks, _fairness(draft)])
 
 
-def ballot(state: PollModalState, sheet: VoterAnswers) -> View:
+def ballot(state: PollModalState, voter: VoterAnswers) -> View:
     """Return the voting modal."""
-    poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
+    poll, answers = voter.poll, {a.value: a.word for a in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
-    blocks: list[Content] = [] if sheet.is_saved else [_ZONE_CHANGED]
+    blocks: list[Content] = [] if voter.is_saved else [_ZONE_CHANGED]
     blocks.append(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}")
     for number, slot in enumerate(poll.slots, start=1):
         name, label = f"{_SLOT}{slot.id}", f"Option {number}: can your cluster attend?"
-        radios = forms.radios(name, label, answers, sheet.answers.get(slot.id))
+        radios = forms.radios(name, label, answers, voter.answers.get(slot.id))
         blocks += [polls.when(slot), radios]
     blocks.append(forms.note(polls.RULE))
     return forms.modal(BALLOT, state, blocks, title=poll.ref)
@@ -146,25 +146,29 @@ def zone(state: PollModalState, poll: Poll) -> View:
 
 def _details(draft: PollDraft) -> list[Block]:
     """Return the inputs for everything except the times."""
-    typed, lengths = (
+    value_of, lengths = (
         FormReader(draft.values).raw,
-        {str(e): duration(e) for e in DURATIONS},
+        {str(n): duration(n) for n in DURATIONS},
     )
     title_label, format_label = "Meeting title", "Format"
     link = "If you already have one. It must start with https://"
     zone_hint = "All times in this form are in this time zone."
     return [
         forms.text(
-            "title", title_label, typed("title"), limit=TITLE_LIMIT, required=True
+            "title", title_label, value_of("title"), limit=TITLE_LIMIT, required=True
         ),
-        forms.menu("minutes", "Duration", lengths, typed("minutes"), required=True),
-        forms.menu("mode", format_label, polls.MODES, typed("mode"), required=True),
+        forms.menu("minutes", "Duration", lengths, value_of("minutes"), required=True),
+        forms.menu("mode", format_label, polls.MODES, value_of("mode"), required=True),
         forms.text(
-            "join_url", "Join link", typed("join_url"), limit=ADDRESS_LIMIT, hint=link
+            "join_url",
+            "Join link",
+            value_of("join_url"),
+            limit=ADDRESS_LIMIT,
+            hint=link,
         ),
-        forms.text("place", "Location", typed("place"), limit=ADDRESS_LIMIT),
-        group_modals.zone(typed("zone"), hint=zone_hint),
-        *_deadline(typed("deadline_day"), typed("deadline_time")),
+        forms.text("place", "Location", value_of("place"), limit=ADDRESS_LIMIT),
+        group_modals.zone(value_of("zone"), hint=zone_hint),
+        *_deadline(value_of("deadline_day"), value_of("deadline_time")),
     ]
 
 

@@ -79,23 +79,23 @@ def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
     )
     head = f"{_STALE if agenda.is_stale else said}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_standing_items(agenda))] if agenda.openings else [head]
-    shown: list[Content] = [*lines]
+    content: list[Content] = [*lines]
     for item in page.entries:
         lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
         buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
-        shown += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
+        content += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
     if not page.total:
         invitation = "No agenda items yet. Be the first to propose one."
-        shown.append(invitation if agenda.is_open else "No agenda items.")
-    shown += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
+        content.append(invitation if agenda.is_open else "No agenda items.")
+    content += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
     if agenda.is_open and (practice := agenda.suggestion):
         name = f"*{practice.ref}* {_short(practice.content.title)}"
         present = button(f"Add {practice.ref} to agenda", SUGGESTED, number)
-        shown.append(forms.note(f":bulb: Practice of the month: {name}"))
-        shown += [_propose(agenda), present]
+        content.append(forms.note(f":bulb: Practice of the month: {name}"))
+        content += [_propose(agenda), present]
     elif agenda.is_open:
-        shown.append(_propose(agenda))
-    return Post(text=fallback_text(*lines), blocks=blocks_of(shown))
+        content.append(_propose(agenda))
+    return Post(text=fallback_text(*lines), blocks=blocks_of(content))
 
 
 def saved(agenda: Agenda) -> Post:
@@ -145,12 +145,12 @@ def posted(agenda: Agenda) -> Post:
     """Render the agenda of an upcoming meeting for the channel."""
     lines = [
         *_standing_items(agenda),
-        *(_item_line(agenda, each) for each in agenda.points),
+        *(_item_line(agenda, item) for item in agenda.points),
     ]
     lines = lines or ["No agenda items yet. You can propose one below."]
     if agenda.proposed:
-        many = count(len(agenda.proposed), "more item has", "more items have")
-        lines.append(f"{many} been proposed but not yet accepted.")
+        total = count(len(agenda.proposed), "more item has", "more items have")
+        lines.append(f"{total} been proposed but not yet accepted.")
     head, note = _head(agenda), None
     if practice := agenda.suggestion:
         name = f"*{practice.ref}* {_short(practice.content.title)}"
@@ -164,13 +164,13 @@ def posted(agenda: Agenda) -> Post:
 def proposals(agenda: Agenda) -> Post:
     """Notify the chair or secretariat of proposed agenda items."""
     meeting, waiting = agenda.meeting, agenda.proposed
-    many = (
+    subject = (
         "An agenda item has been"
         if len(waiting) == 1
         else f"{len(waiting)} agenda items have been"
     )
-    head = f"{many} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
-    lines = [f"• {_item_line(agenda, each)}" for each in waiting]
+    head = f"{subject} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
+    lines = [f"• {_item_line(agenda, item)}" for item in waiting]
     text = truncate("\n".join((head, *lines)), SECTION_LIMIT)
     return paragraph(text, button("Review agenda", AGENDA, meeting.number))
 
@@ -188,30 +188,32 @@ def _head(agenda: Agenda) -> str:
 
 def _item_line(agenda: Agenda, item: AgendaItem) -> str:
     """Return an agenda item as one line, numbered if it has been accepted."""
-    place, is_done = (
+    position, is_done = (
         rules.position_of(agenda.points, item.id),
         item.state is AgendaState.DONE,
     )
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
-    who = agenda.presenters.get(item.presenter or "")
+    speaker = agenda.presenters.get(item.presenter or "")
     facts = [
         mrkdwn(AgendaKind.said(item.kind)),
         f"P-{item.practice}" if item.practice else "",
-        (f"<@{who.user_id}>" if who.user_id else mrkdwn(who.name)) if who else "",
+        (f"<@{speaker.user_id}>" if speaker.user_id else mrkdwn(speaker.name))
+        if speaker
+        else "",
         f"{item.minutes} min",
         "carried over from the last meeting" if item.carried_from_id else "",
         "done" if is_done else "",
     ]
     line = f"{name} — {', '.join(filter(None, facts))}"
-    return truncate(f"{place}. {line}" if place else line, _LINE)
+    return truncate(f"{position}. {line}" if position else line, _LINE)
 
 
 def _standing_items(agenda: Agenda) -> Iterator[str]:
     """Yield the standing items, with titles only for readers who may see them."""
-    for each in agenda.openings:
-        heading, titles = _standing_item(each)
+    for item in agenda.openings:
+        heading, titles = _standing_item(item)
         yield "\n".join(
-            [f"{heading}, {each.minutes} min", *(titles if agenda.is_full else ())]
+            [f"{heading}, {item.minutes} min", *(titles if agenda.is_full else ())]
         )
 
 
@@ -220,22 +222,22 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
         ref = item.meeting.ref if item.meeting else ""
         return f"*Approval of the minutes of {ref}* — as circulated", []
     if item.kind is StandingItemKind.NETWORKS:
-        many = count(len(item.networks), "network")
-        text = f"*News from other networks* — no contact with {many} for 90 days"
-        return text, _first([_short(each.name) for each in item.networks])
+        total = count(len(item.networks), "network")
+        text = f"*News from other networks* — no contact with {total} for 90 days"
+        return text, _first([_short(network.name) for network in item.networks])
     text = (
         count(len(item.actions), "action is", "actions are")
         if item.actions
         else "nothing is"
     )
     late = f" ({item.overdue} overdue)" if item.overdue else ""
-    titles = _first([_action(each) + more for each, more in distinct(item.actions)])
+    titles = _first([_action(item) + more for item, more in distinct(item.actions)])
     if item.done:
         titles.append(":white_check_mark: Completed since the last meeting:")
         titles += _first(
             [
-                f"{each.ref} {_short(each.title)}{more}"
-                for each, more in distinct(item.done)
+                f"{item.ref} {_short(item.title)}{more}"
+                for item, more in distinct(item.done)
             ]
         )
     return f"*Review of actions* — {text} open{late}", titles
@@ -243,16 +245,16 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
 
 def _action(action: ActionItem) -> str:
     # Leave out the owner, so that no one is blamed in public.
-    again = (
+    suffix = (
         f" :arrows_counterclockwise: _{carried(action)}_"
         if is_escalated(action)
         else ""
     )
-    return f"{action.ref} {_short(action.title)}{again}"
+    return f"{action.ref} {_short(action.title)}{suffix}"
 
 
 def _first(lines: Sequence[str]) -> list[str]:
-    return [f"• {each}" for each in truncate_list(lines, _TITLES)]
+    return [f"• {line}" for line in truncate_list(lines, _TITLES)]
 
 
 def _short(text: str) -> str:
@@ -260,11 +262,11 @@ def _short(text: str) -> str:
 
 
 def new_item_modal(
-    state: RecordModalState, choices: AgendaItemOptions, *, text: str = ""
+    state: RecordModalState, options: AgendaItemOptions, *, text: str = ""
 ) -> View:
     """Return the modal for a new item. ``text`` is what followed the command."""
-    head = f"For *{choices.meeting.ref}* {mrkdwn(choices.meeting.title)}."
-    if not choices.may_order:
+    head = f"For *{options.meeting.ref}* {mrkdwn(options.meeting.title)}."
+    if not options.may_order:
         head += " The chair decides what goes on the agenda."
     intro = [head]
     if len(text) > TITLE_LIMIT:
@@ -272,58 +274,62 @@ def new_item_modal(
             _TITLE_TOO_LONG.format(len(text), TITLE_LIMIT),
             *map(mrkdwn, split_for_sections(text)),
         ]
-    item = replace(choices.item, title=text[:TITLE_LIMIT] or choices.item.title)
-    inputs, title = _inputs(choices, item), "Propose an item"
+    item = replace(options.item, title=text[:TITLE_LIMIT] or options.item.title)
+    inputs, title = _inputs(options, item), "Propose an item"
     view = forms.modal(NEW_FORM, state, intro, inputs, title=title, submit="Propose")
     return ExpandableModal(view, AgendaItem)
 
 
 def edit_item_modal(
-    state: RecordModalState, choices: AgendaItemOptions, typed: AgendaItem | None = None
+    state: RecordModalState,
+    options: AgendaItemOptions,
+    unsaved: AgendaItem | None = None,
 ) -> View:
     """Return the edit modal. ``typed`` is the user's unsaved input after a conflict."""
-    stored, item = choices.item, typed or choices.item
+    stored, item = options.item, unsaved or options.item
     current = (
         truncate(mrkdwn(stored.title), _LINE),
         stored.minutes,
         STATE_WORDS[stored.state],
     )
-    warning = _CONFLICT.format(*current) if typed else ""
-    inputs = _inputs(choices, item), _status_inputs(choices, item.state)
+    warning = _CONFLICT.format(*current) if unsaved else ""
+    inputs = _inputs(options, item), _status_inputs(options, item.state)
     view = forms.modal(EDIT_FORM, state, warning, inputs, title="Edit agenda item")
     return ExpandableModal(view, AgendaItem)
 
 
-def _inputs(choices: AgendaItemOptions, item: AgendaItem) -> Iterator[Block]:
-    kinds = {each.value: each.word for each in AgendaKind}
+def _inputs(options: AgendaItemOptions, item: AgendaItem) -> Iterator[Block]:
+    kinds = {kind.value: kind.word for kind in AgendaKind}
     yield forms.text("title", "Topic", item.title, limit=TITLE_LIMIT, required=True)
     yield forms.menu("kind", "Type", kinds, item.kind or None, required=True)
     yield forms.text(
         "minutes", "Duration (minutes)", str(item.minutes), limit=20, required=True
     )
-    if choices.is_full:
-        yield forms.user_select("person", "Presenter", choices.person)
-    if choices.clusters:
-        cluster = item.presenter if item.presenter in choices.clusters else None
-        yield forms.menu("cluster", "Or a cluster", choices.clusters, cluster)
+    if options.is_full:
+        yield forms.user_select("person", "Presenter", options.person)
+    if options.clusters:
+        cluster = item.presenter if item.presenter in options.clusters else None
+        yield forms.menu("cluster", "Or a cluster", options.clusters, cluster)
     practice = f"P-{item.practice}" if item.practice else ""
     hint = "If a practice is being presented, enter its number, such as P-7."
     yield forms.text("practice", "Practice", practice, limit=20, hint=hint)
-    if choices.networks:
-        yield forms.menu("network", "Other network", choices.networks, item.network)
+    if options.networks:
+        yield forms.menu("network", "Other network", options.networks, item.network)
 
 
-def _status_inputs(choices: AgendaItemOptions, chosen: AgendaState) -> Iterator[Block]:
+def _status_inputs(
+    options: AgendaItemOptions, selected: AgendaState
+) -> Iterator[Block]:
     """Yield the inputs for an item's status and position."""
-    stored, points = choices.item, rules.accepted_items(choices.meeting)
+    stored, items = options.item, rules.accepted_items(options.meeting)
     states = {
-        each.value: STATE_WORDS[each].capitalize()
-        for each in rules.allowed_states(stored)
-        if choices.may_order or each in {stored.state, AgendaState.WITHDRAWN}
+        option.value: STATE_WORDS[option].capitalize()
+        for option in rules.allowed_states(stored)
+        if options.may_order or option in {stored.state, AgendaState.WITHDRAWN}
     }
-    state = chosen if chosen in states else stored.state
+    state = selected if selected in states else stored.state
     yield forms.menu("state", "Status", states, state, required=True)
-    place = rules.position_of(points, stored.id)
-    if choices.may_order and place and len(points) > 1:
-        numbers = {str(n): str(n) for n in range(1, len(points) + 1)}
-        yield forms.menu("place", "Position on the agenda", numbers, str(place))
+    position = rules.position_of(items, stored.id)
+    if options.may_order and position and len(items) > 1:
+        numbers = {str(n): str(n) for n in range(1, len(items) + 1)}
+        yield forms.menu("place", "Position on the agenda", numbers, str(position))

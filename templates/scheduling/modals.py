@@ -56,21 +56,21 @@ class MeetingModalState:
     scope: SeriesScope = SeriesScope.THIS
     typed: FormValues = field(default_factory=dict)
 
-    def meta(self, kept: Collection[str] = ()) -> dict[str, Any]:
+    def meta(self, keep: Collection[str] = ()) -> dict[str, Any]:
         """Return the metadata to store, with only the inputs named in ``kept``."""
         # An empty multi-select is a meaningful value; an empty text input is not.
-        typed = {
-            k: v for k, v in self.typed.items() if k in kept and v not in ("", None)
+        values = {
+            k: v for k, v in self.typed.items() if k in keep and v not in ("", None)
         }
-        about = {"g": self.sig_id, "n": self.nonce, "i": self.number}
+        ids = {"g": self.sig_id, "n": self.nonce, "i": self.number}
         seen = {"v": self.seen.meeting, "w": self.seen.series}
-        return about | seen | {"s": self.scope.value, "t": typed}
+        return ids | seen | {"s": self.scope.value, "t": values}
 
 
 def read(view: Mapping[str, Any]) -> MeetingModalState:
     """Parse a modal's state, merging its input with that of earlier steps."""
     meta = forms.unpack_metadata(view)
-    typed = {**(meta.get("t") or {}), **forms.read_values(view)}
+    values = {**(meta.get("t") or {}), **forms.read_values(view)}
     return MeetingModalState(
         sig_id=int(meta.get("g") or 0),
         nonce=str(meta.get("n") or ""),
@@ -78,8 +78,8 @@ def read(view: Mapping[str, Any]) -> MeetingModalState:
         seen=SeenVersions(
             meeting=int(meta.get("v") or 1), series=int(meta.get("w") or 1)
         ),
-        scope=SeriesScope(typed.get("scope") or meta.get("s") or SeriesScope.THIS),
-        typed=typed,
+        scope=SeriesScope(values.get("scope") or meta.get("s") or SeriesScope.THIS),
+        typed=values,
     )
 
 
@@ -107,36 +107,36 @@ def series_modal(state: MeetingModalState) -> View:
 
 
 def edit_modal(
-    state: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+    state: MeetingModalState, change: MeetingChange, *, reader: str | None = None
 ) -> View:
     """Return the modal for editing a meeting, which can lead on to its series.
 
     After a conflicting edit, the other person's change is shown at the top.
     """
     blocks = (
-        _conflict_warning(changed, reader),
-        _scope(state, changed, [*SeriesScope]),
+        _conflict_warning(change, reader),
+        _scope(state, change, [*SeriesScope]),
         _details(state.typed),
         _reason(state.typed, required=False),
     )
-    title = f"Edit {changed.meeting.ref}"
+    title = f"Edit {change.meeting.ref}"
     return ExpandableModal(
         forms.modal(CHANGE, state.meta(), blocks, title=title), Meeting
     )
 
 
 def cancel_modal(
-    state: MeetingModalState, changed: MeetingChange, *, reader: str | None = None
+    state: MeetingModalState, change: MeetingChange, *, reader: str | None = None
 ) -> View:
     """Return the modal for cancelling a meeting, or it and all that follow."""
     return forms.modal(
         CANCEL,
         state.meta(),
-        _conflict_warning(changed, reader),
-        cards.summary(changed.meeting, reader=reader),
-        _scope(state, changed, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
+        _conflict_warning(change, reader),
+        cards.summary(change.meeting, reader=reader),
+        _scope(state, change, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
         _reason(state.typed, required=True),
-        title=f"Cancel {changed.meeting.ref}",
+        title=f"Cancel {change.meeting.ref}",
         submit="Cancel meeting",
         close="Keep meeting",
     )
@@ -156,28 +156,31 @@ def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
     return forms.modal(LINK, state.meta(), url, title=f"Join link for {meeting.ref}")
 
 
-def _conflict_warning(changed: MeetingChange, reader: str | None) -> str:
+def _conflict_warning(change: MeetingChange, reader: str | None) -> str:
     warning = (
         ":warning: *Someone else edited this meeting while you were typing.* It's "
-        f"now:\n{cards.summary(changed.meeting, reader=reader)}\nYour version is "
+        f"now:\n{cards.summary(change.meeting, reader=reader)}\nYour version is "
         "below. Submit it again to keep it."
     )
-    return warning if changed.is_stale else ""
+    return warning if change.is_stale else ""
 
 
 def _scope(
-    state: MeetingModalState, changed: MeetingChange, offered: Sequence[SeriesScope]
+    state: MeetingModalState, change: MeetingChange, scopes: Sequence[SeriesScope]
 ) -> list[Block]:
     """Ask which meetings the change applies to, if this one is part of a series."""
-    if changed.meeting.series_id is None:
+    if change.meeting.series_id is None:
         return []
     label = "Apply to"
-    chosen = state.scope if state.scope in offered else SeriesScope.THIS
-    return [forms.radios("scope", label, _labels(offered), chosen, required=True)]
+    selected = state.scope if state.scope in scopes else SeriesScope.THIS
+    return [forms.radios("scope", label, _labels(scopes), selected, required=True)]
 
 
-def _reason(typed: FormValues, *, required: bool) -> Block:
-    value, hint = FormReader(typed).raw("reason"), "This will be posted in the channel."
+def _reason(values: FormValues, *, required: bool) -> Block:
+    value, hint = (
+        FormReader(values).raw("reason"),
+        "This will be posted in the channel.",
+    )
     return forms.text(
         "reason",
         "Reason",
@@ -188,9 +191,9 @@ def _reason(typed: FormValues, *, required: bool) -> Block:
     )
 
 
-def _details(typed: FormValues) -> list[Block]:
+def _details(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's time and location."""
-    value_of, (low, high) = FormReader(typed).raw, rules.DURATION
+    value_of, (low, high) = FormReader(values).raw, rules.DURATION
     duration_label, format_label = "Duration (minutes)", "Format"
     return [
         forms.text(
@@ -227,21 +230,19 @@ def _details(typed: FormValues) -> list[Block]:
     ]
 
 
-def _recurrence_inputs(typed: FormValues) -> list[Block]:
+def _recurrence_inputs(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's recurrence."""
-    value_of, countries = FormReader(typed).raw, holidays.countries()
+    value_of, countries = FormReader(values).raw, holidays.countries()
     repeats = value_of("repeats") or Repeats.ONCE
     months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
-    skipped = [each for each in typed.get("skip_months") or () if each in months]
+    skipped = [m for m in values.get("skip_months") or () if m in months]
     continents = {
         name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
         for name, codes in CONTINENTS.items()
     }
-    lead_times = {
-        str(each): f"{meetings.lead_time(each)} before" for each in rules.REMINDERS
-    }
-    chosen = typed.get("reminders")
-    reminded = map(str, DEFAULT_LEAD_TIMES) if chosen is None else chosen
+    lead_times = {str(n): f"{meetings.lead_time(n)} before" for n in rules.REMINDERS}
+    selected = values.get("reminders")
+    reminded = map(str, DEFAULT_LEAD_TIMES) if selected is None else selected
     return [
         forms.menu(
             "repeats",
@@ -261,9 +262,9 @@ def _recurrence_inputs(typed: FormValues) -> list[Block]:
             "Avoid public holidays in",
             continents,
             [
-                each
-                for each in typed.get("holiday_countries") or ()
-                if each in countries
+                code
+                for code in values.get("holiday_countries") or ()
+                if code in countries
             ],
             placeholder="Type to search",
             most=rules.MAX_COUNTRIES,
@@ -280,5 +281,5 @@ def _recurrence_inputs(typed: FormValues) -> list[Block]:
     ]
 
 
-def _labels(offered: Iterable[LabelledEnum]) -> dict[str, str]:
-    return {each.value: each.word for each in offered}
+def _labels(options: Iterable[LabelledEnum]) -> dict[str, str]:
+    return {option.value: option.word for option in options}

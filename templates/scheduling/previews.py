@@ -17,7 +17,7 @@ from templates.common.messages import Content, fallback_text
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.times import WEEKDAYS
 from templates.common.words import MONTHS, count, sentence_case
-from templates.common.words import series as in_a_row
+from templates.common.words import series as join_words
 from templates.meetings.messages import NO_LINK
 from templates.scheduling.modals import MeetingModalState
 
@@ -70,8 +70,8 @@ def _modal(callback_id: str, state: MeetingModalState, *blocks: Content) -> View
 def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content]:
     """Yield the recurrence in words, followed by the next dates."""
     reminded = "No reminders will be posted in the channel."
-    if ladder := in_a_row([meetings.lead_time(each) for each in series.lead_times]):
-        reminded = f"I'll post a reminder in the channel {ladder} before each meeting."
+    if leads := join_words([meetings.lead_time(n) for n in series.lead_times]):
+        reminded = f"I'll post a reminder in the channel {leads} before each meeting."
     rule = f"{sentence_case(meetings.recurrence(series))}."
     if isinstance(preview, SeriesChange) and (address := safe_url(series.join_url)):
         rule += f"\nJoin link: <{address}>"
@@ -80,29 +80,29 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
         yield (
             ":bulb: To meet every month, go back and select “Monthly by last weekday”."
         )
-    meeting = sum(turn.moment is not None for turn in preview.turns)
+    meeting = sum(slot.moment is not None for slot in preview.turns)
     heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
     yield f"*{heading}*, with members' local times:"
-    for turn in preview.turns[:_SHOWN]:
-        yield _occurrence(turn, preview.people)
-    if any(turn.fate is OccurrenceOutcome.ASKS for turn in preview.turns):
+    for slot in preview.turns[:_SHOWN]:
+        yield _occurrence(slot, preview.people)
+    if any(slot.fate is OccurrenceOutcome.ASKS for slot in preview.turns):
         yield forms.note(
             "I'll ask you about each public holiday when that meeting is scheduled."
         )
 
 
 def _effects(preview: SeriesChange) -> Iterable[str]:
-    for meeting, turn in preview.moved:
-        if turn.moment is not None:
-            new = meetings.local_time(turn.moment.starts_local, turn.moment.zone)
+    for meeting, slot in preview.moved:
+        if slot.moment is not None:
+            new = meetings.local_time(slot.moment.starts_local, slot.moment.zone)
             yield f"{meeting.ref}: {meetings.local_start(meeting)} → {new}"
     for meeting in preview.kept:
-        why = {
+        reason = {
             MeetingStatus.CANCELLED: "it has been cancelled",
             MeetingStatus.HELD: "it has already taken place",
             MeetingStatus.IN_PROGRESS: "it is in progress",
         }.get(meeting.status, "it was rescheduled separately")
-        yield f"{meeting.ref} ({meetings.local_start(meeting)}) won't change: {why}."
+        yield f"{meeting.ref} ({meetings.local_start(meeting)}) won't change: {reason}."
     for meeting in preview.surplus:
         day = meetings.local_start(meeting)
         yield (
@@ -113,11 +113,11 @@ def _effects(preview: SeriesChange) -> Iterable[str]:
 
 def _ahead(state: MeetingModalState, series: Series) -> Block:
     low, high = AHEAD
-    typed = state.typed.get("ahead")
+    value = state.typed.get("ahead")
     return forms.number(
         "ahead",
         "How many meetings should be scheduled in advance?",
-        str(typed or series.ahead),
+        str(value or series.ahead),
         low=low,
         high=high,
         hint=(
@@ -128,41 +128,41 @@ def _ahead(state: MeetingModalState, series: Series) -> Block:
     )
 
 
-def _occurrence(one: Occurrence, people: Mapping[str, int]) -> str:
+def _occurrence(occurrence: Occurrence, people: Mapping[str, int]) -> str:
     """Return an occurrence with its local times, or the reason it is skipped."""
-    if one.moment is None:
-        return f":heavy_minus_sign: {_skip_reason(one)}"
-    head = f"*{meetings.local_time(one.moment.starts_local, one.moment.zone)}*"
-    warnings = (f":warning: {warning}" for warning in _warnings(one, one.moment))
-    return "\n".join(
-        filter(None, (head, _local_times_line(one.moment, people), *warnings))
-    )
+    if occurrence.moment is None:
+        return f":heavy_minus_sign: {_skip_reason(occurrence)}"
+    moment = occurrence.moment
+    head = f"*{meetings.local_time(moment.starts_local, moment.zone)}*"
+    warnings = (f":warning: {warning}" for warning in _warnings(occurrence, moment))
+    return "\n".join(filter(None, (head, _local_times_line(moment, people), *warnings)))
 
 
-def _skip_reason(one: Occurrence) -> str:
-    day, month = one.occurs_on, MONTHS[one.occurs_on.month - 1]
-    if one.fate is OccurrenceOutcome.NO_SUCH_DAY:
+def _skip_reason(occurrence: Occurrence) -> str:
+    day, month = occurrence.occurs_on, MONTHS[occurrence.occurs_on.month - 1]
+    if occurrence.fate is OccurrenceOutcome.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
-    if one.fate is OccurrenceOutcome.SKIPPED_MONTH:
+    if occurrence.fate is OccurrenceOutcome.SKIPPED_MONTH:
         return f"{meetings.day(day)}: no meeting in {month}."
-    holidays = meetings.holidays(one.holidays)
+    holidays = meetings.holidays(occurrence.holidays)
     return f"{meetings.day(day)}: no meeting (public holiday: {holidays})."
 
 
-def _warnings(one: Occurrence, moment: ZonedTime) -> Iterable[str]:
+def _warnings(occurrence: Occurrence, moment: ZonedTime) -> Iterable[str]:
     """Yield warnings about holidays, weekends and daylight saving changes."""
-    local, holidays = moment.starts_local, meetings.holidays(one.holidays)
-    if one.fate is OccurrenceOutcome.MEETS_LATER:
-        yield f"Moved from {meetings.day(one.occurs_on)} (public holiday: {holidays})."
-    elif one.fate is OccurrenceOutcome.ASKS:
+    local, holidays = moment.starts_local, meetings.holidays(occurrence.holidays)
+    if occurrence.fate is OccurrenceOutcome.MEETS_LATER:
+        day = meetings.day(occurrence.occurs_on)
+        yield f"Moved from {day} (public holiday: {holidays})."
+    elif occurrence.fate is OccurrenceOutcome.ASKS:
         yield f"Public holiday: {holidays}. I'll ask you what to do."
     elif local.weekday() >= _SATURDAY:
         yield f"This is a {WEEKDAYS[local.weekday()]}."
     place = mrkdwn(place_of(moment.zone))
     if moment.shift is ClockShift.GAP:
         yield (
-            f"The clocks go forward in {place} that day and skip {one.wall:%H:%M}, so "
-            f"the meeting will start at {local:%H:%M}."
+            f"The clocks go forward in {place} that day and skip "
+            f"{occurrence.wall:%H:%M}, so the meeting will start at {local:%H:%M}."
         )
     elif moment.shift is ClockShift.OVERLAP:
         yield (
@@ -174,9 +174,9 @@ def _warnings(one: Occurrence, moment: ZonedTime) -> Iterable[str]:
 def _local_times_line(moment: ZonedTime, people: Mapping[str, int]) -> str:
     """Return the members' local times, such as "Tallinn 15:00 (3 people)"."""
     parts = []
-    for each in local_times(moment.starts_at, people):
-        many = count(each.people, "person", "people")
-        other_day = each.local.date() != moment.starts_local.date()
-        name = f" {WEEKDAYS[each.local.weekday()]}" if other_day else ""
-        parts.append(f"{place_of(each.zone)}{name} {each.local:%H:%M} ({many})")
+    for entry in local_times(moment.starts_at, people):
+        total = count(entry.people, "person", "people")
+        other_day = entry.local.date() != moment.starts_local.date()
+        name = f" {WEEKDAYS[entry.local.weekday()]}" if other_day else ""
+        parts.append(f"{place_of(entry.zone)}{name} {entry.local:%H:%M} ({total})")
     return truncate(mrkdwn(" · ".join(parts)), _PLACES)

@@ -33,11 +33,11 @@ def server():
 
 @pytest.fixture
 def slack(server):
-    """The server, emptied: one is started for all tests of this file."""
-    space = server.workspace
-    with space.change():
-        space.channels.clear()
-    space.add_channel(id=CHANNEL, name="sig", members=["UCHAIR", "UMEMBER"])
+    """Reset the server that the tests of this module share."""
+    workspace = server.workspace
+    with workspace.change():
+        workspace.channels.clear()
+    workspace.add_channel(id=CHANNEL, name="sig", members=["UCHAIR", "UMEMBER"])
     server.calls.clear()
     server.faults.clear()
     server.installation.scopes |= {"im:history", "channels:history"}
@@ -56,10 +56,10 @@ def group(database, clock):
 
 @pytest.fixture
 def worker(slack, database, clock):
-    return started(slack, database, clock)
+    return start_worker(slack, database, clock)
 
 
-def started(slack, database, clock, name="first"):
+def start_worker(slack, database, clock, name="first"):
     client = client_of(slack)
     bot_user = slack.workspace.bot.id
     files = FileUploader(
@@ -71,7 +71,7 @@ def started(slack, database, clock, name="first"):
 
 
 def uploads(slack, channel=CHANNEL):
-    """Return the names of the files in a channel with the thread each is in."""
+    """Return the files in a channel, each with its thread."""
     person = slack.person("UMEMBER")
     return [
         (file, message.thread_ts)
@@ -84,9 +84,9 @@ def notices(slack):
     return [m for m in slack.person("UMEMBER").messages(CHANNEL) if not m.files]
 
 
-def direct(slack, user="UMEMBER"):
-    found = slack.person(user).direct_messages()
-    return [file for message in found for file in message.files]
+def dm_files(slack, user="UMEMBER"):
+    messages = slack.person(user).direct_messages()
+    return [file for message in messages for file in message.files]
 
 
 def states(database, kind=MessageKind.MEETING_FILE):
@@ -95,12 +95,12 @@ def states(database, kind=MessageKind.MEETING_FILE):
         return [row.state for row in session.exec(query.order_by(OutboxRow.id))]
 
 
-def press(database, clock, group, meeting, user="UMEMBER"):
-    who = a_caller(database, group.sig, Role.MEMBER, user)
-    return calendars.request_file(database, clock, caller=who, meeting_id=meeting.id)
+def request_file(database, clock, group, meeting, user="UMEMBER"):
+    caller = a_caller(database, group.sig, Role.MEMBER, user)
+    return calendars.request_file(database, clock, caller=caller, meeting_id=meeting.id)
 
 
-def test_the_file_is_in_the_thread_of_the_announcement(slack, group, worker, database):
+def test_file_is_posted_in_announcement_thread(slack, group, worker, database):
     meeting = group.schedule()
 
     worker.deliver_due()
@@ -116,7 +116,7 @@ def test_the_file_is_in_the_thread_of_the_announcement(slack, group, worker, dat
     assert slack.complaints == []
 
 
-def test_a_move_and_a_cancellation_replace_and_remove_it(slack, group, worker, clock):
+def test_move_and_cancel_files_update_client(slack, group, worker, clock):
     client, member = Client(), slack.person("UMEMBER")
     meeting = group.schedule()
     other = group.schedule(in_days(20))
@@ -144,37 +144,33 @@ def test_a_move_and_a_cancellation_replace_and_remove_it(slack, group, worker, c
     ]
 
 
-def test_a_lost_answer_is_looked_up_in_the_thread(
-    slack, group, worker, database, clock
-):
+def test_lost_response_is_looked_up_in_thread(slack, group, worker, database, clock):
     group.schedule()
     slack.faults.lose_answer(method=COMPLETE)
     worker.deliver_due()
     assert states(database) == [MessageState.CLAIMED]
     clock.later(seconds=61)
 
-    started(slack, database, clock, "second").deliver_due()
+    start_worker(slack, database, clock, "second").deliver_due()
 
     assert len(uploads(slack)) == 1
     assert states(database) == [MessageState.SENT]
 
 
-def test_an_upload_that_broke_before_its_end_is_repeated(
-    slack, group, worker, database, clock
-):
+def test_failed_upload_is_retried(slack, group, worker, database, clock):
     group.schedule()
     slack.faults.server_error(method=COMPLETE)
     worker.deliver_due()
     assert uploads(slack) == []
     clock.later(seconds=61)
 
-    started(slack, database, clock, "second").deliver_due()
+    start_worker(slack, database, clock, "second").deliver_due()
 
     assert len(uploads(slack)) == 1
     assert states(database) == [MessageState.SENT]
 
 
-def test_slack_may_ask_to_wait(slack, group, worker, database, clock):
+def test_rate_limited_upload_is_retried_later(slack, group, worker, database, clock):
     group.schedule()
     slack.faults.rate_limit(retry_after=30, method=COMPLETE)
     worker.deliver_due()
@@ -186,7 +182,7 @@ def test_slack_may_ask_to_wait(slack, group, worker, database, clock):
     assert len(uploads(slack)) == 1
 
 
-def test_without_leave_to_read_a_doubtful_file_is_not_repeated(
+def test_uncertain_upload_is_not_retried_without_history_scope(
     slack, group, worker, database, clock
 ):
     group.schedule()
@@ -201,9 +197,7 @@ def test_without_leave_to_read_a_doubtful_file_is_not_repeated(
     assert states(database) == [MessageState.FAILED]
 
 
-def test_a_file_that_a_change_overtook_is_not_sent(
-    slack, group, worker, database, clock
-):
+def test_superseded_file_is_not_sent(slack, group, worker, database, clock):
     meeting = group.schedule()
     slack.faults.server_error(times=5, method=COMPLETE)
     worker.deliver_due()
@@ -220,9 +214,7 @@ def test_a_file_that_a_change_overtook_is_not_sent(
     assert states(database) == [MessageState.CANCELLED, MessageState.SENT]
 
 
-def test_what_a_change_overtook_before_it_was_said_has_no_file(
-    slack, group, worker, database
-):
+def test_superseded_announcement_has_no_file(slack, group, worker, database):
     meeting = group.schedule()
     group.cancel(meeting)
 
@@ -232,20 +224,18 @@ def test_what_a_change_overtook_before_it_was_said_has_no_file(
     assert states(database) == [MessageState.CANCELLED, MessageState.SENT]
 
 
-def test_a_new_agenda_is_in_the_file_that_the_button_gives_now(
-    slack, group, worker, database, clock
-):
+def test_requested_file_includes_new_agenda(slack, group, worker, database, clock):
     meeting = group.schedule()
-    press(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
     worker.deliver_due()
     group.put_on_agenda(meeting, "Imaging at night")
 
-    press(database, clock, group, meeting)
-    press(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
     worker.deliver_due()
 
     client = Client()
-    files = direct(slack)
+    files = dm_files(slack)
     assert len(files) == 2
     for file in reversed(files):  # the old one, opened late, changes nothing
         client.take(slack.person("UMEMBER").download(file))
@@ -253,28 +243,24 @@ def test_a_new_agenda_is_in_the_file_that_the_button_gives_now(
     assert "Imaging at night" in entry["DESCRIPTION"]
 
 
-def test_the_button_sends_the_file_once_however_often_it_is_pressed(
-    slack, group, worker, database, clock
-):
+def test_repeated_request_sends_file_once(slack, group, worker, database, clock):
     meeting = group.schedule()
     worker.deliver_due()
 
-    first = press(database, clock, group, meeting)
-    again = press(database, clock, group, meeting)
+    first = request_file(database, clock, group, meeting)
+    repeat = request_file(database, clock, group, meeting)
     worker.deliver_due()
 
-    assert (first.is_new, again.is_new) == (True, False)
-    (file,) = direct(slack)
+    assert (first.is_new, repeat.is_new) == (True, False)
+    (file,) = dm_files(slack)
     assert file.name == "M-1.ics"
-    assert direct(slack, "UCHAIR") == []
+    assert dm_files(slack, "UCHAIR") == []
     assert "open this file" in slack.person("UMEMBER").direct_messages()[0].text
 
 
-def test_whoever_took_the_file_gets_each_change_too(
-    slack, group, worker, database, clock
-):
+def test_requester_gets_later_changes(slack, group, worker, database, clock):
     meeting = group.schedule()
-    press(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
     worker.deliver_due()
     group.move(meeting, in_days(12))
     worker.deliver_due()
@@ -282,17 +268,17 @@ def test_whoever_took_the_file_gets_each_change_too(
     group.cancel(meeting)
     worker.deliver_due()
 
-    names = [file.name for file in direct(slack)]
+    names = [file.name for file in dm_files(slack)]
     assert names == ["M-1.ics", "M-1-change-1.ics", "M-1-change-2-cancelled.ics"]
-    said = [m.text for m in slack.person("UMEMBER").direct_messages() if not m.files]
-    assert "has been updated" in said[1]
-    assert "has been *cancelled*" in said[2]
-    assert direct(slack, "UCHAIR") == []
+    texts = [m.text for m in slack.person("UMEMBER").direct_messages() if not m.files]
+    assert "has been updated" in texts[1]
+    assert "has been *cancelled*" in texts[2]
+    assert dm_files(slack, "UCHAIR") == []
 
 
-def test_whoever_left_the_group_gets_no_change(slack, group, worker, database, clock):
+def test_former_member_gets_no_changes(slack, group, worker, database, clock):
     meeting = group.schedule()
-    press(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
     worker.deliver_due()
     with database.begin() as session:
         (person,) = members.in_group(session, group.sig.id, user_id="UMEMBER")
@@ -301,29 +287,27 @@ def test_whoever_left_the_group_gets_no_change(slack, group, worker, database, c
     group.move(meeting, in_days(12))
     worker.deliver_due()
 
-    assert [file.name for file in direct(slack)] == ["M-1.ics"]
+    assert [file.name for file in dm_files(slack)] == ["M-1.ics"]
     assert [file.name for file, _ in uploads(slack)] == ["M-1.ics", "M-1-change-1.ics"]
 
 
-def test_a_lost_answer_in_a_direct_message_is_looked_up_there(
+def test_lost_response_is_looked_up_in_direct_messages(
     slack, group, worker, database, clock
 ):
     meeting = group.schedule()
     worker.deliver_due()
-    press(database, clock, group, meeting)
+    request_file(database, clock, group, meeting)
     slack.faults.lose_answer(method=COMPLETE)
     worker.deliver_due()
     clock.later(seconds=61)
 
     worker.deliver_due()
 
-    assert len(direct(slack)) == 1
+    assert len(dm_files(slack)) == 1
     assert states(database) == [MessageState.SENT, MessageState.SENT]
 
 
-def test_a_meeting_of_a_series_is_sent_when_it_is_announced(
-    slack, group, worker, database
-):
+def test_file_is_due_with_its_announcement(slack, group, worker, database):
     group.schedule(in_days(60), series_id=None)
     with database.read() as session:
         (row,) = session.exec(

@@ -7,27 +7,27 @@ from bot.settings import SettingsError, load
 
 from support.processes import free_port
 
-NEEDED = {"slack_bot_token": "xoxb-1-a", "slack_app_token": "xapp-1-a"}
+REQUIRED = {"slack_bot_token": "xoxb-1-a", "slack_app_token": "xapp-1-a"}
 
 
 def settings(**values):
-    return load(None, **NEEDED, **values)
+    return load(None, **REQUIRED, **values)
 
 
 @pytest.mark.parametrize(
-    ("given", "kept"),
+    ("value", "expected"),
     [
         ("https://convenor.example.eu/", "https://convenor.example.eu"),
         ("https://example.eu/bot", "https://example.eu/bot"),
         ("http://localhost:3000", "http://localhost:3000"),
     ],
 )
-def test_a_public_address_is_kept_without_its_last_slash(given, kept):
-    assert settings(convenor_url=given).convenor_url == kept
+def test_public_url_loses_trailing_slash(value, expected):
+    assert settings(convenor_url=value).convenor_url == expected
 
 
 @pytest.mark.parametrize(
-    "given",
+    "value",
     [
         "convenor.example.eu",
         "http://convenor.example.eu",
@@ -37,25 +37,25 @@ def test_a_public_address_is_kept_without_its_last_slash(given, kept):
         "ftp://convenor.example.eu",
     ],
 )
-def test_any_other_public_address_stops_the_start(given):
+def test_invalid_public_url_is_rejected(value):
     with pytest.raises(SettingsError, match="CONVENOR_URL must be a URL such as"):
-        settings(convenor_url=given)
+        settings(convenor_url=value)
 
 
-def test_a_mail_server_needs_an_address_to_send_from():
+def test_smtp_url_requires_sender():
     with pytest.raises(SettingsError, match="needs CONVENOR_MAIL_FROM"):
         settings(convenor_smtp_url="smtps://mail.example.eu")
 
 
-@pytest.mark.parametrize("given", ["group", "a@b.eu\r\nBcc: c@d.eu", "A <a@b.eu>"])
-def test_an_address_to_send_from_is_one_plain_address(given):
+@pytest.mark.parametrize("value", ["group", "a@b.eu\r\nBcc: c@d.eu", "A <a@b.eu>"])
+def test_sender_must_be_plain_address(value):
     with pytest.raises(
         SettingsError, match="CONVENOR_MAIL_FROM must be an email address"
     ):
-        settings(convenor_mail_from=given)
+        settings(convenor_mail_from=value)
 
 
-def test_a_malformed_mail_server_is_named_without_its_password():
+def test_invalid_smtp_url_error_hides_password():
     with pytest.raises(SettingsError) as caught:
         settings(convenor_smtp_url="http://u:hidden@x", convenor_mail_from="a@b.eu")
 
@@ -63,18 +63,18 @@ def test_a_malformed_mail_server_is_named_without_its_password():
     assert "hidden" not in str(caught.value)
 
 
-def test_without_settings_there_is_no_mail_and_no_public_address():
-    found = settings()
+def test_mail_and_public_url_are_off_by_default():
+    loaded = settings()
 
-    assert found.mail_server is None
-    assert found.convenor_url is None
+    assert loaded.mail_server is None
+    assert loaded.convenor_url is None
 
 
-def test_the_doctor_says_what_to_check_when_no_mail_server_answers():
+def test_doctor_reports_unreachable_smtp_server():
     address = f"smtp://u:hidden@127.0.0.1:{free_port()}"
-    found = settings(convenor_smtp_url=address, convenor_mail_from="a@b.eu")
+    loaded = settings(convenor_smtp_url=address, convenor_mail_from="a@b.eu")
 
-    (finding,) = doctor._mail(found)
+    (finding,) = doctor._mail(loaded)
 
     assert "Check CONVENOR_SMTP_URL" in finding.advice
     assert "hidden" not in finding.advice

@@ -42,23 +42,23 @@ def read(data):
 @pytest.mark.parametrize("attendee", ["", "guest@example.eu"])
 @pytest.mark.parametrize("status", ["scheduled", "cancelled"])
 @pytest.mark.parametrize("zone", ZONES)
-def test_both_read_the_same_file(zone, status, attendee):
-    one = entry(zone, attendee, status=MeetingStatus(status), sequence=1)
+def test_vobject_agrees_on_invitation(zone, status, attendee):
+    invitation = entry(zone, attendee, status=MeetingStatus(status), sequence=1)
 
-    data = ics_file(one)
+    data = ics_file(invitation)
 
     calendar = read(data)
     event = calendar.vevent
-    moments = [each.value.astimezone(UTC) for each in (event.dtstart, event.dtend)]
+    moments = [e.value.astimezone(UTC) for e in (event.dtstart, event.dtend)]
     assert [tuple(moments)] == instants(data)
-    assert event.summary.value == " ".join(one.meeting.title.split())
-    assert calendar.method.value == one.method
-    assert int(event.sequence.value) == one.sequence
+    assert event.summary.value == " ".join(invitation.meeting.title.split())
+    assert calendar.method.value == invitation.method
+    assert int(event.sequence.value) == invitation.sequence
     assert len(event.contents.get("attendee", ())) == bool(attendee)
 
 
-def test_both_read_the_same_feed():
+def test_vobject_agrees_on_feed():
     data = feed(Calendar(sig=SIG, entries=tuple(map(entry, ZONES))))
 
-    begins = [each.dtstart.value.astimezone(UTC) for each in read(data).vevent_list]
+    begins = [e.dtstart.value.astimezone(UTC) for e in read(data).vevent_list]
     assert sorted(begins) == [begin for begin, _ in instants(data)]

@@ -24,7 +24,7 @@ def days(count):
 
 
 class Office:
-    """A ``Hall`` with helpers for action items."""
+    """A group with a meeting, and helpers for its action items."""
 
     def __init__(self, database):
         self.hall = a_hall(database)
@@ -36,16 +36,16 @@ class Office:
 
     def key(self, name):
         with self.database.read() as session:
-            who = directory(session, self.sig.id)
-        return who.people[self.hall.people[name].person.id]
+            parties = directory(session, self.sig.id)
+        return parties.people[self.hall.people[name].person.id]
 
     def add(self, title="Send the figures", owner="member", *, source=None, **changes):
         """Store an action item; its owner is a person, a cluster's key or None."""
-        known = owner in self.hall.people
+        is_person = owner in self.hall.people
         action = ActionItem(
             number=0,
             title=title,
-            owner=self.key(owner) if known else owner,
+            owner=self.key(owner) if is_person else owner,
             **changes,
         )
         with self.database.begin() as session:

@@ -10,18 +10,18 @@ from support.calendar_rules import check_method
 
 def parse(data):
     """Parse a file strictly, failing on any parser error or method violation."""
-    found = icalendar.Calendar.from_ical(data)
-    assert not found.errors
-    assert all(not event.errors for event in found.walk("VEVENT"))
-    check_method(found)
-    return found
+    calendar = icalendar.Calendar.from_ical(data)
+    assert not calendar.errors
+    assert all(not event.errors for event in calendar.walk("VEVENT"))
+    check_method(calendar)
+    return calendar
 
 
 def instants(data):
     """Return the sorted start and end times of a file's events, in UTC."""
     events = recurring_ical_events.of(parse(data)).between((1990,), (2060,))
     return sorted(
-        (each.start.astimezone(UTC), each.end.astimezone(UTC)) for each in events
+        (event.start.astimezone(UTC), event.end.astimezone(UTC)) for event in events
     )
 
 
@@ -35,8 +35,8 @@ class Client:
         calendar = parse(data)
         for event in calendar.walk("VEVENT"):
             uid = str(event["UID"])
-            known = self.entries.get(uid)
-            if known is None or _rank(event) >= _rank(known):
+            existing = self.entries.get(uid)
+            if existing is None or _rank(event) >= _rank(existing):
                 self.entries[uid] = event
 
     def subscribe(self, data):

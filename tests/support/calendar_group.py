@@ -80,30 +80,30 @@ class Group:
     def put_on_agenda(self, meeting, title, by="UCHAIR"):
         """Propose an agenda item; the chair's is accepted immediately."""
         role = Role.CHAIR if by == "UCHAIR" else Role.MEMBER
-        typed = {"kind": "discussion", "title": title, "minutes": "10"}
+        values = {"kind": "discussion", "title": title, "minutes": "10"}
         agendas.propose(
             self.database,
             self.clock,
             caller=a_caller(self.database, self.sig, role, by),
             number=meeting.number,
             nonce=title,
-            typed=typed,
+            typed=values,
         )
 
     def _change(self, meeting, kind, **changes):
         with self.database.begin() as session:
-            known = meetings.find(session, self.sig.id, meeting.number)
-            new = replace(known, sequence=known.sequence + 1, **changes)
+            stored = meetings.find(session, self.sig.id, meeting.number)
+            new = replace(stored, sequence=stored.sequence + 1, **changes)
             saved = meetings.change(session, self.sig.id, new)
             work = UnitOfWork(session=session, sig=self.sig, now=self.clock())
             meeting_notifications.announce_change(work, saved, kind=kind)
         return saved
 
-    def guest(self, email="guest@example.eu", **place):
+    def guest(self, email="guest@example.eu", **terms):
         """Add a guest who has an email address but no Slack account."""
         with self.database.begin() as session:
             person = members.add_person(session, Person(display_name="A hospital"))
-            values = {"purpose": "Advice", "expires_on": None} | place
+            values = {"purpose": "Advice", "expires_on": None} | terms
             members.set_membership(
                 session,
                 Membership(

@@ -33,8 +33,8 @@ def check_method(calendar):
     method = str(calendar["METHOD"])
     for event in calendar.walk("VEVENT"):
         counts = Counter(name for name, _ in event.property_items(recursive=False))
-        for name, (least, most) in PRESENCE[method].items():
-            assert least <= counts[name] <= most, (method, name, counts[name])
+        for name, (minimum, maximum) in PRESENCE[method].items():
+            assert minimum <= counts[name] <= maximum, (method, name, counts[name])
         assert {"DTEND", "DURATION"} != set(event) & {"DTEND", "DURATION"}
         assert str(event["STATUS"]) in STATUS[method]
         if method == "CANCEL":

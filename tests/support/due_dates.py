@@ -359,7 +359,7 @@ send it a week before the next meeting | send it | 2027-02-23
 
 def table(text, zone=BRUSSELS, now=WEDNESDAY):
     rows = [line.split(" | ") for line in text.strip().splitlines()]
-    return [(zone, now, phrase, meant) for phrase, meant in rows]
+    return [(zone, now, phrase, expected) for phrase, expected in rows]
 
 
 ALL = [

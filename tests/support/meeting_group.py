@@ -64,8 +64,8 @@ def plan(database, sig_id, *, now=NOW, days=10, **changes):
 def change(database, sig_id, meeting, **changes):
     """Update a stored meeting."""
     with database.begin() as session:
-        known = meetings.find(session, sig_id, meeting.number)
-        return meetings.change(session, sig_id, replace(known, **changes))
+        stored = meetings.find(session, sig_id, meeting.number)
+        return meetings.change(session, sig_id, replace(stored, **changes))
 
 
 def read(database, sig_id, meeting):
@@ -83,9 +83,9 @@ def put(database, sig_id, meeting, *titles, **changes):
                 session,
                 sig_id,
                 meeting,
-                item=an_item(0, last + place, title=title, **changes),
+                item=an_item(0, last + offset, title=title, **changes),
             )
-            for place, title in enumerate(titles, start=1)
+            for offset, title in enumerate(titles, start=1)
         ]
 
 
@@ -110,7 +110,7 @@ def guest(database, channel, user_id, *, team=TEAM, **terms):
     sig = group_in(database, channel, team=team)
     with database.begin() as session:
         person = members.find_person(session, team, user_id)
-        place = Membership(
+        membership = Membership(
             sig_id=sig.id, person_id=person.id, role=Role.EXTERNAL, **terms
         )
-        members.set_membership(session, place)
+        members.set_membership(session, membership)

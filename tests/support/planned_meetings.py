@@ -69,10 +69,11 @@ def ladder(start=START):
 
 def due(database, now):
     """Claim the due messages, as the worker does, and return them rendered."""
-    found = []
+    claimed = []
     with database.begin() as session:
         while message := outbox.claim(session, now, LEASE, "worker"):
-            found.append(message)
+            claimed.append(message)
     return [
-        (message, meeting_reminders.for_message(database, message)) for message in found
+        (message, meeting_reminders.for_message(database, message))
+        for message in claimed
     ]

@@ -21,7 +21,7 @@ from storage.tables import OutboxRow
 from support.groups import TEAM, a_cluster
 
 CHANNEL = "CSIG"
-# A Wednesday; the next summary comes on Monday 23 November, at 8:00 UTC.
+# A Wednesday; the next digest is due on Monday 23 November at 8:00 UTC.
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 MONDAY = datetime(2026, 11, 23, 8, tzinfo=UTC)
 LEASE = timedelta(seconds=60)
@@ -41,14 +41,14 @@ def join(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
     with database.begin() as session:
         new = Person(team_id=TEAM, user_id=user_id, zone=zone)
         person = members.add_person(session, new)
-        place = Membership(
+        membership = Membership(
             sig_id=sig.id,
             person_id=person.id,
             role=role,
             cluster_id=cluster_id,
             **terms,
         )
-        members.set_membership(session, place)
+        members.set_membership(session, membership)
         return directory(session, sig.id).people[person.id]
 
 
@@ -59,10 +59,10 @@ def move(database, user_id, **changes):
         members.save_person(session, replace(person, **changes))
 
 
-def act(database, sig, owner=None, due_on=None, *, now=START, **facts):
+def act(database, sig, owner=None, due_on=None, *, now=START, **changes):
     """Record an action and schedule its reminders."""
-    title = facts.pop("title", "Send the figures")
-    new = ActionItem(number=0, title=title, owner=owner, due_on=due_on, **facts)
+    title = changes.pop("title", "Send the figures")
+    new = ActionItem(number=0, title=title, owner=owner, due_on=due_on, **changes)
     with database.begin() as session:
         added = actions.add(session, sig.id, new)
         action_jobs.replan(
@@ -71,11 +71,11 @@ def act(database, sig, owner=None, due_on=None, *, now=START, **facts):
     return added
 
 
-def change(database, sig, action, *, now=START, **facts):
+def change(database, sig, action, *, now=START, **changes):
     """Update an action."""
     with database.begin() as session:
-        known = actions.find(session, sig.id, action.number)
-        changed = actions.change(session, sig.id, replace(known, **facts))
+        stored = actions.find(session, sig.id, action.number)
+        changed = actions.change(session, sig.id, replace(stored, **changes))
         action_jobs.replan(
             UnitOfWork(session=session, sig=sig, now=now), [action.number]
         )
@@ -88,20 +88,20 @@ def deliver(database, now, *, dies=False):
     With ``dies`` the worker is killed after sending the first message, before recording
     it as sent.
     """
-    told = []
+    sent = []
     while True:
         with database.begin() as session:
             message = outbox.claim(session, now, LEASE, WORKER)
         if message is None:
-            return told
+            return sent
         if message.kind in UPDATES and UPDATES[message.kind](database, message) is None:
             raise AssertionError(message)
         post = RENDERERS[message.kind](database, message)
         is_over = message.not_after is not None and message.not_after < now
         if post is not None and not is_over:
-            told.append((message.recipient, post))
+            sent.append((message.recipient, post))
         if dies:
-            return told
+            return sent
         with database.begin() as session:
             if post is None or is_over:
                 state = MessageState.MISSED if post else MessageState.CANCELLED
@@ -117,12 +117,12 @@ def pass_by(database, since, until, *, step=timedelta(hours=12)):
 
     Starting at noon, it checks at noon and at midnight.
     """
-    told, now = [], since
+    sent, now = [], since
     while now <= until:
         action_jobs.plan_all(database, lambda now=now: now)
-        told += [(f"{now:%F %R}", *each) for each in deliver(database, now)]
+        sent += [(f"{now:%F %R}", *delivery) for delivery in deliver(database, now)]
         now += step
-    return told
+    return sent
 
 
 def everything(database):
@@ -145,8 +145,8 @@ def planned(database, kind="action"):
 
 def text_of(post):
     """Return all the text of a post, including its blocks."""
-    found = [post.text]
+    texts = [post.text]
     for block in post.blocks:
-        said = getattr(block, "text", None)
-        found.append(said.text if said else "")
-    return "\n".join(found)
+        content = getattr(block, "text", None)
+        texts.append(content.text if content else "")
+    return "\n".join(texts)

@@ -37,8 +37,8 @@ def a_planned_meeting(database, sig_id, now, **changes):
     with database.begin() as session:
         meeting = meetings.add(session, sig_id, Meeting(**(values | changes)))
         agenda = tuple(
-            AgendaItem(position=place, kind="discussion", title=title, minutes=20)
-            for place, title in enumerate(("Licence", "Figures"), 1)
+            AgendaItem(position=position, kind="discussion", title=title, minutes=20)
+            for position, title in enumerate(("Licence", "Figures"), 1)
         )
         meetings.save(session, sig_id, [replace(meeting, agenda=agenda)])
         return meetings.find(session, sig_id, meeting.number)
@@ -49,16 +49,16 @@ def seated(slack, convenor):
     db = convenor.deps.db
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        found = two_more_clusters(session, sig.id)
-        for user, cluster_id in zip(("UMEMBER", "UOTHER"), found, strict=True):
+        cluster_ids = two_more_clusters(session, sig.id)
+        for user, cluster_id in zip(("UMEMBER", "UOTHER"), cluster_ids, strict=True):
             person = members.find_person(session, TEAM, user)
-            place = Membership(
+            membership = Membership(
                 sig_id=sig.id,
                 person_id=person.id,
                 role=Role.MEMBER,
                 cluster_id=cluster_id,
             )
-            members.set_membership(session, place)
+            members.set_membership(session, membership)
     meeting = a_planned_meeting(db, sig.id, convenor.deps.clock())
     people = (slack.person(user) for user in ("UMEMBER", "UOTHER", "UCHAIR"))
     return (*people, meeting)
@@ -68,10 +68,10 @@ def mark_present(convenor, meeting, *, count=2):
     """Mark the group's first clusters as present."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        keys = [each.key for each in clusters.active(session, sig.id)]
-        known = meetings.find(session, sig.id, meeting.number)
+        keys = [c.key for c in clusters.active(session, sig.id)]
+        stored = meetings.find(session, sig.id, meeting.number)
         present = Attendance(present=tuple(keys[:count]))
-        meetings.save(session, sig.id, [replace(known, attendance=present)])
+        meetings.save(session, sig.id, [replace(stored, attendance=present)])
 
 
 def say(slack, person, command, text, words):
@@ -97,14 +97,14 @@ def posted(slack, person, words):
     return in_channel(person, words)[-1]
 
 
-def mark_all(hall, count, *, percent=50):
+def mark_all(group, count, *, percent=50):
     """Record attendance and the quorum percentage."""
-    with hall.database.begin() as session:
-        sig = replace(sigs.get(session, hall.sig.id), quorum_percent=percent)
+    with group.database.begin() as session:
+        sig = replace(sigs.get(session, group.sig.id), quorum_percent=percent)
         sig = sigs.save(session, sig)
-        keys = [each.key for each in clusters.active(session, sig.id)][:count]
-        known = meetings.find(session, sig.id, hall.number)
+        keys = [c.key for c in clusters.active(session, sig.id)][:count]
+        stored = meetings.find(session, sig.id, group.number)
         present = Attendance(present=tuple(keys))
-        meetings.save(session, sig.id, [replace(known, attendance=present)])
-    for name, who in hall.people.items():
-        hall.people[name] = replace(who, sig=sig)
+        meetings.save(session, sig.id, [replace(stored, attendance=present)])
+    for name, caller in group.people.items():
+        group.people[name] = replace(caller, sig=sig)

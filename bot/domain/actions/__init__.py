@@ -173,16 +173,16 @@ def collapse_copies(
     The entry is the first copy, with all its copies from ``among`` in ``copies``.
     """
     groups = defaultdict(list)
-    for each in among:
-        if each.is_cluster_owned and each.action.status is not ActionStatus.CANCELLED:
-            groups[each.action.title, each.action.meeting].append(each)
+    for view in among:
+        if view.is_cluster_owned and view.action.status is not ActionStatus.CANCELLED:
+            groups[view.action.title, view.action.meeting].append(view)
     entries: dict[object, ActionView] = {}
-    for each in actions:
-        key = each.action.title, each.action.meeting
+    for view in actions:
+        key = view.action.title, view.action.meeting
         copies = groups.get(key, [])
         owners = {copy.action.owner for copy in copies}
-        if each in copies and len(owners) == len(copies) > 1:
-            entries.setdefault(key, replace(each, copies=tuple(copies)))
+        if view in copies and len(owners) == len(copies) > 1:
+            entries.setdefault(key, replace(view, copies=tuple(copies)))
         else:
-            entries[each.action.number] = each
+            entries[view.action.number] = view
     return tuple(entries.values())

@@ -90,8 +90,8 @@ class ActionDraft:
     @property
     def is_linked(self) -> bool:
         """Whether it is already linked to another record."""
-        known = (self.meeting, self.decision, self.practice, self.agenda_item)
-        return any(each is not None for each in (*known, self.section))
+        links = (self.meeting, self.decision, self.practice, self.agenda_item)
+        return any(link is not None for link in (*links, self.section))
 
 
 class AssigneeWarning(StrEnum):
@@ -167,7 +167,7 @@ def starts_task(word: str, rest: str) -> bool:
     if word in LISTING_VERBS:
         is_clause = first.casefold() in _CLAUSES and len(more.split()) > 1
         return is_clause or (first.casefold() in _ARTICLES and bool(more))
-    is_name = any(sign.isdigit() for sign in first)
+    is_name = any(char.isdigit() for char in first)
     return word in VERBS and bool(more.strip()) and not is_name
 
 
@@ -176,9 +176,9 @@ def is_action_reference(line: str) -> bool:
     return bool(_REF.fullmatch(line.strip()))
 
 
-def mentioned_user_ids(typed: str) -> tuple[str, ...]:
+def mentioned_user_ids(line: str) -> tuple[str, ...]:
     """Return the distinct Slack user ids mentioned in a line."""
-    return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(typed)))
+    return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(line)))
 
 
 def read(
@@ -196,30 +196,30 @@ def read(
     typed = normalise(typed)
     if author and (myself := _MYSELF.match(typed)):
         typed = f"<@{author}> {typed[myself.end() :]}"
-    who, rest = _leading(typed)
-    if who:
-        first, *others = who
-        unread = _NAME.match(rest)
+    user_ids, rest = _leading(typed)
+    if user_ids:
+        first, *others = user_ids
+        unmatched = _NAME.match(rest)
         title = _text(rest[_end(_BETWEEN, rest) :], names)
         return ParsedActionLine(
             title=title,
             owner=first,
             co_owners=tuple(others),
-            unknown=unread[1] if unread else "",
+            unknown=unmatched[1] if unmatched else "",
         )
     return _by_name(_text(typed, names), OwnerIndex(members, clusters))
 
 
-def _leading(typed: str) -> tuple[tuple[str, ...], str]:
+def _leading(line: str) -> tuple[tuple[str, ...], str]:
     """Return the distinct leading mentions and the rest of the line."""
     user_ids: dict[str, None] = {}
-    at = _end(_FOR, typed)
-    while match := _NEXT_ACCOUNT.match(typed, at):
-        if not user_ids and not typed[at:].startswith("<@"):
+    offset = _end(_FOR, line)
+    while match := _NEXT_ACCOUNT.match(line, offset):
+        if not user_ids and not line[offset:].startswith("<@"):
             break
         user_ids[match[1]] = None
-        at = match.end()
-    return tuple(user_ids), typed[at:] if user_ids else typed
+        offset = match.end()
+    return tuple(user_ids), line[offset:] if user_ids else line
 
 
 def _end(pattern: re.Pattern[str], text: str) -> int:
@@ -227,35 +227,35 @@ def _end(pattern: re.Pattern[str], text: str) -> int:
     return match.end() if match else 0
 
 
-def _text(typed: str, names: Mapping[str, str]) -> str:
+def _text(markup: str, names: Mapping[str, str]) -> str:
     """Decode Slack markup, replacing mentions with names."""
 
-    def named(match: re.Match[str]) -> str:
+    def add_name(match: re.Match[str]) -> str:
         name = match[2] or names.get(match[1])
         return f"<@{match[1]}|{name}>" if name else match[0]
 
-    return normalise_line(decode_slack(MENTION.sub(named, typed)))
+    return normalise_line(decode_slack(MENTION.sub(add_name, markup)))
 
 
-def _by_name(text: str, group: OwnerIndex) -> ParsedActionLine:
+def _by_name(text: str, index: OwnerIndex) -> ParsedActionLine:
     """Parse any owners written by name at the start of the text."""
     bare = text[_end(_FOR, text) :]
-    matches, rest = group.split_line(bare)
+    matches, rest = index.split_line(bare)
     if not matches:
-        at = re.match(r"@(\S*[^\s:,;.])", bare)
-        return ParsedActionLine(title=text, unknown=at[1] if at else "")
+        mention = re.match(r"@(\S*[^\s:,;.])", bare)
+        return ParsedActionLine(title=text, unknown=mention[1] if mention else "")
     first, *others = matches
     title, owner = rest[_end(_BETWEEN, rest) :], first.owner
-    helpers = tuple(account_of(each.owner) for each in others)
+    co_owners = tuple(account_of(match.owner) for match in others)
     if not all(
-        helpers
+        co_owners
     ):  # only people can be co-owners, so keep the other names in the title
-        names = ", ".join(each.written for each in others)
-        title, helpers = f"{title} (with {names})", ()
+        names = ", ".join(match.written for match in others)
+        title, co_owners = f"{title} (with {names})", ()
     return ParsedActionLine(
         title=title,
         owner=account_of(owner),
-        co_owners=helpers,
+        co_owners=co_owners,
         cluster=owner.cluster if owner and not account_of(owner) else None,
         is_for_all=first.is_all,
         ambiguous=first if first.is_ambiguous else None,
@@ -267,7 +267,7 @@ def account_of(owner: Owner | None) -> str:
     return (owner.person.user_id or "") if owner and owner.person else ""
 
 
-def parse_day(words: str, *, today: date, name: str) -> date | None:
+def parse_day(phrase: str, *, today: date, name: str) -> date | None:
     """Parse a date phrase, returning None for "no date" and the like.
 
     ``today`` is the writer's local date and ``name`` the field that errors refer to.
@@ -275,21 +275,21 @@ def parse_day(words: str, *, today: date, name: str) -> date | None:
     Raises:
         InvalidInputError: The phrase is not a date, is ambiguous or is in the past.
     """
-    if words.strip().lower() in NO_DAY:
+    if phrase.strip().lower() in NO_DAY:
         return None
     now = dates.DateContext(day=today)
-    reading = dates.read(words, now)
+    reading = dates.read(phrase, now)
     if not isinstance(reading, dates.ExactDate):
-        reading = dates.read(f"by {words}", now) or reading
+        reading = dates.read(f"by {phrase}", now) or reading
     if isinstance(reading, dates.ExactDate):
         return reading.day
-    words = words.strip()[:_LONGEST]
-    why = (
-        dates.explain_reading(replace(reading, words=words))
+    phrase = phrase.strip()[:_LONGEST]
+    reason = (
+        dates.explain_reading(replace(reading, words=phrase))
         if reading
-        else _UNKNOWN.format(words)
+        else _UNKNOWN.format(phrase)
     )
-    raise InvalidInputError({name: f"{why} {_EXAMPLES}"})
+    raise InvalidInputError({name: f"{reason} {_EXAMPLES}"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -380,19 +380,19 @@ def find_due_date(
     if reading is None or isinstance(reading, InvalidDate):
         return ParsedDueDate(found=first)
     days = reading.days if isinstance(reading, AmbiguousDate) else (reading.day,)
-    left = tuple(day for day in days if day >= today.day)
-    if left:
+    future_days = tuple(day for day in days if day >= today.day)
+    if future_days:
         if isinstance(reading, AmbiguousDate):
-            reading = replace(reading, days=left)
+            reading = replace(reading, days=future_days)
         return ParsedDueDate(found=replace(first, reading=reading))
-    was, again = days[-1], dates.find(title, today)
-    over = PastDate(day=was, words=reading.words)
-    if not isinstance(again.reading, ExactDate):
-        return ParsedDueDate(found=replace(first, reading=again.reading or over))
-    day = again.reading.day
+    was, from_today = days[-1], dates.find(title, today)
+    past = PastDate(day=was, words=reading.words)
+    if not isinstance(from_today.reading, ExactDate):
+        return ParsedDueDate(found=replace(first, reading=from_today.reading or past))
+    day = from_today.reading.day
     if (day.month, day.day) == (was.month, was.day):
-        return ParsedDueDate(found=replace(first, reading=replace(over, instead=day)))
-    return ParsedDueDate(found=again, was=was)
+        return ParsedDueDate(found=replace(first, reading=replace(past, instead=day)))
+    return ParsedDueDate(found=from_today, was=was)
 
 
 def _token(match: re.Match[str], names: Callable[[str], str | None]) -> str:

@@ -48,36 +48,36 @@ class ActionFilter:
         return " ".join(parts)
 
 
-def read_filter(typed: str, *, is_mine: bool = False) -> ActionFilter:
+def read_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
     """Parse the arguments of `/action list`, in any order but with a cluster last.
 
     Raises:
         InvalidInputError: A word is not recognised.
     """
-    chosen, words = ActionFilter(is_mine=is_mine), typed.split()
+    filters, words = ActionFilter(is_mine=is_mine), text.split()
     while words:
         word = words.pop(0)
         lowered = word.lower()
         if lowered in {*ActionStatusFilter}:
-            chosen = replace(chosen, which=ActionStatusFilter(lowered))
+            filters = replace(filters, which=ActionStatusFilter(lowered))
         elif is_reference(word, RecordKind.MEETING):
-            chosen = replace(chosen, meeting=parse(word, RecordKind.MEETING))
+            filters = replace(filters, meeting=parse(word, RecordKind.MEETING))
         elif lowered == "meeting" and words:
-            chosen = replace(chosen, meeting=parse(words.pop(0), RecordKind.MEETING))
+            filters = replace(filters, meeting=parse(words.pop(0), RecordKind.MEETING))
         elif lowered in {"cluster", "of"} and words:
-            return replace(chosen, cluster=" ".join(words))
+            return replace(filters, cluster=" ".join(words))
         else:
             raise InvalidInputError({"filter": _UNKNOWN.format(word)})
-    return chosen
+    return filters
 
 
-def matches(action: ActionItem, chosen: ActionFilter, *, today: date) -> bool:
+def matches(action: ActionItem, filters: ActionFilter, *, today: date) -> bool:
     """Whether an action item matches the status and meeting filters."""
-    if chosen.meeting is not None and action.meeting != chosen.meeting:
+    if filters.meeting is not None and action.meeting != filters.meeting:
         return False
-    if chosen.which is ActionStatusFilter.OVERDUE:
+    if filters.which is ActionStatusFilter.OVERDUE:
         return action.is_overdue(today)
-    return chosen.which is ActionStatusFilter.ALL or action.is_open
+    return filters.which is ActionStatusFilter.ALL or action.is_open
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,17 +90,17 @@ class OpenActions:
     @property
     def overdue(self) -> int:
         """The number of overdue actions."""
-        return sum(each.is_overdue(self.today) for each in self.actions)
+        return sum(action.is_overdue(self.today) for action in self.actions)
 
     @property
     def without_owner(self) -> int:
         """The number of unassigned actions."""
-        return sum(each.owner is None for each in self.actions)
+        return sum(action.owner is None for action in self.actions)
 
     @property
     def without_date(self) -> int:
         """The number of actions without a due date."""
-        return sum(each.due_on is None for each in self.actions)
+        return sum(action.due_on is None for action in self.actions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,7 +116,7 @@ class ActionList:
     @property
     def work(self) -> OpenActions:
         """The open actions in the list."""
-        actions = tuple(each.action for each in self.found if each.action.is_open)
+        actions = tuple(view.action for view in self.found if view.action.is_open)
         return OpenActions(actions=actions, today=self.today)
 
 
@@ -139,12 +139,12 @@ def to_carry_over(
     """
     day = meeting.starts_local.date()
     return tuple(
-        each
-        for each in actions
-        if each.is_open
-        and each.meeting != meeting.number
-        and each.id not in new
-        and (each.due_on is None or each.due_on <= day)
+        action
+        for action in actions
+        if action.is_open
+        and action.meeting != meeting.number
+        and action.id not in new
+        and (action.due_on is None or action.due_on <= day)
     )
 
 
@@ -160,15 +160,15 @@ def to_report(
     the last meeting held; anything completed earlier is left out, even if it was
     imported later.
     """
-    news = [
-        each
-        for each in actions
-        if each.status is ActionStatus.DONE
-        and each.done_on is not None
-        and (last is None or each.done_on >= last)
-        and (each.id not in heard or each.done_on > heard[each.id])
+    completed = [
+        action
+        for action in actions
+        if action.status is ActionStatus.DONE
+        and action.done_on is not None
+        and (last is None or action.done_on >= last)
+        and (action.id not in heard or action.done_on > heard[action.id])
     ]
-    return tuple(sorted(news, key=lambda each: (each.done_on, each.number)))
+    return tuple(sorted(completed, key=lambda action: (action.done_on, action.number)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

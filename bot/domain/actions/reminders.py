@@ -83,7 +83,7 @@ def owners(task: ReminderTask, members: Iterable[Member]) -> tuple[Member, ...]:
 
     Co-owners are not reminded.
     """
-    return tuple(each for each in members if owns(task, each))
+    return tuple(member for member in members if owns(task, member))
 
 
 def owns(task: ReminderTask, member: Member) -> bool:
@@ -103,8 +103,8 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     False if their account is deactivated, their guest access has expired or the group
     has lost its channel.
     """
-    is_there = member.is_in_slack and not has_expired(member.place, day)
-    return is_there and sig.state is SigState.ACTIVE
+    is_active = member.is_in_slack and not has_expired(member.place, day)
+    return is_active and sig.state is SigState.ACTIVE
 
 
 def reminders(task: ReminderTask, member: Member, sig: Sig) -> Iterator[PlannedMessage]:
@@ -149,12 +149,12 @@ def digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | None:
     The key contains the ISO 8601 week, so there is at most one a week in any time zone.
     After an outage it is sent late while still useful, but never at night.
     """
-    here = sig.zone_for(member.person.zone)
-    today = now.astimezone(here).date()
+    zone = sig.zone_for(member.person.zone)
+    today = now.astimezone(zone).date()
     monday = today - today.weekday() * _DAY
     for week in (monday, monday + _WEEK):
         for number in range(_DIGEST_DAYS):
-            begin, end = _delivery_window(week + number * _DAY, sig, here)
+            begin, end = _delivery_window(week + number * _DAY, sig, zone)
             if now < end and is_reachable(member, sig, week):
                 key = digest_key(sig.id, member.person.id, week)
                 return PlannedMessage(key=key, due_at=begin, not_after=end)
@@ -178,17 +178,17 @@ def digest_key(sig_id: int, person_id: int, day: date) -> str:
     return f"digest:{sig_id}:{year}-W{week:02}:{person_id}"
 
 
-def _delivery_window(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
+def _delivery_window(day: date, sig: Sig, zone: ZoneInfo) -> tuple[datetime, datetime]:
     """Return the delivery window for a reminder on a day, in UTC.
 
     It opens at 9:00 or when quiet hours end, and closes when they start or at midnight.
     """
-    begin = sig.when_awake(datetime.combine(day, _MORNING, here), here.key)
-    if begin.astimezone(here).date() != day:
+    begin = sig.when_awake(datetime.combine(day, _MORNING, zone), zone.key)
+    if begin.astimezone(zone).date() != day:
         # Quiet hours run from the morning onwards, so send before they start.
-        begin = datetime.combine(day, sig.quiet_until, here).astimezone(UTC)
-    end = datetime.combine(day + _DAY, time(), here)
-    evening = datetime.combine(day, sig.quiet_from, here)
+        begin = datetime.combine(day, sig.quiet_until, zone).astimezone(UTC)
+    end = datetime.combine(day + _DAY, time(), zone)
+    evening = datetime.combine(day, sig.quiet_from, zone)
     if sig.quiet_from != sig.quiet_until and begin < evening:
         end = min(end, evening)
     return begin, end.astimezone(UTC)
@@ -212,17 +212,17 @@ def digest_actions(
     actions are neither shown nor counted. Those from the meeting with id
     ``from_meeting`` are shown regardless of their due date.
     """
-    waiting = [
-        each
-        for each in owned
-        if each.status in ACTIVE and (each.snoozed_until or today) <= today
+    active = [
+        task
+        for task in owned
+        if task.status in ACTIVE and (task.snoozed_until or today) <= today
     ]
     near = [
-        each
-        for each in waiting
-        if (each.due_on or today) <= today + DIGEST_HORIZON
-        or each.meeting_id == from_meeting
+        task
+        for task in active
+        if (task.due_on or today) <= today + DIGEST_HORIZON
+        or task.meeting_id == from_meeting
     ]
-    near.sort(key=lambda each: (each.due_on or date.max, each.number))
-    shown = tuple(near[:SHOWN])
-    return shown, len(waiting) - len(shown)
+    near.sort(key=lambda task: (task.due_on or date.max, task.number))
+    visible = tuple(near[:SHOWN])
+    return visible, len(active) - len(visible)

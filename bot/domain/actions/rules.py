@@ -118,7 +118,7 @@ _STATUS_ADVICE = {
 def allowed_events(action: ActionItem) -> tuple[ActionEvent, ...]:
     """Return the events allowed in the action's current status."""
     return tuple(
-        each for each in ActionEvent if action.status in TRANSITIONS[each].sources
+        event for event in ActionEvent if action.status in TRANSITIONS[event].sources
     )
 
 
@@ -139,18 +139,18 @@ def apply_event(
         InvalidInputError: The reason is missing or the text is too long.
         InvalidTransitionError: The event is not allowed in the current status.
     """
-    step = TRANSITIONS[event]
-    if action.status is step.to:
+    transition = TRANSITIONS[event]
+    if action.status is transition.to:
         return action
-    _require(action, step.words, is_possible=action.status in step.sources)
-    is_done, is_over = step.to is _DONE, step.to in FINISHED
+    _require(action, transition.words, is_possible=action.status in transition.sources)
+    is_done, is_over = transition.to is _DONE, transition.to in FINISHED
     reason = None
-    if step.to in {_BLOCKED, _CANCELLED}:
+    if transition.to in {_BLOCKED, _CANCELLED}:
         reason = checked("reason", words, missing="Please give a short reason.")
     evidence = checked("evidence", words) if is_done else None
     return replace(
         action,
-        status=step.to,
+        status=transition.to,
         done_on=today if is_done else None,
         done_by=by if is_done else None,
         reason=reason or "",
@@ -159,15 +159,15 @@ def apply_event(
     )
 
 
-def checked(name: str, words: str, *, missing: str = "") -> str | None:
+def checked(name: str, raw_text: str, *, missing: str = "") -> str | None:
     """Validate and normalise a reason or a result.
 
     Raises:
         InvalidInputError: It is too long, or empty when ``missing`` is given.
     """
-    typed = FormReader({name: words})
-    text = typed.text(name, MAX_REASON_LENGTH, missing=missing)
-    typed.raise_errors()
+    form = FormReader({name: raw_text})
+    text = form.text(name, MAX_REASON_LENGTH, missing=missing)
+    form.raise_errors()
     return text
 
 
@@ -228,15 +228,15 @@ def assigned(
         InvalidTransitionError: The action is done or cancelled.
     """
     _require(action, "reassigned", is_possible=action.is_open)
-    helpers = action.co_owners if co_owners is None else co_owners
-    kept = tuple(dict.fromkeys(each for each in helpers if each != owner))
-    return replace(action, owner=owner, co_owners=kept)
+    keys = action.co_owners if co_owners is None else co_owners
+    others = tuple(dict.fromkeys(key for key in keys if key != owner))
+    return replace(action, owner=owner, co_owners=others)
 
 
-def _require(action: ActionItem, words: str, *, is_possible: bool) -> None:
+def _require(action: ActionItem, participle: str, *, is_possible: bool) -> None:
     if not is_possible:
-        advice = _STATUS_ADVICE[action.status].format(ref=action.ref)
-        raise InvalidTransitionError(f"{action.ref} can't be {words}. {advice}")
+        hint = _STATUS_ADVICE[action.status].format(ref=action.ref)
+        raise InvalidTransitionError(f"{action.ref} can't be {participle}. {hint}")
 
 
 def still_applies(action: ActionItem, verb: ActionChange) -> bool:
@@ -311,8 +311,8 @@ class RelatedRecords:
 
 def verb_of(values: Mapping[str, Any]) -> ActionChange:
     """Return the verb that describes a change in the audit log and notifications."""
-    steps = (each for each in TRANSITIONS.values() if each.to == values.get("status"))
-    return next((each.verb for each in steps), ActionChange.EDITED)
+    steps = (step for step in TRANSITIONS.values() if step.to == values.get("status"))
+    return next((step.verb for step in steps), ActionChange.EDITED)
 
 
 def changed(
@@ -326,11 +326,11 @@ def changed(
     """
     remaining = dict(values)
     status = remaining.pop("status", action.status)
-    words = str(
+    text = str(
         remaining.get("evidence" if status is ActionStatus.DONE else "reason") or ""
     )
     if status not in FINISHED:
-        action = _with_status(action, status, today=today, by=by, words=words)
+        action = _with_status(action, status, today=today, by=by, words=text)
     if "due_on" in remaining:
         action = due(action, remaining.pop("due_on"), today=today)
     if "snoozed_until" in remaining:
@@ -338,16 +338,16 @@ def changed(
     if {"owner", "co_owners"} & {*remaining}:
         owner = remaining.pop("owner", action.owner)
         action = assigned(action, owner, remaining.pop("co_owners", None))
-    action = _with_status(action, status, today=today, by=by, words=words)
+    action = _with_status(action, status, today=today, by=by, words=text)
     return replace(action, **remaining)
 
 
-def _with_status(action: ActionItem, to: ActionStatus, **said: Any) -> ActionItem:
+def _with_status(action: ActionItem, to: ActionStatus, **details: Any) -> ActionItem:
     """Change the status, going through open if there is no direct transition."""
     if action.status is to:
         return action
     for event in allowed_events(action):
         if TRANSITIONS[event].to is to:
-            return apply_event(action, event, **said)
+            return apply_event(action, event, **details)
     back = ActionEvent.REOPEN if action.status in FINISHED else ActionEvent.UNBLOCK
-    return _with_status(apply_event(action, back, **said), to, **said)
+    return _with_status(apply_event(action, back, **details), to, **details)

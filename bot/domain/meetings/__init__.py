@@ -277,7 +277,7 @@ def require_agenda_item(meeting: Meeting | None, item_id: int | None) -> None:
     Raises:
         InvalidInputError: The meeting has no such item.
     """
-    item_ids = {each.id for each in meeting.agenda} if meeting else set()
+    item_ids = {item.id for item in meeting.agenda} if meeting else set()
     if item_id is not None and item_id not in item_ids:
         message = "This item is no longer on the agenda. Please select another."
         raise InvalidInputError({"item": message})

@@ -79,7 +79,7 @@ _TRANSITIONS: Mapping[AgendaState, set[AgendaState]] = {
     AgendaState.DEFERRED: {AgendaState.DONE, AgendaState.WITHDRAWN},
     AgendaState.WITHDRAWN: {AgendaState.ACCEPTED},
 }
-STATE_WORDS = {each: each.word for each in AgendaState}
+STATE_WORDS = {state: state.word for state in AgendaState}
 
 
 def split(text: str) -> tuple[str, str]:
@@ -118,9 +118,9 @@ def read(form: FormReader, item: AgendaItem) -> AgendaItem:
     if minutes is None or not 1 <= minutes <= MAX_MINUTES:
         form.problems["minutes"] = _WRONG_MINUTES
         minutes = DEFAULT_MINUTES
-    if named := form.raw("practice").strip():
+    if reference := form.raw("practice").strip():
         try:
-            practice = parse(named, RecordKind.PRACTICE)
+            practice = parse(reference, RecordKind.PRACTICE)
         except InvalidInputError as error:
             form.add_error("practice", str(error))
     if form.raw("person") and form.raw("cluster"):
@@ -149,7 +149,7 @@ def with_state(item: AgendaItem, state: AgendaState) -> AgendaItem:
 def allowed_states(item: AgendaItem) -> tuple[AgendaState, ...]:
     """Return the item's current state followed by the states it can move to."""
     following = _TRANSITIONS[item.state]
-    return (item.state, *(each for each in AgendaState if each in following))
+    return (item.state, *(state for state in AgendaState if state in following))
 
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:
@@ -209,19 +209,19 @@ def next_meeting(
 ) -> Meeting | None:
     """Return the first upcoming meeting after the given one."""
     later = [
-        each
-        for each in meetings
-        if each.status in UPCOMING
-        and each.number != meeting.number
-        and each.ends_at > now
-        and (each.starts_at, each.number) > (meeting.starts_at, meeting.number)
+        other
+        for other in meetings
+        if other.status in UPCOMING
+        and other.number != meeting.number
+        and other.ends_at > now
+        and (other.starts_at, other.number) > (meeting.starts_at, meeting.number)
     ]
-    return min(later, key=lambda each: (each.starts_at, each.number), default=None)
+    return min(later, key=lambda other: (other.starts_at, other.number), default=None)
 
 
 def in_state(meeting: Meeting, *states: AgendaState) -> tuple[AgendaItem, ...]:
     """Return a meeting's agenda items in the given states, in order."""
-    return _in_order(each for each in meeting.agenda if each.state in states)
+    return _in_order(item for item in meeting.agenda if item.state in states)
 
 
 def accepted_items(meeting: Meeting) -> tuple[AgendaItem, ...]:
@@ -231,12 +231,12 @@ def accepted_items(meeting: Meeting) -> tuple[AgendaItem, ...]:
 
 def last_position(meeting: Meeting) -> int:
     """Return the highest position on the agenda."""
-    return max((each.position for each in meeting.agenda), default=0)
+    return max((item.position for item in meeting.agenda), default=0)
 
 
 def position_of(items: Iterable[AgendaItem], item_id: int) -> int:
     """Return an item's 1-based position in the list, or 0 if it is absent."""
-    ids = [each.id for each in _in_order(items)]
+    ids = [item.id for item in _in_order(items)]
     return ids.index(item_id) + 1 if item_id in ids else 0
 
 
@@ -251,19 +251,19 @@ def placed(
     items: Sequence[AgendaItem], item_id: int, place: int
 ) -> tuple[AgendaItem, ...]:
     """Move one item to a 1-based position and renumber all items without gaps."""
-    chosen = [each for each in items if each.id == item_id]
-    rest = [each for each in _in_order(items) if each.id != item_id]
-    at = max(place, 1) - 1
-    order = enumerate([*rest[:at], *chosen, *rest[at:]], start=1)
-    return tuple(replace(each, position=position) for position, each in order)
+    target = [item for item in items if item.id == item_id]
+    rest = [item for item in _in_order(items) if item.id != item_id]
+    index = max(place, 1) - 1
+    order = enumerate([*rest[:index], *target, *rest[index:]], start=1)
+    return tuple(replace(item, position=position) for position, item in order)
 
 
 def _in_order(items: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
-    return tuple(sorted(items, key=lambda each: (each.position, each.id)))
+    return tuple(sorted(items, key=lambda item: (item.position, item.id)))
 
 
 def has_vote(meeting: Meeting) -> bool:
     """Whether a decision is on the agenda, or a vote was taken in the meeting."""
     items = in_state(meeting, AgendaState.ACCEPTED, AgendaState.DONE)
-    is_planned = any(each.kind == AgendaKind.DECISION for each in items)
-    return is_planned or any(each.kind == "vote" for each in meeting.decisions)
+    is_planned = any(item.kind == AgendaKind.DECISION for item in items)
+    return is_planned or any(decision.kind == "vote" for decision in meeting.decisions)

@@ -74,11 +74,11 @@ class Invitation:
         or after a backup is restored.
         """
         meeting = self.meeting
-        items = [each for each in meeting.agenda if each.state != AgendaState.PROPOSED]
+        items = [item for item in meeting.agenda if item.state != AgendaState.PROPOSED]
         if meeting.version == 1 and not meeting.sequence and not items:
             return 0
         seconds = int((self.changed_at - _FIRST_CHANGE).total_seconds())
-        return max(seconds, 0) + meeting.sequence + sum(each.version for each in items)
+        return max(seconds, 0) + meeting.sequence + sum(item.version for item in items)
 
     @property
     def file_name(self) -> str:

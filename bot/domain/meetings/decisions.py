@@ -184,8 +184,10 @@ def tally(
 
     The order of the ballots does not matter.
     """
-    ordered = sorted(ballots, key=lambda each: (each.cast_at, each.cluster))
-    latest = {voice(each.cluster) or each.cluster: each.choice for each in ordered}
+    ordered = sorted(ballots, key=lambda ballot: (ballot.cast_at, ballot.cluster))
+    latest = {
+        voice(ballot.cluster) or ballot.cluster: ballot.choice for ballot in ordered
+    }
     in_favour, against, abstain = (
         tuple(key for key in sorted(latest) if latest[key] is choice)
         for choice in VoteChoice
@@ -195,22 +197,24 @@ def tally(
 
 def quorum_words(count: QuorumCount) -> str:
     """Describe how many clusters count towards the quorum and how many are needed."""
-    there = len(count.present)
-    are = "counts" if there == 1 else "count"
+    present = len(count.present)
+    verb = "counts" if present == 1 else "count"
     return (
-        f"{there} of {count.seats} clusters {are} towards the quorum, and a decision "
-        f"needs {count.needed}."
+        f"{present} of {count.seats} clusters {verb} towards the quorum, and a "
+        f"decision needs {count.needed}."
     )
 
 
-def read_choices(typed: Mapping[VoteChoice, Collection[str]]) -> dict[str, VoteChoice]:
+def read_choices(
+    clusters_by_choice: Mapping[VoteChoice, Collection[str]],
+) -> dict[str, VoteChoice]:
     """Return each cluster's vote from the modal for entering all votes.
 
     Raises:
         InvalidInputError: A cluster appears twice, or there are no votes.
     """
     votes: dict[str, VoteChoice] = {}
-    for choice, clusters in typed.items():
+    for choice, clusters in clusters_by_choice.items():
         for cluster in clusters:
             if cluster in votes:
                 message = (
@@ -280,7 +284,7 @@ def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
 
 
 def apply_vote(
-    decision: Decision, counted: VoteTally, *, on: date, quorum: bool
+    decision: Decision, result: VoteTally, *, on: date, quorum: bool
 ) -> Decision:
     """Adopt or reject a decision according to its vote.
 
@@ -291,11 +295,11 @@ def apply_vote(
         InvalidTransitionError: It has already been decided.
     """
     _require_proposed(decision)
-    is_adopted = quorum and len(counted.in_favour) > len(counted.against)
+    is_adopted = quorum and len(result.in_favour) > len(result.against)
     return replace(
         decision,
         status=DecisionStatus.ADOPTED if is_adopted else DecisionStatus.REJECTED,
-        votes=counted.votes,
+        votes=result.votes,
         decided_on=on,
         quorum_met=quorum,
     )

@@ -30,7 +30,7 @@ UKN:NIR
 """
 _PARTS = {
     nuts: f"{from_nuts_prefix(nuts)}-{part}"
-    for nuts, _, part in (each.partition(":") for each in _NUTS.split())
+    for nuts, _, part in (entry.partition(":") for entry in _NUTS.split())
 }
 
 
@@ -61,20 +61,22 @@ def countries() -> frozenset[str]:
     return frozenset(codes)
 
 
-def places(among: Iterable[str], regions: Iterable[str | None] = ()) -> tuple[str, ...]:
+def places(
+    country_codes: Iterable[str], regions: Iterable[str | None] = ()
+) -> tuple[str, ...]:
     """Return the countries and their subdivisions that contain the NUTS ``regions``."""
-    whole = tuple(among)
+    codes = tuple(country_codes)
     parts = {_part_of(region) for region in regions if region}
-    return (*whole, *sorted(part for part in parts if part and part[:2] in whole))
+    return (*codes, *sorted(part for part in parts if part and part[:2] in codes))
 
 
-def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
+def on(day: date, place_codes: Collection[str]) -> tuple[Holiday, ...]:
     """Return the holidays in these places on a day. Unknown countries have none.
 
     A national holiday is not repeated for the country's regions.
     """
     holidays: dict[str, Holiday] = {}
-    for place in sorted(among, key=lambda place: "-" in place):
+    for place in sorted(place_codes, key=lambda place: "-" in place):
         country, _, part = place.partition("-")
         if country not in countries() or country in holidays:
             continue
@@ -86,15 +88,15 @@ def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
     return tuple(holidays.values())
 
 
-def is_working_day(day: date, among: Collection[str]) -> bool:
+def is_working_day(day: date, place_codes: Collection[str]) -> bool:
     """Whether people in all these places work on a day."""
-    return day.weekday() < _SATURDAY and not on(day, among)
+    return day.weekday() < _SATURDAY and not on(day, place_codes)
 
 
-def next_working_day(day: date, among: Collection[str]) -> date:
+def next_working_day(day: date, place_codes: Collection[str]) -> date:
     """Return the next day that is neither a weekend nor a holiday."""
     after = day + timedelta(days=1)
-    while not is_working_day(after, among):
+    while not is_working_day(after, place_codes):
         after += timedelta(days=1)
     return after
 
@@ -113,8 +115,8 @@ def _library() -> ModuleType:
 @lru_cache(maxsize=2048)
 def _year(place: str, year: int) -> Mapping[date, str]:
     country, _, part = place.partition("-")
-    which = {"subdiv": part or None, "years": year, "language": "en_US"}
-    return dict(_library().country_holidays(country, **which))
+    options = {"subdiv": part or None, "years": year, "language": "en_US"}
+    return dict(_library().country_holidays(country, **options))
 
 
 @cache

@@ -104,10 +104,10 @@ class Start(Protocol):
     def starts_at(self) -> datetime: ...
 
 
-def shared_fields(like: object) -> dict[str, Any]:
+def shared_fields(source: object) -> dict[str, Any]:
     """Return the fields that a meeting shares with its series or poll."""
     names = "title", "zone", "duration_minutes", "mode", "join_url", "place"
-    return {name: getattr(like, name) for name in names}
+    return {name: getattr(source, name) for name in names}
 
 
 def start_fields(at: Start) -> dict[str, Any]:
@@ -115,12 +115,12 @@ def start_fields(at: Start) -> dict[str, Any]:
     return {"starts_local": at.starts_local, "starts_at": at.starts_at}
 
 
-def occurrence_fields(series: Series, turn: Occurrence) -> dict[str, Any]:
+def occurrence_fields(series: Series, occurrence: Occurrence) -> dict[str, Any]:
     """Return the fields of the meeting for one occurrence of a series."""
-    wall = datetime.combine(turn.occurs_on, series.local_time)
-    moment = turn.moment or zones.resolve(wall, series.zone)
-    place = {"series_id": series.id, "occurs_on": turn.occurs_on}
-    return shared_fields(series) | start_fields(moment) | place
+    wall = datetime.combine(occurrence.occurs_on, series.local_time)
+    moment = occurrence.moment or zones.resolve(wall, series.zone)
+    series_fields = {"series_id": series.id, "occurs_on": occurrence.occurs_on}
+    return shared_fields(series) | start_fields(moment) | series_fields
 
 
 def lacks_link(meeting: Meeting | ReminderMeeting) -> bool:
@@ -131,9 +131,9 @@ def lacks_link(meeting: Meeting | ReminderMeeting) -> bool:
     )
 
 
-def is_rescheduled(meeting: Meeting, known: Meeting) -> bool:
+def is_rescheduled(meeting: Meeting, existing: Meeting) -> bool:
     """Whether the meeting's start or time zone has changed."""
-    return (meeting.starts_at, meeting.zone) != (known.starts_at, known.zone)
+    return (meeting.starts_at, meeting.zone) != (existing.starts_at, existing.zone)
 
 
 def read_meeting(
@@ -153,11 +153,11 @@ def read_meeting(
     wall = datetime.combine(day or date(2000, 1, 1), clock or time())
     moment = zones.resolve(wall, zone)
     title = form.line("title", TITLE_LIMIT, missing="Please enter a title.")
-    length = "Enter a duration in minutes, from"
+    message = "Enter a duration in minutes, from"
     details = start_fields(moment) | {
         "title": title or "",
         "zone": zone,
-        "duration_minutes": _number(form, "duration", DURATION, length),
+        "duration_minutes": _number(form, "duration", DURATION, message),
         "mode": _chosen(form, "mode", MeetingFormat.ONLINE).value,
         "join_url": form.address("join_url", known.join_url if known else None) or "",
         "place": form.line("place", PLACE_LIMIT) or "",
@@ -166,29 +166,29 @@ def read_meeting(
     if day and clock and (known is None or is_rescheduled(meeting, known)):
         _check_future(form, moment, now=now)
     on = moment.starts_local.date()
-    once = Occurrence(
+    occurrence = Occurrence(
         occurs_on=on, fate=OccurrenceOutcome.MEETS, moment=moment, wall=wall
     )
-    return Schedule(meeting=meeting, turns=(once,))
+    return Schedule(meeting=meeting, turns=(occurrence,))
 
 
 def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
     """Parse a meeting and its recurrence, recording problems on ``form``."""
-    read = read_meeting(form, now=now)
+    schedule = read_meeting(form, now=now)
     repeats = _chosen(form, "repeats", Repeats.ONCE)
     if repeats is Repeats.ONCE:
-        noted = replace(read.meeting, note=read_reason(form) or None)
-        return replace(read, meeting=noted)
+        meeting = replace(schedule.meeting, note=read_reason(form) or None)
+        return replace(schedule, meeting=meeting)
     day = form.day("day") or now.date()
     is_last = repeats is Repeats.LAST_WEEKDAY
     if is_last and (day + timedelta(days=7)).month == day.month:
         form.add_error("day", f"{day:%-d %B} isn't the last {day:%A} of the month.")
-    unit, most = ("weeks", 52) if repeats is Repeats.WEEKS else ("months", 12)
+    unit, maximum = ("weeks", 52) if repeats is Repeats.WEEKS else ("months", 12)
     series = Series(
-        **shared_fields(read.meeting),
+        **shared_fields(schedule.meeting),
         cadence=_CADENCES[repeats],
         every=_number(
-            form, "every", (1, most), f"Enter a number of {unit} from", usual=1
+            form, "every", (1, maximum), f"Enter a number of {unit} from", default=1
         ),
         starts_on=day,
         ends_on=_last_day(form, day),
@@ -196,10 +196,12 @@ def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
         skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
         on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),
-        ahead=_number(form, "ahead", AHEAD, "Enter a number from", usual=DEFAULT_AHEAD),
+        ahead=_number(
+            form, "ahead", AHEAD, "Enter a number from", default=DEFAULT_AHEAD
+        ),
         reminder_minutes=_reminders(form),
     )
-    return replace(read, series=starting_on(series, day, is_last=is_last))
+    return replace(schedule, series=starting_on(series, day, is_last=is_last))
 
 
 def read_reason(form: FormReader, *, missing: str = "") -> str:
@@ -223,7 +225,9 @@ def meeting_form_values(meeting: Meeting) -> FormValues:
 
 def recurrence_form_values(series: Series) -> FormValues:
     """Return a series' recurrence as form values."""
-    repeats = next(each for each, its in _CADENCES.items() if its is series.cadence)
+    repeats = next(
+        key for key, cadence in _CADENCES.items() if cadence is series.cadence
+    )
     is_last = repeats is Repeats.WEEKDAY and series.nth == -1
     return {
         "repeats": (Repeats.LAST_WEEKDAY if is_last else repeats).value,
@@ -237,36 +241,42 @@ def recurrence_form_values(series: Series) -> FormValues:
     }
 
 
-def _chosen(form: FormReader, name: str, usual: W) -> W:
-    offered = [*type(usual)]
-    chosen = form.choice(name, offered)
-    return next((each for each in offered if each == chosen), usual)
+def _chosen(form: FormReader, name: str, default: W) -> W:
+    options = [*type(default)]
+    value = form.choice(name, options)
+    return next((option for option in options if option == value), default)
 
 
 def _number(
-    form: FormReader, name: str, bounds: tuple[int, int], says: str, *, usual: int = 0
+    form: FormReader,
+    name: str,
+    bounds: tuple[int, int],
+    message: str,
+    *,
+    default: int = 0,
 ) -> int:
-    typed = form.count(name)
-    number = usual if typed is None else typed
+    value = form.count(name)
+    number = default if value is None else value
     low, high = bounds
     if not low <= number <= high:
-        form.add_error(name, f"{says} {low} to {high}.")
+        form.add_error(name, f"{message} {low} to {high}.")
     return number
 
 
-def _numbers(form: FormReader, name: str, offered: Sequence[int]) -> tuple[int, ...]:
+def _numbers(form: FormReader, name: str, options: Sequence[int]) -> tuple[int, ...]:
     """Parse a multi-select of numbers, in the order offered."""
-    chosen = form.choices(name, [str(each) for each in offered])
-    return tuple(each for each in offered if str(each) in chosen)
+    selected = form.choices(name, [str(option) for option in options])
+    return tuple(option for option in options if str(option) in selected)
 
 
 def _check_future(form: FormReader, moment: ZonedTime, *, now: datetime) -> None:
     local = moment.starts_local
     if moment.starts_at <= now:
-        here = now.astimezone(zones.zone_of(moment.zone))
+        local_now = now.astimezone(zones.zone_of(moment.zone))
         message = (
-            f"That time has passed: it's already {here:%H:%M} on {here:%-d %B %Y} in "
-            f"{zones.place_of(moment.zone)}. Please select a later time."
+            f"That time has passed: it's already {local_now:%H:%M} on "
+            f"{local_now:%-d %B %Y} in {zones.place_of(moment.zone)}. Please select a "
+            "later time."
         )
         form.add_error("day", message)
     elif moment.starts_at > now + _FARTHEST:
@@ -283,8 +293,8 @@ def _last_day(form: FormReader, first: date) -> date | None:
 
 
 def _countries(form: FormReader) -> tuple[str, ...]:
-    chosen = form.choices("holiday_countries", COUNTRIES)
-    unknown = [code for code in chosen if code not in holidays.countries()]
+    codes = form.choices("holiday_countries", COUNTRIES)
+    unknown = [code for code in codes if code not in holidays.countries()]
     if unknown:
         names = ", ".join(COUNTRIES.get(code, code) for code in unknown)
         message = (
@@ -292,14 +302,14 @@ def _countries(form: FormReader) -> tuple[str, ...]:
             "list."
         )
         form.add_error("holiday_countries", message)
-    if len(chosen) > MAX_COUNTRIES:
+    if len(codes) > MAX_COUNTRIES:
         message = f"Please select no more than {MAX_COUNTRIES} countries."
         form.add_error("holiday_countries", message)
-    return chosen
+    return codes
 
 
 def _reminders(form: FormReader) -> tuple[int, ...] | None:
     """Parse the reminder lead times, returning None for the defaults."""
     minutes = _numbers(form, "reminders", REMINDERS)
-    is_usual = form.values.get("reminders") is None or minutes == DEFAULT_LEAD_TIMES
-    return None if is_usual else minutes
+    is_default = form.values.get("reminders") is None or minutes == DEFAULT_LEAD_TIMES
+    return None if is_default else minutes

@@ -27,16 +27,16 @@ def read_schedule(text: str, *, today: date, zone: str) -> dict[str, str]:
     return values
 
 
-def _series(which: str | None, weekday: str, today: date) -> dict[str, str]:
+def _series(ordinal: str | None, weekday: str, today: date) -> dict[str, str]:
     """Return the recurrence, and the first date on which it falls."""
     for day in (today + timedelta(days=n) for n in range(1, _SEARCHED_DAYS)):
         if f"{day:%A}".lower() != weekday:
             continue
-        values = {"day": str(day), "every": "2" if which == "other" else "1"}
-        if which in {None, "other"}:
+        values = {"day": str(day), "every": "2" if ordinal == "other" else "1"}
+        if ordinal in {None, "other"}:
             return values | {"repeats": Repeats.WEEKS.value}
-        if which == "last" and (day + timedelta(weeks=1)).month != day.month:
+        if ordinal == "last" and (day + timedelta(weeks=1)).month != day.month:
             return values | {"repeats": Repeats.LAST_WEEKDAY.value}
-        if which == str((day.day + 6) // 7):
+        if ordinal == str((day.day + 6) // 7):
             return values | {"repeats": Repeats.WEEKDAY.value}
     return {}

@@ -38,7 +38,7 @@ class AttendanceForecast:
     def seats(self) -> int:
         """The number of voting clusters."""
         groups = (self.coming, self.maybe, self.declined, self.silent)
-        return sum(len(each) for each in groups)
+        return sum(len(group) for group in groups)
 
     @property
     def is_met(self) -> bool:
@@ -93,13 +93,13 @@ def forecast(
     """
     seats = lineage.voices(clusters)
     replies: dict[str, set[Rsvp]] = {voice: set() for voice in seats}
-    for each in answers:
-        voice = lineage.voice(each.cluster) if each.cluster else None
+    for reply in answers:
+        voice = lineage.voice(reply.cluster) if reply.cluster else None
         if voice in replies:
-            replies[voice].add(each.answer)
-    coming = frozenset(voice for voice, words in replies.items() if words & _COMING)
-    maybe = frozenset(voice for voice, words in replies.items() if Rsvp.MAYBE in words)
-    silent = frozenset(voice for voice, words in replies.items() if not words)
+            replies[voice].add(reply.answer)
+    coming = frozenset(voice for voice, rsvps in replies.items() if rsvps & _COMING)
+    maybe = frozenset(voice for voice, rsvps in replies.items() if Rsvp.MAYBE in rsvps)
+    silent = frozenset(voice for voice, rsvps in replies.items() if not rsvps)
     return AttendanceForecast(
         coming=coming,
         maybe=maybe - coming,

@@ -172,9 +172,9 @@ def meetings(series: Series, *, after: datetime) -> Iterator[Occurrence]:
     """
     # Holidays can postpone a meeting by several days.
     since = after.date() - timedelta(days=31)
-    for turn in occurrences(series, since=since):
-        if turn.moment is not None and turn.moment.starts_at > after:
-            yield turn
+    for occurrence in occurrences(series, since=since):
+        if occurrence.moment is not None and occurrence.moment.starts_at > after:
+            yield occurrence
 
 
 def preview(
@@ -185,14 +185,16 @@ def preview(
     Raises:
         InvalidInputError: The series' time zone is no longer known.
     """
-    chosen = tuple(islice(meetings(series, after=after), count))
-    if not chosen:
+    upcoming = tuple(islice(meetings(series, after=after), count))
+    if not upcoming:
         return ()
     between = occurrences(
-        replace(series, ends_on=chosen[-1].occurs_on), since=after.date()
+        replace(series, ends_on=upcoming[-1].occurs_on), since=after.date()
     )
-    left_out = [turn for turn in between if turn.moment is None]
-    return tuple(sorted((*chosen, *left_out), key=lambda turn: turn.occurs_on))
+    skipped = [occurrence for occurrence in between if occurrence.moment is None]
+    return tuple(
+        sorted((*upcoming, *skipped), key=lambda occurrence: occurrence.occurs_on)
+    )
 
 
 def starting_on(series: Series, day: date, *, is_last: bool = False) -> Series:
@@ -217,11 +219,13 @@ def start_earlier(series: Series, *, before: int, after: datetime) -> Series:
     The entered date is that of a later meeting, and the earlier meetings follow the
     same rule. None starts before ``after``.
     """
-    shifted, typed = series, series.starts_on
+    shifted, entered = series, series.starts_on
     for steps in count(1):
-        coming = meetings(shifted, after=after)
-        sooner = [*takewhile(lambda turn: turn.occurs_on < typed, coming)]
-        earlier, exists = _step(series, typed, -steps * series.every)
+        upcoming = meetings(shifted, after=after)
+        sooner = [
+            *takewhile(lambda occurrence: occurrence.occurs_on < entered, upcoming)
+        ]
+        earlier, exists = _step(series, entered, -steps * series.every)
         if len(sooner) >= before or earlier < after.date():
             break
         if exists:
@@ -235,10 +239,10 @@ def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
     if day.month in series.skip_months:
         return Occurrence(occurs_on=day, fate=OccurrenceOutcome.SKIPPED_MONTH)
     holidays = holiday_rules.on(day, series.holiday_places)
-    on, fate = day, OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
+    on, outcome = day, OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
     if holidays and series.on_holiday is not OnHoliday.ASK:
         on = holiday_rules.next_working_day(day, series.holiday_places)
-        fate = OccurrenceOutcome.MEETS_LATER
+        outcome = OccurrenceOutcome.MEETS_LATER
         reached = sum(exists for _, exists in _days(replace(series, starts_on=day), on))
         fits = reached == 1 and on.month not in series.skip_months
         if series.on_holiday is OnHoliday.SKIP or not fits:
@@ -248,7 +252,7 @@ def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
     wall = datetime.combine(on, series.local_time)
     moment = resolve(wall, series.zone)
     return Occurrence(
-        occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=holidays
+        occurs_on=day, fate=outcome, moment=moment, wall=wall, holidays=holidays
     )
 
 
@@ -258,7 +262,7 @@ def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:
     near = (_step(series, start, steps) for steps in count())
     first = next(day for day, exists in near if exists and day >= start)
     days = (_step(series, first, steps) for steps in count(0, series.every))
-    return takewhile(lambda each: each[0] <= until, days)
+    return takewhile(lambda pair: pair[0] <= until, days)
 
 
 def _step(series: Series, start: date, steps: int) -> tuple[date, bool]:

@@ -67,14 +67,14 @@ class PlannedMessage:
     not_after: datetime
 
     def message(
-        self, kind: MessageKind, sig: Sig, about: int, to: str | None
+        self, kind: MessageKind, sig: Sig, object_id: int, to: str | None
     ) -> OutboxMessage:
         """Return the outbox message about a record for a channel or person."""
         return OutboxMessage(
             key=self.key,
             kind=kind,
             sig_id=sig.id,
-            object_id=about,
+            object_id=object_id,
             recipient=str(to),
             due_at=self.due_at,
             not_after=self.not_after,
@@ -119,19 +119,19 @@ def reminder_stage(minutes: int) -> ReminderStage:
     return ReminderStage.SOON if minutes >= _TWO_HOURS else ReminderStage.NOW
 
 
-def reminders(occasion: ReminderMeeting) -> Iterator[PlannedMessage]:
+def reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
     """Yield a meeting's reminders, earliest first.
 
     Each expires when the next is due, and the last when the meeting starts.
     """
     # Keep the reminders of a meeting that passed during an outage, to log them as
     # missed.
-    if occasion.status not in UPCOMING and occasion.ended_at != occasion.ends_at:
+    if meeting.status not in UPCOMING and meeting.ended_at != meeting.ends_at:
         return
-    steps = sorted({each for each in occasion.ladder if each > 0}, reverse=True)
-    times = [occasion.starts_at - timedelta(minutes=each) for each in (*steps, 0)]
+    steps = sorted({lead for lead in meeting.ladder if lead > 0}, reverse=True)
+    times = [meeting.starts_at - timedelta(minutes=lead) for lead in (*steps, 0)]
     for minutes, (due, end) in zip(steps, pairwise(times), strict=True):
-        key = reminder_key(occasion.id, minutes, occasion.starts_at)
+        key = reminder_key(meeting.id, minutes, meeting.starts_at)
         yield PlannedMessage(key=key, due_at=due, not_after=end)
 
 
@@ -169,7 +169,7 @@ def notes_requests(
     if not lacks_minutes(meeting):
         return
     end = meeting.ends_at
-    later = (_working_morning(sig, zone, end + each, 1) for each in _NOTES_REMINDERS)
+    later = (_working_morning(sig, zone, end + delay, 1) for delay in _NOTES_REMINDERS)
     times = (sig.when_awake(end, zone), *later, end + _NOTES_EXPIRE)
     for step, (due, until) in enumerate(pairwise(times)):
         key = f"meeting:{meeting.id}:notes:{int(end.timestamp())}:{step}:{reader_id}"

@@ -83,20 +83,20 @@ def parse_substitute(text: str, *, person: str | None, own: str | None) -> str:
     Raises:
         InvalidInputError: It is empty, too long or the person replying.
     """
-    words = normalise_line(text)
-    if person and words:
+    name = normalise_line(text)
+    if person and name:
         raise InvalidInputError({"represented_by": _ONE})
-    account = person or account_of(words)
-    if account is not None and account == own:
+    user_id = person or account_of(name)
+    if user_id is not None and user_id == own:
         raise InvalidInputError({"person" if person else "represented_by": _YOU})
-    if account is not None:
-        return f"<@{account}>"
-    if problem := length_error(words, REPRESENTED_LIMIT) if words else _WHO:
+    if user_id is not None:
+        return f"<@{user_id}>"
+    if problem := length_error(name, REPRESENTED_LIMIT) if name else _WHO:
         raise InvalidInputError({"represented_by": problem})
-    return words
+    return name
 
 
 def account_of(represented_by: str) -> str | None:
     """Return the substitute's Slack user id, if a user was selected."""
-    named = MENTION.fullmatch(represented_by)
-    return named[1] if named else None
+    match = MENTION.fullmatch(represented_by)
+    return match[1] if match else None

@@ -102,17 +102,17 @@ class SeriesChange:
     @property
     def kept(self) -> list[Meeting]:
         """The unchanged meetings: individually rescheduled, cancelled or held."""
-        return [e for e, _ in self.placed if e.moved_from or not e.is_upcoming]
+        return [m for m, _ in self.placed if m.moved_from or not m.is_upcoming]
 
     @property
     def moved(self) -> list[tuple[Meeting, Occurrence]]:
         """The meetings that follow the new rule, each with its occurrence."""
-        return [(e, turn) for e, turn in self.placed if turn and e not in self.kept]
+        return [(m, slot) for m, slot in self.placed if slot and m not in self.kept]
 
     @property
     def surplus(self) -> list[Meeting]:
         """The meetings that have no occurrence in the new rule."""
-        return [e for e, turn in self.placed if not turn and e not in self.kept]
+        return [m for m, slot in self.placed if not slot and m not in self.kept]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

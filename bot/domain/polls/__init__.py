@@ -71,7 +71,7 @@ class PollTally:
     @property
     def ranked(self) -> tuple[SlotCount, ...]:
         """The counts with the winner first."""
-        return tuple(sorted(self.counts, key=lambda each: each.rank))
+        return tuple(sorted(self.counts, key=lambda count: count.rank))
 
 
 class PollState(LabelledEnum):
@@ -153,7 +153,7 @@ class Poll:
 
     def slot(self, slot_id: int) -> Slot | None:
         """Return the slot with this id."""
-        return next((each for each in self.slots if each.id == slot_id), None)
+        return next((slot for slot in self.slots if slot.id == slot_id), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -213,20 +213,23 @@ def tally(
     """Count the ballots; ``clusters`` are the keys of the group's active ones."""
     seats = lineage.voices(clusters)
     best: dict[tuple[int, str], PollAnswer] = {}
-    for each in sorted(ballots, key=lambda each: [*PollAnswer].index(each.answer)):
-        voice = each.speaks_for and lineage.voice(each.speaks_for)
-        if voice in seats and each.cluster and voice == lineage.voice(each.cluster):
-            best.setdefault((each.slot_id, voice), each.answer)
+    for vote in sorted(ballots, key=lambda vote: [*PollAnswer].index(vote.answer)):
+        voice = vote.speaks_for and lineage.voice(vote.speaks_for)
+        if voice in seats and vote.cluster and voice == lineage.voice(vote.cluster):
+            best.setdefault((vote.slot_id, voice), vote.answer)
 
     def count(slot: Slot) -> SlotCount:
-        said = {
+        by_answer = {
             answer.value: frozenset(
-                e for e in seats if best.get((slot.id, e)) == answer
+                seat for seat in seats if best.get((slot.id, seat)) == answer
             )
             for answer in PollAnswer
         }
         return SlotCount(
-            slot_id=slot.id, position=slot.position, starts_at=slot.starts_at, **said
+            slot_id=slot.id,
+            position=slot.position,
+            starts_at=slot.starts_at,
+            **by_answer,
         )
 
     answered = frozenset(voice for _, voice in best)

@@ -55,19 +55,19 @@ class PollDraft:
     @property
     def minutes(self) -> int:
         """The selected duration, or the default."""
-        typed = FormReader(self.values).raw("minutes")
-        return int(typed) if typed in map(str, DURATIONS) else DEFAULT_MINUTES
+        value = FormReader(self.values).raw("minutes")
+        return int(value) if value in map(str, DURATIONS) else DEFAULT_MINUTES
 
     @property
     def empty(self) -> list[int]:
         """The numbers of the slots that are still empty."""
-        begun = _filled_slots(FormReader(self.values))
-        return [number for number in range(1, self.shown + 1) if number not in begun]
+        filled = _filled_slots(FormReader(self.values))
+        return [number for number in range(1, self.shown + 1) if number not in filled]
 
     def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
         """Return the local and UTC time of a date and a time field, if both are set."""
-        typed = FormReader(self.values)
-        return _wall_time(typed, day, hour, zone=self.zone) if self.zone else None
+        form = FormReader(self.values)
+        return _wall_time(form, day, hour, zone=self.zone) if self.zone else None
 
     def times(self) -> Iterator[tuple[datetime, datetime]]:
         """Yield the local and UTC time of each complete slot."""
@@ -103,8 +103,8 @@ def form_values(poll: Poll) -> dict[str, str]:
 
 def with_more(draft: PollDraft) -> PollDraft:
     """Add fields for more slots, up to the maximum."""
-    shown = draft.shown + _MORE if draft.shown else _SHOWN
-    return replace(draft, shown=min(shown, MAX_SLOTS))
+    count = draft.shown + _MORE if draft.shown else _SHOWN
+    return replace(draft, shown=min(count, MAX_SLOTS))
 
 
 def with_suggestions(
@@ -115,20 +115,20 @@ def with_suggestions(
     Suggestions start the day after the deadline. ``zone`` is the fallback time zone.
     """
     draft = draft if draft.empty else with_more(draft)
-    empty, typed = draft.empty, dict(draft.times())
-    chosen = draft.zone or zone
+    empty, entered = draft.empty, dict(draft.times())
+    poll_zone = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
     suggestions = suggest_times(
-        zone=chosen,
+        zone=poll_zone,
         minutes=draft.minutes,
         zones=draft.zones,
         countries=countries,
         after=max(now, deadline[1]) if deadline else now,
-        count=len(empty) + len(typed),
+        count=len(empty) + len(entered),
     )
-    days = {local.date() for local in typed}
+    days = {local.date() for local in entered}
     fresh = [local for local in suggestions if local.date() not in days]
-    values = dict(draft.values) | {"zone": chosen}
+    values = dict(draft.values) | {"zone": poll_zone}
     for number, local in zip(empty, fresh, strict=False):
         values[f"day_{number}"] = local.date().isoformat()
         values[f"time_{number}"] = f"{local:%H:%M}"
@@ -141,18 +141,18 @@ def read_poll(values: FormValues, *, now: datetime) -> Poll:
     Raises:
         InvalidInputError: With one message per invalid field.
     """
-    typed = FormReader(values)
-    title = typed.line("title", TITLE_LIMIT, missing="Please enter a title.")
-    minutes = typed.choice(
-        "minutes", [str(each) for each in DURATIONS], missing=_CHOOSE
+    form = FormReader(values)
+    title = form.line("title", TITLE_LIMIT, missing="Please enter a title.")
+    minutes = form.choice(
+        "minutes", [str(length) for length in DURATIONS], missing=_CHOOSE
     )
-    mode = typed.choice("mode", [*MeetingFormat], missing=_CHOOSE)
-    link = typed.address("join_url", None)
-    place = typed.line("place", ADDRESS_LIMIT)
-    zone = _zone(typed)
-    slots = _slots(typed, zone, now) if zone else ()
-    deadline = _deadline(typed, zone, now, slots=slots) if zone else None
-    typed.raise_errors()
+    mode = form.choice("mode", [*MeetingFormat], missing=_CHOOSE)
+    link = form.address("join_url", None)
+    place = form.line("place", ADDRESS_LIMIT)
+    zone = _zone(form)
+    slots = _slots(form, zone, now) if zone else ()
+    deadline = _deadline(form, zone, now, slots=slots) if zone else None
+    form.raise_errors()
     return Poll(
         number=0,
         title=title or "",
@@ -172,15 +172,15 @@ def read_deadline(values: FormValues, poll: Poll, *, now: datetime) -> datetime:
     Raises:
         InvalidInputError: With one message per invalid field.
     """
-    typed = FormReader(values)
-    if all(each.starts_at <= now for each in poll.slots):
+    form = FormReader(values)
+    if all(slot.starts_at <= now for slot in poll.slots):
         message = (
             "All the times in this poll have passed. Start a new one with /meeting "
             "poll."
         )
-        typed.add_error("deadline_day", message)
-    deadline = _deadline(typed, poll.zone, now, slots=poll.slots)
-    typed.raise_errors()
+        form.add_error("deadline_day", message)
+    deadline = _deadline(form, poll.zone, now, slots=poll.slots)
+    form.raise_errors()
     return deadline or now
 
 
@@ -190,9 +190,9 @@ def read_zone(values: FormValues) -> str:
     Raises:
         InvalidInputError: It is not a known time zone.
     """
-    typed = FormReader(values)
-    zone = _zone(typed)
-    typed.raise_errors()
+    form = FormReader(values)
+    zone = _zone(form)
+    form.raise_errors()
     return zone
 
 
@@ -205,14 +205,14 @@ def with_time_zone(poll: Poll, zone: str, *, now: datetime) -> Poll:
         InvalidInputError: A time does not exist there or precedes the deadline.
     """
     slots = []
-    for each in poll.slots:
-        moment = to_utc(each.starts_local, zone)
+    for slot in poll.slots:
+        moment = to_utc(slot.starts_local, zone)
         if moment is None:
             raise InvalidInputError(
-                {"zone": _clock_change_message(each.starts_local, zone)}
+                {"zone": _clock_change_message(slot.starts_local, zone)}
             )
-        slots.append(replace(each, starts_at=moment))
-    first = min(each.starts_at for each in slots)
+        slots.append(replace(slot, starts_at=moment))
+    first = min(slot.starts_at for slot in slots)
     if now < poll.deadline_at and first <= poll.deadline_at:
         message = (
             "In that time zone, the first option would be before the voting deadline. "
@@ -222,79 +222,79 @@ def with_time_zone(poll: Poll, zone: str, *, now: datetime) -> Poll:
     return replace(poll, zone=zone, slots=tuple(slots))
 
 
-def _zone(typed: FormReader) -> str:
-    if typed.raw("zone") in known_zones():
-        return typed.raw("zone")
-    typed.add_error("zone", "Select a time zone by typing the name of a large city.")
+def _zone(form: FormReader) -> str:
+    if form.raw("zone") in known_zones():
+        return form.raw("zone")
+    form.add_error("zone", "Select a time zone by typing the name of a large city.")
     return ""
 
 
 def _deadline(
-    typed: FormReader, zone: str, now: datetime, *, slots: tuple[Slot, ...]
+    form: FormReader, zone: str, now: datetime, *, slots: tuple[Slot, ...]
 ) -> datetime | None:
-    parsed = _wall_time(typed, "deadline_day", "deadline_time", zone=zone)
+    parsed = _wall_time(form, "deadline_day", "deadline_time", zone=zone)
     if parsed is None:
-        typed.add_error("deadline_day", "Please select a voting deadline.")
+        form.add_error("deadline_day", "Please select a voting deadline.")
         return None
     _, moment = parsed
     if moment <= now:
-        typed.add_error("deadline_day", _PAST)
-    ahead = (each.starts_at for each in slots if each.starts_at > now)
+        form.add_error("deadline_day", _PAST)
+    ahead = (slot.starts_at for slot in slots if slot.starts_at > now)
     first = min(ahead, default=None)
     if first is not None and moment >= first:
         local = first.astimezone(ZoneInfo(zone))
         message = _AFTER_SLOTS.format(f"{local:%-d %B %Y, %H:%M}")
-        typed.add_error("deadline_day", message)
+        form.add_error("deadline_day", message)
     return moment
 
 
-def _slots(typed: FormReader, zone: str, now: datetime) -> tuple[Slot, ...]:
+def _slots(form: FormReader, zone: str, now: datetime) -> tuple[Slot, ...]:
     """Parse the slots from the fields day_1, time_1, day_2 and so on, in order."""
     seen: dict[datetime, datetime] = {}
-    begun = _filled_slots(typed)
-    for number in begun:
+    filled = _filled_slots(form)
+    for number in filled:
         day = f"day_{number}"
-        parsed = _wall_time(typed, day, f"time_{number}", zone=zone)
+        parsed = _wall_time(form, day, f"time_{number}", zone=zone)
         if parsed is None:
             continue
         local, moment = parsed
         if moment <= now:
-            typed.add_error(day, _PAST)
+            form.add_error(day, _PAST)
         elif moment > now + _FURTHEST:
-            typed.add_error(day, "That's more than a year away.")
+            form.add_error(day, "That's more than a year away.")
         elif local in seen:
-            typed.add_error(day, "This time is already in the list.")
+            form.add_error(day, "This time is already in the list.")
         seen[local] = moment
-    if len(begun) < MIN_SLOTS:
-        typed.add_error(f"day_{min({1, MIN_SLOTS} - {*begun})}", _FEW)
+    if len(filled) < MIN_SLOTS:
+        form.add_error(f"day_{min({1, MIN_SLOTS} - {*filled})}", _FEW)
     return tuple(
         Slot(position=position, starts_local=local, starts_at=seen[local])
         for position, local in enumerate(sorted(seen), start=1)
     )
 
 
-def _filled_slots(typed: FormReader) -> list[int]:
+def _filled_slots(form: FormReader) -> list[int]:
     """Return the numbers of the slots with any input."""
     numbers = range(1, MAX_SLOTS + 1)
-    return [n for n in numbers if typed.raw(f"day_{n}") or typed.raw(f"time_{n}")]
+    return [n for n in numbers if form.raw(f"day_{n}") or form.raw(f"time_{n}")]
 
 
 def _wall_time(
-    typed: FormReader, day_field: str, time_field: str, *, zone: str
+    form: FormReader, day_field: str, time_field: str, *, zone: str
 ) -> tuple[datetime, datetime] | None:
     """Return the local and UTC time of two fields, or None if empty or invalid."""
-    day, hour = typed.day(day_field), typed.raw(time_field)
+    day, hour = form.day(day_field), form.raw(time_field)
     if day is None or not hour:
         if day is not None or hour:
-            typed.add_error(time_field if day else day_field, _HALF)
+            form.add_error(time_field if day else day_field, _HALF)
         return None
-    clock = typed.clock(time_field, "Enter a time, such as 14:00.")
+    clock = form.clock(time_field, "Enter a time, such as 14:00.")
     if clock is None:
         return None
     local = datetime.combine(day, clock)
     moment = to_utc(local, zone)
     if moment is None:
-        typed.add_error(time_field, _clock_change_message(local, zone))
+        form.add_error(time_field, _clock_change_message(local, zone))
         return None
     return local, moment
 

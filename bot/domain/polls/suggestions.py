@@ -83,8 +83,8 @@ def _best_of(
     starts = (datetime.combine(day, time()) + _HALF_HOUR * n for n in range(48))
     costs = {
         local: sum(
-            people * sum(_outside(*_local_span(moment, minutes, there)))
-            for there, people in zones.items()
+            people * sum(_outside(*_local_span(moment, minutes, their_zone)))
+            for their_zone, people in zones.items()
         )
         for local in starts
         if (moment := to_utc(local, zone))
@@ -92,8 +92,8 @@ def _best_of(
     if not costs:
         return None
     least = min(costs.values())
-    good = [local for local, cost in costs.items() if cost == least]
-    on_the_hour = [local for local in good if local.minute == 0] or good
+    best = [local for local, cost in costs.items() if cost == least]
+    on_the_hour = [local for local in best if local.minute == 0] or best
     return on_the_hour[len(on_the_hour) * _PARTS_OF_DAY[part] // _PARTS]
 
 
@@ -101,8 +101,8 @@ def _local_span(
     starts_at: datetime, minutes: int, zone: str
 ) -> tuple[datetime, datetime]:
     """Return the local start and end in a time zone."""
-    place, ends_at = ZoneInfo(zone), starts_at + timedelta(minutes=minutes)
-    begins, ends = starts_at.astimezone(place), ends_at.astimezone(place)
+    tz, ends_at = ZoneInfo(zone), starts_at + timedelta(minutes=minutes)
+    begins, ends = starts_at.astimezone(tz), ends_at.astimezone(tz)
     return begins.replace(tzinfo=None), ends.replace(tzinfo=None)
 
 

@@ -68,13 +68,13 @@ def assign_to_self(work: UserUnitOfWork, *, number: int) -> ActionResult:
     """Assign an unowned action item to the caller."""
     action_rows.lock(work.session, work.sig.id, number)
     view = common.get_visible(work, number)
-    mine = work.directory().people[work.caller.person.id]
-    if view.owner and view.action.owner != mine:
+    own_key = work.directory().people[work.caller.person.id]
+    if view.owner and view.action.owner != own_key:
         raise InvalidTransitionError(
             f"{view.action.ref} has already been assigned to "
             f"{common.owner_in_words(view)}."
         )
-    return _assign_to(work, view, mine)
+    return _assign_to(work, view, own_key)
 
 
 def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResult:
@@ -93,9 +93,9 @@ def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResul
     return ActionResult(shown=new, today=work.today)
 
 
-def _resolve_owner(work: UnitOfWork, typed: str, names: SlackNames) -> str:
+def _resolve_owner(work: UnitOfWork, name: str, names: SlackNames) -> str:
     """Return the key of the one person or cluster that a name means."""
-    match = owners.index_of(work, names).resolve(decode_slack(typed))
+    match = owners.index_of(work, names).resolve(decode_slack(name))
     if match.owner:
         return owners.key_of(match.owner, work.directory())
     if match.is_ambiguous:
@@ -103,13 +103,13 @@ def _resolve_owner(work: UnitOfWork, typed: str, names: SlackNames) -> str:
         raise InvalidInputError(
             {"owner": f"Do you mean {choices}? Please use the full name."}
         )
-    return common.cluster_named(work, typed)
+    return common.cluster_named(work, name)
 
 
 def _key_of(work: UnitOfWork, user_id: str) -> str:
-    for each in work.roster():
-        if each.person.user_id == user_id:
-            if not each.is_active:
+    for member in work.roster():
+        if member.person.user_id == user_id:
+            if not member.is_active:
                 raise InvalidInputError({"owner": _DEACTIVATED})
-            return work.directory().people[each.person.id]
+            return work.directory().people[member.person.id]
     raise InvalidInputError({"owner": _NOT_IN_GROUP})

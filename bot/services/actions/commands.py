@@ -40,7 +40,7 @@ _LEADERS = Permission.SCHEDULE_MEETINGS.roles
 @command(Permission.WORK_ACTION)
 def done(work: UserUnitOfWork, *, number: int, evidence: str = "") -> ActionResult:
     """Mark an action item as done. A repeat reports who did so first."""
-    return _apply_event(work, number, ActionEvent.DONE, words=evidence)
+    return _apply_event(work, number, ActionEvent.DONE, text=evidence)
 
 
 @command(Permission.WORK_ACTION)
@@ -58,7 +58,7 @@ def reopen(work: UserUnitOfWork, *, number: int) -> ActionResult:
 @command(Permission.WORK_ACTION)
 def block(work: UserUnitOfWork, *, number: int, reason: str) -> ActionResult:
     """Mark an action item as blocked and notify the chair and secretariat."""
-    return _apply_event(work, number, ActionEvent.BLOCK, words=reason)
+    return _apply_event(work, number, ActionEvent.BLOCK, text=reason)
 
 
 @command(Permission.WORK_ACTION)
@@ -69,7 +69,7 @@ def unblock(work: UserUnitOfWork, *, number: int) -> ActionResult:
 @command(Permission.WORK_ACTION)
 def cancel(work: UserUnitOfWork, *, number: int, reason: str) -> ActionResult:
     """Cancel an action item, giving a reason."""
-    return _apply_event(work, number, ActionEvent.CANCEL, words=reason)
+    return _apply_event(work, number, ActionEvent.CANCEL, text=reason)
 
 
 @command(Permission.WORK_ACTION)
@@ -134,10 +134,12 @@ def for_notice(work: UnitOfWork, message: OutboxMessage) -> ActionNotification |
     )
     if view is None or not still_applies(view.action, verb):
         return None
-    by = action_rows.latest_actor(work.session, work.sig.id, view.action.id, verb=verb)
-    account = common.slack_user_ids(work.session, work.sig.id).get(by or 0)
+    actor_id = action_rows.latest_actor(
+        work.session, work.sig.id, view.action.id, verb=verb
+    )
+    user_id = common.slack_user_ids(work.session, work.sig.id).get(actor_id or 0)
     return ActionNotification(
-        shown=view, verb=verb, today=work.today, by_user_id=account
+        shown=view, verb=verb, today=work.today, by_user_id=user_id
     )
 
 
@@ -173,15 +175,15 @@ def _recipients(
         yield view.action.recorded_by
     if verb in {ActionChange.BLOCKED, ActionChange.UNBLOCKED}:
         leaders = work.people_with(_LEADERS)
-        yield from (each.id for each in leaders)
+        yield from (leader.id for leader in leaders)
 
 
 def _apply_event(
-    work: UserUnitOfWork, number: int, event: ActionEvent, *, words: str = ""
+    work: UserUnitOfWork, number: int, event: ActionEvent, *, text: str = ""
 ) -> ActionResult:
     by, verb = work.caller.person.id, action_rules.TRANSITIONS[event].verb
     change = partial(
-        action_rules.apply_event, event=event, today=work.today, by=by, words=words
+        action_rules.apply_event, event=event, today=work.today, by=by, words=text
     )
     return apply_change(
         work, number, change, verb, is_told=event is not ActionEvent.START
@@ -195,8 +197,8 @@ def _unchanged(
     action, session, sig_id = view.action, work.session, work.sig.id
     by = action.done_by if verb is ActionChange.DONE else None
     by = by or action_rows.latest_actor(session, sig_id, action.id, verb=verb)
-    who = work.directory()
-    title = who.names.get(who.people.get(by or 0, ""), "")
+    parties = work.directory()
+    title = parties.names.get(parties.people.get(by or 0, ""), "")
     return ActionResult(
         shown=view,
         today=work.today,
@@ -215,8 +217,8 @@ _LINK_HELP = (
 @command(Permission.WORK_ACTION)
 def link(work: UserUnitOfWork, *, number: int, to: str) -> ActionResult:
     """Link an action item to another record."""
-    field, wanted = _resolve_link(work, to)
-    change = partial(_with_links, wanted={field: wanted})
+    field, target = _resolve_link(work, to)
+    change = partial(_with_links, links={field: target})
     return apply_change(work, number, change, ActionChange.LINKED)
 
 
@@ -225,9 +227,9 @@ def unlink(work: UserUnitOfWork, *, number: int, to: str) -> ActionResult:
     """Remove a link. Does nothing if the action does not have it."""
 
     def change(action: ActionItem) -> ActionItem:
-        field, named = _parse_link(to)
-        is_held = getattr(action, field) == named
-        return _with_links(action, {field: None}) if is_held else action
+        field, target = _parse_link(to)
+        is_linked = getattr(action, field) == target
+        return _with_links(action, {field: None}) if is_linked else action
 
     return apply_change(work, number, change, ActionChange.UNLINKED)
 
@@ -244,44 +246,46 @@ def relink(
 
     ``version`` is the one that the modal was opened with.
     """
-    point = _agenda_item_id(work, typed)
-    wanted, problems = dict[str, int | str | None](), dict[str, str]()
+    item_id = _agenda_item_id(work, typed)
+    links, problems = dict[str, int | str | None](), dict[str, str]()
     for name in (*NUMBERED, "section"):
         try:
-            wanted[name] = _field(work, name, typed.get(name, "").strip())
+            links[name] = _field(work, name, typed.get(name, "").strip())
         except (InvalidInputError, NotFoundError) as error:
             problems[name] = str(error)
     if problems:
         raise InvalidInputError(problems)
 
     def change(action: ActionItem) -> ActionItem:
-        if "point" in typed and action.meeting == wanted["meeting"]:
-            action = replace(action, agenda_item=point)
-        return _with_links(action, wanted)
+        if "point" in typed and action.meeting == links["meeting"]:
+            action = replace(action, agenda_item=item_id)
+        return _with_links(action, links)
 
     return apply_change(work, number, change, ActionChange.LINKED, version=version)
 
 
 def _with_links(
-    action: ActionItem, wanted: Mapping[str, int | str | None]
+    action: ActionItem, links: Mapping[str, int | str | None]
 ) -> ActionItem:
     """Apply new links, clearing the agenda item if the meeting changes."""
-    values: dict[str, Any] = dict(wanted)
+    values: dict[str, Any] = dict(links)
     if values.get("meeting", action.meeting) != action.meeting:
         values["agenda_item"] = None
     return replace(action, **values)
 
 
-def _agenda_item_id(work: UserUnitOfWork, typed: Mapping[str, str]) -> int | None:
+def _agenda_item_id(work: UserUnitOfWork, values: Mapping[str, str]) -> int | None:
     """Return the id of the selected agenda item, checking that it still exists."""
-    point = typed.get("point", "")
-    if not point:
+    selected = values.get("point", "")
+    if not selected:
         return None
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    if point not in {str(each.id) for meeting in meetings for each in meeting.agenda}:
+    if selected not in {
+        str(item.id) for meeting in meetings for item in meeting.agenda
+    }:
         message = "This item is no longer on the agenda. Please select another."
         raise InvalidInputError({"point": message})
-    return int(point)
+    return int(selected)
 
 
 def _field(work: UserUnitOfWork, name: str, text: str) -> int | str | None:
@@ -324,29 +328,29 @@ def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
         InvalidInputError: It is empty or cannot be linked.
         NotFoundError: The record does not exist.
     """
-    field, named = _parse_link(text)
+    field, target = _parse_link(text)
     session, sig_id = work.session, work.sig.id
-    if isinstance(named, str):
+    if isinstance(target, str):
         keys = section_ids(session, sig_id)
-        key = next((each for each in keys if each.lower() == named.lower()), None)
+        key = next((key for key in keys if key.lower() == target.lower()), None)
         if key is None:
             raise NotFoundError(
-                f"The white paper has no section “{named}”. {_LINK_HELP}"
+                f"The white paper has no section “{target}”. {_LINK_HELP}"
             )
         return field, key
     if field == "decision":
-        decision_rows.find(session, sig_id, named)
+        decision_rows.find(session, sig_id, target)
     elif field == "meeting":
-        held = meeting_rows.find(session, sig_id, named)
-        if held is None or not work.caller.actor.may_attend(named):
-            name = label(RecordKind.MEETING, named)
+        meeting = meeting_rows.find(session, sig_id, target)
+        if meeting is None or not work.caller.actor.may_attend(target):
+            name = label(RecordKind.MEETING, target)
             raise NotFoundError(
                 f"There's no meeting {name}. Use /meeting list to see them all."
             )
     else:
-        practice = practice_rows.get(session, sig_id, named)
+        practice = practice_rows.get(session, sig_id, target)
         if not may_read(work.clock, work.caller, practice):
             raise NotFoundError(
                 f"I can't find a practice {practice.ref} that you have access to."
             )
-    return field, named
+    return field, target

@@ -36,7 +36,7 @@ _UNOWNED = (
 )
 
 
-def get_visible(work: UserUnitOfWork, named: str | int) -> ActionView:
+def get_visible(work: UserUnitOfWork, reference: str | int) -> ActionView:
     """Look up an action item by reference or number. Guests only see their own.
 
     Raises:
@@ -44,7 +44,9 @@ def get_visible(work: UserUnitOfWork, named: str | int) -> ActionView:
         NotAllowedError: The caller may not see it.
         NotFoundError: The group has no action with this number.
     """
-    number = named if isinstance(named, int) else parse(named, RecordKind.ACTION)
+    number = (
+        reference if isinstance(reference, int) else parse(reference, RecordKind.ACTION)
+    )
     view = view_of(work, action_rows.find(work.session, work.sig.id, number))
     if not is_visible(work, view):
         raise NotAllowedError(
@@ -66,12 +68,12 @@ def get_editable(
         StaleVersionError: It has changed since that version.
     """
     view = get_visible(work, number)
-    ref, helpers = view.action.ref, ", its co-owners" if view.helpers else ""
+    ref, co_owners = view.action.ref, ", its co-owners" if view.helpers else ""
     if not may_update(work, view):
         raise NotAllowedError(
             (
                 f"{ref} is assigned to {owner_in_words(view)}. Only its "
-                f"owner{helpers}, the chair, the secretariat and editors can change "
+                f"owner{co_owners}, the chair, the secretariat and editors can change "
                 "it."
             )
             if view.owner
@@ -112,19 +114,19 @@ def with_copies(
     work: UnitOfWork, actions: Sequence[ActionView]
 ) -> tuple[ActionView, ...]:
     """Collapse the per-cluster copies of these actions into single entries."""
-    titles = {each.action.title for each in actions if each.is_cluster_owned}
+    titles = {view.action.title for view in actions if view.is_cluster_owned}
     return collapse_copies(
-        actions, views_where(work, lambda e: e.title in titles) if titles else ()
+        actions, views_where(work, lambda item: item.title in titles) if titles else ()
     )
 
 
 def views_where(
-    work: UnitOfWork, which: Callable[[ActionItem], bool]
+    work: UnitOfWork, predicate: Callable[[ActionItem], bool]
 ) -> tuple[ActionView, ...]:
     """Return views of the group's action items that match a predicate, by number."""
-    who = work.directory()
-    actions = action_rows.all_actions(work.session, work.sig.id, who=who)
-    return views_of(work.session, work.sig.id, filter(which, actions), who=who)
+    parties = work.directory()
+    actions = action_rows.all_actions(work.session, work.sig.id, who=parties)
+    return views_of(work.session, work.sig.id, filter(predicate, actions), who=parties)
 
 
 def views_of(
@@ -136,11 +138,11 @@ def views_of(
 ) -> tuple[ActionView, ...]:
     """Return views of action items, using a fixed number of queries."""
     who, user_ids = who or directory(session, sig_id), slack_user_ids(session, sig_id)
-    people = {key: each for each, key in who.people.items()}
-    clusters = {key: each for each, key in who.clusters.items()}
-    users = {key: user_ids.get(each) for key, each in people.items()}
+    people = {key: row_id for row_id, key in who.people.items()}
+    clusters = {key: row_id for row_id, key in who.clusters.items()}
+    users = {key: user_ids.get(row_id) for key, row_id in people.items()}
 
-    def show(action: ActionItem) -> ActionView:
+    def to_view(action: ActionItem) -> ActionView:
         owner = action.owner or ""
         keys = (owner, *action.co_owners)
         return ActionView(
@@ -155,23 +157,25 @@ def views_of(
             clusters=tuple(clusters[key] for key in keys if key in clusters),
         )
 
-    return tuple(map(show, actions))
+    return tuple(map(to_view, actions))
 
 
 def slack_user_ids(session: Session, sig_id: int) -> dict[int, str]:
     """Map the ids of the group's active members to their Slack user ids."""
     return {
-        each.person.id: each.person.user_id
-        for each in member_rows.roster(session, sig_id)
-        if each.is_active and each.person.user_id
+        member.person.id: member.person.user_id
+        for member in member_rows.roster(session, sig_id)
+        if member.is_active and member.person.user_id
     }
 
 
 def is_theirs(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller, or the cluster they represent, is an owner or co-owner."""
     actor = work.caller.actor
-    speaks = actor.role in REPRESENTATIVE_ROLES and actor.cluster_id in view.clusters
-    return speaks or work.caller.person.id in view.people
+    represents = (
+        actor.role in REPRESENTATIVE_ROLES and actor.cluster_id in view.clusters
+    )
+    return represents or work.caller.person.id in view.people
 
 
 def is_visible(work: UserUnitOfWork, view: ActionView) -> bool:
@@ -228,14 +232,16 @@ def notify(
     work: UserUnitOfWork,
     view: ActionView,
     verb: ActionChange,
-    whom: Iterable[int | None],
+    person_ids: Iterable[int | None],
 ) -> None:
     """Notify people, given by id, of a change to an action item, once each.
 
     The caller and anyone who has left are skipped.
     """
     user_ids, action = slack_user_ids(work.session, work.sig.id), view.action
-    for person_id in sorted({each for each in whom if each} - {work.caller.person.id}):
+    for person_id in sorted(
+        {id_ for id_ in person_ids if id_} - {work.caller.person.id}
+    ):
         to = user_ids.get(person_id)
         key = f"action:{action.id}:{verb}:v{action.version}:{to}"
         work.enqueue(
@@ -258,7 +264,7 @@ def notify_owners(
     people = {*new.people, *representative_ids(new.clusters, members)} - {
         work.caller.person.id
     }
-    for to in sorted(user_ids[each] for each in people if each in user_ids):
+    for to in sorted(user_ids[id_] for id_ in people if id_ in user_ids):
         if not outbox.lock_pending(work.session, work.sig.id, kind, recipient=to):
             key = f"action:{new.action_id}:new:{to}"
             work.enqueue(kind, new.action_id, to=to, key=key, until=_EXPIRES_AFTER)
@@ -276,11 +282,11 @@ def representative_ids(
 ) -> tuple[int, ...]:
     """Return the ids of these clusters' active representatives."""
     return tuple(
-        each.person.id
-        for each in members
-        if each.place.cluster_id in clusters
-        and each.is_active
-        and each.place.role in REPRESENTATIVE_ROLES
+        member.person.id
+        for member in members
+        if member.place.cluster_id in clusters
+        and member.is_active
+        and member.place.role in REPRESENTATIVE_ROLES
     )
 
 
@@ -296,17 +302,22 @@ def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     }
 
 
-def cluster_named(work: UnitOfWork, typed: str) -> str:
+def cluster_named(work: UnitOfWork, name: str) -> str:
     """Return the key of the cluster with this name.
 
     Raises:
         NotFoundError: None or several match. The message suggests the nearest.
     """
-    words = [
-        (word, each.name, each.key)
-        for each in work.clusters()
-        if not is_former(each)
-        for word in (each.key, each.name, each.name_original, each.acronym)
-        if word
+    spellings = [
+        (spelling, cluster.name, cluster.key)
+        for cluster in work.clusters()
+        if not is_former(cluster)
+        for spelling in (
+            cluster.key,
+            cluster.name,
+            cluster.name_original,
+            cluster.acronym,
+        )
+        if spelling
     ]
-    return find("cluster", decode_slack(typed).strip(), words)
+    return find("cluster", decode_slack(name).strip(), spellings)

@@ -69,7 +69,7 @@ def form_options(work: UserUnitOfWork, *, draft: ActionDraft) -> ActionFormOptio
     meetings = [
         m for m in visible_meetings(work) if m.status is not MeetingStatus.CANCELLED
     ]
-    meetings.sort(key=lambda each: (each.starts_at, each.number), reverse=True)
+    meetings.sort(key=lambda m: (m.starts_at, m.number), reverse=True)
     return ActionFormOptions(
         draft=with_meeting(work, draft),
         meetings=tuple(meetings[:_MAX_MEETINGS]),
@@ -84,20 +84,17 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     It is announced in the channel, in its meeting's thread if there is one. An action
     for all clusters is stored once per cluster.
     """
-    checked, session, sig_id = (
-        _checked(draft, caller_today(work)),
-        work.session,
-        work.sig.id,
-    )
+    draft = _checked(draft, caller_today(work))
+    session, sig_id = work.session, work.sig.id
     is_new = work.claim_idempotency_key("action", source)
     existing = action_rows.by_source(session, sig_id, source)
     if existing is not None:
         return SavedAction(shown=common.view_of(work, existing), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That action has already been saved."})
-    item, keys = _item(work, checked), [checked.cluster or ""]
-    if checked.cluster == ALL_CLUSTERS:
-        keys = [each.key for each in ordered(work.active_clusters())]
+    item, keys = _item(work, draft), [draft.cluster or ""]
+    if draft.cluster == ALL_CLUSTERS:
+        keys = [cluster.key for cluster in ordered(work.active_clusters())]
         item = replace(item, owner=next(iter(keys), None))
     first = add(work, item, source=source)
     for key in keys[1:]:
@@ -151,13 +148,13 @@ def _checked(draft: ActionDraft, today: date) -> ActionDraft:
         form.add_error("cluster", _ONE_OWNER)
     if draft.due_on and draft.due_on < today:
         form.add_error("due_on", _DATE_PASSED)
-    helpers = tuple(dict.fromkeys(draft.co_owners))
-    if len(helpers) > MAX_CO_OWNERS:
+    co_owners = tuple(dict.fromkeys(draft.co_owners))
+    if len(co_owners) > MAX_CO_OWNERS:
         form.add_error(
             "co_owners", f"An action can have up to {MAX_CO_OWNERS} co-owners."
         )
     form.raise_errors()
-    others = tuple(each for each in helpers if each != draft.owner)
+    others = tuple(user_id for user_id in co_owners if user_id != draft.owner)
     return replace(draft, title=title, detail=detail, co_owners=others)
 
 
@@ -167,33 +164,39 @@ def _item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
     Raises:
         InvalidInputError: An assignee is not an active member of the group.
     """
-    who = work.directory()
-    if draft.cluster and draft.cluster not in {ALL_CLUSTERS, *who.clusters.values()}:
+    parties = work.directory()
+    if draft.cluster and draft.cluster not in {
+        ALL_CLUSTERS,
+        *parties.clusters.values(),
+    }:
         raise InvalidInputError({"cluster": _NO_CLUSTER})
-    people = {each.person.user_id: each for each in work.roster()}
+    people = {m.person.user_id: m for m in work.roster()}
 
-    def key(field: str, account: str) -> str:
-        found = people.get(account)
-        if found is None or not is_assignable(found, work.today):
-            said = (_INACTIVE if found else _NOT_IN_GROUP).format(_WHO[field])
-            raise InvalidInputError({field: said})
-        return who.people[found.person.id]
+    def key(field: str, user_id: str) -> str:
+        member = people.get(user_id)
+        if member is None or not is_assignable(member, work.today):
+            message = (_INACTIVE if member else _NOT_IN_GROUP).format(_WHO[field])
+            raise InvalidInputError({field: message})
+        return parties.people[member.person.id]
 
     return record_of(
         ActionItem,
         draft,
         number=0,
         owner=key("owner", draft.owner) if draft.owner else draft.cluster or None,
-        co_owners=tuple(key("co_owners", each) for each in draft.co_owners),
+        co_owners=tuple(key("co_owners", user_id) for user_id in draft.co_owners),
         recorded_by=work.caller.person.id,
     )
 
 
 def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
     meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
-    about, thread = stored.action_id, thread_of(work, meeting.id) if meeting else None
-    kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(about)
-    work.post_news(kind, about, key=key, thread_key=thread)
+    action_id, thread = (
+        stored.action_id,
+        thread_of(work, meeting.id) if meeting else None,
+    )
+    kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(action_id)
+    work.post_news(kind, action_id, key=key, thread_key=thread)
 
 
 @query(Permission.RECORD_ACTION)
@@ -205,7 +208,7 @@ def interpret(
     ``typed`` is in Slack markup, with mentions such as ``<@U1>``.
     """
     day = caller_today(work)
-    people = {e.person.user_id: e for e in work.roster() if e.person.user_id}
+    people = {m.person.user_id: m for m in work.roster() if m.person.user_id}
     members, clusters = owners.named_members(work, names or {}), work.active_clusters()
     line = drafts.read(
         typed,
@@ -217,8 +220,8 @@ def interpret(
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     parsed = dates.find(line.title, _date_context(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, parsed))
-    named = filter(None, (draft.owner, *draft.co_owners))
-    concerns = {each: _concern(people.get(each), day) for each in named}
+    assignees = filter(None, (draft.owner, *draft.co_owners))
+    warnings = {user_id: _concern(people.get(user_id), day) for user_id in assignees}
     return ActionProposal(
         draft=draft,
         whole=parsed.whole,
@@ -226,7 +229,7 @@ def interpret(
         when=parsed.reading,
         cluster=line.cluster.name if line.cluster else "",
         meeting=next((m for m in meetings if m.number == draft.meeting), None),
-        concerns={account: each for account, each in concerns.items() if each},
+        concerns={user_id: warning for user_id, warning in warnings.items() if warning},
         unknown=line.unknown,
         is_sure=parsed.is_sure,
         ambiguous=line.ambiguous,
@@ -234,24 +237,25 @@ def interpret(
 
 
 def _draft(line: ParsedActionLine, match: dates.DueDateMatch) -> ActionDraft:
-    sure = match.reading if isinstance(match.reading, ExactDate) else None
+    exact = match.reading if isinstance(match.reading, ExactDate) else None
     cluster = line.cluster.key if line.cluster else None
     return ActionDraft(
         title=match.title,
         owner=line.owner,
         co_owners=line.co_owners,
         cluster=ALL_CLUSTERS if line.is_for_all else cluster,
-        due_on=sure.day if sure else None,
+        due_on=exact.day if exact else None,
     )
 
 
 def _names(work: UserUnitOfWork, people: Mapping[str, Member]) -> dict[str, str]:
     """Map Slack user ids to display names, falling back on job titles."""
-    who = work.directory()
+    parties = work.directory()
     return {
-        account: each.person.display_name or who.names[who.people[each.person.id]]
-        for account, each in people.items()
-        if each.person.id in who.people
+        user_id: member.person.display_name
+        or parties.names[parties.people[member.person.id]]
+        for user_id, member in people.items()
+        if member.person.id in parties.people
     }
 
 
@@ -274,13 +278,13 @@ def _date_context(
     if moment < work.now:
         states |= {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
     ahead = [
-        each
-        for each in meetings
-        if each.status in states
-        and each.starts_at > moment
-        and work.caller.actor.may_attend(each.number)
+        meeting
+        for meeting in meetings
+        if meeting.status in states
+        and meeting.starts_at > moment
+        and work.caller.actor.may_attend(meeting.number)
     ]
-    first = min(ahead, key=lambda each: each.starts_at, default=None)
+    first = min(ahead, key=lambda meeting: meeting.starts_at, default=None)
     day = today_in(moment, work.caller.person.zone or work.sig.zone)
     return DateContext(
         day=day, next_meeting=first.starts_local.date() if first else None
@@ -317,14 +321,12 @@ def draft_from_message(
     meetings = meeting_rows.all_meetings(session, sig_id)
     written = _date_context(work, meetings, min(said.written_at, work.now))
     today = _date_context(work, meetings, work.now)
-    until = find_due_date(line.title, written=written, today=today)
-    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
-    author = accounts.get(said.author, 0) if said.author else 0
+    due = find_due_date(line.title, written=written, today=today)
+    person_ids = {m.person.user_id: m.person.id for m in roster if m.is_active}
+    author = person_ids.get(said.author, 0) if said.author else 0
     said_by = work.directory().people.get(author)
-    draft = _drafted(_with_group_owners(line, said, people), until, said)
-    return MessageDraft(
-        draft=replace(draft, said_by=said_by), until=until, known=details
-    )
+    draft = _drafted(_with_group_owners(line, said, people), due, said)
+    return MessageDraft(draft=replace(draft, said_by=said_by), until=due, known=details)
 
 
 def _with_group_owners(
@@ -335,23 +337,23 @@ def _with_group_owners(
     A mention within the text becomes the owner if it is the only group member
     mentioned.
     """
-    helpers = tuple(each for each in line.co_owners if each in people)
+    co_owners = tuple(user_id for user_id in line.co_owners if user_id in people)
     if line.owner:
         owner = line.owner if line.owner in people else ""
-        return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
-    mentioned_members = [each for each in message.named if each in people]
+        return replace(line, owner=owner, co_owners=co_owners[:MAX_CO_OWNERS])
+    mentioned_members = [user_id for user_id in message.named if user_id in people]
     is_one = line.cluster is None and len(mentioned_members) == 1
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
 
 def _drafted(
-    line: ParsedActionLine, until: ParsedDueDate, message: SourceMessage
+    line: ParsedActionLine, due: ParsedDueDate, message: SourceMessage
 ) -> ActionDraft:
     """Build the draft, keeping the full text as its details if the title omits any.
 
     A date phrase is only removed from the title if it is certainly a date.
     """
-    parsed, is_dated = until.found, isinstance(until.found.reading, ExactDate)
+    parsed, is_dated = due.found, isinstance(due.found.reading, ExactDate)
     title = parsed.title if is_dated and parsed.is_sure else parsed.whole
     is_all = normalise_line(message.whole) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated

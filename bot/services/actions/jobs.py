@@ -36,8 +36,8 @@ def replan(work: UnitOfWork, numbers: Collection[int] | None = None) -> None:
     """
     members = work.roster()
     tasks = action_rows.tasks(work.session, work.sig.id, numbers=numbers)
-    about = None if numbers is None else [each.id for each in tasks]
-    apply_plan(work.session, _reminders(work, tasks, members, about))
+    action_ids = None if numbers is None else [task.id for task in tasks]
+    apply_plan(work.session, _reminders(work, tasks, members, action_ids))
     if numbers is not None:
         _refresh(work, tasks, members)
 
@@ -59,9 +59,9 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
             for sig in only or all_sigs(session)
         ]
         changed = [work for work in groups if any(not p.is_empty for p in _plans(work))]
-    for each in changed:
+    for group in changed:
         with db.begin() as session:
-            for plan in _plans(replace(each, session=session)):
+            for plan in _plans(replace(group, session=session)):
                 apply_plan(session, plan)
 
 
@@ -77,7 +77,7 @@ def _reminders(
     work: UnitOfWork,
     tasks: Collection[ReminderTask],
     members: Collection[Member],
-    about: Collection[int] | None = None,
+    action_ids: Collection[int] | None = None,
 ) -> OutboxPlan:
     kind, now = _REMINDER, work.now
     wanted = [
@@ -88,7 +88,7 @@ def _reminders(
         if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
     ]
     return action_rows.plan(
-        work.session, work.sig.id, wanted, kind=kind, about=about, now=now
+        work.session, work.sig.id, wanted, kind=kind, about=action_ids, now=now
     )
 
 
@@ -117,8 +117,8 @@ def _refresh(
     """
     group = work.session, work.sig.id
     for task in tasks:
-        owners = [each.person.id for each in rules.owners(task, members)]
-        for kind, about, age, refresh in (
+        owners = [member.person.id for member in rules.owners(task, members)]
+        for kind, object_ids, age, refresh in (
             (
                 _REMINDER,
                 [task.id],
@@ -127,8 +127,8 @@ def _refresh(
             ),
             (_DIGEST, owners, WEEK, MessageKind.ACTION_DIGEST_REFRESH),
         ):
-            for each in action_rows.sent(
-                *group, kind, about=about, since=work.now - age
+            for sent in action_rows.sent(
+                *group, kind, about=object_ids, since=work.now - age
             ):
-                key = f"{each.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"
-                work.enqueue(refresh, each.object_id, to=each.recipient, key=key)
+                key = f"{sent.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"
+                work.enqueue(refresh, sent.object_id, to=sent.recipient, key=key)

@@ -24,17 +24,17 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | No
     refresh of a delivered reminder shows the new status instead.
     """
     key = message.key.partition(REFRESH_SEPARATOR)[0]
-    shown, reader = common.of_message(work, message), reader_of(work, message)
-    if shown is None or reader is None:
+    view, reader = common.of_message(work, message), reader_of(work, message)
+    if view is None or reader is None:
         return None
     (task,) = action_reminders.tasks(
-        work.session, work.sig.id, numbers=[shown.action.number]
+        work.session, work.sig.id, numbers=[view.action.number]
     )
-    is_waiting = key in {each.key for each in rules.reminders(task, reader, work.sig)}
-    if not is_waiting and message.kind is MessageKind.ACTION_REMINDER:
+    is_current = key in {due.key for due in rules.reminders(task, reader, work.sig)}
+    if not is_current and message.kind is MessageKind.ACTION_REMINDER:
         return None
     return ActionReminder(
-        sig=work.sig, shown=shown, today=work.today, is_waiting=is_waiting
+        sig=work.sig, shown=view, today=work.today, is_waiting=is_current
     )
 
 
@@ -46,14 +46,17 @@ def assigned_for_message(
     reader = reader_of(work, message)
     if reader is None:
         return None
-    me = reader.person.id
+    reader_id = reader.person.id
     actions = tuple(
-        each
-        for each in common.views_where(
-            work, lambda e: e.id >= message.object_id and e.is_open
+        view
+        for view in common.views_where(
+            work, lambda item: item.id >= message.object_id and item.is_open
         )
-        if each.action.recorded_by != me
-        and (me in each.people or common.representative_ids(each.clusters, (reader,)))
+        if view.action.recorded_by != reader_id
+        and (
+            reader_id in view.people
+            or common.representative_ids(view.clusters, (reader,))
+        )
     )
     return (
         NewAssignments(sig=work.sig, actions=actions, today=work.today)
@@ -72,11 +75,13 @@ earlier_of = earlier_message_loader(
 def open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
     """Return the group's open actions, for a meeting reminder."""
     stored = action_rows.all_actions(work.session, work.sig.id)
-    actions = sorted((e for e in stored if e.is_open), key=lambda each: each.place)
+    actions = sorted(
+        (item for item in stored if item.is_open), key=lambda item: item.place
+    )
     return OpenActions(actions=tuple(actions), today=work.today)
 
 
 def reader_of(work: UnitOfWork, message: OutboxMessage) -> Member | None:
     """Return a direct message's recipient, if they are still in the group."""
-    theirs = (e for e in work.roster() if e.person.user_id == message.recipient)
-    return next(theirs, None)
+    matches = (m for m in work.roster() if m.person.user_id == message.recipient)
+    return next(matches, None)

@@ -53,7 +53,7 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
     session, sig_id, action = work.session, work.sig.id, view.action
     decision = _decision(work, action)
     meeting = _meeting(work, action.meeting or (decision.meeting if decision else None))
-    points = meeting.agenda if meeting else ()
+    agenda = meeting.agenda if meeting else ()
     titles = action_rows.section_titles(session, sig_id) if action.section else {}
     said_by, _ = work.directory().find(action.said_by)
     return ActionDetails(
@@ -61,7 +61,7 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
         today=work.today,
         may_work=common.may_update(work, view),
         meeting=meeting,
-        point=next((each for each in points if each.id == action.agenda_item), None),
+        point=next((item for item in agenda if item.id == action.agenda_item), None),
         decision=decision,
         practice=_practice(work, action),
         section=titles.get(action.section, action.section) if action.section else "",
@@ -82,8 +82,8 @@ def related_to(
     decisions = tuple[RecordedDecision, ...]()
     if meeting and work.may(Permission.READ_DECISIONS):
         decisions = decision_rows.of_meeting(work.session, meeting.id)
-    decided = {each.decision.number for each in decisions}
-    fields = [name for name, of in NUMBERED.items() if of is kind]
+    decided = {recorded.decision.number for recorded in decisions}
+    fields = [name for name, field_kind in NUMBERED.items() if field_kind is kind]
 
     def belongs(action: ActionItem) -> bool:
         is_own = any(getattr(action, name) == number for name in fields)
@@ -93,14 +93,14 @@ def related_to(
         actions=common.with_copies(work, _visible(work, belongs)),
         decisions=decisions,
         today=work.today,
-        points={each.id: each.title for each in meeting.agenda} if meeting else {},
+        points={item.id: item.title for item in meeting.agenda} if meeting else {},
     )
 
 
 @query(Permission.READ_ACTIONS)
 def related_to_section(work: UserUnitOfWork, *, key: str) -> RelatedRecords:
     """Return the actions linked to a white paper section."""
-    actions = _visible(work, lambda each: each.section == key)
+    actions = _visible(work, lambda action: action.section == key)
     return RelatedRecords(actions=actions, decisions=(), today=work.today)
 
 
@@ -135,31 +135,33 @@ def _meeting(work: UserUnitOfWork, number: int | None) -> Meeting | None:
 
 
 def _visible(
-    work: UserUnitOfWork, which: Callable[[ActionItem], bool]
+    work: UserUnitOfWork, predicate: Callable[[ActionItem], bool]
 ) -> Sequence[ActionView]:
     return tuple(
-        e for e in common.views_where(work, which) if common.is_visible(work, e)
+        view
+        for view in common.views_where(work, predicate)
+        if common.is_visible(work, view)
     )
 
 
-def _listed(work: UserUnitOfWork, chosen: ActionFilter) -> ActionList:
+def _listed(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     """Return the matching action items, earliest due date first."""
     sig_id, day = work.sig.id, work.today
-    actions = _visible(work, lambda each: matches(each, chosen, today=day))
-    key = common.cluster_named(work, chosen.cluster) if chosen.cluster else ""
-    number = None if actions else chosen.meeting
+    actions = _visible(work, lambda item: matches(item, filters, today=day))
+    key = common.cluster_named(work, filters.cluster) if filters.cluster else ""
+    number = None if actions else filters.meeting
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(RecordKind.MEETING, number)
         raise NotFoundError(
             f"There's no meeting {name}. Use /meeting list to see them all."
         )
-    if chosen.is_mine:
-        actions = [each for each in actions if common.is_theirs(work, each)]
+    if filters.is_mine:
+        actions = [view for view in actions if common.is_theirs(work, view)]
     if key:
-        actions = [e for e in actions if key in {e.action.owner, *e.action.co_owners}]
+        actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(
-        found=tuple(sorted(actions, key=lambda each: each.action.place)),
-        chosen=chosen,
+        found=tuple(sorted(actions, key=lambda view: view.action.place)),
+        chosen=filters,
         today=day,
         sig_id=sig_id,
         cluster=work.directory().names.get(key, "") if key else "",
@@ -179,10 +181,10 @@ def for_message(
 ) -> EscalatedActions | None:
     """Return the open actions that a meeting carried over for the second time."""
     ids = action_rows.carried_ids(work.session, meeting.id)
-    again = common.views_where(
-        work, lambda it: it.id in ids and it.carried == ESCALATE_AFTER
+    escalated = common.views_where(
+        work, lambda item: item.id in ids and item.carried == ESCALATE_AFTER
     )
-    if still_open := [each for each in again if each.action.is_open]:
+    if still_open := [view for view in escalated if view.action.is_open]:
         return EscalatedActions(
             meeting=meeting.ref,
             actions=common.with_copies(work, still_open),
@@ -196,11 +198,11 @@ def to_assign_for_message(
     work: UnitOfWork, _: OutboxMessage
 ) -> EscalatedActions | None:
     """Return the open action items that need a new owner."""
-    inactive = {each.person.id for each in work.roster() if not each.is_active}
+    inactive = {m.person.id for m in work.roster() if not m.is_active}
     unowned = tuple(
-        each
-        for each in common.views_where(work, lambda each: each.is_open)
-        if not each.owner
-        or (each.owner_user_id is None and inactive.intersection(each.people[:1]))
+        view
+        for view in common.views_where(work, lambda item: item.is_open)
+        if not view.owner
+        or (view.owner_user_id is None and inactive.intersection(view.people[:1]))
     )
     return EscalatedActions(actions=unowned, today=work.today) if unowned else None

@@ -70,7 +70,7 @@ def get_by_id(work: UserUnitOfWork, meeting_id: int, *, missing: str) -> Meeting
 def visible_meetings(work: UserUnitOfWork) -> list[Meeting]:
     """Return the meetings of the group that the caller may attend."""
     all_meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    return [each for each in all_meetings if work.caller.actor.may_attend(each.number)]
+    return [m for m in all_meetings if work.caller.actor.may_attend(m.number)]
 
 
 def series_of(work: UnitOfWork, meeting: Meeting) -> Series | None:
@@ -89,35 +89,35 @@ class VotingClusters:
     @property
     def active(self) -> list[str]:
         """The keys of the active clusters."""
-        return [e.key for e in self.clusters if e.status is OrganisationStatus.ACTIVE]
+        return [c.key for c in self.clusters if c.status is OrganisationStatus.ACTIVE]
 
     @property
     def voting(self) -> list[str]:
         """The active clusters, except those that the chair has yet to confirm."""
-        waiting = {each.key for each in self.clusters if each.id in self.unconfirmed}
-        return [key for key in self.active if key not in waiting]
+        pending = {c.key for c in self.clusters if c.id in self.unconfirmed}
+        return [key for key in self.active if key not in pending]
 
     def key_of(self, cluster_id: int | None) -> str:
         """Return a cluster's key, or an empty string."""
-        return next((each.key for each in self.clusters if each.id == cluster_id), "")
+        return next((c.key for c in self.clusters if c.id == cluster_id), "")
 
     @property
     def names(self) -> dict[str, str]:
         """Each cluster's current name, by key."""
-        return {each.key: self.lineage.name(each.key) for each in self.clusters}
+        return {c.key: self.lineage.name(c.key) for c in self.clusters}
 
     def voting_key_of(self, cluster_id: int | None) -> str | None:
         """Return the key of the cluster that now votes for this one."""
         return self.lineage.voice(self.key_of(cluster_id))
 
     def representatives_of(
-        self, silent: Collection[str], members: Iterable[Member]
+        self, keys: Collection[str], members: Iterable[Member]
     ) -> list[Member]:
         """Return the reachable representative of each of these clusters."""
         return [
-            each
-            for cluster_id, each in reachable_representatives(members).items()
-            if self.voting_key_of(cluster_id) in silent
+            member
+            for cluster_id, member in reachable_representatives(members).items()
+            if self.voting_key_of(cluster_id) in keys
         ]
 
 
@@ -132,9 +132,9 @@ def cluster_of(work: UserUnitOfWork) -> Cluster:
     """Return the cluster that the caller currently represents."""
     seats = seats_of(work)
     voice = seats.voting_key_of(work.caller.actor.cluster_id)
-    for each in seats.clusters:
-        if each.key == voice and each.status is OrganisationStatus.ACTIVE:
-            return each
+    for cluster in seats.clusters:
+        if cluster.key == voice and cluster.status is OrganisationStatus.ACTIVE:
+            return cluster
     raise NotAllowedError(_NO_CLUSTER)
 
 
@@ -149,8 +149,8 @@ def voting_cluster_of(work: UserUnitOfWork) -> Cluster:
 def quorum_count(work: UnitOfWork, keys: Iterable[str]) -> QuorumCount:
     """Count these clusters against the quorum."""
     seats, percent = seats_of(work), work.sig.quorum_percent
-    waiting = set(seats.active) - set(seats.voting)
-    keys = [key for key in keys if key not in waiting]
+    pending = set(seats.active) - set(seats.voting)
+    keys = [key for key in keys if key not in pending]
     return count_quorum(
         keys, clusters=seats.voting, lineage=seats.lineage, percent=percent
     )
@@ -162,25 +162,25 @@ def meeting_loader(
     """Decorate a message loader so that it receives its meeting, if that exists."""
 
     def run(work: UnitOfWork, message: OutboxMessage) -> T | None:
-        found = meeting_rows.all_meetings(
+        rows = meeting_rows.all_meetings(
             work.session, work.sig.id, id=message.object_id
         )
-        return find(work, found[0], message) if found else None
+        return find(work, rows[0], message) if rows else None
 
     return message_loader(named_after(run, find))
 
 
 def _current_or_next(work: UserUnitOfWork) -> Meeting:
     """Return the meeting in progress, or else the next one."""
-    mine = visible_meetings(work)
-    running = [each for each in mine if each.status is MeetingStatus.IN_PROGRESS]
-    ahead = [each for each in mine if each.is_upcoming and each.ends_at > work.now]
-    chosen = running or ahead
-    if not chosen:
+    visible = visible_meetings(work)
+    running = [m for m in visible if m.status is MeetingStatus.IN_PROGRESS]
+    ahead = [m for m in visible if m.is_upcoming and m.ends_at > work.now]
+    candidates = running or ahead
+    if not candidates:
         raise NotFoundError(
             "No meeting is scheduled. The chair can add one with /meeting schedule."
         )
-    return min(chosen, key=lambda each: (each.starts_at, each.number))
+    return min(candidates, key=lambda m: (m.starts_at, m.number))
 
 
 def _require_invited(

@@ -68,14 +68,14 @@ def _resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
     """Return the named meeting, or the one that started most recently."""
     if text.strip():
         return resolve_meeting(work, text)
-    begun = [
-        each
-        for each in visible_meetings(work)
-        if not rules.reason_not_editable(each, now=work.now)
+    started = [
+        meeting
+        for meeting in visible_meetings(work)
+        if not rules.reason_not_editable(meeting, now=work.now)
     ]
-    if not begun:
+    if not started:
         raise NotFoundError(_NONE)
-    return max(begun, key=lambda each: (each.starts_at, each.number))
+    return max(started, key=lambda meeting: (meeting.starts_at, meeting.number))
 
 
 def _markable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
@@ -90,7 +90,7 @@ def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
     if stored == AttendanceRecord():
         people = work.directory().people
         answers = rsvp_rows.of_meeting(work.session, meeting.id)
-        keys = (people.get(e.person_id, "") for e in answers if e.answer is Rsvp.YES)
+        keys = (people.get(r.person_id, "") for r in answers if r.answer is Rsvp.YES)
         coming = tuple(key for key in keys if key in guests)
         expected = forecast_of(work, meeting)
         marked = rules.suggested(expected, clusters=clusters, externals=coming)
@@ -110,23 +110,25 @@ def _clusters(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     """Return the clusters that could have attended, including former ones."""
     lineage = successions.lineage(work.session, work.sig.id)
     attendance = meeting.attendance
-    noted = {*attendance.present, *attendance.apologies, *attendance.absent}
-    active = [e.key for e in ordered(work.active_clusters())]
-    ended = sorted(noted - set(active))
+    recorded = {*attendance.present, *attendance.apologies, *attendance.absent}
+    active = [cluster.key for cluster in ordered(work.active_clusters())]
+    ended = sorted(recorded - set(active))
     return {key: lineage.name(key) for key in (*active, *ended)}
 
 
 def _externals(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     """Map the keys of guests who could have attended to their display names."""
-    who = work.directory()
+    parties = work.directory()
     organisations = guest_rows.organisations(work.session, work.sig.id)
     names = {}
     for member in work.roster():
-        place, key = member.place, who.people.get(member.person.id)
-        is_external = place.role is Role.EXTERNAL
-        is_invited = place.meetings is None or meeting.number in place.meetings
-        was_there = key in meeting.attendance.external_present
-        if key and ((is_external and is_invited) or was_there):
+        membership, key = member.place, parties.people.get(member.person.id)
+        is_external = membership.role is Role.EXTERNAL
+        is_invited = (
+            membership.meetings is None or meeting.number in membership.meetings
+        )
+        attended = key in meeting.attendance.external_present
+        if key and ((is_external and is_invited) or attended):
             name = member.person.display_name or "Guest"
             organisation = organisations.get(member.person.id)
             names[key] = f"{name}, {organisation}" if organisation else name

@@ -153,8 +153,8 @@ def mail_for_message(
         return None
     session, person_id = work.session, person_of(message.recipient)
     emails = {
-        e.member.person.id: e.email
-        for e in calendar_rows.email_recipients(session, work.sig.id)
+        guest.member.person.id: guest.email
+        for guest in calendar_rows.email_recipients(session, work.sig.id)
     }
     invited = calendar_rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
     if meeting.is_cancelled and message.recipient not in invited:
@@ -194,8 +194,8 @@ def _expires_at(meeting: Meeting, due: datetime) -> datetime:
     return max(meeting.starts_at, due + timedelta(hours=1))
 
 
-def _key(meeting: Meeting, what: str, whom: str | int) -> str:
-    return f"meeting:{meeting.id}:{what}:{meeting.sequence}:{whom}"
+def _key(meeting: Meeting, topic: str, suffix: str | int) -> str:
+    return f"meeting:{meeting.id}:{topic}:{meeting.sequence}:{suffix}"
 
 
 def _is_current(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) -> bool:
@@ -208,10 +208,10 @@ def _is_deliverable(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) 
     """Whether the file is current and goes to the channel or someone who may see it."""
     if not _is_current(work, meeting, message):
         return False
-    place = message.recipient.removeprefix(f"{FILE}:")
-    if place[0] not in "UW":
+    recipient = message.recipient.removeprefix(f"{FILE}:")
+    if recipient[0] not in "UW":
         return True
-    people = members.in_group(work.session, work.sig.id, user_id=place)
+    people = members.in_group(work.session, work.sig.id, user_id=recipient)
     return any(_may_see(work, meeting, person.id) for person in people)
 
 
@@ -250,15 +250,19 @@ def request_named_file(work: UserUnitOfWork, *, text: str) -> CalendarFileReques
 
 def _send_to_caller(work: UserUnitOfWork, meeting: Meeting) -> CalendarFileRequest:
     if meeting.is_cancelled or not needs_calendar_update(meeting, now=work.now):
-        what = (
+        problem = (
             "has been cancelled"
             if meeting.is_cancelled
             else "has already started or ended"
         )
-        message = f"{meeting.ref} {what}, so there's nothing to add to your calendar."
+        message = (
+            f"{meeting.ref} {problem}, so there's nothing to add to your calendar."
+        )
         raise InvalidInputError({"meeting": message})
     calendar_rows.ensure_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     user_id = str(work.caller.person.user_id)
-    which = f"{work.today}:{invitation_of(work, meeting).sequence}"
-    is_new = send_to_user(work, meeting, user_id=user_id, due=work.now, asked=which)
+    request_key = f"{work.today}:{invitation_of(work, meeting).sequence}"
+    is_new = send_to_user(
+        work, meeting, user_id=user_id, due=work.now, asked=request_key
+    )
     return CalendarFileRequest(meeting=meeting, is_new=is_new)

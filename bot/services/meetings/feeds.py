@@ -37,7 +37,7 @@ def open_feed(work: UserUnitOfWork) -> CalendarFeed:
     return (
         CalendarFeed(sig=work.sig, mark=token[:_MARK])
         if token
-        else _create(work, seen=None)
+        else _create(work, previous=None)
     )
 
 
@@ -51,7 +51,7 @@ def renew(work: UserUnitOfWork, *, mark: str) -> CalendarFeed:
     token = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
     if (token or "")[:_MARK] != mark:
         raise StaleVersionError(_STALE)
-    return _create(work, seen=token)
+    return _create(work, previous=token)
 
 
 @command(Permission.READ_MEETINGS)
@@ -78,16 +78,16 @@ def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
         calendar = _calendar(session, clock, sig_id=row[0], person_id=row[1])
     if calendar and (new := [e for e in calendar.entries if e.meeting.uid is None]):
         with db.begin() as session:
-            for each in new:
-                calendar_rows.ensure_uid(session, each.meeting.id, each.uid)
+            for entry in new:
+                calendar_rows.ensure_uid(session, entry.meeting.id, entry.uid)
     return calendar
 
 
-def _create(work: UserUnitOfWork, *, seen: str | None) -> CalendarFeed:
+def _create(work: UserUnitOfWork, *, previous: str | None) -> CalendarFeed:
     secret = secrets.token_urlsafe(_BYTES)
     token, person_id = _hash(secret), work.caller.person.id
     if not calendar_rows.replace(
-        work.session, work.sig.id, person_id, token=token, seen=seen
+        work.session, work.sig.id, person_id, token=token, seen=previous
     ):
         raise StaleVersionError(_STALE)
     work.audit("switched_on", "calendar", person_id)
@@ -116,13 +116,13 @@ def _calendar(
         sig=sig,
         entries=tuple(
             Invitation(
-                meeting=each,
+                meeting=meeting,
                 sig=sig,
-                uid=uid_of(sig, each),
-                made_at=changed_at[each.id],
-                changed_at=changed_at[each.id],
+                uid=uid_of(sig, meeting),
+                made_at=changed_at[meeting.id],
+                changed_at=changed_at[meeting.id],
             )
-            for each in meeting_rows.all_meetings(session, sig_id)
-            if not each.is_cancelled and actor.may_attend(each.number)
+            for meeting in meeting_rows.all_meetings(session, sig_id)
+            if not meeting.is_cancelled and actor.may_attend(meeting.number)
         ),
     )

@@ -45,14 +45,14 @@ def listed(work: UserUnitOfWork) -> EmailGuestList:
     group = member_queries.load(work.session, work.sig)
     organisations = external_rows.organisations(work.session, work.sig.id)
     reader = group.member(work.caller.person.id)
-    mine = [
-        _view(each, organisations.get(each.member.person.id, ""))
-        for each in calendar_rows.guests(work.session, work.sig.id)
-        if rules.is_sponsor(reader, each.member.place)
-        and not rules.has_expired(each.member.place, work.today)
+    guests = [
+        _view(guest, organisations.get(guest.member.person.id, ""))
+        for guest in calendar_rows.guests(work.session, work.sig.id)
+        if rules.is_sponsor(reader, guest.member.place)
+        and not rules.has_expired(guest.member.place, work.today)
     ]
-    mine.sort(key=lambda each: each.name.lower())
-    return EmailGuestList(sig=work.sig, guests=tuple(mine))
+    guests.sort(key=lambda guest: guest.name.lower())
+    return EmailGuestList(sig=work.sig, guests=tuple(guests))
 
 
 def invite(
@@ -67,12 +67,12 @@ def invite(
         InvalidInputError: With one message per invalid field.
         NotAllowedError: The caller may not invite, or another cluster invited them.
     """
-    offered, reading = form(db, clock, caller), FormReader(typed)
-    email = _email(reading)
-    name = reading.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
-    sponsors = {each.id for each in offered.sponsors}
-    terms = rules.read_terms(reading, sponsors=sponsors, today=today(clock, caller.sig))
-    reading.raise_errors()
+    options, reader = form(db, clock, caller), FormReader(typed)
+    email = _email(reader)
+    name = reader.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
+    sponsors = {sponsor.id for sponsor in options.sponsors}
+    terms = rules.read_terms(reader, sponsors=sponsors, today=today(clock, caller.sig))
+    reader.raise_errors()
     return _invite(db, clock, caller, terms=terms, name=name, email=email)
 
 
@@ -82,11 +82,11 @@ def _invite(
 ) -> EmailGuest:
     group = member_queries.lock(work.session, work.sig.id)
     guests = calendar_rows.guests(work.session, work.sig.id)
-    existing = next((e for e in guests if e.email.casefold() == email.casefold()), None)
+    existing = next((g for g in guests if g.email.casefold() == email.casefold()), None)
     if existing is not None:
         reader = group.member(work.caller.person.id)
         rules.require_sponsor(reader, existing.member.place)
-    person_id = _store(work, terms, known=existing, name=name, email=email)
+    person_id = _store(work, terms, existing=existing, name=name, email=email)
     guest = _find_guest(work, person_id)
     catch_up(work, guest)
     verb = "invited" if existing is None else "changed_invitation"
@@ -104,30 +104,30 @@ def end(work: UserUnitOfWork, *, person_id: int) -> EmailGuest:
     """
     group = member_queries.lock(work.session, work.sig.id)
     guest = _find_guest(work, person_id)
-    place = guest.member.place
-    rules.require_sponsor(group.member(work.caller.person.id), place)
-    over = replace(place, expires_on=work.today - timedelta(days=1))
-    member_rows.set_membership(work.session, over)
+    membership = guest.member.place
+    rules.require_sponsor(group.member(work.caller.person.id), membership)
+    expired = replace(membership, expires_on=work.today - timedelta(days=1))
+    member_rows.set_membership(work.session, expired)
     calendar_rows.set_email(work.session, work.sig.id, person_id, "")
     work.audit("ended_invitation", "person", person_id)
     return _view(guest, "")
 
 
-def _email(reading: FormReader) -> str:
-    address = reading.line(
+def _email(reader: FormReader) -> str:
+    address = reader.line(
         "email", EMAIL_LIMIT, missing="Please enter an email address."
     )
     try:
         return parse_email_address(address or "")
     except InvalidInputError as error:
-        reading.add_error("email", error.fields["email"])
+        reader.add_error("email", error.fields["email"])
     return ""
 
 
 def _find_guest(work: UnitOfWork, person_id: int) -> EmailRecipient:
-    for each in calendar_rows.guests(work.session, work.sig.id):
-        if each.member.person.id == person_id:
-            return each
+    for guest in calendar_rows.guests(work.session, work.sig.id):
+        if guest.member.person.id == person_id:
+            return guest
     raise NotFoundError(_NOT_THERE)
 
 
@@ -135,17 +135,17 @@ def _store(
     work: UserUnitOfWork,
     terms: InvitationTerms,
     *,
-    known: EmailRecipient | None,
+    existing: EmailRecipient | None,
     name: str,
     email: str,
 ) -> int:
     session, sig_id = work.session, work.sig.id
-    if known is None:
+    if existing is None:
         person = member_rows.add_person(session, Person(display_name=name))
     else:
-        person = member_rows.rename_person(session, known.member.person.id, name)
-    invited_by = known.member.place.invited_by if known else None
-    place = Membership(
+        person = member_rows.rename_person(session, existing.member.person.id, name)
+    invited_by = existing.member.place.invited_by if existing else None
+    membership = Membership(
         sig_id=sig_id,
         person_id=person.id,
         role=Role.EXTERNAL,
@@ -156,20 +156,20 @@ def _store(
         meetings=terms.meetings,
         invited_by=invited_by or work.caller.person.id,
     )
-    member_rows.set_membership(session, place)
+    member_rows.set_membership(session, membership)
     calendar_rows.set_email(session, sig_id, person.id, email)
     external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     return person.id
 
 
 def _view(guest: EmailRecipient, organisation: str) -> EmailGuest:
-    person, place = guest.member.person, guest.member.place
+    person, membership = guest.member.person, guest.member.place
     return EmailGuest(
         person_id=person.id,
         name=person.display_name,
         email=guest.email,
         organisation=organisation,
-        purpose=place.purpose,
-        expires_on=place.expires_on,
-        meetings=place.meetings,
+        purpose=membership.purpose,
+        expires_on=membership.expires_on,
+        meetings=membership.meetings,
     )

@@ -87,10 +87,10 @@ def for_message(
     _: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load an announcement's meeting, or return None if it has been superseded."""
-    is_told = message.key == _key(meeting, message.kind, meeting.sequence)
+    is_latest = message.key == _key(meeting, message.kind, meeting.sequence)
     is_cancelled = message.kind is MessageKind.MEETING_CANCELLED
-    is_true = meeting.is_cancelled if is_cancelled else meeting.is_upcoming
-    return meeting if is_told and is_true else None
+    still_applies = meeting.is_cancelled if is_cancelled else meeting.is_upcoming
+    return meeting if is_latest and still_applies else None
 
 
 @meeting_loader
@@ -116,17 +116,19 @@ def series_for_message(
     series = series_rows.find(work.session, work.sig.id, id=message.object_id)
     if series is None:
         return None
-    meetings = sorted(meetings_of(work, series), key=lambda e: (e.starts_at, e.number))
+    meetings = sorted(meetings_of(work, series), key=lambda m: (m.starts_at, m.number))
     last = series.ends_on or date.max
-    news = SeriesAnnouncement(
+    announcement = SeriesAnnouncement(
         series=series,
-        meetings=tuple(each for each in meetings if each.is_upcoming),
+        meetings=tuple(m for m in meetings if m.is_upcoming),
         called_off=tuple(
-            e for e in meetings if e.is_cancelled and e.occurs_on and e.occurs_on > last
+            m for m in meetings if m.is_cancelled and m.occurs_on and m.occurs_on > last
         ),
     )
     is_end = message.kind is MessageKind.SERIES_ENDED
-    return news if (series.ends_on if is_end else news.meetings) else None
+    return (
+        announcement if (series.ends_on if is_end else announcement.meetings) else None
+    )
 
 
 @meeting_loader
@@ -159,12 +161,12 @@ def _supersede(work: UnitOfWork, meeting: Meeting) -> bool:
     Those already posted are replaced, so that they do not show an outdated time.
     """
     posted = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
-    for key, place in posted.items():
+    for key, recipient in posted.items():
         kind, new = (
             MessageKind.MEETING_OVERTAKEN,
             f"{key}{_OVERTAKEN}{meeting.sequence}",
         )
-        work.enqueue(kind, meeting.id, to=place, key=new, until=_EXPIRES_AFTER)
+        work.enqueue(kind, meeting.id, to=recipient, key=new, until=_EXPIRES_AFTER)
     before = product(_NOTICES, range(meeting.sequence))
     keys = [_key(meeting, kind, sequence) for kind, sequence in before]
     return bool(keys) and outbox.cancel(work.session, *keys, reason="changed again")

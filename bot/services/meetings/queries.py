@@ -14,11 +14,9 @@ from storage.group import sigs as sig_rows
 @query(Permission.READ_MEETINGS)
 def listed(work: UserUnitOfWork, *, which: MeetingFilter) -> MeetingList:
     """Return the meetings that the caller may attend."""
-    meetings = [
-        each for each in visible_meetings(work) if _kind(each, work.now) is which
-    ]
+    meetings = [m for m in visible_meetings(work) if _kind(m, work.now) is which]
     meetings.sort(
-        key=lambda each: (each.starts_at, each.number),
+        key=lambda m: (m.starts_at, m.number),
         reverse=which is not MeetingFilter.COMING,
     )
     may_schedule = work.may(Permission.SCHEDULE_MEETINGS)

@@ -59,10 +59,10 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
             UnitOfWork(session=session, sig=sig, now=now)
             for sig in only or all_sigs(session)
         ]
-        changed = [each for each in groups if not _plan(each, is_change=False).is_empty]
-    for each in changed:
+        changed = [work for work in groups if not _plan(work, is_change=False).is_empty]
+    for work in changed:
         with db.begin() as session:
-            replan(replace(each, session=session))
+            replan(replace(work, session=session))
 
 
 @meeting_loader
@@ -77,9 +77,9 @@ def for_message(
     if minutes is None:
         return None
     zones = {
-        each.person.zone
-        for each in work.roster()
-        if each.is_active and each.person.zone
+        member.person.zone
+        for member in work.roster()
+        if member.is_active and member.person.zone
     }
     return MeetingReminder(
         meeting=meeting,
@@ -127,10 +127,8 @@ def _plan(
         session, sig.id, numbers=numbers, now=now, lock=is_change
     )
     roster = work.roster()
-    wanted = [message for each in meetings for message in _wanted(work, each, roster)]
-    planned = pending_rows(
-        session, sig.id, series_rows.KINDS, [each.id for each in meetings]
-    )
+    wanted = [message for m in meetings for message in _wanted(work, m, roster)]
+    planned = pending_rows(session, sig.id, series_rows.KINDS, [m.id for m in meetings])
     return diff(session, wanted, planned, change=changes, now=now)
 
 
@@ -142,19 +140,21 @@ def _wanted(
     for due in rules.reminders(meeting) if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):
-        for each in first_by_role(roster, *_HOSTS):
-            due = rules.link_warning(meeting, sig, reader_id=each.id, zone=each.zone)
-            yield due.message(
-                MessageKind.MEETING_LINK_MISSING, sig, meeting.id, each.user_id
+        for person in first_by_role(roster, *_HOSTS):
+            due = rules.link_warning(
+                meeting, sig, reader_id=person.id, zone=person.zone
             )
-    for each in (
+            yield due.message(
+                MessageKind.MEETING_LINK_MISSING, sig, meeting.id, person.user_id
+            )
+    for person in (
         first_by_role(roster, *_MINUTE_TAKERS) if meeting.starts_at <= now else ()
     ):
         for due in rules.notes_requests(
-            meeting, sig, reader_id=each.id, zone=each.zone
+            meeting, sig, reader_id=person.id, zone=person.zone
         ):
             if due.not_after > now:
                 request = due.message(
-                    MessageKind.MINUTES_MISSING, sig, meeting.id, each.user_id
+                    MessageKind.MINUTES_MISSING, sig, meeting.id, person.user_id
                 )
                 yield replace(request, due_at=max(due.due_at, now))

@@ -99,11 +99,13 @@ def remind(work: UserUnitOfWork, *, text: str, in_channel: bool = False) -> int:
     """
     meeting = resolve_meeting(work, text)
     rules.require_open(meeting, now=work.now)
-    silent = [each for each in _not_replied(work, meeting) if each.id != work.actor_id]
+    silent = [
+        person for person in _not_replied(work, meeting) if person.id != work.actor_id
+    ]
     kind, key = MessageKind.MEETING_NUDGE, f"meeting:{meeting.id}:nudge:{work.today}"
-    for each in silent:
+    for person in silent:
         work.notify_user(
-            each, kind, meeting.id, key=f"{key}:{each.id}", until=meeting.starts_at
+            person, kind, meeting.id, key=f"{key}:{person.id}", until=meeting.starts_at
         )
     if in_channel:
         work.notify_channel(kind, meeting.id, key=key, until=meeting.starts_at)
@@ -115,7 +117,7 @@ def unanswered(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load a reminder's meeting, unless the cluster has replied since."""
-    silent = (each.user_id for each in _not_replied(work, meeting))
+    silent = (person.user_id for person in _not_replied(work, meeting))
     is_wanted = message.recipient in {work.sig.channel_id, *silent}
     return meeting if is_wanted and rules.is_open(meeting, now=work.now) else None
 
@@ -127,9 +129,9 @@ def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
         work.active_clusters(),
     )
     return [
-        representatives[e.id].person
-        for e in active
-        if e.key in keys and e.id in representatives
+        representatives[cluster.id].person
+        for cluster in active
+        if cluster.key in keys and cluster.id in representatives
     ]
 
 
@@ -141,13 +143,13 @@ def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:
 def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
     """Enqueue a batched refresh of the messages that show attendance counts."""
     step, now = int(_AT_MOST_EVERY.total_seconds()), work.now
-    turn = int(now.timestamp()) // step + 1
-    due_at = now + timedelta(seconds=turn * step - now.timestamp())
+    batch = int(now.timestamp()) // step + 1
+    due_at = now + timedelta(seconds=batch * step - now.timestamp())
     shown_in = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
-    for key, place in shown_in.items():
-        kind, new = MessageKind.MEETING_ANSWERS, f"{key}{_REFRESH}{turn}"
+    for key, recipient in shown_in.items():
+        kind, new = MessageKind.MEETING_ANSWERS, f"{key}{_REFRESH}{batch}"
         work.enqueue(
-            kind, meeting.id, to=place, key=new, due=due_at, until=_EXPIRES_AFTER
+            kind, meeting.id, to=recipient, key=new, due=due_at, until=_EXPIRES_AFTER
         )
 
 
@@ -159,18 +161,18 @@ def _member_replies(
     work: UnitOfWork, meeting: Meeting
 ) -> list[tuple[Member, StoredRsvp]]:
     """Return the replies of current members, oldest first."""
-    roster = {each.person.id: each for each in work.roster()}
+    roster = {m.person.id: m for m in work.roster()}
     replies = rsvp_rows.of_meeting(work.session, meeting.id)
-    return [(roster[e.person_id], e) for e in replies if e.person_id in roster]
+    return [(roster[r.person_id], r) for r in replies if r.person_id in roster]
 
 
 def _forecast(
-    sig: Sig, seats: VotingClusters, given: list[tuple[Member, StoredRsvp]]
+    sig: Sig, seats: VotingClusters, replies: list[tuple[Member, StoredRsvp]]
 ) -> AttendanceForecast:
     """Forecast attendance from the replies of current cluster representatives."""
     answers = (
         ClusterReply(cluster=seats.key_of(member.place.cluster_id), answer=reply.answer)
-        for member, reply in given
+        for member, reply in replies
         if member.is_active and member.place.role in REPRESENTATIVE_ROLES
     )
     percent = sig.quorum_percent
@@ -185,9 +187,9 @@ def _forecast(
 def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
     may_see = work.may(Permission.READ_RSVP)
     seats, replies = seats_of(work), _member_replies(work, meeting)
-    own = next((each for _, each in replies if each.person_id == work.actor_id), None)
+    own = next((r for _, r in replies if r.person_id == work.actor_id), None)
     clusters = seats.clusters if may_see else ()
-    names: dict[int | None, str] = {each.id: each.name for each in clusters}
+    names: dict[int | None, str] = {c.id: c.name for c in clusters}
     guests = (
         PersonReply(
             user_id=member.person.user_id,
@@ -201,7 +203,7 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
         for member, reply in replies
     )
     others = (
-        e for member, e in replies if member.place.role not in REPRESENTATIVE_ROLES
+        r for member, r in replies if member.place.role not in REPRESENTATIVE_ROLES
     )
     return RsvpView(
         meeting=meeting,
@@ -210,7 +212,7 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
         guests=tuple(guests) if may_see else (),
-        others=sum(each.answer in {Rsvp.YES, Rsvp.REPRESENTED} for each in others),
+        others=sum(r.answer in {Rsvp.YES, Rsvp.REPRESENTED} for r in others),
         is_open=rules.is_open(meeting, now=work.now),
         may_see_people=may_see,
         shows_quorum=has_vote(meeting) and work.may(Permission.SCHEDULE_MEETINGS),

@@ -32,7 +32,7 @@ def open_meeting(work: UserUnitOfWork) -> Meeting | None:
 
 
 def latest_started(work: UserUnitOfWork) -> Meeting | None:
-    all_meetings = (each.at(work.now) for each in visible_meetings(work))
-    started = [each for each in all_meetings if each.status in domain_meetings.STARTED]
-    running = [each for each in started if each.status is MeetingStatus.IN_PROGRESS]
-    return max(running or started, key=lambda e: (e.starts_at, e.number), default=None)
+    all_meetings = (m.at(work.now) for m in visible_meetings(work))
+    started = [m for m in all_meetings if m.status in domain_meetings.STARTED]
+    running = [m for m in started if m.status is MeetingStatus.IN_PROGRESS]
+    return max(running or started, key=lambda m: (m.starts_at, m.number), default=None)

@@ -65,17 +65,17 @@ _REPLIES = {
 def listed(work: UserUnitOfWork) -> tuple[Poll, ...]:
     """Return the group's polls with their current state, newest first."""
     return tuple(
-        each.at(work.now) for each in poll_rows.polls(work.session, work.sig.id)
+        poll.at(work.now) for poll in poll_rows.polls(work.session, work.sig.id)
     )
 
 
 @query(Permission.READ_RSVP)
 def numbered(work: UserUnitOfWork, *, text: str) -> PollView:
     """Return a poll by its number as typed."""
-    typed = _NUMBER.fullmatch(text.strip())
-    if typed is None:
+    match = _NUMBER.fullmatch(text.strip())
+    if match is None:
         raise InvalidInputError({"poll": _WHICH})
-    return poll_view(work, poll_rows.numbered(work.session, work.sig.id, int(typed[1])))
+    return poll_view(work, poll_rows.numbered(work.session, work.sig.id, int(match[1])))
 
 
 @query(Permission.READ_RSVP)
@@ -89,8 +89,8 @@ def form_defaults(work: UserUnitOfWork) -> PollDraft:
     """Return the form's defaults: the last poll's settings and suggested times."""
     draft = rules.blank(work.sig.zone, zones=zones_of(work), now=work.now)
     if earlier_polls := poll_rows.polls(work.session, work.sig.id):
-        usual = reusable_values(rules.form_values(earlier_polls[0]), Poll)
-        draft = replace(draft, values={**draft.values, **usual})
+        defaults = reusable_values(rules.form_values(earlier_polls[0]), Poll)
+        draft = replace(draft, values={**draft.values, **defaults})
     return _suggested(work, draft)
 
 
@@ -198,13 +198,13 @@ def decide(work: UserUnitOfWork, *, poll_id: int, slot_id: int) -> PollView:
     meeting = scheduling_commands.create(
         work, new_meeting(**shared_fields(poll), **start_fields(slot))
     )
-    clusters = {each.person.id: each.place.cluster_id for each in work.roster()}
-    for each in poll_rows.ballots(work.session, work.sig.id, poll.id):
-        if each.slot_id == slot.id and each.person_id in clusters:
+    clusters = {m.person.id: m.place.cluster_id for m in work.roster()}
+    for vote in poll_rows.ballots(work.session, work.sig.id, poll.id):
+        if vote.slot_id == slot.id and vote.person_id in clusters:
             reply = StoredRsvp(
-                person_id=each.person_id,
-                cluster_id=clusters[each.person_id],
-                answer=_REPLIES[each.answer],
+                person_id=vote.person_id,
+                cluster_id=clusters[vote.person_id],
+                answer=_REPLIES[vote.answer],
             )
             rsvp_rows.answer(work.session, meeting.id, reply)
     decided = replace(poll, state=PollState.DECIDED, meeting=meeting.number)
@@ -249,9 +249,9 @@ def _suggested(work: UnitOfWork, draft: PollDraft) -> PollDraft:
     regional holidays count too.
     """
     sig, clusters = work.sig, work.active_clusters()
-    countries = sig.holiday_countries or sorted({each.country for each in clusters})
-    among = places(countries, (each.nuts for each in clusters))
-    return rules.with_suggestions(draft, zone=sig.zone, countries=among, now=work.now)
+    countries = sig.holiday_countries or sorted({c.country for c in clusters})
+    regions = places(countries, (c.nuts for c in clusters))
+    return rules.with_suggestions(draft, zone=sig.zone, countries=regions, now=work.now)
 
 
 def _save(work: UnitOfWork, poll: Poll, verb: str, **links: int) -> Poll:

@@ -57,10 +57,10 @@ def changed(work: UnitOfWork, poll: Poll, verb: str) -> None:
     key = f"poll:{poll.id}:refresh:{uuid.uuid4().hex}"
     work.enqueue(MessageKind.POLL_REFRESH, poll.id, to=channel, key=key)
     sent = {"object_id": poll.id, "kind": MessageKind.POLL_RESULT, "state": _SENT}
-    for each in outbox.MESSAGES.all(work.session, **sent):
-        key = f"{each.key}|{uuid.uuid4().hex}"
+    for result in outbox.MESSAGES.all(work.session, **sent):
+        key = f"{result.key}|{uuid.uuid4().hex}"
         work.enqueue(
-            MessageKind.POLL_RESULT_REFRESH, poll.id, to=each.recipient, key=key
+            MessageKind.POLL_RESULT_REFRESH, poll.id, to=result.recipient, key=key
         )
 
 
@@ -69,12 +69,12 @@ def notify_zone_change(work: UnitOfWork, poll: Poll) -> None:
     answered, kind = poll_rows.voter_ids(work.session, poll.id), MessageKind.POLL_ZONE
     wanted = [
         PlannedMessage(
-            key=f"poll:{poll.id}:zone:{poll.version}:{each.id}",
-            due_at=work.sig.when_awake(work.now, each.zone),
+            key=f"poll:{poll.id}:zone:{poll.version}:{voter.id}",
+            due_at=work.sig.when_awake(work.now, voter.zone),
             not_after=work.now + _EXPIRES_AFTER,
-        ).message(kind, work.sig, poll.id, each.user_id)
-        for each in _voters(work)
-        if each.id in answered and each.user_id
+        ).message(kind, work.sig, poll.id, voter.user_id)
+        for voter in _voters(work)
+        if voter.id in answered and voter.user_id
     ]
     planned = pending_rows(work.session, work.sig.id, [kind], [poll.id])
     reconcile(work.session, wanted, planned, now=work.now)
@@ -110,12 +110,12 @@ result_of = earlier_message_loader(lambda message: message.key.partition("|")[0]
 def poll_view(work: UnitOfWork, poll: Poll) -> PollView:
     """Return a poll with its tally, and the caller's permissions if there is one."""
     seats = seats_of(work)
-    counted = _count(work, poll, seats)
+    totals = _count(work, poll, seats)
     view = PollView(
         sig_id=work.sig.id,
         poll=poll.at(work.now),
-        tally=counted,
-        names={key: seats.lineage.name(key) for key in counted.seats},
+        tally=totals,
+        names={key: seats.lineage.name(key) for key in totals.seats},
         zones=zones_of(work),
         as_of=work.now,
         meeting_ref=label(RecordKind.MEETING, poll.meeting) if poll.meeting else "",
@@ -134,13 +134,13 @@ def to_remind(work: UnitOfWork, poll: Poll, members: Iterable[Member]) -> list[M
 
 def zones_of(work: UnitOfWork) -> Mapping[str, int]:
     """Count the eligible voters by time zone, defaulting to the group's own."""
-    return Counter(each.zone or work.sig.zone for each in _voters(work))
+    return Counter(voter.zone or work.sig.zone for voter in _voters(work))
 
 
 def _still_applies(work: UnitOfWork, message: OutboxMessage, poll: Poll) -> bool:
     """Whether a message still applies at the time it is sent."""
     members, user_id = work.roster(), message.recipient
-    reader = next((each for each in members if each.person.user_id == user_id), None)
+    reader = next((m for m in members if m.person.user_id == user_id), None)
     match message.kind:
         case MessageKind.POLL_OPENED:
             return poll.is_open
@@ -149,9 +149,9 @@ def _still_applies(work: UnitOfWork, message: OutboxMessage, poll: Poll) -> bool
         case MessageKind.POLL_ZONE:
             return reader is not None and not poll.is_ended
         case MessageKind.POLL_RESULT:
-            is_theirs = message.recipient == work.sig.chairs_channel_id
+            is_chairs_channel = message.recipient == work.sig.chairs_channel_id
             is_chair = reader is not None and _may_decide(reader)
-            return (is_theirs or is_chair) and poll.state is PollState.CLOSED
+            return (is_chairs_channel or is_chair) and poll.state is PollState.CLOSED
         case _:
             return True
 
@@ -174,12 +174,12 @@ def _reminders(
     """
     kind, ends = MessageKind.POLL_REMINDER, poll.deadline_at
     planned = outbox.MESSAGES.all(work.session, object_id=poll.id, kind=kind)
-    for each in to_remind(work, poll, members):
-        key = f"poll:{poll.id}:reminder:{int(ends.timestamp())}:{each.person.id}"
-        at = work.sig.when_awake(ends - _REMINDED_BEFORE, each.person.zone)
+    for member in to_remind(work, poll, members):
+        key = f"poll:{poll.id}:reminder:{int(ends.timestamp())}:{member.person.id}"
+        at = work.sig.when_awake(ends - _REMINDED_BEFORE, member.person.zone)
         if at > work.now or key in {message.key for message in planned}:
             due = PlannedMessage(key=key, due_at=at, not_after=ends)
-            yield due.message(kind, work.sig, poll.id, each.person.user_id)
+            yield due.message(kind, work.sig, poll.id, member.person.user_id)
 
 
 def _closing_messages(
@@ -196,11 +196,13 @@ def _closing_messages(
         readers = {
             str(m.person.id): m.person.user_id for m in members if _may_decide(m)
         }
-    ends = [(MessageKind.POLL_OVER, "channel", sig.channel_id)]
-    ends += [(MessageKind.POLL_RESULT, last, to) for last, to in readers.items()]
-    for kind, last, to in ends:
+    messages = [(MessageKind.POLL_OVER, "channel", sig.channel_id)]
+    messages += [
+        (MessageKind.POLL_RESULT, suffix, to) for suffix, to in readers.items()
+    ]
+    for kind, suffix, to in messages:
         if to is not None:
-            key = f"poll:{poll.id}:{kind.value.removeprefix('poll_')}:{stamp}:{last}"
+            key = f"poll:{poll.id}:{kind.value.removeprefix('poll_')}:{stamp}:{suffix}"
             yield work.message(kind, poll.id, to=to, key=key, due=poll.deadline_at)
 
 
@@ -212,11 +214,11 @@ def _count(work: UnitOfWork, poll: Poll, seats: VotingClusters) -> PollTally:
 def _voters(work: UnitOfWork) -> list[Person]:
     """Return the eligible voters: active cluster representatives."""
     return [
-        each.person
-        for each in work.roster()
-        if each.is_active
-        and each.place.cluster_id is not None
-        and can_represent_cluster(each.place.role)
+        member.person
+        for member in work.roster()
+        if member.is_active
+        and member.place.cluster_id is not None
+        and can_represent_cluster(member.place.role)
     ]
 
 

@@ -51,7 +51,7 @@ def get_agenda(work: UserUnitOfWork, *, text: str) -> Agenda:
 def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
     """Return a meeting's agenda with the caller's permissions applied."""
     agenda, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
-    own = (each.id for each in meeting.agenda if each.proposed_by == work.actor_id)
+    own = (item.id for item in meeting.agenda if item.proposed_by == work.actor_id)
     return replace(
         agenda,
         suggestion=agenda.suggestion if is_full else None,
@@ -76,23 +76,23 @@ def proposal_of(db: Database, message: OutboxMessage) -> Agenda | None:
     return agenda if agenda and agenda.proposed else None
 
 
-def presenters(work: UnitOfWork, who: Directory) -> dict[str, Presenter]:
+def presenters(work: UnitOfWork, parties: Directory) -> dict[str, Presenter]:
     """Return all possible presenters by key."""
     members = work.roster()
-    accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
+    user_ids = {parties.people.get(m.person.id): m.person.user_id for m in members}
     return {
-        key: Presenter(name=name, user_id=accounts.get(key))
-        for key, name in who.names.items()
+        key: Presenter(name=name, user_id=user_ids.get(key))
+        for key, name in parties.names.items()
     }
 
 
 def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
-    who = work.directory()
+    parties = work.directory()
     practices = practice_rows.numbered(session, sig_id)
-    actions = action_rows.all_actions(session, sig_id, who=who)
-    situation = OpenBusiness(
-        meetings=meeting_rows.all_meetings(session, sig_id, who=who),
+    actions = action_rows.all_actions(session, sig_id, who=parties)
+    business = OpenBusiness(
+        meetings=meeting_rows.all_meetings(session, sig_id, who=parties),
         actions=actions,
         done=reported_actions(work, actions, meeting),
         networks=network_rows.networks(session, sig_id),
@@ -102,13 +102,13 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
         ),
         today=work.today,
     )
-    standing = standing_items(meeting, situation)
+    standing = standing_items(meeting, business)
     return Agenda(
         meeting=meeting,
         timing=timing(meeting, standing),
         openings=standing,
-        suggestion=suggestion(meeting, situation),
-        presenters=presenters(work, who),
+        suggestion=suggestion(meeting, business),
+        presenters=presenters(work, parties),
         is_open=rules.is_open(meeting, now=work.now),
         is_running=meeting.status is MeetingStatus.IN_PROGRESS,
     )
@@ -165,7 +165,7 @@ def propose(
     lock_globally(work.session)
     meeting = get_by_number(work, number)
     require_open(meeting, now=work.now)
-    item = _read(work, FormReader(typed), to=_blank(work, meeting))
+    item = _read(work, FormReader(typed), base=_blank(work, meeting))
     if not work.claim_idempotency_key("agenda", nonce):
         return agenda_for_caller(work, meeting)
     rules.require_space(meeting)
@@ -193,17 +193,19 @@ def edit(
     lock_globally(work.session)
     form = FormReader(typed)
     meeting, stored = _editable_item(work, item_id)
-    changed = _decided(work, form, _read(work, form, to=stored))
-    place = _new_position(form, meeting, stored)
-    if changed == stored and place is None:
+    changed = _decided(work, form, _read(work, form, base=stored))
+    position = _new_position(form, meeting, stored)
+    if changed == stored and position is None:
         return EditResult(stored=stored)  # unchanged, or a repeated submission
     if stored.version != version:
         return EditResult(stored=stored, typed=changed)
     agenda_rows.change(work.session, work.sig.id, changed)
     work.audit("edited", "agenda_item", item_id)
-    if place is not None:
+    if position is not None:
         before = accepted_items(get_by_number(work, meeting.number))
-        agenda_rows.reorder(work.session, before, rules.placed(before, item_id, place))
+        agenda_rows.reorder(
+            work.session, before, rules.placed(before, item_id, position)
+        )
     if changed.state is AgendaState.DEFERRED:
         carry_over_deferred(work)
     return EditResult(stored=_find_item(work, item_id)[1])
@@ -267,21 +269,24 @@ def _set_state(
 
 def _decided(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> AgendaItem:
     """Apply the selected state. A proposer may only withdraw their own item."""
-    chosen = form.raw("state")
-    if chosen not in set(AgendaState):
+    value = form.raw("state")
+    if value not in set(AgendaState):
         return item
-    state = AgendaState(chosen)
-    is_theirs = state in {item.state, AgendaState.WITHDRAWN}
-    if not is_theirs and not work.may(Permission.ORDER_AGENDA):
+    state = AgendaState(value)
+    is_allowed = state in {item.state, AgendaState.WITHDRAWN}
+    if not is_allowed and not work.may(Permission.ORDER_AGENDA):
         raise NotAllowedError(_NOT_YOURS)
     return rules.with_state(item, state)
 
 
 def _new_position(form: FormReader, meeting: Meeting, item: AgendaItem) -> int | None:
     """Return the selected position if the item is accepted and it has changed."""
-    chosen, now = form.raw("place"), rules.position_of(accepted_items(meeting), item.id)
-    is_place = now and chosen.isascii() and chosen.isdecimal()
-    return int(chosen) if is_place and int(chosen) != now else None
+    value, current = (
+        form.raw("place"),
+        rules.position_of(accepted_items(meeting), item.id),
+    )
+    is_valid = current and value.isascii() and value.isdecimal()
+    return int(value) if is_valid and int(value) != current else None
 
 
 def _find_item(work: UserUnitOfWork, item_id: int) -> tuple[Meeting, AgendaItem]:
@@ -320,10 +325,12 @@ def _blank(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
 
 def _notify_chairs(work: UserUnitOfWork, meeting: Meeting) -> None:
     """Notify the chair and secretariat of proposals, at most once an hour."""
-    places = [work.sig.chairs_channel_id]
+    recipients = [work.sig.chairs_channel_id]
     if work.sig.chairs_channel_id is None:
-        places = [e.user_id for e in work.people_with(Permission.ORDER_AGENDA.roles)]
-    for to in places:
+        recipients = [
+            p.user_id for p in work.people_with(Permission.ORDER_AGENDA.roles)
+        ]
+    for to in recipients:
         key = f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{to}"
         work.enqueue(
             MessageKind.AGENDA_PROPOSED,
@@ -341,27 +348,27 @@ def _choices(work: UserUnitOfWork, meeting: Meeting) -> AgendaItemOptions:
     networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
     return AgendaItemOptions(
         meeting=meeting,
-        clusters={each.key: each.name for each in ordered(clusters)},
-        networks={each.slug: each.name for each in networks},
+        clusters={cluster.key: cluster.name for cluster in ordered(clusters)},
+        networks={network.slug: network.name for network in networks},
         is_full=is_full,
         may_order=work.may(Permission.ORDER_AGENDA),
     )
 
 
-def _read(work: UserUnitOfWork, form: FormReader, *, to: AgendaItem) -> AgendaItem:
+def _read(work: UserUnitOfWork, form: FormReader, *, base: AgendaItem) -> AgendaItem:
     """Apply the form to an agenda item, or raise ``InvalidInputError``.
 
     A caller who may not see clusters and networks cannot set or clear them.
     """
-    item = rules.read(form, to)
-    if item.practice is not None and item.practice != to.practice:
+    item = rules.read(form, base)
+    if item.practice is not None and item.practice != base.practice:
         _check_practice(work, form, item.practice)
     if work.may(Permission.READ_GROUP):
         networks = network_rows.networks(work.session, work.sig.id)
         network = form.choice(
-            "network", {to.network or "", *(e.slug for e in networks)}
+            "network", {base.network or "", *(n.slug for n in networks)}
         )
-        item = replace(item, network=network, presenter=_presenter(work, form, to))
+        item = replace(item, network=network, presenter=_presenter(work, form, base))
     form.raise_errors()
     return item
 
@@ -381,16 +388,20 @@ def _check_practice(work: UserUnitOfWork, form: FormReader, number: int) -> None
 
 def _presenter(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> str | None:
     """Return the key of the selected presenter."""
-    who = work.directory()
-    if account := form.raw("person"):
-        people = member_rows.in_group(work.session, work.sig.id, user_id=account)
-        key = next((who.people.get(each.id) for each in people), None)
+    parties = work.directory()
+    if user_id := form.raw("person"):
+        people = member_rows.in_group(work.session, work.sig.id, user_id=user_id)
+        key = next((parties.people.get(person.id) for person in people), None)
         if key is None:
             form.add_error("person", _NOT_HERE)
         return key
-    if cluster := form.choice("cluster", who.clusters.values()):
+    if cluster := form.choice("cluster", parties.clusters.values()):
         return cluster
     # Someone known only by role has no Slack account for the form to show.
-    if item.presenter and item.presenter in who.people.values():
-        return None if presenters(work, who)[item.presenter].user_id else item.presenter
+    if item.presenter and item.presenter in parties.people.values():
+        return (
+            None
+            if presenters(work, parties)[item.presenter].user_id
+            else item.presenter
+        )
     return None

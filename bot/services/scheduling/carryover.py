@@ -55,9 +55,9 @@ def carry_over_deferred(work: UnitOfWork) -> tuple[AgendaItem, ...]:
 def withdraw_copy(work: UnitOfWork, item: AgendaItem) -> None:
     """Withdraw the carried-over copy of an item that was covered after all."""
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        for each in rules.in_state(meeting, *rules.WAITING):
-            if each.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
-                withdrawn = rules.with_state(each, AgendaState.WITHDRAWN)
+        for copy in rules.in_state(meeting, *rules.WAITING):
+            if copy.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
+                withdrawn = rules.with_state(copy, AgendaState.WITHDRAWN)
                 agenda_rows.change(work.session, work.sig.id, withdrawn)
 
 
@@ -75,12 +75,14 @@ def close(work: UnitOfWork, meeting: Meeting) -> None:
     action_rows.carry(
         session,
         meeting.id,
-        left_open=[each.id for each in left],
-        read_out=[each.id for each in reported],
+        left_open=[action.id for action in left],
+        read_out=[action.id for action in reported],
     )
     due = work.now if meeting.began_at else work.now + _NOTES_EXPECTED
     if any(
-        each.carried + 1 == ESCALATE_AFTER for each in left if each.id not in already
+        action.carried + 1 == ESCALATE_AFTER
+        for action in left
+        if action.id not in already
     ):
         for person in work.people_with(_CHAIRS):
             kind, to = MessageKind.ACTIONS_CARRIED, person.user_id
@@ -109,13 +111,13 @@ def reported_actions(
     """Return the completed actions that a meeting reports, fixed once it is held."""
     if meeting.status is MeetingStatus.HELD:
         ids = action_rows.reported_in(work.session, meeting.id)
-        return tuple(each for each in items if each.id in ids)
+        return tuple(item for item in items if item.id in ids)
     zone = ZoneInfo(work.sig.zone)
     moments = action_rows.last_reported(work.session, work.sig.id)
     last = last_held(meeting_rows.all_meetings(work.session, work.sig.id), meeting)
     return to_report(
         items,
-        heard={each: at.astimezone(zone).date() for each, at in moments.items()},
+        heard={id_: at.astimezone(zone).date() for id_, at in moments.items()},
         last=last.starts_at.astimezone(zone).date() if last else None,
     )
 
@@ -123,21 +125,23 @@ def reported_actions(
 def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]:
     """Copy deferred items, and proposals still pending when their meeting ended."""
     session, sig_id = work.session, work.sig.id
-    who = work.directory()
-    meetings = meeting_rows.all_meetings(session, sig_id, who=who)
-    taken = {item.carried_from_id for each in meetings for item in each.agenda}
-    ends = {each.number: rules.last_position(each) for each in meetings}
+    parties = work.directory()
+    meetings = meeting_rows.all_meetings(session, sig_id, who=parties)
+    taken = {item.carried_from_id for m in meetings for item in m.agenda}
+    ends = {m.number: rules.last_position(m) for m in meetings}
     added = []
     for meeting in meetings:
-        to, left = (
+        to, states = (
             rules.next_meeting(meetings, meeting, now=work.now),
             [AgendaState.DEFERRED],
         )
         if meeting.number == ended or meeting.status is MeetingStatus.HELD:
-            left.append(AgendaState.PROPOSED)
-        for item in rules.in_state(meeting, *left):
+            states.append(AgendaState.PROPOSED)
+        for item in rules.in_state(meeting, *states):
             if to is not None and item.id not in taken:
                 ends[to.number] += 1
                 new = rules.carried_over(item, ends[to.number])
-                added.append(agenda_rows.add(session, sig_id, to, item=new, who=who))
+                added.append(
+                    agenda_rows.add(session, sig_id, to, item=new, who=parties)
+                )
     return tuple(added)

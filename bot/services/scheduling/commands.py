@@ -61,12 +61,12 @@ def reschedule(
         return MeetingChange(meeting=stored, is_stale=True)
     kind = MessageKind.MEETING_CHANGED
     if is_rescheduled(new, stored):
-        kind, again = MessageKind.MEETING_MOVED, carryover.reopened(work, stored)
+        kind, reopened = MessageKind.MEETING_MOVED, carryover.reopened(work, stored)
         new = replace(
             new,
-            status=again.status,
-            ended_at=again.ended_at,
-            minutes_waived=again.minutes_waived,
+            status=reopened.status,
+            ended_at=reopened.ended_at,
+            minutes_waived=reopened.minutes_waived,
         )
         new = replace(new, moved_from=stored.moved_from or stored.starts_local.date())
     saved = save_change(work, replace(new, note=reason or stored.note), kind=kind)
@@ -136,14 +136,14 @@ def set_link(
     if series and meeting.join_url in {"", series.join_url}:
         series_rows.change(work.session, replace(series, join_url=url))
         changed = [
-            each
-            for each in meeting_notifications.meetings_of(work, series)
-            if each.id == meeting.id
-            or (each.is_upcoming and each.join_url in {"", series.join_url})
+            m
+            for m in meeting_notifications.meetings_of(work, series)
+            if m.id == meeting.id
+            or (m.is_upcoming and m.join_url in {"", series.join_url})
         ]
-    for each in (e for e in changed if e.join_url != url):
-        linked = replace(each, join_url=url)
-        if each.sequence or calendars.announced_at(each, now=work.now) <= work.now:
+    for target in (m for m in changed if m.join_url != url):
+        linked = replace(target, join_url=url)
+        if target.sequence or calendars.announced_at(target, now=work.now) <= work.now:
             save_change(work, linked, kind=MessageKind.MEETING_CHANGED)
         else:  # not announced yet, so the announcement will include the link
             meeting_rows.change(work.session, work.sig.id, linked)
@@ -165,9 +165,9 @@ def reopen(work: UserUnitOfWork, *, text: str) -> MeetingChange:
             f"{stored.ref} is in the past, so it can't be restored. Use /meeting "
             "schedule to add a new meeting."
         )
-    again = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
+    restored = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
     saved = save_change(
-        work, again, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone
+        work, restored, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone
     )
     return MeetingChange(meeting=saved, is_new=True)
 
@@ -187,15 +187,15 @@ def resolve_holiday(
         work.audit("kept on holiday", "meeting", meeting.id)
         return MeetingChange(meeting=meeting)
     series, day = series_of(work, meeting), meeting.starts_local.date()
-    among = series.holiday_places if series else ()
-    holidays = "; ".join(f"{e.name} ({e.where})" for e in holiday_rules.on(day, among))
+    places = series.holiday_places if series else ()
+    holidays = "; ".join(f"{h.name} ({h.where})" for h in holiday_rules.on(day, places))
     reason = f"Public holiday: {holidays}."[:300]
     if choice is HolidayChoice.SKIP:
         return MeetingChange(
             meeting=cancel_meeting(work, meeting, reason=reason), is_new=True
         )
     hour = series.local_time if series else meeting.starts_local.time()
-    wall = datetime.combine(holiday_rules.next_working_day(day, among), hour)
+    wall = datetime.combine(holiday_rules.next_working_day(day, places), hour)
     moment = zones.resolve(wall, meeting.zone)
     later = replace(meeting, **start_fields(moment), moved_from=day, note=reason)
     saved = save_change(work, later, kind=MessageKind.MEETING_MOVED)
@@ -222,8 +222,8 @@ def save_change(
 
     The incremented sequence makes calendars accept the change (RFC 5546, 2.1.4).
     """
-    numbered_up = replace(meeting, sequence=meeting.sequence + 1)
-    saved = meeting_rows.change(work.session, work.sig.id, numbered_up)
+    bumped = replace(meeting, sequence=meeting.sequence + 1)
+    saved = meeting_rows.change(work.session, work.sig.id, bumped)
     work.audit(kind.value.removeprefix("meeting_"), "meeting", saved.id)
     if is_told:
         meeting_notifications.announce_change(work, saved, kind=kind)
@@ -231,9 +231,9 @@ def save_change(
     return saved
 
 
-def read_required_reason(typed: FormValues) -> str:
+def read_required_reason(values: FormValues) -> str:
     """Parse the required reason for a cancellation."""
-    form = FormReader(typed)
+    form = FormReader(values)
     reason = read_reason(
         form, missing="Please give a short reason. It will be posted in the channel."
     )
@@ -241,12 +241,14 @@ def read_required_reason(typed: FormValues) -> str:
     return reason
 
 
-def _read(work: UnitOfWork, meeting: Meeting, typed: FormValues) -> tuple[Meeting, str]:
-    form = FormReader(typed)
-    read = read_meeting(form, now=work.now, known=meeting)
+def _read(
+    work: UnitOfWork, meeting: Meeting, values: FormValues
+) -> tuple[Meeting, str]:
+    form = FormReader(values)
+    schedule = read_meeting(form, now=work.now, known=meeting)
     reason = read_reason(form)
     form.raise_errors()
-    return read.meeting, reason
+    return schedule.meeting, reason
 
 
 def _require_upcoming(meeting: Meeting) -> None:

@@ -68,7 +68,7 @@ def form_defaults(work: UserUnitOfWork) -> FormValues:
         **(recurrence_form_values(series) if series else {}),
         **(meeting_form_values(meeting) if meeting else {}),
     }
-    usual: FormValues = {
+    defaults: FormValues = {
         "title": f"{sig.name} meeting",
         "zone": sig.zone,
         "duration": str(_DEFAULT_MINUTES),
@@ -78,7 +78,7 @@ def form_defaults(work: UserUnitOfWork) -> FormValues:
         "holiday_countries": sig.holiday_countries,
         "on_holiday": OnHoliday.SKIP.value,
     }
-    return {**usual, **reusable_values(last, Meeting, Series)}
+    return {**defaults, **reusable_values(last, Meeting, Series)}
 
 
 @query(Permission.SCHEDULE_MEETINGS)
@@ -90,16 +90,16 @@ def preview(work: UserUnitOfWork, *, typed: Values) -> Schedule:
 @command(Permission.SCHEDULE_MEETINGS)
 def schedule(work: UserUnitOfWork, *, nonce: str, typed: Values) -> ScheduledMeetings:
     """Save a meeting, or a series with its first meetings. Idempotent on ``nonce``."""
-    read = _read(work, typed)
+    parsed = _read(work, typed)
     source = f"schedule:{work.sig.id}:{nonce}"
     if not audit.claim_idempotency_key(work.session, source, work.now):
         series = series_rows.find(work.session, work.sig.id, source=source)
         return ScheduledMeetings(meetings=(), series=series, sig=work.sig)
-    if read.series is None:
+    if parsed.series is None:
         return ScheduledMeetings(
-            meetings=(commands.create(work, read.meeting),), sig=work.sig
+            meetings=(commands.create(work, parsed.meeting),), sig=work.sig
         )
-    added = series_rows.add(work.session, work.sig.id, read.series, source=source)
+    added = series_rows.add(work.session, work.sig.id, parsed.series, source=source)
     work.audit("scheduled", "meeting_series", added.id)
     meeting_notifications.announce_series(work, added, MessageKind.SERIES_ANNOUNCED)
     return ScheduledMeetings(meetings=_top_up(work, added), series=added, sig=work.sig)
@@ -127,8 +127,8 @@ def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
 
 def next_occurrences(work: UnitOfWork, series: Series) -> tuple[Occurrence, ...]:
     """Return a rule's next occurrences, raising if it has none."""
-    if turns := recurrence.preview(series, after=work.now):
-        return turns
+    if occurrences := recurrence.preview(series, after=work.now):
+        return occurrences
     raise InvalidInputError({"repeats": _NO_OCCURRENCES})
 
 
@@ -144,16 +144,16 @@ def _sync_time_zones(work: UnitOfWork) -> None:
     """
     session, sig_id = work.session, work.sig.id
     for name in series_rows.zones(session, sig_id):
-        if zones.is_known(name) and (today := zones.zone_of(name).key) != name:
+        if zones.is_known(name) and (current := zones.zone_of(name).key) != name:
             logger.info(
-                "Group %s: time zone %s has been renamed to %s", sig_id, name, today
+                "Group %s: time zone %s has been renamed to %s", sig_id, name, current
             )
-            series_rows.rename_zone(session, sig_id, old=name, new=today)
+            series_rows.rename_zone(session, sig_id, old=name, new=current)
     for number, wall, zone, stored in series_rows.upcoming(session, sig_id, work.now):
-        true = zones.resolve(wall, zone).starts_at if zones.is_known(zone) else stored
-        if true != stored and (meeting := meeting_rows.find(session, sig_id, number)):
-            again = replace(meeting, starts_at=true, note=_ZONE_RULES_CHANGED)
-            commands.save_change(work, again, kind=MessageKind.MEETING_CHANGED)
+        actual = zones.resolve(wall, zone).starts_at if zones.is_known(zone) else stored
+        if actual != stored and (meeting := meeting_rows.find(session, sig_id, number)):
+            corrected = replace(meeting, starts_at=actual, note=_ZONE_RULES_CHANGED)
+            commands.save_change(work, corrected, kind=MessageKind.MEETING_CHANGED)
 
 
 def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
@@ -162,9 +162,11 @@ def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
         return ()  # the usual case, which needs no lock
     locked = series_rows.lock(work.session, work.sig.id, series.id)
     created = []
-    for turn in _missing(work, locked):
-        added = commands.create(work, new_meeting(**occurrence_fields(locked, turn)))
-        if turn.fate is OccurrenceOutcome.ASKS:
+    for occurrence in _missing(work, locked):
+        added = commands.create(
+            work, new_meeting(**occurrence_fields(locked, occurrence))
+        )
+        if occurrence.fate is OccurrenceOutcome.ASKS:
             meeting_notifications.ask_about_holiday(work, added)
         created.append(added)
     return tuple(created)
@@ -174,21 +176,21 @@ def _missing(work: UnitOfWork, series: Series) -> list[Occurrence]:
     """Return the occurrences that need a meeting. Cancelled ones do not count."""
     existing = series_rows.days(work.session, work.sig.id, series.id)
     missing, ready = [], 0
-    for turn in recurrence.meetings(series, after=work.now):
-        if turn.occurs_on not in existing:
-            missing.append(turn)
-        ready += existing.get(turn.occurs_on, MeetingStatus.SCHEDULED) in UPCOMING
+    for occurrence in recurrence.meetings(series, after=work.now):
+        if occurrence.occurs_on not in existing:
+            missing.append(occurrence)
+        ready += existing.get(occurrence.occurs_on, MeetingStatus.SCHEDULED) in UPCOMING
         if ready >= series.ahead:
             break
     return missing
 
 
-def _read(work: UnitOfWork, typed: Values) -> Schedule:
-    form = FormReader(typed)
-    read = read_schedule(form, now=work.now)
+def _read(work: UnitOfWork, values: Values) -> Schedule:
+    form = FormReader(values)
+    parsed = read_schedule(form, now=work.now)
     form.raise_errors()
-    if read.series is None:
-        return read
+    if parsed.series is None:
+        return parsed
     regions = cluster_rows.regions(work.session, work.sig.id)
-    series = replace(read.series, regions=regions)
-    return replace(read, series=series, turns=next_occurrences(work, series))
+    series = replace(parsed.series, regions=regions)
+    return replace(parsed, series=series, turns=next_occurrences(work, series))

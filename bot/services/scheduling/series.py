@@ -57,8 +57,8 @@ def save(
     session, sig_id = work.session, work.sig.id
     source = f"reshape:{sig_id}:{nonce}"
     before = get_by_number(work, number)
-    if done := series_rows.find(session, sig_id, source=source):
-        return SeriesChange(series=done)
+    if existing := series_rows.find(session, sig_id, source=source):
+        return SeriesChange(series=existing)
     _occurrence_date(before)
     series_rows.lock(session, sig_id, before.series_id or 0)
     plan, ended = _plan(work, get_by_number(work, number), scope, typed)
@@ -89,50 +89,51 @@ def end(
     if meeting.version != version:
         return MeetingChange(meeting=meeting, is_stale=True)
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
-    called_off = tuple(
+    cancelled = tuple(
         commands.cancel_meeting(
-            work, carryover.reopened(work, each), reason=reason, is_told=False
+            work, carryover.reopened(work, m), reason=reason, is_told=False
         )
-        for each in meeting_notifications.meetings_of(work, old)
-        if (each.is_upcoming or each.is_assumed_held)
-        and _occurrence_date(each) >= first
+        for m in meeting_notifications.meetings_of(work, old)
+        if (m.is_upcoming or m.is_assumed_held) and _occurrence_date(m) >= first
     )
-    news = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
-    for each in called_off:
-        meeting_notifications.with_series(work, each, news=news)
+    notice = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
+    for target in cancelled:
+        meeting_notifications.with_series(work, target, news=notice)
     work.audit("ended", "meeting_series", old.id)
-    return MeetingChange(meeting=meeting, is_new=True, called_off=called_off)
+    return MeetingChange(meeting=meeting, is_new=True, called_off=cancelled)
 
 
 def _plan(
-    work: UnitOfWork, meeting: Meeting, scope: SeriesScope, typed: FormValues
+    work: UnitOfWork, meeting: Meeting, scope: SeriesScope, values: FormValues
 ) -> tuple[SeriesChange, Series]:
     """Return the effect of a change, and the old series with its new end date."""
     old = series_of(work, meeting)
     if old is None:
         raise InvalidInputError({"day": _NOT_IN_SERIES})
-    form = FormReader(typed)
-    read = read_schedule(form, now=work.now)
+    form = FormReader(values)
+    parsed = read_schedule(form, now=work.now)
     read_reason(form)
-    if read.series is None:
+    if parsed.series is None:
         form.add_error("repeats", _ONCE)
     form.raise_errors()
-    new = replace(read.series or old, replaces_id=old.id, regions=old.regions)
-    first, held = (
+    new = replace(parsed.series or old, replaces_id=old.id, regions=old.regions)
+    first, meetings = (
         _occurrence_date(meeting),
         sorted(meeting_notifications.meetings_of(work, old), key=_occurrence_date),
     )
     if scope is SeriesScope.ALL:
-        coming = [_occurrence_date(each) for each in held if each.starts_at > work.now]
-        before = sum(day < first for day in coming)
-        first = min([first, *coming])
+        upcoming = [_occurrence_date(m) for m in meetings if m.starts_at > work.now]
+        before = sum(day < first for day in upcoming)
+        first = min([first, *upcoming])
         new = recurrence.start_earlier(new, before=before, after=work.now)
-    turns = recurrence.meetings(new, after=work.now)
+    occurrences = recurrence.meetings(new, after=work.now)
     plan = SeriesChange(
         series=new,
         turns=next_occurrences(work, new),
         placed=tuple(
-            (e, next(turns, None)) for e in held if _occurrence_date(e) >= first
+            (m, next(occurrences, None))
+            for m in meetings
+            if _occurrence_date(m) >= first
         ),
         people=people_by_zone(work),
         seen=SeenVersions(meeting=meeting.version, series=old.version),
@@ -143,24 +144,24 @@ def _plan(
 def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
     """Announce the new rule and move the old rule's meetings to it."""
     session, sig_id, new = work.session, work.sig.id, plan.series
-    news = meeting_notifications.announce_series(
+    notice = meeting_notifications.announce_series(
         work, new, MessageKind.SERIES_ANNOUNCED
     )
-    for meeting, turn in plan.moved:
+    for meeting, slot in plan.moved:
         note, sequence = reason or meeting.note, meeting.sequence + 1
         moved = replace(
-            meeting, **occurrence_fields(new, turn), note=note, sequence=sequence
+            meeting, **occurrence_fields(new, slot), note=note, sequence=sequence
         )
         saved = meeting_rows.change(session, sig_id, moved)
-        meeting_notifications.with_series(work, saved, news=news)
+        meeting_notifications.with_series(work, saved, news=notice)
         meeting_reminders.replan(work, [saved.number])
-    for meeting, taken in plan.placed:
-        if taken and meeting in plan.kept:  # unchanged, but it uses up its occurrence
-            kept = replace(meeting, series_id=new.id, occurs_on=taken.occurs_on)
+    for meeting, slot in plan.placed:
+        if slot and meeting in plan.kept:  # unchanged, but it uses up its occurrence
+            kept = replace(meeting, series_id=new.id, occurs_on=slot.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
         dropped = commands.cancel_meeting(work, meeting, reason=_SURPLUS, is_told=False)
-        meeting_notifications.with_series(work, dropped, news=news)
+        meeting_notifications.with_series(work, dropped, news=notice)
 
 
 def _occurrence_date(meeting: Meeting) -> date:

@@ -13,12 +13,12 @@ PORTO = Cluster(id=2, key="porto", name="Porto to Care: Saúde", country="PT")
 NAMES = {"U2": "cluster manager"}
 
 
-def read(typed):
-    return drafts.read(typed, clusters=(HEALTH, PORTO), names=NAMES)
+def read(text):
+    return drafts.read(text, clusters=(HEALTH, PORTO), names=NAMES)
 
 
 @pytest.mark.parametrize(
-    ("typed", "owner", "helpers", "title"),
+    ("text", "owner", "co_owners", "title"),
     [
         ("<@U1> send it", "U1", (), "send it"),
         ("<@U1|anna> send it", "U1", (), "send it"),
@@ -41,15 +41,15 @@ def read(typed):
         ("and <@U1> sends it", "", (), "and @U1 sends it"),
     ],
 )
-def test_who_is_named_first_owns_it(typed, owner, helpers, title):
-    line = read(typed)
+def test_first_mention_is_owner_and_others_are_co_owners(text, owner, co_owners, title):
+    line = read(text)
 
-    assert (line.owner, line.co_owners, line.title) == (owner, helpers, title)
+    assert (line.owner, line.co_owners, line.title) == (owner, co_owners, title)
     assert line.cluster is None
 
 
 @pytest.mark.parametrize(
-    ("typed", "cluster", "title"),
+    ("text", "cluster", "title"),
     [
         ("Tallinn Health: send it", HEALTH, "send it"),
         ("for Tallinn Health: send it", HEALTH, "send it"),
@@ -65,19 +65,19 @@ def test_who_is_named_first_owns_it(typed, owner, helpers, title):
         ("go to THC: first floor", None, "go to THC: first floor"),
     ],
 )
-def test_a_cluster_in_front_owns_it(typed, cluster, title):
-    line = read(typed)
+def test_leading_cluster_name_is_owner(text, cluster, title):
+    line = read(text)
 
     assert (line.cluster, line.title, line.owner) == (cluster, title, "")
 
 
-def test_a_name_that_nobody_has_is_told_and_stays():
+def test_unknown_name_is_reported_and_stays_in_title():
     line = read("@nobody send it")
 
     assert (line.unknown, line.title) == ("nobody", "@nobody send it")
 
 
-def test_a_name_that_nobody_has_is_told_behind_an_owner_too():
+def test_unknown_name_after_owner_is_reported():
     line = read("<@U1>, <@U2> and @nobody send it to @all")
 
     assert (line.owner, line.co_owners, line.unknown) == ("U1", ("U2",), "nobody")
@@ -85,7 +85,7 @@ def test_a_name_that_nobody_has_is_told_behind_an_owner_too():
 
 
 @pytest.mark.parametrize(
-    ("word", "rest", "is_sentence"),
+    ("word", "rest", "expected"),
     [
         ("start", "the survey by Friday", True),
         ("start", "A-13", False),
@@ -102,25 +102,25 @@ def test_a_name_that_nobody_has_is_told_behind_an_owner_too():
         ("done", "the list", False),
     ],
 )
-def test_a_verb_may_be_a_command_or_begin_a_line(word, rest, is_sentence):
-    assert drafts.starts_task(word, rest) is is_sentence
+def test_starts_task_tells_verb_from_subcommand(word, rest, expected):
+    assert drafts.starts_task(word, rest) is expected
 
 
 @pytest.mark.parametrize(
-    ("line", "is_name"), [("A-13", True), (" a-7 ", True), ("A4", False), ("", False)]
+    ("line", "expected"), [("A-13", True), (" a-7 ", True), ("A4", False), ("", False)]
 )
-def test_the_name_of_an_action_alone_is_no_title(line, is_name):
-    assert drafts.is_action_reference(line) is is_name
+def test_is_action_reference(line, expected):
+    assert drafts.is_action_reference(line) is expected
 
 
-def test_every_account_of_a_line_is_named_once():
+def test_mentioned_user_ids_are_distinct():
     assert drafts.mentioned_user_ids("<@U1> and <@U2|b> ask <@U1>") == ("U1", "U2")
 
 
 @given(st.text(st.characters(blacklist_characters="<>&:@", codec="utf-8"), max_size=80))
-def test_any_title_survives(title):
-    """Slack encodes what has a meaning; the rest arrives as it was typed."""
-    wanted = normalise_line(title)
+def test_any_title_is_preserved(title):
+    """Slack escapes its markup characters; everything else arrives as typed."""
+    expected = normalise_line(title)
     line = drafts.read(f"<@U1> do {title}", clusters=(HEALTH,), names=NAMES)
 
-    assert line.title == normalise_line(f"do {wanted}")
+    assert line.title == normalise_line(f"do {expected}")

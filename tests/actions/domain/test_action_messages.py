@@ -15,7 +15,7 @@ FRIDAY = date(2026, 11, 20)
 
 
 def read(title, *, later=0, next_meeting=None, then=None):
-    """Read a line so many days after it was written."""
+    """Parse a line ``later`` days after it was written."""
     return find_due_date(
         title,
         written=DateContext(day=WRITTEN, next_meeting=then),
@@ -26,59 +26,59 @@ def read(title, *, later=0, next_meeting=None, then=None):
 
 
 @pytest.mark.parametrize("later", [0, 1])
-def test_a_day_counts_from_the_day_of_the_message_while_it_lies_ahead(later):
-    until = read("Send the figures by Friday", later=later)
+def test_future_weekday_is_relative_to_message_date(later):
+    due = read("Send the figures by Friday", later=later)
 
-    assert until.found.title == "Send the figures"
-    assert until.found.reading.day == FRIDAY
-    assert until.was is None
-
-
-def test_tomorrow_is_the_day_after_the_message_not_after_today():
-    until = read("Send it by tomorrow", later=1)
-
-    assert until.found.reading.day == FRIDAY
+    assert due.found.title == "Send the figures"
+    assert due.found.reading.day == FRIDAY
+    assert due.was is None
 
 
-def test_a_day_that_is_over_is_read_as_of_today_and_says_so():
-    until = read("Send the figures by Friday", later=4)
+def test_tomorrow_is_relative_to_message_date():
+    due = read("Send it by tomorrow", later=1)
 
-    assert until.found.reading.day == date(2026, 11, 27)
-    assert until.was == FRIDAY
+    assert due.found.reading.day == FRIDAY
+
+
+def test_past_weekday_is_reinterpreted_from_today():
+    due = read("Send the figures by Friday", later=4)
+
+    assert due.found.reading.day == date(2026, 11, 27)
+    assert due.was == FRIDAY
 
 
 @pytest.mark.parametrize(
-    "words", ["by 20 November", "by 20.11.", "by 20 November 2026"]
+    "phrase", ["by 20 November", "by 20.11.", "by 20 November 2026"]
 )
 @pytest.mark.parametrize("later", [4, 300])
-def test_a_date_that_is_over_never_becomes_that_of_another_year(words, later):
-    until = read(f"Send the figures {words}", later=later)
+def test_past_date_does_not_roll_over_to_next_year(phrase, later):
+    due = read(f"Send the figures {phrase}", later=later)
 
-    assert isinstance(until.found.reading, PastDate)
-    assert until.found.reading.day == FRIDAY
+    assert isinstance(due.found.reading, PastDate)
+    assert due.found.reading.day == FRIDAY
 
 
-def test_of_two_days_those_that_are_over_are_not_asked_about():
-    until = find_due_date(
+def test_ambiguous_date_drops_past_readings():
+    due = find_due_date(
         "Send it by 01/12",
         written=DateContext(day=date(2026, 1, 2)),
         today=DateContext(day=date(2026, 2, 1)),
     )
 
-    assert isinstance(until.found.reading, AmbiguousDate)
-    assert until.found.reading.days[0] == date(2026, 12, 1)
+    assert isinstance(due.found.reading, AmbiguousDate)
+    assert due.found.reading.days[0] == date(2026, 12, 1)
 
 
-def test_the_next_meeting_is_that_of_the_day_of_the_message():
+def test_next_meeting_is_relative_to_message_date():
     then, now = date(2026, 11, 24), date(2026, 12, 8)
 
     ahead = read("Send it by the next meeting", later=1, then=then, next_meeting=then)
     over = read("Send it by the next meeting", later=9, then=then, next_meeting=now)
-    gone = read("Send it by the next meeting", later=9, then=then)
+    missing = read("Send it by the next meeting", later=9, then=then)
 
     assert (ahead.found.reading.day, ahead.was) == (then, None)
     assert (over.found.reading.day, over.was) == (now, then)
-    assert gone.found.reading == PastDate(day=then, words="by the next meeting")
+    assert missing.found.reading == PastDate(day=then, words="by the next meeting")
 
 
 SAID = (
@@ -87,37 +87,39 @@ SAID = (
 )
 
 
-@given(words=st.sampled_from(SAID), later=st.integers(0, 800))
-def test_no_date_is_ever_read_that_is_over(words, later):
-    found = read(f"Send the figures {words}", later=later).found
+@given(phrase=st.sampled_from(SAID), later=st.integers(0, 800))
+def test_parsed_date_is_never_in_past(phrase, later):
+    match = read(f"Send the figures {phrase}", later=later).found
     today = WRITTEN + timedelta(days=later)
 
-    if isinstance(found.reading, ExactDate):
-        assert found.reading.day >= today
-    if isinstance(found.reading, AmbiguousDate):
-        assert min(found.reading.days) >= today
-    assert found.whole == f"Send the figures {words}"
+    if isinstance(match.reading, ExactDate):
+        assert match.reading.day >= today
+    if isinstance(match.reading, AmbiguousDate):
+        assert min(match.reading.days) >= today
+    assert match.whole == f"Send the figures {phrase}"
 
 
 def a_message(text):
     return {"text": text, "ts": "1795046400.000100", "user": "U1"}
 
 
-def test_a_message_is_its_first_line_behind_whoever_it_names():
+def test_parse_message_takes_leading_mentions_and_first_line():
     text = "<@U2>\n\nSend it to <@U3>\nThanks &amp; bye"
 
-    said = parse_message(a_message(text), names={"U2": "a <b> | c"}.get, permalink="")
+    message = parse_message(
+        a_message(text), names={"U2": "a <b> | c"}.get, permalink=""
+    )
 
-    assert said.line == "<@U2|a b c> Send it to <@U3|U3>"
-    assert said.whole == "@a b c\n\nSend it to @U3\nThanks & bye"
-    assert said.named == ("U2", "U3")
-    assert said.author == "U1"
-    assert said.written_at == datetime(2026, 11, 19, 0, tzinfo=UTC) + timedelta(
+    assert message.line == "<@U2|a b c> Send it to <@U3|U3>"
+    assert message.whole == "@a b c\n\nSend it to @U3\nThanks & bye"
+    assert message.named == ("U2", "U3")
+    assert message.author == "U1"
+    assert message.written_at == datetime(2026, 11, 19, 0, tzinfo=UTC) + timedelta(
         microseconds=100
     )
 
 
 @pytest.mark.parametrize("text", ["", "  \n ", None])
-def test_a_picture_alone_is_no_action_item(text):
+def test_message_without_text_is_rejected(text):
     with pytest.raises(InvalidInputError):
         parse_message(a_message(text), names={}.get)

@@ -22,7 +22,7 @@ from bot.domain.actions import ActionStatus, reminders
         (12, 12, [12]),  # the owner chose that Saturday
     ],
 )
-def test_reminders_avoid_the_weekend(due, snoozed_until, expected):
+def test_reminders_avoid_weekend(due, snoozed_until, expected):
     task = reminders.ReminderTask(
         id=1,
         number=1,

@@ -27,7 +27,7 @@ MOMENTS = st.datetimes(
     datetime(2031, 1, 1),  # noqa: DTZ001
     timezones=st.just(UTC),
 )
-# Not within the hour that clocks skip in spring: such a day has no such hours.
+# Excludes the hours that a daylight saving change can skip.
 HOURS = st.builds(
     time,
     st.integers(0, 23).filter(lambda hour: hour not in {1, 2}),
@@ -37,7 +37,7 @@ DUE = date(2026, 12, 3)
 OWNER, CLUSTER = 3, 7
 
 
-def a_task(**changes):
+def make_task(**changes):
     values = {
         "id": 5,
         "number": 13,
@@ -48,18 +48,18 @@ def a_task(**changes):
     return ReminderTask(**(values | changes))
 
 
-def an_owner(zone="Europe/Brussels", **person):
+def make_owner(zone="Europe/Brussels", **person):
     member = a_member(OWNER, Role.MEMBER, CLUSTER, zone=zone)
     return replace(member, person=replace(member.person, **person))
 
 
-def days(task, member=None, sig=None):
-    """Return the local days and hours on which somebody is reminded."""
-    member, sig = member or an_owner(), sig or Sig()
+def reminder_times(task, member=None, sig=None):
+    """Return the local times at which a member is reminded."""
+    member, sig = member or make_owner(), sig or Sig()
     zone = sig.zone_for(member.person.zone)
     return [
-        each.due_at.astimezone(zone).replace(tzinfo=None)
-        for each in reminders.reminders(task, member, sig)
+        due.due_at.astimezone(zone).replace(tzinfo=None)
+        for due in reminders.reminders(task, member, sig)
     ]
 
 
@@ -79,21 +79,19 @@ def is_quiet(moment, zone, sig):
 
 
 @given(DAYS, st.sampled_from(ZONES))
-def test_reminders_come_at_nine_three_days_before_and_on_the_day_or_friday(
-    due_on, zone
-):
-    found = days(a_task(due_on=due_on), an_owner(zone))
+def test_reminders_are_at_nine_three_days_before_and_on_due_date(due_on, zone):
+    times = reminder_times(make_task(due_on=due_on), make_owner(zone))
 
-    assert found == [datetime.combine(day, time(9)) for day in reminder_days(due_on)]
+    assert times == [datetime.combine(day, time(9)) for day in reminder_days(due_on)]
 
 
 @pytest.mark.parametrize("status", sorted(set(ActionStatus) - ACTIVE))
-def test_what_is_done_cancelled_or_blocked_is_not_spoken_of(status):
-    assert days(a_task(status=status)) == []
+def test_inactive_action_has_no_reminders(status):
+    assert reminder_times(make_task(status=status)) == []
 
 
-def test_without_a_date_there_is_nothing_to_wait_for():
-    assert days(a_task(due_on=None)) == []
+def test_undated_action_has_no_reminders():
+    assert reminder_times(make_task(due_on=None)) == []
 
 
 @pytest.mark.parametrize(
@@ -106,98 +104,96 @@ def test_without_a_date_there_is_nothing_to_wait_for():
         (date(2026, 12, 4), []),
     ],
 )
-def test_nobody_hears_of_it_before_it_wakes_again(until, expected):
-    found = days(a_task(snoozed_until=until))
+def test_snooze_delays_reminders(until, expected):
+    times = reminder_times(make_task(snoozed_until=until))
 
-    assert [f"{each:%F}" for each in found] == expected
+    assert [f"{time_:%F}" for time_ in times] == expected
 
 
-def test_another_day_or_another_reader_is_another_reminder():
+def test_key_depends_on_action_due_date_and_recipient():
     def keys(**changes):
         reader = changes.pop("reader", OWNER)
-        task = a_task(**({"owner_person_id": reader} | changes))
+        task = make_task(**({"owner_person_id": reader} | changes))
         member = a_member(reader, zone="UTC")
-        return {each.key for each in reminders.reminders(task, member, Sig())}
+        return {due.key for due in reminders.reminders(task, member, Sig())}
 
     assert keys() == keys()
     assert not keys() & keys(due_on=DUE + timedelta(days=1))
     assert not keys() & keys(id=6)
     assert not keys() & keys(reader=4)
-    # Put off until two days before: that one is another, the last is the same.
+    # Snoozing changes the first reminder's key but not the last one's.
     assert len(keys() & keys(snoozed_until=date(2026, 12, 1))) == 1
 
 
 @given(DAYS, st.sampled_from(ZONES), HOURS, HOURS)
 @example(date(2026, 3, 29), "Europe/Brussels", time(8, 30), time(2, 30))
 @example(date(2026, 4, 24), "Africa/Cairo", time(8, 30), time(0, 30))  # clocks change
-def test_a_reminder_is_never_due_in_the_quiet_hours(due_on, zone, start, end):
+def test_reminder_is_never_due_in_quiet_hours(due_on, zone, start, end):
     sig = Sig(quiet_from=start, quiet_until=end)
 
-    found = list(reminders.reminders(a_task(due_on=due_on), an_owner(zone), sig))
+    planned = list(reminders.reminders(make_task(due_on=due_on), make_owner(zone), sig))
 
-    here = ZoneInfo(zone)
-    assert len(found) == 2
-    for each, day in zip(found, reminder_days(due_on), strict=True):
-        assert start == end or not is_quiet(each.due_at, zone, sig)
-        assert each.due_at.astimezone(here).date() == day
-        assert each.due_at < each.not_after
-        last = each.not_after - timedelta(minutes=1)
-        assert last.astimezone(here).date() == day
+    tz = ZoneInfo(zone)
+    assert len(planned) == 2
+    for due, day in zip(planned, reminder_days(due_on), strict=True):
+        assert start == end or not is_quiet(due.due_at, zone, sig)
+        assert due.due_at.astimezone(tz).date() == day
+        assert due.due_at < due.not_after
+        last = due.not_after - timedelta(minutes=1)
+        assert last.astimezone(tz).date() == day
 
 
-def test_a_reminder_is_of_use_until_the_quiet_hours_begin():
-    found = reminders.reminders(a_task(), an_owner(), Sig(quiet_from=time(18)))
+def test_reminder_expires_when_quiet_hours_start():
+    planned = reminders.reminders(make_task(), make_owner(), Sig(quiet_from=time(18)))
 
-    ends = [each.not_after.astimezone(ZoneInfo("Europe/Brussels")) for each in found]
-    assert [f"{each:%F %R}" for each in ends] == [
+    ends = [due.not_after.astimezone(ZoneInfo("Europe/Brussels")) for due in planned]
+    assert [f"{end:%F %R}" for end in ends] == [
         "2026-11-30 18:00",
         "2026-12-03 18:00",
     ]
 
 
-def test_those_who_speak_for_the_cluster_that_owns_it_are_reminded():
-    task = a_task(owner_person_id=None, owner_cluster_id=CLUSTER)
-    voice = a_member(1, Role.ALTERNATE, CLUSTER)
+def test_owning_cluster_representatives_are_reminded():
+    task = make_task(owner_person_id=None, owner_cluster_id=CLUSTER)
+    delegate = a_member(1, Role.ALTERNATE, CLUSTER)
     other = a_member(2, Role.MEMBER, 8)
     guest = a_member(4, Role.EXTERNAL, CLUSTER)
-    nobody = a_task(owner_person_id=None)
+    unowned = make_task(owner_person_id=None)
 
-    assert reminders.owners(task, [voice, other, guest]) == (voice,)
-    assert reminders.owners(nobody, [voice, other, guest]) == ()
-
-
-def test_whoever_cannot_be_reached_is_not_reminded():
-    gone = Sig(state=SigState.ARCHIVED)
-
-    assert days(a_task(), an_owner(user_id=None)) == []
-    assert days(a_task(), an_owner(state=PersonState.LEFT)) == []
-    assert days(a_task(), an_owner(), gone) == []
+    assert reminders.owners(task, [delegate, other, guest]) == (delegate,)
+    assert reminders.owners(unowned, [delegate, other, guest]) == ()
 
 
-def test_an_unknown_zone_is_read_as_that_of_the_group():
-    member = an_owner("Nowhere/Atall")
+def test_unreachable_owner_is_not_reminded():
+    archived = Sig(state=SigState.ARCHIVED)
+
+    assert reminder_times(make_task(), make_owner(user_id=None)) == []
+    assert reminder_times(make_task(), make_owner(state=PersonState.LEFT)) == []
+    assert reminder_times(make_task(), make_owner(), archived) == []
+
+
+def test_unknown_zone_falls_back_to_group_zone():
+    member = make_owner("Nowhere/Atall")
     sig = Sig(zone="Asia/Kolkata")
 
-    first = next(reminders.reminders(a_task(), member, sig))
+    first = next(reminders.reminders(make_task(), member, sig))
 
     assert first.due_at.astimezone(ZoneInfo("Asia/Kolkata")).time() == time(9)
 
 
 @given(MOMENTS, st.sampled_from(ZONES), HOURS, HOURS)
-def test_the_summary_comes_on_monday_or_tuesday_and_never_at_night(
-    now, zone, start, end
-):
+def test_digest_is_due_monday_or_tuesday_outside_quiet_hours(now, zone, start, end):
     sig = Sig(id=2, quiet_from=start, quiet_until=end)
 
-    found = reminders.digest(an_owner(zone), sig, now)
+    digest = reminders.digest(make_owner(zone), sig, now)
 
-    assert found is not None
-    local = found.due_at.astimezone(ZoneInfo(zone))
+    assert digest is not None
+    local = digest.due_at.astimezone(ZoneInfo(zone))
     assert local.weekday() in {0, 1}
-    assert start == end or not is_quiet(found.due_at, zone, sig)
-    assert now < found.not_after
-    assert found.due_at - now < timedelta(days=8)
-    assert found.key == reminders.digest_key(2, OWNER, local.date())
+    assert start == end or not is_quiet(digest.due_at, zone, sig)
+    assert now < digest.not_after
+    assert digest.due_at - now < timedelta(days=8)
+    assert digest.key == reminders.digest_key(2, OWNER, local.date())
 
 
 @given(
@@ -207,19 +203,19 @@ def test_the_summary_comes_on_monday_or_tuesday_and_never_at_night(
         max_size=30,
     ),
 )
-def test_there_is_one_summary_a_week_whatever_happens(start, ticks):
-    """Ticks at any time, from any zone, with the bot at work or not."""
+def test_at_most_one_digest_per_week(start, ticks):
+    """Ticks occur at any time and in any zone, and the bot may be down."""
     now, sent = start, {}
     for minutes, zone, is_running in ticks:
         now += timedelta(minutes=minutes)
-        found = reminders.digest(an_owner(zone), Sig(id=2), now)
-        # The key is unique in the outbox: what was sent is not sent again.
-        if is_running and found.due_at <= now:
-            sent.setdefault(found.key, now.astimezone(ZoneInfo(zone)))
+        digest = reminders.digest(make_owner(zone), Sig(id=2), now)
+        # Outbox keys are unique, so a digest is never sent twice.
+        if is_running and digest.due_at <= now:
+            sent.setdefault(digest.key, now.astimezone(ZoneInfo(zone)))
 
-    weeks = [each.isocalendar()[:2] for each in sent.values()]
+    weeks = [moment.isocalendar()[:2] for moment in sent.values()]
     assert len(weeks) == len(set(weeks))
-    assert all(each.weekday() in {0, 1} for each in sent.values())
+    assert all(moment.weekday() in {0, 1} for moment in sent.values())
 
 
 @pytest.mark.parametrize(
@@ -230,60 +226,61 @@ def test_there_is_one_summary_a_week_whatever_happens(start, ticks):
         ("2026-11-23 19:59", "2026-11-23 09:00"),
         ("2026-11-23 20:00", "2026-11-24 09:00"),  # too late on Monday
         ("2026-11-24 19:59", "2026-11-24 09:00"),
-        ("2026-11-24 20:00", "2026-11-30 09:00"),  # of no use any more
+        ("2026-11-24 20:00", "2026-11-30 09:00"),  # expired
         ("2026-03-29 12:00", "2026-03-30 09:00"),  # the day the clocks change
         ("2026-12-29 20:00", "2027-01-04 09:00"),
     ],
 )
-def test_after_an_outage_the_summary_comes_until_tuesday_evening(now, due):
-    here = ZoneInfo("Europe/Brussels")
-    moment = datetime.fromisoformat(now).replace(tzinfo=here)
+def test_late_digest_is_sent_until_tuesday_evening(now, due):
+    tz = ZoneInfo("Europe/Brussels")
+    moment = datetime.fromisoformat(now).replace(tzinfo=tz)
 
-    found = reminders.digest(an_owner(), Sig(), moment)
+    digest = reminders.digest(make_owner(), Sig(), moment)
 
-    assert f"{found.due_at.astimezone(here):%F %R}" == due
+    assert f"{digest.due_at.astimezone(tz):%F %R}" == due
 
 
 @pytest.mark.parametrize(
     ("until", "is_paused"),
     [(None, True), (date(2026, 11, 24), True), (date(2026, 11, 23), False)],
 )
-def test_a_pause_ends_on_its_day(until, is_paused):
+def test_digest_pause_ends_on_its_end_date(until, is_paused):
     monday = datetime(2026, 11, 23, 8, tzinfo=UTC)
 
-    found = reminders.is_paused({OWNER: until}, an_owner(), Sig(), monday)
+    actual = reminders.is_paused({OWNER: until}, make_owner(), Sig(), monday)
 
-    assert found is is_paused
-    assert not reminders.is_paused({}, an_owner(), Sig(), monday)
+    assert actual is is_paused
+    assert not reminders.is_paused({}, make_owner(), Sig(), monday)
 
 
-def test_the_first_ten_are_shown_late_ones_first_and_the_others_counted():
+def test_digest_shows_ten_earliest_actions_and_counts_rest():
     tasks = [
-        a_task(number=each, due_on=DUE + timedelta(days=each % 20))
-        for each in range(200)
+        make_task(number=n, due_on=DUE + timedelta(days=n % 20)) for n in range(200)
     ]
 
-    shown, more = reminders.digest_actions(tasks, DUE)
+    visible, more = reminders.digest_actions(tasks, DUE)
 
     assert more == 190
-    assert [each.number for each in shown] == list(range(0, 200, 20))
+    assert [task.number for task in visible] == list(range(0, 200, 20))
 
 
-def test_what_sleeps_is_blocked_or_far_off_is_not_shown():
-    far = a_task(number=1, due_on=DUE + reminders.DIGEST_HORIZON + timedelta(days=1))
-    blocked = a_task(number=2, status=ActionStatus.BLOCKED)
-    asleep = a_task(number=3, snoozed_until=DUE + timedelta(days=1))
-    dateless = a_task(number=4, due_on=None)
-    late = a_task(number=5, due_on=DUE - timedelta(days=100))
+def test_digest_omits_snoozed_blocked_and_distant_actions():
+    far = make_task(number=1, due_on=DUE + reminders.DIGEST_HORIZON + timedelta(days=1))
+    blocked = make_task(number=2, status=ActionStatus.BLOCKED)
+    snoozed = make_task(number=3, snoozed_until=DUE + timedelta(days=1))
+    dateless = make_task(number=4, due_on=None)
+    late = make_task(number=5, due_on=DUE - timedelta(days=100))
 
-    shown, more = reminders.digest_actions([far, blocked, asleep, dateless, late], DUE)
+    visible, more = reminders.digest_actions(
+        [far, blocked, snoozed, dateless, late], DUE
+    )
 
-    assert [each.number for each in shown] == [5, 4]
+    assert [task.number for task in visible] == [5, 4]
     assert more == 1
     assert reminders.digest_actions([far], DUE) == ((), 1)
 
 
-def test_sections_that_nobody_wrote_are_named_when_their_day_is_near():
+def test_digest_lists_unwritten_sections_due_soon():
     def section(key, due_on, **changes):
         values = {"title": key, "position": 1, "mode": SectionMode.HANDWRITTEN}
         return Section(key=key, due_on=due_on, **(values | changes))
@@ -296,15 +293,15 @@ def test_sections_that_nobody_wrote_are_named_when_their_day_is_near():
         section("generated", DUE, mode=SectionMode.GENERATED),
     ]
 
-    found = digests.unwritten([dateless, *others, soon], DUE)
+    sections = digests.unwritten([dateless, *others, soon], DUE)
 
-    assert found == (soon, dateless)
+    assert sections == (soon, dateless)
 
 
 @pytest.mark.parametrize(
     ("step", "day"), [(ReminderStep.SOON, 30), (ReminderStep.TODAY, 3)]
 )
-def test_the_key_says_which_reminder_it_is(step, day):
-    found = [each.key for each in reminders.reminders(a_task(), an_owner(), Sig())]
+def test_key_contains_step_and_day(step, day):
+    keys = [due.key for due in reminders.reminders(make_task(), make_owner(), Sig())]
 
-    assert any(f":{step}:" in key and f"-{day:02}:" in key for key in found)
+    assert any(f":{step}:" in key and f"-{day:02}:" in key for key in keys)

@@ -17,7 +17,7 @@ from bot.domain.common.errors import (
 )
 
 TODAY = date(2026, 11, 21)
-# Event, where it may be said, what follows: written out once more, by hand.
+# Source and target statuses per event, stated independently of the rules.
 EXPECTED = {
     "start": ("open", "in_progress"),
     "done": ("open in_progress blocked", "done"),
@@ -28,7 +28,7 @@ EXPECTED = {
 }
 
 
-def an_action(**changes):
+def make_action(**changes):
     """Return an open action item that is due in ten days."""
     values = {
         "number": 13,
@@ -39,11 +39,11 @@ def an_action(**changes):
     return ActionItem(**(values | changes))
 
 
-def in_state(status):
-    """Return an action item as it stands in a state."""
+def with_status(status):
+    """Return an action item with this status."""
     is_done = status is ActionStatus.DONE
     has_reason = status in {ActionStatus.BLOCKED, ActionStatus.CANCELLED}
-    return an_action(
+    return make_action(
         status=status,
         done_on=TODAY if is_done else None,
         done_by=1 if is_done else None,
@@ -53,9 +53,9 @@ def in_state(status):
 
 @pytest.mark.parametrize("event", list(ActionEvent))
 @pytest.mark.parametrize("status", list(ActionStatus))
-def test_every_pair_of_state_and_event(status, event):
+def test_transition_table(status, event):
     sources, target = EXPECTED[event.value]
-    before = in_state(status)
+    before = with_status(status)
 
     if status.value in sources.split():
         assert event in action_rules.allowed_events(before)
@@ -75,16 +75,16 @@ def test_every_pair_of_state_and_event(status, event):
 
 
 @pytest.mark.parametrize("event", [ActionEvent.BLOCK, ActionEvent.CANCEL])
-def test_a_reason_is_asked_for(event):
+def test_block_and_cancel_require_reason(event):
     with pytest.raises(InvalidInputError) as caught:
-        action_rules.apply_event(an_action(), event, today=TODAY, words=" \n ")
+        action_rules.apply_event(make_action(), event, today=TODAY, words=" \n ")
 
     assert caught.value.fields == {"reason": "Please give a short reason."}
 
 
-def test_what_is_done_says_since_when_by_whom_and_what_shows_it():
+def test_done_records_date_person_and_evidence():
     done = action_rules.apply_event(
-        an_action(snoozed_until=TODAY + timedelta(days=2)),
+        make_action(snoozed_until=TODAY + timedelta(days=2)),
         ActionEvent.DONE,
         today=TODAY,
         by=7,
@@ -94,13 +94,13 @@ def test_what_is_done_says_since_when_by_whom_and_what_shows_it():
     assert (done.done_on, done.done_by) == (TODAY, 7)
     assert done.evidence == "https://example.org/list"
     assert done.snoozed_until is None
-    opened = action_rules.apply_event(done, ActionEvent.REOPEN, today=TODAY, by=7)
-    assert (opened.done_on, opened.done_by) == (None, None)
-    assert opened.evidence == done.evidence
+    reopened = action_rules.apply_event(done, ActionEvent.REOPEN, today=TODAY, by=7)
+    assert (reopened.done_on, reopened.done_by) == (None, None)
+    assert reopened.evidence == done.evidence
 
 
-def test_a_snooze_ends_by_the_due_date():
-    action = an_action()
+def test_snooze_cannot_outlast_due_date():
+    action = make_action()
 
     snoozed = action_rules.snoozed(action, action.due_on, today=TODAY)
     with pytest.raises(InvalidInputError) as caught:
@@ -111,8 +111,8 @@ def test_a_snooze_ends_by_the_due_date():
     assert "/action due A-13" in caught.value.fields["until"]
 
 
-def test_what_is_overdue_waits_only_with_another_due_date():
-    late = an_action(due_on=TODAY - timedelta(days=1))
+def test_snoozing_overdue_action_requires_moving_due_date():
+    late = make_action(due_on=TODAY - timedelta(days=1))
     until = TODAY + timedelta(days=3)
 
     with pytest.raises(InvalidInputError, match="was due on 20 November 2026"):
@@ -123,15 +123,15 @@ def test_what_is_overdue_waits_only_with_another_due_date():
 
 
 @pytest.mark.parametrize("days", [0, -1, 400])
-def test_a_snooze_is_for_a_day_to_come(days):
+def test_snooze_date_must_be_within_next_year(days):
     with pytest.raises(InvalidInputError):
         action_rules.snoozed(
-            an_action(due_on=None), TODAY + timedelta(days), today=TODAY
+            make_action(due_on=None), TODAY + timedelta(days), today=TODAY
         )
 
 
-def test_a_due_date_that_comes_before_the_snooze_ends_it():
-    action = an_action(snoozed_until=TODAY + timedelta(days=8))
+def test_earlier_due_date_clears_snooze():
+    action = make_action(snoozed_until=TODAY + timedelta(days=8))
 
     moved = action_rules.due(action, TODAY + timedelta(days=5), today=TODAY)
 
@@ -140,17 +140,17 @@ def test_a_due_date_that_comes_before_the_snooze_ends_it():
         action_rules.due(action, TODAY - timedelta(days=1), today=TODAY)
 
 
-def test_the_new_owner_does_not_help_as_well():
-    action = an_action(co_owners=("cl-dk", "chair"))
+def test_new_owner_is_removed_from_co_owners():
+    action = make_action(co_owners=("cl-dk", "chair"))
 
-    given_away = action_rules.assigned(action, "cl-dk")
+    reassigned = action_rules.assigned(action, "cl-dk")
 
-    assert (given_away.owner, given_away.co_owners) == ("cl-dk", ("chair",))
+    assert (reassigned.owner, reassigned.co_owners) == ("cl-dk", ("chair",))
 
 
-def test_nothing_is_put_off_or_given_away_that_is_finished():
+def test_finished_action_cannot_be_snoozed_moved_or_assigned():
     for status in sorted(FINISHED):
-        finished = in_state(status)
+        finished = with_status(status)
         with pytest.raises(InvalidTransitionError):
             action_rules.snoozed(finished, TODAY + timedelta(days=1), today=TODAY)
         with pytest.raises(InvalidTransitionError):
@@ -168,8 +168,8 @@ STEPS = st.one_of(
 )
 
 
-def taken(action, step, today):
-    """Return an action item after a step, whatever it is."""
+def apply_step(action, step, today):
+    """Apply one generated step to an action item."""
     match step:
         case ("snooze", until, moves):
             return action_rules.snoozed(action, until, today=today, moves_due=moves)
@@ -177,20 +177,20 @@ def taken(action, step, today):
             return action_rules.due(action, day, today=today)
         case ("assign", owner):
             return action_rules.assigned(action, owner)
-        case (event, words):
+        case (event, text):
             return action_rules.apply_event(
-                action, event, today=today, by=7, words=words
+                action, event, today=today, by=7, words=text
             )
 
 
 @given(st.lists(STEPS, max_size=12), st.booleans())
-def test_whatever_is_said_in_whatever_order_the_invariants_hold(steps, dated):
-    action = an_action(co_owners=("cl-dk",), due_on=TODAY if dated else None)
+def test_invariants_hold_after_any_steps(steps, dated):
+    action = make_action(co_owners=("cl-dk",), due_on=TODAY if dated else None)
 
     for step in steps:
         before = action
         try:
-            action = taken(action, step, TODAY)
+            action = apply_step(action, step, TODAY)
         except ConvenorError:
             assert action == before
         is_done = action.status is ActionStatus.DONE
@@ -208,8 +208,8 @@ def test_whatever_is_said_in_whatever_order_the_invariants_hold(steps, dated):
 
 
 @given(st.sampled_from(list(ActionStatus)), st.sampled_from(list(ActionEvent)))
-def test_saying_it_twice_is_saying_it_once(status, event):
-    before = in_state(status)
+def test_events_are_idempotent(status, event):
+    before = with_status(status)
     try:
         once = action_rules.apply_event(
             before, event, today=TODAY, by=7, words="Because"

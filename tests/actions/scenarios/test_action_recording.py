@@ -8,8 +8,8 @@ from storage.tables import ActionItemRow
 from support.scenarios_forms import fill, seen, typed_in
 from support.scenarios_meetings import CHANNEL, in_channel, posted, say, seated
 
-ASKED = "Is this right?"
-# Everybody writes years here that are to come.
+PROMPT = "Is this right?"
+# The dates typed in these tests must be in the future.
 pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 
 
@@ -18,92 +18,92 @@ def people(slack, convenor):
     return seated(slack, convenor)
 
 
-def stored(convenor):
+def action_rows(convenor):
     with convenor.deps.db.read() as session:
         return session.exec(select(ActionItemRow)).all()
 
 
 def preview(slack, person, line):
-    return say(slack, person, "/action", line, ASKED)
+    return say(slack, person, "/action", line, PROMPT)
 
 
 def labels(message):
-    return [each["text"]["text"] for each in message.blocks[-1]["elements"]]
+    return [button["text"]["text"] for button in message.blocks[-1]["elements"]]
 
 
-def in_form(slack, person):
+def wait_for_modal(slack, person):
     slack.wait_until(lambda: person.view is not None)
     return person.view
 
 
-def test_what_was_understood_is_saved_once(slack, convenor, people):
+def test_previewed_action_is_saved_or_discarded(slack, convenor, people):
     member = people[0]
-    shown = preview(slack, member, "@other and @member send it by 3 December 2027")
-    assert stored(convenor) == []
+    message = preview(slack, member, "@other and @member send it by 3 December 2027")
+    assert action_rows(convenor) == []
     for words in ("<@UOTHER>, with <@UMEMBER>", "Friday 3 December 2027"):
-        assert words in shown.text
-    assert labels(shown) == ["Save", "Edit", "Discard"]
+        assert words in message.text
+    assert labels(message) == ["Save", "Edit", "Discard"]
 
-    member.press(shown, "Save")
+    member.press(message, "Save")
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
 
     assert "Friday 3 December 2027" in posted(slack, member, "*A-1* send it").text
-    again = preview(slack, member, "start the survey by 3 December 2027")
-    assert "*Action:* start the survey" in again.text
-    member.press(again, "Discard")
+    second = preview(slack, member, "start the survey by 3 December 2027")
+    assert "*Action:* start the survey" in second.text
+    member.press(second, "Discard")
     slack.wait_until(lambda: seen(member, CHANNEL, "Nothing was saved"))
-    assert len(stored(convenor)) == 1
+    assert len(action_rows(convenor)) == 1
     assert slack.complaints == []
 
 
-def test_a_date_that_reads_two_ways_is_a_choice(slack, convenor, people):
+def test_ambiguous_date_offers_one_button_per_reading(slack, convenor, people):
     member = people[0]
-    shown = preview(slack, member, "send the figures by 03/04/2027")
-    assert labels(shown) == [
+    message = preview(slack, member, "send the figures by 03/04/2027")
+    assert labels(message) == [
         "Save, due Thursday 4 March 2027",
         "Save, due Saturday 3 April 2027",
         "Save, no due date",
         "Edit",
         "Discard",
     ]
-    member.press(shown, "Edit")
-    form = in_form(slack, member)
+    member.press(message, "Edit")
+    form = wait_for_modal(slack, member)
     assert typed_in(form, "title") == "send the figures by 03/04/2027"
     assert "read “by 03/04/2027” as a date" in str(form["blocks"][0])
     member.close_view()
 
-    member.press(shown, "Save, due Saturday 3 April 2027")
+    member.press(message, "Save, due Saturday 3 April 2027")
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
 
-    (action,) = stored(convenor)
+    (action,) = action_rows(convenor)
     assert (action.title, f"{action.due_on}") == ("send the figures", "2027-04-03")
 
 
-def test_an_owner_who_is_not_in_the_group_is_told(slack, convenor, people):
+def test_owner_outside_group_is_flagged(slack, convenor, people):
     member = people[0]
-    shown = preview(slack, member, "@newcomer send the list")
-    assert "<@UNEW> isn't in the group" in shown.text
-    assert labels(shown)[0] == "Save without an owner"
+    message = preview(slack, member, "@newcomer send the list")
+    assert "<@UNEW> isn't in the group" in message.text
+    assert labels(message)[0] == "Save without an owner"
 
-    member.press(shown, "Edit")
-    assert typed_in(in_form(slack, member), "title") == "send the list"
-    refused = member.submit()
-    assert "isn't in the group" in refused.errors["owner"]
+    member.press(message, "Edit")
+    assert typed_in(wait_for_modal(slack, member), "title") == "send the list"
+    response = member.submit()
+    assert "isn't in the group" in response.errors["owner"]
     fill(slack, member, {"owner": "UOTHER", "cluster": "ee"})
     assert "one owner" in member.submit().errors["cluster"]
     fill(slack, member, {"owner": None})
     assert member.submit().errors == {}
     slack.wait_until(lambda: in_channel(member, "Tallinn Health Cluster"))
 
-    member.press(shown, "Save without an owner")
+    member.press(message, "Save without an owner")
     slack.wait_until(lambda: seen(member, CHANNEL, "already been saved"))
-    assert len(stored(convenor)) == 1
+    assert len(action_rows(convenor)) == 1
 
 
-def test_a_line_without_text_opens_the_form(slack, convenor, people):
+def test_line_without_title_opens_form(slack, convenor, people):
     member = people[0]
     assert member.command("/action", "@other", channel=CHANNEL).ok
-    form = in_form(slack, member)
+    form = wait_for_modal(slack, member)
     assert "Please describe what needs to be done" in str(form["blocks"][0])
     fill(
         slack,
@@ -124,10 +124,10 @@ def test_a_line_without_text_opens_the_form(slack, convenor, people):
     assert "<@UOTHER>" in in_channel(member, "Book a room")[-1].text
 
 
-def test_what_is_too_long_for_a_title_is_kept(slack, convenor, people):
+def test_overlong_title_is_kept_as_detail(slack, convenor, people):
     member, long = people[0], "send the figures " * 20
     assert member.command("/action", f"@other {long}", channel=CHANNEL).ok
-    form = in_form(slack, member)
+    form = wait_for_modal(slack, member)
     assert typed_in(form, "detail") == long.strip()
     assert len(typed_in(form, "title")) <= 200
     member.close_view()

@@ -16,7 +16,7 @@ from support.reminder_group import act
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
-# A Wednesday at one in the afternoon, where the group is at home.
+# A Wednesday, 13:00 in the group's time zone.
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
 # Three days before that is a Saturday, so the reminder comes a day earlier.
@@ -34,118 +34,114 @@ def member(slack):
     return slack.person("UMEMBER")
 
 
-def the_group(convenor):
+def load_group(convenor):
     with convenor.deps.db.read() as session:
         return sigs.by_channel(session, TEAM, CHANNEL)
 
 
-def give(convenor, user_id, title, due_on=DUE):
-    """Give somebody something to do."""
-    db, sig = convenor.deps.db, the_group(convenor)
+def add_action(convenor, user_id, title, due_on=DUE):
+    """Store an action item owned by this user."""
+    db, sig = convenor.deps.db, load_group(convenor)
     with db.read() as session:
         person = members.find_person(session, TEAM, user_id)
         owner = directory(session, sig.id).people[person.id]
     return act(db, sig, owner, due_on, title=title, now=convenor.deps.clock())
 
 
-def at(convenor, clock, moment):
-    """Let the time be this, and do what is due."""
+def tick_at(convenor, clock, moment):
+    """Set the clock and run the jobs that are due."""
     clock.moment = moment
     tick(convenor)
 
 
-def live(convenor, clock, until):
-    """Let the days pass, as they do where the bot runs."""
+def run_until(convenor, clock, until):
+    """Advance the clock one day at a time."""
     while clock.moment < until:
-        at(convenor, clock, clock.moment + timedelta(hours=24))
+        tick_at(convenor, clock, clock.moment + timedelta(hours=24))
 
 
-def told(person, words):
-    return [each for each in person.direct_messages() if words in each.text]
+def dms(person, words):
+    return [m for m in person.direct_messages() if words in m.text]
 
 
 def blocks(person, words):
-    (message,) = told(person, words)
+    (message,) = dms(person, words)
     return str(message.blocks)
 
 
-def test_done_is_said_in_the_reminder_itself(slack, convenor, clock, member):
-    give(convenor, "UMEMBER", FIRST)
+def test_done_button_updates_reminder(slack, convenor, clock, member):
+    add_action(convenor, "UMEMBER", FIRST)
     tick(convenor)
 
-    at(convenor, clock, FRIDAY)
-    (reminder,) = told(member, "A reminder about your action")
+    tick_at(convenor, clock, FRIDAY)
+    (reminder,) = dms(member, "A reminder about your action")
     member.press(reminder, "Done")
 
-    slack.wait_until(lambda: told(member, "Done. Thank you!"))
+    slack.wait_until(lambda: dms(member, "Done. Thank you!"))
     assert FIRST in blocks(member, "Done. Thank you!")
     assert "action_done" not in blocks(member, "Done. Thank you!")
-    live(convenor, clock, START + timedelta(days=14))
-    assert told(member, "A reminder about your action") == []
-    assert told(member, "This week") == []
+    run_until(convenor, clock, START + timedelta(days=14))
+    assert dms(member, "A reminder about your action") == []
+    assert dms(member, "This week") == []
     assert slack.complaints == []
 
 
-def test_whoever_presses_done_again_hears_that_it_is_done(
-    slack, convenor, clock, member
-):
-    give(convenor, "UMEMBER", FIRST)
+def test_repeated_done_reports_already_done(slack, convenor, clock, member):
+    add_action(convenor, "UMEMBER", FIRST)
     tick(convenor)
-    at(convenor, clock, FRIDAY)
-    (reminder,) = told(member, "A reminder about your action")
+    tick_at(convenor, clock, FRIDAY)
+    (reminder,) = dms(member, "A reminder about your action")
     member.press(reminder, "Done")
-    slack.wait_until(lambda: told(member, "Done. Thank you!"))
+    slack.wait_until(lambda: dms(member, "Done. Thank you!"))
 
     member.press(reminder, "Done")
 
-    slack.wait_until(lambda: told(member, "has already been marked as done"))
+    slack.wait_until(lambda: dms(member, "has already been marked as done"))
     assert slack.complaints == []
 
 
-def test_the_summary_stays_and_loses_what_is_done(slack, convenor, clock, member):
-    give(convenor, "UMEMBER", FIRST)
-    give(convenor, "UMEMBER", SECOND)
+def test_done_action_is_removed_from_digest(slack, convenor, clock, member):
+    add_action(convenor, "UMEMBER", FIRST)
+    add_action(convenor, "UMEMBER", SECOND)
     tick(convenor)
-    live(convenor, clock, START + timedelta(days=5))
-    (summary,) = told(member, "This week")
+    run_until(convenor, clock, START + timedelta(days=5))
+    (digest,) = dms(member, "This week")
     block = next(
-        each["block_id"]
-        for before, each in zip(summary.blocks, summary.blocks[1:], strict=False)
+        m["block_id"]
+        for before, m in zip(digest.blocks, digest.blocks[1:], strict=False)
         if FIRST in str(before)
     )
 
-    member.press(summary, "Done", block_id=block)
+    member.press(digest, "Done", block_id=block)
 
     slack.wait_until(lambda: FIRST not in blocks(member, "This week"))
     assert SECOND in blocks(member, "This week")
     assert slack.complaints == []
 
 
-def test_the_summary_is_stopped_and_wanted_again(slack, convenor, clock, member):
-    give(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
+def test_digest_can_be_turned_off_and_on(slack, convenor, clock, member):
+    add_action(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
     tick(convenor)
-    live(convenor, clock, START + timedelta(days=5))
-    (summary,) = told(member, "This week")
+    run_until(convenor, clock, START + timedelta(days=5))
+    (digest,) = dms(member, "This week")
 
-    member.press(summary, "Turn off digest")
-    slack.wait_until(lambda: told(member, "Your weekly digest for"))
-    live(convenor, clock, START + timedelta(days=12))
-    assert len(told(member, "This week")) == 1
+    member.press(digest, "Turn off digest")
+    slack.wait_until(lambda: dms(member, "Your weekly digest for"))
+    run_until(convenor, clock, START + timedelta(days=12))
+    assert len(dms(member, "This week")) == 1
 
     assert member.command("/action", "reminders", channel=CHANNEL).ok
-    slack.wait_until(lambda: said_in_channel(member, "Your weekly digest for"))
-    (answer,) = said_in_channel(member, "Your weekly digest for")
+    slack.wait_until(lambda: channel_messages(member, "Your weekly digest for"))
+    (answer,) = channel_messages(member, "Your weekly digest for")
     member.press(answer, "Turn on digest")
-    slack.wait_until(lambda: said_in_channel(member, "on Monday mornings"))
-    live(convenor, clock, START + timedelta(days=20))
-    assert len(told(member, "This week")) == 2
+    slack.wait_until(lambda: channel_messages(member, "on Monday mornings"))
+    run_until(convenor, clock, START + timedelta(days=20))
+    assert len(dms(member, "This week")) == 2
     assert slack.complaints == []
 
 
-def test_the_channel_reads_what_is_open_the_day_before_the_meeting(
-    slack, convenor, clock, member
-):
-    give(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
+def test_meeting_reminder_lists_open_actions(slack, convenor, clock, member):
+    add_action(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
     meeting_day = datetime(2026, 11, 26, 14)  # noqa: DTZ001 - wall time
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -154,7 +150,7 @@ def test_the_channel_reads_what_is_open_the_day_before_the_meeting(
             UnitOfWork(session=session, sig=sig, now=clock()), meeting
         )
 
-    live(convenor, clock, START + timedelta(days=8))
+    run_until(convenor, clock, START + timedelta(days=8))
 
     (reminder,) = [m for m in member.messages(CHANNEL) if "*Reminder:*" in m.text]
     assert "*Open actions:* 1 (1 overdue)." in reminder.text
@@ -163,5 +159,5 @@ def test_the_channel_reads_what_is_open_the_day_before_the_meeting(
     assert slack.complaints == []
 
 
-def said_in_channel(person, words):
-    return [each for each in person.messages(CHANNEL) if words in each.text]
+def channel_messages(person, words):
+    return [m for m in person.messages(CHANNEL) if words in m.text]

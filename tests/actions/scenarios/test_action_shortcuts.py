@@ -22,33 +22,33 @@ def people(slack, convenor):
     return seated(slack, convenor)
 
 
-def stored(convenor):
+def action_rows(convenor):
     with convenor.deps.db.read() as session:
         return session.exec(select(ActionItemRow)).all()
 
 
-def choose(slack, person, message, words):
-    """Choose the shortcut and wait until the modal says something."""
+def run_shortcut(slack, person, message, words):
+    """Run the shortcut and wait until the modal contains ``words``."""
     assert person.message_shortcut("save_as_action", message.channel, message.ts).ok
     slack.wait_until(lambda: words in str(person.view))
     return person.view
 
 
-def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
+def test_message_is_saved_once_across_users(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, TEXT)
 
-    view = choose(slack, member, message, "'text': 'Action'")
+    view = run_shortcut(slack, member, message, "'text': 'Action'")
     assert typed_in(view, "title") == "send the figures to Riga"
     assert "The ministry waits" in typed_in(view, "detail")
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
-    again = choose(slack, other, message, "already been saved as *A-1*")
+    slack.wait_until(lambda: action_rows(convenor))
+    second = run_shortcut(slack, other, message, "already been saved as *A-1*")
 
-    (row,) = stored(convenor)
+    (row,) = action_rows(convenor)
     assert row.permalink.endswith(f"/archives/CSIG/p{message.ts.replace('.', '')}")
     assert row.owner_person_id == row.said_by_id
-    assert "send the figures to Riga" in str(again)
+    assert "send the figures to Riga" in str(second)
     other.close_view()
     card = say(slack, member, "/action", "show A-1", "send the figures")
     assert "this message> from <@UOTHER>" in str(card.blocks)
@@ -56,99 +56,93 @@ def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
 
 
 @pytest.mark.time_machine("2026-11-25T12:00+00:00")  # a Wednesday
-def test_what_a_message_says_of_a_due_date_stands_in_the_form(slack, convenor, people):
+def test_due_date_in_message_prefills_form(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
-    view = choose(slack, member, message, "” as the due date")
+    view = run_shortcut(slack, member, message, "” as the due date")
     assert typed_in(view, "title") == "Please send the figures"
     assert "2026-11-27" in str(view["blocks"])
     assert typed_in(view, "detail") == "Please send the figures by Friday"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
-    (row,) = stored(convenor)
+    (row,) = action_rows(convenor)
     assert (row.title, row.due_on) == ("Please send the figures", date(2026, 11, 27))
     assert row.detail == "Please send the figures by Friday"
     assert slack.complaints == []
 
 
 @pytest.mark.time_machine("2026-12-18T20:00+00:00")  # a Friday
-def test_todays_own_name_may_mean_either_day_and_is_asked_about(
-    slack, convenor, people
-):
+def test_todays_weekday_name_is_ambiguous(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
-    view = choose(slack, member, message, "select it below")
+    view = run_shortcut(slack, member, message, "select it below")
     assert typed_in(view, "title") == "Please send the figures by Friday"
     fill(slack, member, {"due_on": "2026-12-25", "title": "Please send the figures"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
-    (row,) = stored(convenor)
+    (row,) = action_rows(convenor)
     assert (row.title, row.due_on) == ("Please send the figures", date(2026, 12, 25))
     assert slack.complaints == []
 
 
-def test_a_date_that_reads_two_ways_is_asked_about_and_not_guessed(
-    slack, convenor, people
-):
+def test_ambiguous_date_is_not_prefilled(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, "Ask @member for the list by 03/04")
 
-    view = choose(slack, member, message, "select it below")
+    view = run_shortcut(slack, member, message, "select it below")
     assert typed_in(view, "title") == "Ask @member for the list by 03/04"
     assert "initial_date" not in str(view["blocks"])
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
-    (row,) = stored(convenor)
+    (row,) = action_rows(convenor)
     assert row.due_on is None
     assert row.owner_person_id is not None
 
 
-def test_a_message_of_a_channel_without_the_bot_keeps_its_text(slack, convenor, people):
+def test_message_from_channel_without_bot_has_no_permalink(slack, convenor, people):
     member = people[0]
     slack.workspace.add_channel(
         id="CSECRET", members=["UMEMBER"], private=True, bot_is_member=False
     )
     message = member.say("CSECRET", "Find a room")
 
-    choose(slack, member, message, "not in that channel")
+    run_shortcut(slack, member, message, "not in that channel")
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
-    assert [(row.title, row.permalink) for row in stored(convenor)] == [
+    assert [(row.title, row.permalink) for row in action_rows(convenor)] == [
         ("Find a room", "")
     ]
 
 
-def test_a_message_that_was_deleted_meanwhile_saves_nothing(slack, convenor, people):
+def test_deleted_message_saves_nothing(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, TEXT)
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
 
-    choose(slack, member, message, "message has been deleted")
+    run_shortcut(slack, member, message, "message has been deleted")
 
-    assert stored(convenor) == []
+    assert action_rows(convenor) == []
 
 
-def test_a_message_that_only_names_somebody_asks_what_is_to_be_done(
-    slack, convenor, people
-):
+def test_mention_only_message_asks_for_title(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, "@member")
 
-    view = choose(slack, member, message, "This message only mentions a person")
+    view = run_shortcut(slack, member, message, "This message only mentions a person")
 
     assert not typed_in(view, "title")
     fill(slack, member, {"title": "Book the room"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
 
-def test_whoever_is_in_two_groups_says_which_one(slack, convenor, people):
+def test_member_of_two_groups_selects_group(slack, convenor, people):
     member = people[0]
     with convenor.deps.db.begin() as session:
         added = sigs.add(session, Sig(name="Second group"))
@@ -157,13 +151,13 @@ def test_whoever_is_in_two_groups_says_which_one(slack, convenor, people):
     slack.workspace.add_channel(id="CTHIRD", members=["UMEMBER"])
     message = member.say("CTHIRD", "Find a room by 19 February 2031")
 
-    choose(slack, member, message, "Which group is it for?")
+    run_shortcut(slack, member, message, "Which group is it for?")
     fill(slack, member, {"group": "Second group"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: "'text': 'Action'" in str(member.view))
     assert typed_in(member.view, "detail") == "Find a room by 19 February 2031"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: stored(convenor))
+    slack.wait_until(lambda: action_rows(convenor))
 
-    assert [row.sig_id for row in stored(convenor)] == [added.id]
+    assert [row.sig_id for row in action_rows(convenor)] == [added.id]
     assert slack.complaints == []

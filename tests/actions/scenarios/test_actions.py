@@ -37,24 +37,24 @@ def people(slack, convenor):
     return seated(slack, convenor)
 
 
-def stored(convenor):
+def action_rows(convenor):
     with convenor.deps.db.read() as session:
         return session.exec(select(ActionItemRow)).all()
 
 
-def told(person, words):
-    return [each for each in person.direct_messages() if words in each.text]
+def dms(person, words):
+    return [m for m in person.direct_messages() if words in m.text]
 
 
-def act(slack, person, line):
-    """Record an action item by a line."""
-    shown = say(slack, person, "/action", line, "Is this right?")
+def create_action(slack, person, line):
+    """Create an action item with `/action` and save its preview."""
+    message = say(slack, person, "/action", line, "Is this right?")
     before = len(seen(person, CHANNEL, "Saved as"))
-    person.press(shown, "Save")
+    person.press(message, "Save")
     slack.wait_until(lambda: len(seen(person, CHANNEL, "Saved as")) > before)
 
 
-def test_from_the_meeting_to_the_next_meeting(slack, convenor, clock, people):
+def test_action_lifecycle_across_two_meetings(slack, convenor, clock, people):
     member, other, chair, meeting = people
     say(slack, chair, "/meeting", "start", "I've opened a thread in the channel")
     mark_present(convenor, meeting)
@@ -72,22 +72,22 @@ def test_from_the_meeting_to_the_next_meeting(slack, convenor, clock, people):
     posted(slack, member, "write the letter")
     say(slack, member, "/action", "link A-1 D-1", "A-1 is now linked to M-1, D-1")
     say(slack, chair, "/meeting", "end", "has ended")
-    the_reminder_takes_done(slack, convenor, clock, member)
-    the_chain_is_shown_from_either_end(slack, member)
-    the_next_meeting_hears_of_it(slack, convenor, clock, chair)
+    complete_from_reminder(slack, convenor, clock, member)
+    assert_links_shown(slack, member)
+    assert_reported_once(slack, convenor, clock, chair)
     assert slack.complaints == []
 
 
-def the_reminder_takes_done(slack, convenor, clock, member):
+def complete_from_reminder(slack, convenor, clock, member):
     convenor.tick()
     clock.moment = FRIDAY
     convenor.tick()
-    slack.wait_until(lambda: told(member, "write the letter"))
-    member.press(told(member, "write the letter")[-1], "Done")
-    slack.wait_until(lambda: stored(convenor)[0].done_on)
+    slack.wait_until(lambda: dms(member, "write the letter"))
+    member.press(dms(member, "write the letter")[-1], "Done")
+    slack.wait_until(lambda: action_rows(convenor)[0].done_on)
 
 
-def the_chain_is_shown_from_either_end(slack, member):
+def assert_links_shown(slack, member):
     card = say(slack, member, "/action", "show A-1", "A-1 (done")
     for words in ("From meeting *M-1*", "Decision *D-1*", "this message"):
         assert words in str(card.blocks)
@@ -98,7 +98,7 @@ def the_chain_is_shown_from_either_end(slack, member):
     assert "*D-1* We ask the ministry." in str(meeting.blocks)
 
 
-def the_next_meeting_hears_of_it(slack, convenor, clock, chair):
+def assert_reported_once(slack, convenor, clock, chair):
     clock.moment = START + timedelta(days=28)
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -116,9 +116,9 @@ def the_next_meeting_hears_of_it(slack, convenor, clock, chair):
     assert "write the letter" not in str(later.blocks)
 
 
-def test_every_step_by_word_and_by_button(slack, convenor, people):
+def test_status_changes_by_command_and_button(slack, convenor, people):
     member, other, chair, _ = people
-    act(slack, member, "@member write the letter by 3 December 2026")
+    create_action(slack, member, "@member write the letter by 3 December 2026")
 
     say(slack, member, "/action", "start A-1", "A-1 is now in progress")
     say(
@@ -128,7 +128,7 @@ def test_every_step_by_word_and_by_button(slack, convenor, people):
         "block A-1 No data yet",
         "A-1 has been marked as blocked",
     )
-    slack.wait_until(lambda: told(chair, "marked *A-1* as blocked: No data yet"))
+    slack.wait_until(lambda: dms(chair, "marked *A-1* as blocked: No data yet"))
     card = say(slack, member, "/action", "show A-1", "A-1 (blocked)")
     member.press(card, "Unblock")
     slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is open again"))
@@ -149,7 +149,7 @@ def test_every_step_by_word_and_by_button(slack, convenor, people):
     )
     say(slack, other, "/action", "done A-1", "A-1 is assigned to someone else")
     done = say(slack, chair, "/action", "done A-1 https://example.org/x", "is done.")
-    slack.wait_until(lambda: told(member, "marked *A-1* as done"))
+    slack.wait_until(lambda: dms(member, "marked *A-1* as done"))
     say(
         slack, member, "/action", "done A-1", "already been marked as done by <@UCHAIR>"
     )
@@ -158,16 +158,16 @@ def test_every_step_by_word_and_by_button(slack, convenor, people):
     say(slack, member, "/action", "cancel A-1 Not needed", "A-1 has been cancelled")
     say(slack, member, "/action", "reopen A-1", "A-1 is open again")
     say(slack, member, "/action", "assign A-1 @other", "is now assigned to <@UOTHER>")
-    slack.wait_until(lambda: told(other, "assigned *A-1* to you"))
+    slack.wait_until(lambda: dms(other, "assigned *A-1* to you"))
     say(slack, member, "/action", "mine", "Your actions: none")
-    shown = say(slack, other, "/action", "mine", "Your actions: 1")
-    assert "write the letter" in str(shown.blocks)
+    message = say(slack, other, "/action", "mine", "Your actions: 1")
+    assert "write the letter" in str(message.blocks)
     assert slack.complaints == []
 
 
-def test_forms_keep_what_was_typed_and_say_what_is_wrong(slack, convenor, people):
+def test_edit_modals_report_field_errors(slack, convenor, people):
     member = people[0]
-    act(slack, member, "@member write the letter by 3 December 2026")
+    create_action(slack, member, "@member write the letter by 3 December 2026")
     card = say(slack, member, "/action", "show A-1", "A-1 (open)")
 
     member.press(card, "Snooze")
@@ -193,13 +193,13 @@ def test_forms_keep_what_was_typed_and_say_what_is_wrong(slack, convenor, people
     assert slack.complaints == []
 
 
-def test_what_nobody_has_is_flagged_and_taken(slack, convenor, people):
+def test_unowned_action_is_flagged_and_can_be_taken(slack, convenor, people):
     member, other, *_ = people
-    act(slack, member, "write the letter")
-    listed = say(slack, other, "/action", "list", "Open actions: 1")
-    assert ":warning: needs an owner" in str(listed.blocks)
+    create_action(slack, member, "write the letter")
+    listing = say(slack, other, "/action", "list", "Open actions: 1")
+    assert ":warning: needs an owner" in str(listing.blocks)
 
-    other.press(listed, "View")
+    other.press(listing, "View")
     slack.wait_until(lambda: seen(other, CHANNEL, "A-1 (open)"))
     other.press(seen(other, CHANNEL, "A-1 (open)")[-1], "Assign to me")
 
@@ -207,7 +207,7 @@ def test_what_nobody_has_is_flagged_and_taken(slack, convenor, people):
     assert slack.complaints == []
 
 
-def test_two_hundred_actions_page_with_their_filter(slack, convenor, people):
+def test_long_list_is_paged_with_its_filter(slack, convenor, people):
     member = people[0]
     many(convenor, "UMEMBER", 200)
 
@@ -222,11 +222,11 @@ def test_two_hundred_actions_page_with_their_filter(slack, convenor, people):
     assert slack.complaints == []
 
 
-def test_the_files_come_in_private(slack, convenor, people):
+def test_export_is_sent_by_direct_message(slack, convenor, people):
     member = people[0]
-    act(slack, member, "@member =1+1 by 3 December 2026")
+    create_action(slack, member, "@member =1+1 by 3 December 2026")
 
     say(slack, member, "/action", "export", "files in a direct message")
-    slack.wait_until(lambda: told(member, "as CSV and JSON"))
+    slack.wait_until(lambda: dms(member, "as CSV and JSON"))
 
     assert slack.complaints == []

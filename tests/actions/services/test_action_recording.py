@@ -24,60 +24,62 @@ TOMORROW = NOW.date() + timedelta(days=1)
 
 
 @pytest.fixture
-def hall(database):
+def group(database):
     return a_hall(database)
 
 
-def understand(hall, typed, name="member"):
-    return hall.do(creation.interpret, name, typed=typed)
+def interpret(group, text, name="member"):
+    return group.do(creation.interpret, name, typed=text)
 
 
-def record(hall, name="member", *, source="1", **changes):
+def record(group, name="member", *, source="1", **changes):
     draft = ActionDraft(**({"title": "Send the list"} | changes))
-    return hall.do(actions.record, name, draft=draft, source=source)
+    return group.do(actions.record, name, draft=draft, source=source)
 
 
-def stored(hall):
-    with hall.database.read() as session:
-        return action_rows.all_actions(session, hall.sig.id)
+def all_actions(group):
+    with group.database.read() as session:
+        return action_rows.all_actions(session, group.sig.id)
 
 
-def told(hall, key):
-    with hall.database.read() as session:
+def outbox_message(group, key):
+    with group.database.read() as session:
         return outbox.by_key(session, key)
 
 
-def test_a_line_becomes_an_action_of_the_meeting_that_runs(hall):
-    hall.start()
-    proposal = understand(
-        hall, "<@UOTHER|other> and <@UEDITOR> send   the list by 19 February 2027"
+def test_action_is_linked_to_running_meeting(group):
+    group.start()
+    proposal = interpret(
+        group, "<@UOTHER|other> and <@UEDITOR> send   the list by 19 February 2027"
     )
 
-    made = hall.do(actions.record, "member", draft=proposal.draft, source="1")
+    saved = group.do(actions.record, "member", draft=proposal.draft, source="1")
 
-    (done,) = hall.record().actions
+    (done,) = group.record().actions
     assert done.action.title == "send the list"
     assert done.action.due_on == date(2027, 2, 19)
-    assert made.shown.owner_user_id == "UOTHER"
-    assert done.action.meeting == hall.number
-    head = told(hall, f"action:{made.shown.action_id}:recorded").thread_key
-    assert head == f"meeting:{hall.record().meeting.id}:started"
+    assert saved.shown.owner_user_id == "UOTHER"
+    assert done.action.meeting == group.number
+    thread_key = outbox_message(
+        group, f"action:{saved.shown.action_id}:recorded"
+    ).thread_key
+    assert thread_key == f"meeting:{group.record().meeting.id}:started"
 
 
-def test_the_same_act_twice_is_the_same_action(hall):
-    first = record(hall)
+def test_record_is_idempotent_on_source(group):
+    first = record(group)
 
-    again = record(hall, title="Something else")
+    repeat = record(group, title="Something else")
 
-    assert (first.is_new, again.is_new) == (True, False)
-    assert again.shown.action == first.shown.action
-    assert len(stored(hall)) == 1
+    assert (first.is_new, repeat.is_new) == (True, False)
+    assert repeat.shown.action == first.shown.action
+    assert len(all_actions(group)) == 1
 
 
-def test_everything_of_a_draft_is_kept(hall):
-    hall.start()
+def test_all_draft_fields_are_stored(group):
+    group.start()
     record(
-        hall,
+        group,
         detail="With the new figures.",
         cluster="ee",
         co_owners=("UOTHER", "UEDITOR", "UOTHER"),
@@ -85,7 +87,7 @@ def test_everything_of_a_draft_is_kept(hall):
         permalink="https://example.slack.com/archives/C1/p1",
     )
 
-    (action,) = stored(hall)
+    (action,) = all_actions(group)
 
     assert action.detail == "With the new figures."
     assert action.owner == "ee"
@@ -93,11 +95,11 @@ def test_everything_of_a_draft_is_kept(hall):
     assert action.due_on == TOMORROW
     assert action.permalink.endswith("p1")
     assert action.meeting is None
-    assert action.recorded_by == hall.people["member"].person.id
+    assert action.recorded_by == group.people["member"].person.id
 
 
 @pytest.mark.parametrize(
-    ("changes", "field", "said"),
+    ("changes", "field", "message"),
     [
         ({"title": " "}, "title", "Please describe the action"),
         ({"title": "x" * 201}, "title", "the limit is 200"),
@@ -115,97 +117,97 @@ def test_everything_of_a_draft_is_kept(hall):
         ({"meeting": 99}, "meeting", "no meeting"),
     ],
 )
-def test_what_makes_no_sense_is_refused_beside_its_field(hall, changes, field, said):
-    with pytest.raises(InvalidInputError, match=said) as error:
-        record(hall, **changes)
+def test_invalid_draft_reports_field_error(group, changes, field, message):
+    with pytest.raises(InvalidInputError, match=message) as error:
+        record(group, **changes)
 
     assert list(error.value.fields) == [field]
-    assert stored(hall) == ()
+    assert all_actions(group) == ()
 
 
-def leave(hall, name):
-    """Let somebody's account be deactivated."""
-    with hall.database.begin() as session:
-        person = hall.people[name].person
+def deactivate(group, name):
+    """Deactivate a member's account."""
+    with group.database.begin() as session:
+        person = group.people[name].person
         members.save_person(session, replace(person, state=PersonState.LEFT))
 
 
-def test_whoever_has_left_gets_nothing(hall):
-    leave(hall, "other")
+def test_deactivated_member_cannot_be_owner(group):
+    deactivate(group, "other")
 
-    proposal = understand(hall, "<@UOTHER> send it")
+    proposal = interpret(group, "<@UOTHER> send it")
 
     assert proposal.concerns == {"UOTHER": AssigneeWarning.GONE}
     with pytest.raises(InvalidInputError, match="deactivated"):
-        record(hall, owner="UOTHER")
+        record(group, owner="UOTHER")
 
 
-def test_a_stranger_is_told_before_anything_is_stored(hall):
-    proposal = understand(hall, "<@UNOBODY> and <@UOTHER> send it")
+def test_non_member_is_flagged_in_proposal(group):
+    proposal = interpret(group, "<@UNOBODY> and <@UOTHER> send it")
 
     assert proposal.concerns == {"UNOBODY": AssigneeWarning.NOT_HERE}
 
 
-def test_whoever_answers_for_an_external_is_told_once(hall):
-    invite_by(hall, "other")
-    proposal = understand(hall, "<@UGUEST> send it")
+def test_sponsor_of_guest_owner_is_notified_once(group):
+    set_sponsor(group, "other")
+    proposal = interpret(group, "<@UGUEST> send it")
     assert proposal.concerns == {"UGUEST": AssigneeWarning.EXTERNAL}
 
-    first = record(hall, owner="UGUEST")
-    record(hall, owner="UGUEST")
+    first = record(group, owner="UGUEST")
+    record(group, owner="UGUEST")
 
     assert first.told == 1
     key = f"action:{first.shown.action_id}:sponsored:v1:UOTHER"
-    assert told(hall, key).recipient == "UOTHER"
+    assert outbox_message(group, key).recipient == "UOTHER"
 
 
-def invite_by(hall, name):
-    """Let the guest be one of the cluster of somebody."""
-    with hall.database.begin() as session:
+def set_sponsor(group, name):
+    """Make this member's cluster the guest's sponsor."""
+    with group.database.begin() as session:
         guest = members.any_membership(
-            session, hall.sig.id, hall.people["guest"].person.id
+            session, group.sig.id, group.people["guest"].person.id
         )
-        cluster = hall.people[name].actor.cluster_id
+        cluster = group.people[name].actor.cluster_id
         members.set_membership(session, replace(guest, sponsor_cluster_id=cluster))
 
 
-def test_a_date_is_read_on_the_day_of_whoever_writes(hall):
+def test_dates_use_callers_zone(group):
     """It is Thursday in Kiritimati while it is still Wednesday elsewhere."""
-    hall.moment = datetime(2027, 2, 10, 11, tzinfo=UTC)
-    at(hall, "member", "Pacific/Kiritimati")
-    at(hall, "other", "Pacific/Pago_Pago")
+    group.moment = datetime(2027, 2, 10, 11, tzinfo=UTC)
+    set_zone(group, "member", "Pacific/Kiritimati")
+    set_zone(group, "other", "Pacific/Pago_Pago")
 
-    east = understand(hall, "send it tomorrow", "member")
-    west = understand(hall, "send it tomorrow", "other")
+    east = interpret(group, "send it tomorrow", "member")
+    west = interpret(group, "send it tomorrow", "other")
 
     assert (east.draft.due_on, west.draft.due_on) == (
         date(2027, 2, 12),
         date(2027, 2, 11),
     )
-    record(hall, "other", due_on=date(2027, 2, 10), source="west")
+    record(group, "other", due_on=date(2027, 2, 10), source="west")
     with pytest.raises(InvalidInputError, match="has passed"):
-        record(hall, "member", due_on=date(2027, 2, 10), source="east")
+        record(group, "member", due_on=date(2027, 2, 10), source="east")
 
 
-def test_a_line_that_is_only_a_day_still_asks_what_is_to_be_done(hall):
-    hall.moment = datetime(2027, 2, 10, 11, tzinfo=UTC)
+def test_date_only_line_has_empty_title(group):
+    group.moment = datetime(2027, 2, 10, 11, tzinfo=UTC)
 
-    proposal = understand(hall, "<@UMEMBER> by Friday", "member")
+    proposal = interpret(group, "<@UMEMBER> by Friday", "member")
 
     assert (proposal.draft.title, proposal.whole) == ("", "by Friday")
     assert proposal.draft.owner == "UMEMBER"
     assert proposal.draft.due_on == date(2027, 2, 12)
 
 
-def at(hall, name, zone):
-    who = hall.people[name]
-    hall.people[name] = replace(who, person=replace(who.person, zone=zone))
+def set_zone(group, name, zone):
+    caller = group.people[name]
+    group.people[name] = replace(caller, person=replace(caller.person, zone=zone))
 
 
-def test_a_date_that_reads_two_ways_is_asked(hall):
-    hall.moment = datetime(2027, 2, 10, 12, tzinfo=UTC)
+def test_ambiguous_date_leaves_due_date_empty(group):
+    group.moment = datetime(2027, 2, 10, 12, tzinfo=UTC)
 
-    proposal = understand(hall, "send it by 03/04")
+    proposal = interpret(group, "send it by 03/04")
 
     assert proposal.draft.due_on is None
     assert proposal.draft.title == "send it"
@@ -214,19 +216,19 @@ def test_a_date_that_reads_two_ways_is_asked(hall):
     assert proposal.when.days == (date(2027, 3, 4), date(2027, 4, 3))
 
 
-def test_the_next_meeting_is_a_date(hall):
-    with hall.database.read() as session:
-        meeting = meetings.find(session, hall.sig.id, hall.number)
-    hall.moment = NOW - timedelta(days=2)
+def test_next_meeting_is_parsed_as_date(group):
+    with group.database.read() as session:
+        meeting = meetings.find(session, group.sig.id, group.number)
+    group.moment = NOW - timedelta(days=2)
 
-    proposal = understand(hall, "send it before the next meeting")
+    proposal = interpret(group, "send it before the next meeting")
 
     assert isinstance(proposal.when, ExactDate)
     assert proposal.draft.due_on == meeting.starts_local.date()
 
 
-def test_a_cluster_owns_it_by_its_name(hall):
-    proposal = understand(hall, "Tallinn Health Cluster: send it")
+def test_cluster_name_is_parsed_as_owner(group):
+    proposal = interpret(group, "Tallinn Health Cluster: send it")
 
     assert (proposal.draft.cluster, proposal.cluster) == (
         "ee",
@@ -234,26 +236,26 @@ def test_a_cluster_owns_it_by_its_name(hall):
     )
 
 
-def test_observers_and_externals_record_nothing(hall):
+def test_observers_and_guests_cannot_record(group):
     for name in ("observer", "guest"):
         with pytest.raises(NotAllowedError):
-            record(hall, name)
+            record(group, name)
         with pytest.raises(NotAllowedError):
-            understand(hall, "send it", name)
+            interpret(group, "send it", name)
 
-    assert stored(hall) == ()
+    assert all_actions(group) == ()
 
 
-def test_the_form_offers_the_meetings_and_presets_the_one_that_runs(hall):
-    hall.moment = NOW - timedelta(days=1)
-    assert hall.do(form_options, "member", draft=ActionDraft()).draft.meeting is None
-    hall.moment = NOW
-    hall.start()
+def test_form_options_preselect_running_meeting(group):
+    group.moment = NOW - timedelta(days=1)
+    assert group.do(form_options, "member", draft=ActionDraft()).draft.meeting is None
+    group.moment = NOW
+    group.start()
 
-    offered = hall.do(form_options, "member", draft=ActionDraft())
-    linked = hall.do(form_options, "member", draft=ActionDraft(decision=1))
+    options = group.do(form_options, "member", draft=ActionDraft())
+    linked = group.do(form_options, "member", draft=ActionDraft(decision=1))
 
-    assert offered.draft.meeting == hall.number
-    assert [each.number for each in offered.meetings] == [hall.number]
-    assert len(offered.clusters) == 2
+    assert options.draft.meeting == group.number
+    assert [m.number for m in options.meetings] == [group.number]
+    assert len(options.clusters) == 2
     assert linked.draft.meeting is None

@@ -46,13 +46,13 @@ def owner(database, sig):
     return join(database, sig, "UOWNER")
 
 
-def test_an_action_has_two_reminders(database, sig, owner):
+def test_action_has_two_reminders(database, sig, owner):
     act(database, sig, owner, DUE)
 
-    assert planned(database) == sorted(BOTH, key=lambda each: each[1])
+    assert planned(database) == sorted(BOTH, key=lambda row: row[1])
 
 
-def test_planning_again_changes_nothing(database, sig, owner):
+def test_planning_is_idempotent(database, sig, owner):
     act(database, sig, owner, DUE)
     action_jobs.plan_all(database, lambda: START)
     before = everything(database)
@@ -66,19 +66,19 @@ def test_planning_again_changes_nothing(database, sig, owner):
     assert everything(database) == before
 
 
-def test_what_is_far_off_is_planned_when_its_day_comes_near(database, sig, owner):
+def test_distant_action_is_planned_when_due_date_nears(database, sig, owner):
     act(database, sig, owner, DUE + timedelta(days=14))
     assert planned(database) == []
 
     end, step = START + timedelta(days=22), timedelta(days=1)
-    told = pass_by(database, START, end, step=step)
+    sent = pass_by(database, START, end, step=step)
 
-    reminders = [day for day, _, post in told if "*A reminder about" in text_of(post)]
+    reminders = [day for day, _, post in sent if "*A reminder about" in text_of(post)]
     assert reminders == ["2026-12-04 12:00", "2026-12-08 12:00"]
 
 
 @pytest.mark.parametrize(
-    "facts",
+    "changes",
     [
         {"status": ActionStatus.DONE, "done_on": date(2026, 11, 18)},
         {"status": ActionStatus.CANCELLED, "reason": "Not needed."},
@@ -87,18 +87,18 @@ def test_what_is_far_off_is_planned_when_its_day_comes_near(database, sig, owner
         {"owner": None},
     ],
 )
-def test_what_needs_no_reminder_loses_its_own(database, sig, owner, facts):
+def test_reminders_are_cancelled_and_revived_with_action(database, sig, owner, changes):
     action = act(database, sig, owner, DUE)
 
-    changed = change(database, sig, action, **facts)
+    changed = change(database, sig, action, **changes)
 
     assert planned(database) == []
-    again = {"status": ActionStatus.OPEN, "owner": owner, "due_on": DUE}
-    change(database, sig, changed, **again)
-    assert planned(database) == sorted(BOTH, key=lambda each: each[1])
+    restored = {"status": ActionStatus.OPEN, "owner": owner, "due_on": DUE}
+    change(database, sig, changed, **restored)
+    assert planned(database) == sorted(BOTH, key=lambda row: row[1])
 
 
-def test_another_day_has_other_reminders(database, sig, owner):
+def test_new_due_date_replans_reminders(database, sig, owner):
     action = act(database, sig, owner, DUE)
 
     change(database, sig, action, due_on=DUE + timedelta(days=1))
@@ -109,7 +109,7 @@ def test_another_day_has_other_reminders(database, sig, owner):
     ]
 
 
-def test_what_sleeps_is_not_spoken_of_before_it_wakes(database, sig, owner):
+def test_snooze_drops_earlier_reminder(database, sig, owner):
     action = act(database, sig, owner, DUE)
 
     change(database, sig, action, snoozed_until=DUE)
@@ -117,17 +117,17 @@ def test_what_sleeps_is_not_spoken_of_before_it_wakes(database, sig, owner):
     assert planned(database) == [("UOWNER", "2026-11-24 08:00")]
 
 
-def test_those_who_speak_for_the_owning_cluster_hear_of_it(database, sig):
+def test_owning_cluster_representatives_are_reminded(database, sig):
     join(database, sig, "UVOICE", country="EE")
     join(database, sig, "USECOND", Role.ALTERNATE, country="EE")
     join(database, sig, "UELSE", country="DK")
 
     act(database, sig, "cl-ee", DUE)
 
-    assert {who for who, _ in planned(database)} == {"UVOICE", "USECOND"}
+    assert {user_id for user_id, _ in planned(database)} == {"UVOICE", "USECOND"}
 
 
-def test_each_hears_of_it_in_the_morning_of_where_they_are(database, sig, owner):
+def test_reminders_use_recipients_zone(database, sig, owner):
     act(database, sig, owner, DUE)
 
     move(database, "UOWNER", zone="America/New_York")
@@ -139,10 +139,10 @@ def test_each_hears_of_it_in_the_morning_of_where_they_are(database, sig, owner)
     ]
 
 
-def test_nobody_is_reminded_in_quiet_hours(database, sig, owner):
+def test_reminders_avoid_quiet_hours(database, sig, owner):
     with database.begin() as session:
-        known = sigs.get(session, sig.id)
-        quiet = replace(known, quiet_from=time(17), quiet_until=time(10))
+        stored = sigs.get(session, sig.id)
+        quiet = replace(stored, quiet_from=time(17), quiet_until=time(10))
         changed = sigs.save(session, quiet)
 
     act(database, changed, owner, DUE)
@@ -153,23 +153,23 @@ def test_nobody_is_reminded_in_quiet_hours(database, sig, owner):
     ]
 
 
-@pytest.mark.parametrize("gone", ["left", "deactivated", "over"])
-def test_whoever_is_not_there_any_more_hears_nothing(database, sig, gone):
-    external = {"expires_on": date(2026, 11, 25)} if gone == "over" else {}
-    role = Role.EXTERNAL if gone == "over" else Role.MEMBER
+@pytest.mark.parametrize("reason", ["left", "deactivated", "over"])
+def test_former_member_is_not_reminded(database, sig, reason):
+    external = {"expires_on": date(2026, 11, 25)} if reason == "over" else {}
+    role = Role.EXTERNAL if reason == "over" else Role.MEMBER
     key = join(database, sig, "UOWNER", role, **external)
     act(database, sig, key, DUE)
 
     with database.begin() as session:
         person = members.find_person(session, sig.team_id, "UOWNER")
-        place = members.membership(session, sig.id, person.id)
-        if gone == "left":
+        membership = members.membership(session, sig.id, person.id)
+        if reason == "left":
             remove_membership(session, sig.id, person.id)
-        elif gone == "deactivated":
+        elif reason == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
         else:
-            over = replace(place, expires_on=date(2026, 11, 19))
-            members.set_membership(session, over)
+            expired = replace(membership, expires_on=date(2026, 11, 19))
+            members.set_membership(session, expired)
 
     due = datetime(2026, 11, 20, 8, 30, tzinfo=ZoneInfo("UTC"))
     assert deliver(database, due) == []
@@ -177,12 +177,12 @@ def test_whoever_is_not_there_any_more_hears_nothing(database, sig, gone):
     assert planned(database) == []
 
 
-def test_what_was_done_at_the_last_moment_is_not_asked_for(database, sig, owner):
-    """The row waits still: somebody else's change is saved between plan and sending."""
+def test_reminder_is_cancelled_if_done_before_sending(database, sig, owner):
+    """The action changes after planning, so the outbox row is still pending."""
     action = act(database, sig, owner, DUE)
     with database.begin() as session:
-        known = actions.find(session, sig.id, action.number)
-        done = replace(known, status=ActionStatus.DONE, done_on=date(2026, 11, 20))
+        stored = actions.find(session, sig.id, action.number)
+        done = replace(stored, status=ActionStatus.DONE, done_on=date(2026, 11, 20))
         actions.change(session, sig.id, done)
 
     assert deliver(database, datetime(2026, 11, 20, 9, tzinfo=ZoneInfo("UTC"))) == []
@@ -190,25 +190,25 @@ def test_what_was_done_at_the_last_moment_is_not_asked_for(database, sig, owner)
     assert MessageState.CANCELLED in states
 
 
-def test_after_the_due_date_there_is_only_the_weekly_summary(database, sig, owner):
+def test_overdue_action_appears_only_in_digest(database, sig, owner):
     act(database, sig, owner, DUE)
 
     end, step = START + timedelta(days=20), timedelta(days=1)
-    told = pass_by(database, START, end, step=step)
+    sent = pass_by(database, START, end, step=step)
 
-    heard = [(day[:10], text_of(post).splitlines()[0]) for day, _, post in told]
-    assert [day for day, line in heard if "A reminder about" in line] == [
+    headlines = [(day[:10], text_of(post).splitlines()[0]) for day, _, post in sent]
+    assert [day for day, line in headlines if "A reminder about" in line] == [
         "2026-11-20",
         "2026-11-24",
     ]
-    assert [day for day, line in heard if "This week" in line] == [
+    assert [day for day, line in headlines if "This week" in line] == [
         "2026-11-23",
         "2026-11-30",
         "2026-12-07",
     ]
 
 
-def test_a_reminder_that_was_read_says_what_became_of_it(database, sig, owner):
+def test_delivered_reminder_is_refreshed_after_change(database, sig, owner):
     action = act(database, sig, owner, DUE)
     friday = START + timedelta(days=2)
     ((_, before),) = deliver(database, friday)
@@ -224,8 +224,8 @@ def test_a_reminder_that_was_read_says_what_became_of_it(database, sig, owner):
     assert deliver(database, friday) == []
 
 
-def test_a_bot_that_died_after_sending_does_not_send_it_again(database, sig, owner):
-    """The claim of the dead one runs out; then it is looked up and found in Slack."""
+def test_claimed_reminder_is_not_resent_after_crash(database, sig, owner):
+    """The row stays claimed until its lease expires and it is looked up in Slack."""
     act(database, sig, owner, DUE)
     friday = START + timedelta(days=2)
 
@@ -240,9 +240,7 @@ def test_a_bot_that_died_after_sending_does_not_send_it_again(database, sig, own
     assert states.count(MessageState.CLAIMED) == 1
 
 
-def test_one_that_nobody_could_send_on_its_day_is_not_sent_at_night(
-    database, sig, owner
-):
+def test_missed_reminder_is_not_sent_at_night(database, sig, owner):
     act(database, sig, owner, DUE)
     at_night = datetime(2026, 11, 20, 22, tzinfo=ZoneInfo("UTC"))
 

@@ -20,7 +20,7 @@ from support.action_group import Office, days
 from support.groups import a_caller
 
 NAMES = ("chair", "editor", "member", "colleague", "other", "observer", "guest")
-MAY = {"chair", "editor", "member"}
+ALLOWED = {"chair", "editor", "member"}
 STEPS = {
     "done": (action_commands.done, {}),
     "start": (action_commands.start, {}),
@@ -34,12 +34,12 @@ STEPS = {
 
 
 @pytest.fixture
-def office(database):
+def group(database):
     return Office(database)
 
 
-def count(office, table):
-    with office.database.read() as session:
+def count(group, table):
+    with group.database.read() as session:
         return session.exec(select(func.count()).select_from(table)).one()
 
 
@@ -52,63 +52,63 @@ def count(office, table):
         st.tuples(st.sampled_from(NAMES), st.sampled_from(sorted(STEPS))), max_size=8
     )
 )
-def test_whoever_says_what_in_whatever_order_the_invariants_hold(office, said):
-    number = office.add(due_on=days(5)).number
+def test_invariants_hold_after_any_commands(group, said):
+    number = group.add(due_on=days(5)).number
 
     for name, step in said:
-        before, logged = office.read(number), count(office, AuditEventRow)
-        use_case, more = STEPS[step]
+        before, logged = group.read(number), count(group, AuditEventRow)
+        use_case, arguments = STEPS[step]
         try:
-            worked = office.do(use_case, name, number=number, **more)
+            result = group.do(use_case, name, number=number, **arguments)
         except ConvenorError:
-            assert office.read(number) == before
-            assert count(office, AuditEventRow) == logged
+            assert group.read(number) == before
+            assert count(group, AuditEventRow) == logged
             continue
-        after = office.read(number)
-        assert name in MAY
-        assert after.version == before.version + worked.is_new
-        assert count(office, AuditEventRow) == logged + worked.is_new
+        after = group.read(number)
+        assert name in ALLOWED
+        assert after.version == before.version + result.is_new
+        assert count(group, AuditEventRow) == logged + result.is_new
         assert (after.done_on is None) == (after.status is not ActionStatus.DONE)
         assert not (after.status in FINISHED and after.snoozed_until)
         assert (after.owner, after.title) == (before.owner, before.title)
 
 
-def test_two_who_say_done_at_once_say_it_once(office):
-    office.add()
+def test_repeated_done_is_noop(group):
+    group.add()
 
-    first = office.do(action_commands.done, "member", number=1)
-    second = office.do(action_commands.done, "member", number=1)
+    first = group.do(action_commands.done, "member", number=1)
+    second = group.do(action_commands.done, "member", number=1)
 
     assert (first.is_new, second.is_new, second.by) == (True, False, "you")
-    assert office.read().version == 2
+    assert group.read().version == 2
 
 
-def test_the_sponsor_of_an_external_hears_that_they_have_something_to_do(office):
-    office.add()
-    cluster = office.hall.people["member"].actor.cluster_id
+def test_assigning_guest_notifies_sponsor(group):
+    group.add()
+    cluster = group.hall.people["member"].actor.cluster_id
     a_caller(
-        office.database, office.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
+        group.database, group.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
     )
 
-    office.do(assignments.assign, "chair", number=1, user_id="UEXT")
+    group.do(assignments.assign, "chair", number=1, user_id="UEXT")
 
-    told = office.told()
-    assert ("assigned", "UEXT") in told
-    assert ("taken_away", "UMEMBER") in told
-    assert {who for verb, who in told if verb == "sponsored"} == {
+    notices = group.told()
+    assert ("assigned", "UEXT") in notices
+    assert ("taken_away", "UMEMBER") in notices
+    assert {user_id for verb, user_id in notices if verb == "sponsored"} == {
         "UCOLLEAGUE",
         "UEDITOR",
     }
-    assert count(office, OutboxRow) == len(told)
+    assert count(group, OutboxRow) == len(notices)
 
 
-def test_a_deactivated_account_gets_nothing_to_do(office):
-    office.add()
-    other = office.hall.people["other"].person
-    with office.database.begin() as session:
+def test_deactivated_member_cannot_be_assigned(group):
+    group.add()
+    other = group.hall.people["other"].person
+    with group.database.begin() as session:
         members.save_person(session, replace(other, state=PersonState.LEFT))
 
     with pytest.raises(InvalidInputError, match="deactivated"):
-        office.do(assignments.assign, "chair", number=1, user_id="UOTHER")
+        group.do(assignments.assign, "chair", number=1, user_id="UOTHER")
 
-    assert office.read().owner == office.key("member")
+    assert group.read().owner == group.key("member")

@@ -23,17 +23,17 @@ GROUPS = (Sig(id=1, name="First"), Sig(id=2, name="Second"))
 WRITTEN = date(2026, 11, 19)  # a Thursday
 
 
-def a_reading(line, *, later=0):
+def make_draft(line, *, later=0):
     today = DateContext(day=WRITTEN + timedelta(days=later))
-    until = find_due_date(line, written=DateContext(day=WRITTEN), today=today)
-    due_on = getattr(until.found.reading, "day", None)
+    due = find_due_date(line, written=DateContext(day=WRITTEN), today=today)
+    due_on = getattr(due.found.reading, "day", None)
     draft = ActionDraft(
         title=line, due_on=due_on, permalink="https://slack.example.org/p1"
     )
-    return MessageDraft(draft=draft, until=until)
+    return MessageDraft(draft=draft, until=due)
 
 
-READ = {
+NOTES = {
     ("Find a room", 0): "",
     ("Send it by Friday", 0): (
         "I took “by Friday” as the due date: Friday 20 November 2026."
@@ -48,7 +48,7 @@ READ = {
         "left the time in the title."
     ),
 }
-ASKED = {
+WARNINGS = {
     ("Send it by 03/04", 0): (
         "“by 03/04” could mean Thursday 4 March 2027 or Saturday 3 April 2027. If "
         "there's a due date, select it below."
@@ -68,12 +68,12 @@ ASKED = {
 }
 
 
-@pytest.mark.parametrize(("line", "later"), [*READ, *ASKED])
-def test_the_form_says_what_was_read_and_asks_what_is_open(line, later):
-    found = a_reading(line, later=later)
+@pytest.mark.parametrize(("line", "later"), [*NOTES, *WARNINGS])
+def test_form_shows_due_date_note_or_warning(line, later):
+    draft = make_draft(line, later=later)
 
-    assert previews.due_date_note(found) == READ.get((line, later), "")
-    assert previews.form_warning(found) == ASKED.get((line, later), "")
+    assert previews.due_date_note(draft) == NOTES.get((line, later), "")
+    assert previews.form_warning(draft) == WARNINGS.get((line, later), "")
 
 
 @settings(max_examples=60)
@@ -82,24 +82,24 @@ def test_the_form_says_what_was_read_and_asks_what_is_open(line, later):
     | st.sampled_from(['"' * 4000, "\\\n" * 2000, "<@U1> " * 600, "🇪🇪" * 2000]),
     name=st.text(max_size=80),
 )
-def test_a_message_that_waits_for_its_group_fits_whatever_it_says(text, name):
-    said = parse_message(
+def test_group_form_metadata_fits_any_message(text, name):
+    message = parse_message(
         {"text": text, "ts": "1795046400.000100", "user": "U1"},
         names=lambda _: name,
         permalink="https://slack.example.org/archives/C1/p1795046400000100",
     )
 
-    view = previews.which_group(GROUPS, said, source="message:T1:C1:1.1").to_dict()
+    view = previews.which_group(GROUPS, message, source="message:T1:C1:1.1").to_dict()
 
     playground_validation.check_view(view, kind="modal")
-    kept = previews.read_group(view).said
-    assert kept.written_at == said.written_at
-    assert (kept.author, kept.permalink) == (said.author, said.permalink)
-    assert kept.whole[:300] == said.whole[:300]
+    restored = previews.read_group(view).said
+    assert restored.written_at == message.written_at
+    assert (restored.author, restored.permalink) == (message.author, message.permalink)
+    assert restored.whole[:300] == message.whole[:300]
 
 
-def test_a_short_message_comes_back_as_it_was():
-    said = SourceMessage(
+def test_short_message_round_trips_through_group_form():
+    message = SourceMessage(
         line="<@U2|b> Send it",
         whole="@b\nSend it",
         written_at=datetime(2026, 11, 19, 8, tzinfo=UTC),
@@ -108,6 +108,6 @@ def test_a_short_message_comes_back_as_it_was():
         permalink="https://slack.example.org/p1",
     )
 
-    view = previews.which_group(GROUPS, said, source="message:1").to_dict()
+    view = previews.which_group(GROUPS, message, source="message:1").to_dict()
 
-    assert previews.read_group(view).said == said
+    assert previews.read_group(view).said == message

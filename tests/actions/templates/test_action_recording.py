@@ -20,13 +20,13 @@ from bot.playground import validation as playground_validation
 from bot.playground.schema import state_of
 from templates.actions import create_modal, previews
 
-ACCOUNTS = st.integers(0, 10**9).map("U{:010d}".format)
+USER_IDS = st.integers(0, 10**9).map("U{:010d}".format)
 LINES = st.text(min_size=1, max_size=200).map(normalise_line).filter(bool)
 DRAFTS = st.builds(
     ActionDraft,
     title=LINES,
-    owner=ACCOUNTS,
-    co_owners=st.lists(ACCOUNTS, max_size=MAX_CO_OWNERS, unique=True).map(tuple),
+    owner=USER_IDS,
+    co_owners=st.lists(USER_IDS, max_size=MAX_CO_OWNERS, unique=True).map(tuple),
     cluster=st.none(),
     due_on=st.none() | st.dates(),
     meeting=st.none() | st.integers(1, 999),
@@ -37,8 +37,8 @@ DUE = st.sampled_from(["by 03/04", "by 31 April", "by 9 February", "by 3 May", "
 
 @settings(max_examples=50)
 @given(DRAFTS, DUE, st.sampled_from(AssigneeWarning))
-def test_what_a_button_carries_comes_back(draft, words, concern):
-    # Whoever owns it does not help as well.
+def test_preview_button_values_round_trip(draft, words, concern):
+    # The owner cannot also be a co-owner.
     assume(draft.owner not in draft.co_owners)
     when = dates.read(words, dates.DateContext(day=TODAY))
     proposal = ActionProposal(
@@ -54,24 +54,24 @@ def test_what_a_button_carries_comes_back(draft, words, concern):
     blocks = post.content()["blocks"]
     playground_validation.check_message(post.content())
     for element in blocks[-1]["elements"]:
-        kept = previews.parse_button_value(element["value"])
-        assert (kept.source, kept.group) == ("typed:1", 7)
-        assert kept.draft.title == draft.title
-        assert kept.draft.owner == draft.owner
-        assert set(kept.draft.co_owners) <= set(draft.co_owners)
+        parsed = previews.parse_button_value(element["value"])
+        assert (parsed.source, parsed.group) == ("typed:1", 7)
+        assert parsed.draft.title == draft.title
+        assert parsed.draft.owner == draft.owner
+        assert set(parsed.draft.co_owners) <= set(draft.co_owners)
 
 
 @settings(max_examples=50)
 @given(DRAFTS, st.text(max_size=3000))
-def test_what_a_form_shows_comes_back(draft, detail):
+def test_create_modal_round_trips_draft(draft, detail):
     draft = replace(draft, detail=detail, meeting=None, decision=4, said_by="chair")
     view = create_modal.form(
         ActionFormOptions(draft=draft), source="form:1", group=7
     ).to_dict()
     playground_validation.check_view(view, kind="modal")
 
-    sent = create_modal.read(view | {"state": {"values": state_of(view["blocks"])}})
+    parsed = create_modal.read(view | {"state": {"values": state_of(view["blocks"])}})
 
-    assert sent.source == "form:1"
-    assert sent.draft == draft
+    assert parsed.source == "form:1"
+    assert parsed.draft == draft
     assert json.loads(view["private_metadata"])["g"] == 7

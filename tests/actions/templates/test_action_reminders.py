@@ -22,12 +22,12 @@ from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 TODAY = date(2026, 11, 23)
 LATE = date(2026, 11, 1)
-_WRITTEN = [*TEXTS, *MORE_TEXTS, "long " * 200]
+_TEXTS = [*TEXTS, *MORE_TEXTS, "long " * 200]
 SIG = Sig(id=7, name="Data & health", channel_id="CSIG")
 
 
-def shown(number=13, *, owner="UOWNER", **facts):
-    action = ActionItem(number=number, **({"title": "Send the figures"} | facts))
+def make_view(number=13, *, owner="UOWNER", **changes):
+    action = ActionItem(number=number, **({"title": "Send the figures"} | changes))
     return ActionView(
         action=action,
         action_id=number,
@@ -46,28 +46,28 @@ def elements(post):
     ]
 
 
-def test_a_reminder_says_what_and_until_when_and_can_be_answered_at_once():
+def test_reminder_has_title_due_date_and_buttons():
     post = action_views.reminder(
-        ActionReminder(sig=SIG, shown=shown(due_on=TODAY), today=TODAY)
+        ActionReminder(sig=SIG, shown=make_view(due_on=TODAY), today=TODAY)
     )
 
     assert post.text == (
         ":bell: *A reminder about your action in Data &amp; health:*\n"
         "*A-13* Send the figures\nDue 23 November 2026."
     )
-    assert [(each["action_id"], each["value"]) for each in elements(post)] == [
+    assert [(button["action_id"], button["value"]) for button in elements(post)] == [
         ("action_done", "7:13"),
         ("action_snooze", "7:13"),
         ("action_show", "7:13"),
     ]
 
 
-def test_people_of_the_owning_cluster_read_that_it_is_their_clusters():
-    found = ActionReminder(sig=SIG, shown=shown(owner=None), today=TODAY)
+def test_cluster_reminder_mentions_cluster():
+    reminder = ActionReminder(sig=SIG, shown=make_view(owner=None), today=TODAY)
 
     assert (
         "*A reminder about your cluster's action in"
-        in action_views.reminder(found).text
+        in action_views.reminder(reminder).text
     )
 
 
@@ -80,50 +80,50 @@ def test_people_of_the_owning_cluster_read_that_it_is_their_clusters():
         (ActionStatus.OPEN, "This has changed since I reminded you."),
     ],
 )
-def test_a_reminder_that_is_over_says_so(status, words):
-    found = ActionReminder(
-        sig=SIG, shown=shown(status=status), today=TODAY, is_waiting=False
+def test_obsolete_reminder_shows_new_status(status, words):
+    reminder = ActionReminder(
+        sig=SIG, shown=make_view(status=status), today=TODAY, is_waiting=False
     )
 
-    post = action_views.reminder(found)
+    post = action_views.reminder(reminder)
 
     assert post.text.startswith(words)
-    names = [each["action_id"] for each in elements(post)]
+    names = [button["action_id"] for button in elements(post)]
     is_finished = status in {ActionStatus.DONE, ActionStatus.CANCELLED}
     assert ("action_done" in names) is not is_finished
 
 
-def the_fullest(text):
+def largest_digest(text):
     return Digest(
         sig=replace(SIG, name=text),
         today=TODAY,
-        actions=tuple(shown(each, title=text, due_on=TODAY) for each in range(10)),
+        actions=tuple(make_view(n, title=text, due_on=TODAY) for n in range(10)),
         more=190,
         reviews=(a_practice(number=1),) * 9,
         meeting=replace(a_meeting(), number=4, title=text),
         sections=tuple(
             Section(
-                key=f"s{each}",
+                key=f"s{n}",
                 title=text,
-                position=each,
+                position=n,
                 mode=SectionMode.HANDWRITTEN,
-                due_on=TODAY - timedelta(days=each),
+                due_on=TODAY - timedelta(days=n),
             )
-            for each in range(9)
+            for n in range(9)
         ),
     )
 
 
-def test_the_fullest_summary_fits_whatever_people_write():
-    posts = [digests.digest(the_fullest(text)) for text in _WRITTEN]
+def test_largest_digest_fits_slack_limits():
+    posts = [digests.digest(largest_digest(text)) for text in _TEXTS]
 
     assert_slack_shows_text(posts=posts)
-    assert all("… and 4 more reviews." in said(post) for post in posts)
-    assert all("… and 4 more sections." in said(post) for post in posts)
+    assert all("… and 4 more reviews." in to_json(post) for post in posts)
+    assert all("… and 4 more sections." in to_json(post) for post in posts)
 
 
-def test_the_summary_can_be_paused_where_it_stands():
-    post = digests.digest(Digest(sig=SIG, today=TODAY, actions=(shown(),)))
+def test_digest_has_pause_and_stop_buttons():
+    post = digests.digest(Digest(sig=SIG, today=TODAY, actions=(make_view(),)))
 
     *_, pause, stop = elements(post)
     assert (pause["action_id"], pause["value"]) == ("digest_pause", "7")
@@ -132,7 +132,7 @@ def test_the_summary_can_be_paused_where_it_stands():
 
 
 @pytest.mark.parametrize(
-    ("found", "words", "buttons"),
+    ("setting", "words", "buttons"),
     [
         (DigestSetting(sig=SIG), "on Monday mornings", ["digest_pause", "digest_stop"]),
         (
@@ -147,32 +147,30 @@ def test_the_summary_can_be_paused_where_it_stands():
         ),
     ],
 )
-def test_the_setting_says_what_holds_and_offers_the_rest(found, words, buttons):
-    post = digests.setting(found)
+def test_digest_setting_shows_state_and_buttons(setting, words, buttons):
+    post = digests.setting(setting)
 
     assert words in post.text
-    assert [each["action_id"] for each in elements(post)] == buttons
+    assert [button["action_id"] for button in elements(post)] == buttons
 
 
-def test_what_the_channel_reads_fits_and_names_nobody():
+def test_open_actions_fit_and_omit_owners():
     posts = []
-    for text in _WRITTEN:
+    for text in _TEXTS:
         actions = tuple(
-            ActionItem(
-                number=each, title=text, meeting=each, owner="UOWNER", due_on=LATE
-            )
-            for each in range(60)
+            ActionItem(number=n, title=text, meeting=n, owner="UOWNER", due_on=LATE)
+            for n in range(60)
         )
-        work = OpenActions(actions=actions, today=TODAY)
-        posts.append(action_views.with_open_work(Post(text="Reminder"), work))
+        summary = OpenActions(actions=actions, today=TODAY)
+        posts.append(action_views.with_open_work(Post(text="Reminder"), summary))
 
     assert_slack_shows_text(posts=posts)
     for post in posts:
-        assert "60 (60 overdue)" in said(post)
-        assert "UOWNER" not in said(post)
-        assert "… and 50 more: `/action list`" in said(post)
+        assert "60 (60 overdue)" in to_json(post)
+        assert "UOWNER" not in to_json(post)
+        assert "… and 50 more: `/action list`" in to_json(post)
 
 
-def said(post):
-    """Return everything that a post says, as Slack gets it."""
+def to_json(post):
+    """Return a post as the JSON sent to Slack."""
     return json.dumps(post.arguments(), ensure_ascii=False)

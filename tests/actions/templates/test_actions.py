@@ -32,7 +32,7 @@ TODAY = date(2026, 11, 21)
 HOSTILE = "=HYPERLINK(1) <!channel> <@U1> *bold* & <https://bank.example|here>"
 
 
-def shown(number=13, **changes):
+def make_view(number=13, **changes):
     """Return an action item of a cluster, due in ten days."""
     values = {
         "id": number,
@@ -50,14 +50,14 @@ def shown(number=13, **changes):
     return ActionView(action=action, action_id=number, sig_id=1, owner=name)
 
 
-def everything(each):
-    """Yield all that is ever shown of an action item."""
-    worked = ActionResult(shown=each, today=TODAY)
+def all_posts(view):
+    """Yield every message that shows an action item."""
+    result = ActionResult(shown=view, today=TODAY)
     yield cards.detail_card(
-        ActionDetails(shown=each, today=TODAY, may_work=True, section=HOSTILE)
+        ActionDetails(shown=view, today=TODAY, may_work=True, section=HOSTILE)
     )
-    yield cards.detail_card(ActionDetails(shown=each, today=TODAY, may_work=False))
-    for answer in (
+    yield cards.detail_card(ActionDetails(shown=view, today=TODAY, may_work=False))
+    for confirm in (
         *(confirmations.changed, confirmations.assigned),
         *(
             confirmations.taken,
@@ -67,59 +67,63 @@ def everything(each):
         ),
         confirmations.linked,
     ):
-        yield answer(worked)
+        yield confirm(result)
     for verb in ActionChange:
         yield confirmations.notice(
-            ActionNotification(shown=each, verb=verb, today=TODAY)
+            ActionNotification(shown=view, verb=verb, today=TODAY)
         )
-    yield reminders.to_assign(EscalatedActions(actions=[each] * 20, today=TODAY))
-    raised = EscalatedActions(meeting=a_meeting().ref, actions=[each] * 20, today=TODAY)
-    yield reminders.carried_over(raised)
-    yield cards.listing(a_list([each] * 11))
+    yield reminders.to_assign(EscalatedActions(actions=[view] * 20, today=TODAY))
+    escalated = EscalatedActions(
+        meeting=a_meeting().ref, actions=[view] * 20, today=TODAY
+    )
+    yield reminders.carried_over(escalated)
+    yield cards.listing(make_list([view] * 11))
 
 
-def a_list(found, **chosen):
-    """Return a list as one person sees it."""
-    return ActionList(found=found, chosen=ActionFilter(**chosen), today=TODAY, sig_id=1)
+def make_list(views, **filters):
+    """Return an action list with this filter."""
+    return ActionList(
+        found=views, chosen=ActionFilter(**filters), today=TODAY, sig_id=1
+    )
 
 
-def test_what_people_typed_stays_text_wherever_it_is_shown():
+def test_user_text_is_escaped_in_all_views():
     for status in ActionStatus:
         for owner in ("cl-ee", None):
-            for post in everything(shown(status=status, owner=owner, carried=2)):
-                said = str(post.arguments())
+            for post in all_posts(make_view(status=status, owner=owner, carried=2)):
+                payload = str(post.arguments())
                 assert isinstance(post, Post)
                 assert len(post.blocks) <= 50
-                assert "<!channel>" not in said
-                assert "<@U1>" not in said
-                assert "<https://bank" not in said
+                assert "<!channel>" not in payload
+                assert "<@U1>" not in payload
+                assert "<https://bank" not in payload
 
 
-def test_the_longest_texts_fit_into_cards_and_forms():
-    long = shown(
+def test_longest_texts_fit_cards_and_modals():
+    long = make_view(
         title="&" * 200, detail="&" * 3000, reason="&" * 300, evidence="&" * 300
     )
 
-    for post in everything(long):
+    for post in all_posts(long):
         post.arguments()
-    told = ActionDetails(shown=long, today=TODAY, may_work=True)
+    details = ActionDetails(shown=long, today=TODAY, may_work=True)
     for view in (
-        edit_modals.snooze(told),
-        edit_modals.block(told),
-        edit_modals.cancel(told),
+        edit_modals.snooze(details),
+        edit_modals.block(details),
+        edit_modals.cancel(details),
         edit_modals.assign(long, ()),
-        edit_modals.due(told),
-        edit_modals.evidence(told),
-        edit_modals.link(told),
+        edit_modals.due(details),
+        edit_modals.evidence(details),
+        edit_modals.link(details),
     ):
         assert len(view.to_dict()["private_metadata"]) < 3000
 
 
-def test_a_list_says_what_is_missing_and_pages_with_its_filter():
-    found = [shown(n, owner=None, due_on=None) for n in range(1, 26)]
+def test_list_warns_of_gaps_and_pages_with_filter():
+    views = [make_view(n, owner=None, due_on=None) for n in range(1, 26)]
 
     post = cards.listing(
-        a_list(found, which=ActionStatusFilter.ALL, meeting=4), offset=10
+        make_list(views, which=ActionStatusFilter.ALL, meeting=4), offset=10
     )
     later = cards.read_page(post.blocks[-1].elements[-1].value)
 
@@ -132,32 +136,32 @@ def test_a_list_says_what_is_missing_and_pages_with_its_filter():
     assert str(post.blocks).count("late") == 0
 
 
-@pytest.mark.parametrize("sign", ["a", "Ω", "ж", "🎉", '"'])
-def test_a_list_turns_its_pages_however_long_its_filter_is(sign):
-    found = [shown(n) for n in range(1, 26)]
+@pytest.mark.parametrize("char", ["a", "Ω", "ж", "🎉", '"'])
+def test_paging_value_fits_with_long_filter(char):
+    views = [make_view(n) for n in range(1, 26)]
 
-    later = cards.listing(a_list(found, cluster=sign * 1500)).blocks[-1].elements[-1]
+    later = cards.listing(make_list(views, cluster=char * 1500)).blocks[-1].elements[-1]
 
     assert utf16_length(later.to_dict()["value"]) <= 2000
-    assert cards.read_page(later.value).chosen.cluster.startswith(sign * 300)
+    assert cards.read_page(later.value).chosen.cluster.startswith(char * 300)
 
 
 @given(
-    which=st.sampled_from(list(ActionStatusFilter)),
+    status=st.sampled_from(list(ActionStatusFilter)),
     meeting=st.none() | st.integers(1, 999),
     cluster=st.text(st.characters(categories=("Lu", "Ll", "Nd")), max_size=20),
 )
-def test_a_filter_is_read_as_it_is_written(which, meeting, cluster):
-    chosen = ActionFilter(which=which, meeting=meeting, cluster=cluster)
+def test_filter_round_trips_through_text(status, meeting, cluster):
+    filters = ActionFilter(which=status, meeting=meeting, cluster=cluster)
 
-    assert read_filter(chosen.typed) == chosen
+    assert read_filter(filters.typed) == filters
 
 
-def test_a_table_has_no_formula_and_all_there_is():
-    table = files.table([shown(status=ActionStatus.DONE, done_on=TODAY)], TODAY)
+def test_csv_escapes_formulas():
+    table = files.table([make_view(status=ActionStatus.DONE, done_on=TODAY)], TODAY)
 
     (head, row) = csv.reader(io.StringIO(table.decode("utf-8-sig")))
-    said = dict(zip(head, row, strict=True))
-    assert said["What"].startswith("'=HYPERLINK")
-    assert (said["State"], said["Done on"]) == ("done", "2026-11-21")
+    cells = dict(zip(head, row, strict=True))
+    assert cells["What"].startswith("'=HYPERLINK")
+    assert (cells["State"], cells["Done on"]) == ("done", "2026-11-21")
     assert not [cell for cell in row if cell[:1] in "=+-@" and cell]

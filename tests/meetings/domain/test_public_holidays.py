@@ -9,7 +9,7 @@ from bot.domain.common.countries import from_nuts_prefix
 from bot.domain.common.nuts import NEWEST, codes
 from bot.domain.meetings.holidays import next_working_day, on, places
 
-# Whoever asks for these regions has all countries of the Union with regional holidays.
+# These regions cover every EU country that has regional holidays.
 REGIONAL = [
     ("DE21H", date(2027, 5, 27), "Corpus Christi"),
     ("DE30", date(2027, 3, 8), "Women's Day"),
@@ -28,47 +28,47 @@ REGIONAL = [
 
 
 @pytest.mark.parametrize(("region", "day", "name"), REGIONAL)
-def test_a_region_has_holidays_that_its_country_lacks(region, day, name):
+def test_regional_holiday_is_not_national(region, day, name):
     country = from_nuts_prefix(region)
 
-    (found,) = on(day, places([country], [region]))
+    (holiday,) = on(day, places([country], [region]))
 
-    assert (found.name, found.country) == (name, country)
+    assert (holiday.name, holiday.country) == (name, country)
     assert on(day, places([country], [country])) == ()
 
 
-def test_only_the_region_is_named_where_only_it_has_the_day_off():
-    among = places(["BE", "DE"], ["DE21H", "DEA1", "DEA2", "FRF11", None, "", "XX99"])
+def test_regional_holiday_is_labelled_with_region():
+    regions = places(["BE", "DE"], ["DE21H", "DEA1", "DEA2", "FRF11", None, "", "XX99"])
 
-    assert among == ("BE", "DE", "DE-BY", "DE-NW")
-    assert [each.where for each in on(date(2027, 5, 27), among)] == [
+    assert regions == ("BE", "DE", "DE-BY", "DE-NW")
+    assert [h.where for h in on(date(2027, 5, 27), regions)] == [
         "Bayern, Germany",
         "Nordrhein-Westfalen, Germany",
     ]
-    assert [each.where for each in on(date(2027, 12, 25), among)] == [
+    assert [h.where for h in on(date(2027, 12, 25), regions)] == [
         "Belgium",
         "Germany",
     ]
-    assert next_working_day(date(2027, 5, 26), among) == date(2027, 5, 28)
+    assert next_working_day(date(2027, 5, 26), regions) == date(2027, 5, 28)
 
 
-def test_every_region_that_differs_from_its_country_is_known():
-    # What the library says of these is the feast of one town, or of a country's
-    # territory that has no region of its own.
+def test_all_regions_with_own_holidays_are_mapped():
+    # The library's subdivisions here are single towns' feast days, or territories
+    # without a NUTS region.
     towns = {"IT", "PT"}
-    nowhere = {"Barcelona", "BL", "MF", "NC", "PF", "PM", "TF", "WF"}
-    known = {place for code in codes(NEWEST) for place in places([code[:2]], [code])}
+    unmapped = {"Barcelona", "BL", "MF", "NC", "PF", "PM", "TF", "WF"}
+    mapped = {place for code in codes(NEWEST) for place in places([code[:2]], [code])}
     union = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE LT LU LV MT NL PL RO SE SI SK"
     supported = library.list_supported_countries()
 
     for country in union.split():
-        usual = set(library.country_holidays(country, years=range(2025, 2031)))
+        national = set(library.country_holidays(country, years=range(2025, 2031)))
         for part in supported.get(country, ()):
-            own = library.country_holidays(
+            regional = library.country_holidays(
                 country, subdiv=part, years=range(2025, 2031)
             )
-            if set(own) != usual and part not in nowhere:
-                assert f"{country}-{part}" in known
-    assert {place for place in known if place[:2] in towns and "-" in place} == {
+            if set(regional) != national and part not in unmapped:
+                assert f"{country}-{part}" in mapped
+    assert {place for place in mapped if place[:2] in towns and "-" in place} == {
         *("IT-BZ", "PT-20", "PT-30"),
     }

@@ -30,13 +30,13 @@ def at(day, hour, minute=0):
         pytest.param(at(22, 6), "Europe/Brussels", at(22, 6), id="07:00 sharp"),
     ],
 )
-def test_a_nudge_waits_for_the_morning_of_the_person(moment, zone, expected):
-    found = when_awake(moment, zone, quiet_from=EVENING, quiet_until=MORNING)
+def test_when_awake_waits_for_local_morning(moment, zone, expected):
+    awake = when_awake(moment, zone, quiet_from=EVENING, quiet_until=MORNING)
 
-    assert found == expected
+    assert awake == expected
 
 
-def test_hours_within_one_day_and_none_at_all():
+def test_daytime_and_empty_quiet_hours():
     noon = at(21, 12)
 
     lunch = when_awake(noon, "UTC", quiet_from=time(11), quiet_until=time(13))
@@ -46,23 +46,23 @@ def test_hours_within_one_day_and_none_at_all():
     assert never == noon
 
 
-def test_the_night_of_the_change_of_clocks_ends_at_seven_on_the_wall():
+def test_quiet_hours_end_at_local_time_across_dst():
     # On 29 March 2026 clocks in Brussels go from 02:00 to 03:00.
     late = datetime(2026, 3, 28, 22, tzinfo=UTC)
 
-    found = when_awake(late, "Europe/Brussels", quiet_from=EVENING, quiet_until=MORNING)
+    awake = when_awake(late, "Europe/Brussels", quiet_from=EVENING, quiet_until=MORNING)
 
-    assert found == datetime(2026, 3, 29, 5, tzinfo=UTC)
+    assert awake == datetime(2026, 3, 29, 5, tzinfo=UTC)
 
 
 @given(st.datetimes(timezones=st.just(UTC)), st.times(), st.times())
-def test_nobody_waits_a_day_and_nobody_is_woken(moment, start, end):
+def test_when_awake_is_bounded_and_idempotent(moment, start, end):
     moment = moment.replace(year=2026)
     start, end = start.replace(microsecond=0), end.replace(microsecond=0)
 
-    found = when_awake(moment, "Europe/Tallinn", quiet_from=start, quiet_until=end)
+    awake = when_awake(moment, "Europe/Tallinn", quiet_from=start, quiet_until=end)
 
-    assert 0 <= (found - moment).total_seconds() <= 25 * 3600
+    assert 0 <= (awake - moment).total_seconds() <= 25 * 3600
     assert (
-        when_awake(found, "Europe/Tallinn", quiet_from=start, quiet_until=end) == found
+        when_awake(awake, "Europe/Tallinn", quiet_from=start, quiet_until=end) == awake
     )

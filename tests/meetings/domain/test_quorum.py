@@ -18,8 +18,8 @@ from bot.domain.meetings.quorum import ClusterReply, count_quorum, forecast, quo
 from support.factories import NOW
 
 CLUSTERS = ("cl-a", "cl-b", "cl-c", "cl-d", "cl-e")
-NOBODY = Lineage()
-answers_of = st.lists(
+NO_MERGERS = Lineage()
+reply_lists = st.lists(
     st.builds(
         ClusterReply,
         cluster=st.sampled_from([*CLUSTERS, "cl-gone", None]),
@@ -30,7 +30,7 @@ answers_of = st.lists(
 
 
 def merged(*names, into="cl-new"):
-    """Return the lineage in which clusters became one."""
+    """Return a lineage in which these clusters have merged."""
     parts = tuple(
         SuccessionPair(
             predecessor=name,
@@ -50,53 +50,53 @@ def merged(*names, into="cl-new"):
     return Lineage((merger,), {})
 
 
-def expected(answers, *, clusters=CLUSTERS, lineage=NOBODY, percent=50):
+def forecast_of(answers, *, clusters=CLUSTERS, lineage=NO_MERGERS, percent=50):
     return forecast(answers, clusters=clusters, lineage=lineage, percent=percent)
 
 
-@given(answers_of, st.randoms())
-def test_the_order_of_answers_does_not_matter(answers, random):
+@given(reply_lists, st.randoms())
+def test_forecast_ignores_reply_order(answers, random):
     shuffled = random.sample(answers, len(answers))
 
-    assert expected(answers) == expected(shuffled)
+    assert forecast_of(answers) == forecast_of(shuffled)
 
 
-@given(answers_of)
-def test_every_cluster_is_in_exactly_one_group(answers):
-    found = expected(answers)
-    groups = [*found.coming, *found.maybe, *found.declined, *found.silent]
+@given(reply_lists)
+def test_every_cluster_is_in_exactly_one_set(answers):
+    result = forecast_of(answers)
+    groups = [*result.coming, *result.maybe, *result.declined, *result.silent]
 
     assert sorted(groups) == sorted(CLUSTERS)
-    assert found.seats == len(CLUSTERS)
+    assert result.seats == len(CLUSTERS)
 
 
-@given(answers_of, st.sampled_from(Rsvp))
-def test_the_same_word_from_a_second_person_of_a_cluster_changes_nothing(answers, word):
+@given(reply_lists, st.sampled_from(Rsvp))
+def test_duplicate_reply_from_cluster_changes_nothing(answers, word):
     once = [*answers, ClusterReply(cluster="cl-a", answer=word)]
 
-    assert expected(once) == expected([*once, once[-1]])
+    assert forecast_of(once) == forecast_of([*once, once[-1]])
 
 
-def test_one_who_comes_is_enough_for_a_cluster():
-    words = (Rsvp.NO, Rsvp.MAYBE, Rsvp.REPRESENTED)
-    found = expected([ClusterReply(cluster="cl-a", answer=word) for word in words])
+def test_one_attendee_is_enough_for_cluster():
+    rsvps = (Rsvp.NO, Rsvp.MAYBE, Rsvp.REPRESENTED)
+    result = forecast_of([ClusterReply(cluster="cl-a", answer=rsvp) for rsvp in rsvps])
 
-    assert found.coming == {"cl-a"}
-    assert found.maybe == set()
-    assert found.declined == set()
+    assert result.coming == {"cl-a"}
+    assert result.maybe == set()
+    assert result.declined == set()
 
 
-def test_clusters_that_became_one_have_one_voice():
+def test_merged_clusters_count_once():
     lineage = merged("cl-a", "cl-b")
     answers = [
         ClusterReply(cluster="cl-a", answer=Rsvp.YES),
         ClusterReply(cluster="cl-b", answer=Rsvp.NO),
         ClusterReply(cluster="cl-new", answer=Rsvp.YES),
     ]
-    found = expected(answers, clusters=["cl-new", "cl-c"], lineage=lineage)
+    result = forecast_of(answers, clusters=["cl-new", "cl-c"], lineage=lineage)
 
-    assert found.coming == {"cl-new"}
-    assert (found.seats, found.needed) == (2, 1)
+    assert result.coming == {"cl-new"}
+    assert (result.seats, result.needed) == (2, 1)
     count = count_quorum(
         ["cl-a", "cl-b"], clusters=["cl-new", "cl-c"], lineage=lineage, percent=100
     )
@@ -116,39 +116,39 @@ def test_clusters_that_became_one_have_one_voice():
         (0, 50, 0),
     ],
 )
-def test_how_many_are_needed(seats, percent, expected_seats):
+def test_quorum_size(seats, percent, expected_seats):
     assert quorum_size(seats, percent) == expected_seats
 
 
 @given(st.integers(1, 1000), st.integers(1, 100))
-def test_a_quorum_is_never_below_its_share_nor_one_too_many(seats, percent):
-    found = quorum_size(seats, percent)
+def test_quorum_size_is_smallest_sufficient_count(seats, percent):
+    size = quorum_size(seats, percent)
 
-    assert found * 100 >= seats * percent
-    assert (found - 1) * 100 < seats * percent
-    assert 1 <= found <= seats
+    assert size * 100 >= seats * percent
+    assert (size - 1) * 100 < seats * percent
+    assert 1 <= size <= seats
 
 
-def test_maybe_is_counted_apart_and_too_many_no_are_seen():
+def test_quorum_is_impossible_after_too_many_declines():
     answers = [ClusterReply(cluster="cl-a", answer=Rsvp.MAYBE)]
-    answers += [ClusterReply(cluster=each, answer=Rsvp.NO) for each in CLUSTERS[1:4]]
-    found = expected(answers)
+    answers += [ClusterReply(cluster=key, answer=Rsvp.NO) for key in CLUSTERS[1:4]]
+    result = forecast_of(answers)
 
-    assert (len(found.coming), len(found.maybe), found.needed) == (0, 1, 3)
-    assert not found.is_met
-    assert not found.is_possible
-    assert found.missing == 3
-
-
-def test_a_group_without_clusters_has_no_quorum():
-    found = expected([ClusterReply(cluster=None, answer=Rsvp.YES)], clusters=[])
-
-    assert (found.seats, found.is_met) == (0, False)
-    assert not count_quorum([], clusters=[], lineage=NOBODY, percent=50).is_met
+    assert (len(result.coming), len(result.maybe), result.needed) == (0, 1, 3)
+    assert not result.is_met
+    assert not result.is_possible
+    assert result.missing == 3
 
 
-def test_a_cluster_that_was_there_counts_though_it_left_since():
-    count = count_quorum(["cl-x"], clusters=["cl-a"], lineage=NOBODY, percent=50)
+def test_group_without_clusters_has_no_quorum():
+    result = forecast_of([ClusterReply(cluster=None, answer=Rsvp.YES)], clusters=[])
+
+    assert (result.seats, result.is_met) == (0, False)
+    assert not count_quorum([], clusters=[], lineage=NO_MERGERS, percent=50).is_met
+
+
+def test_former_cluster_that_attended_is_counted():
+    count = count_quorum(["cl-x"], clusters=["cl-a"], lineage=NO_MERGERS, percent=50)
 
     assert (len(count.present), count.seats, count.needed) == (1, 2, 1)
     assert count.is_met

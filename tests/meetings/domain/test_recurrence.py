@@ -45,7 +45,7 @@ YEARS = 20
 SATURDAY = 5
 
 
-def a_series(**changes):
+def make_series(**changes):
     values = {
         "title": "Monthly meeting",
         "cadence": Cadence.WEEKDAY_OF_MONTH,
@@ -62,7 +62,7 @@ def a_series(**changes):
 
 def by_day(month_day, **changes):
     rule = {"cadence": Cadence.DAY_OF_MONTH, "weekday": None, "nth": None}
-    return a_series(**rule, month_day=month_day, **changes)
+    return make_series(**rule, month_day=month_day, **changes)
 
 
 @st.composite
@@ -71,7 +71,7 @@ def rules(draw):
     is_weekly = cadence is Cadence.WEEKS
     by_weekday = cadence is Cadence.WEEKDAY_OF_MONTH
     is_by_day = cadence is Cadence.DAY_OF_MONTH
-    return a_series(
+    return make_series(
         cadence=cadence,
         every=draw(st.integers(1, 8 if is_weekly else 6)),
         weekday=None if is_by_day else draw(st.integers(0, 6)),
@@ -86,22 +86,22 @@ def rules(draw):
     )
 
 
-def of_twenty_years(series):
+def twenty_years_of(series):
     until = BEGIN.replace(year=BEGIN.year + YEARS)
-    found = []
-    for turn in meetings(series, after=BEGIN):
-        if turn.moment.starts_at > until:
+    result = []
+    for slot in meetings(series, after=BEGIN):
+        if slot.moment.starts_at > until:
             break
-        found.append(turn)
-    return found
+        result.append(slot)
+    return result
 
 
 @given(rules())
-def test_meetings_keep_their_wall_time_and_their_order(series):
-    found = of_twenty_years(series)
+def test_meetings_keep_local_time_and_order(series):
+    result = twenty_years_of(series)
 
-    for turn in found:
-        moment = turn.moment
+    for slot in result:
+        moment = slot.moment
         assert moment.starts_at.astimezone(ZoneInfo(series.zone)).replace(
             tzinfo=None, fold=0
         ) == (moment.starts_local)
@@ -110,27 +110,27 @@ def test_meetings_keep_their_wall_time_and_their_order(series):
     assert all(
         one.moment.starts_at < other.moment.starts_at
         and one.occurs_on < other.occurs_on
-        for one, other in pairwise(found)
+        for one, other in pairwise(result)
     )
 
 
 @given(rules())
-def test_nobody_meets_on_a_holiday_or_in_a_month_that_is_left_out(series):
+def test_no_meeting_on_holiday_or_in_skipped_month(series):
     assume(series.on_holiday is not OnHoliday.ASK)
 
-    for turn in of_twenty_years(series):
-        day = turn.moment.starts_local.date()
+    for slot in twenty_years_of(series):
+        day = slot.moment.starts_local.date()
         assert holidays.on(day, series.holiday_countries) == ()
         assert day.month not in series.skip_months
-        if turn.fate is OccurrenceOutcome.MEETS_LATER:
+        if slot.fate is OccurrenceOutcome.MEETS_LATER:
             assert day.weekday() < SATURDAY
 
 
 @given(rules())
-def test_every_turn_is_on_a_day_of_the_rule(series):
-    for turn in islice(occurrences(series), 100):
-        day = turn.occurs_on
-        if turn.fate is OccurrenceOutcome.NO_SUCH_DAY:
+def test_every_occurrence_matches_rule(series):
+    for slot in islice(occurrences(series), 100):
+        day = slot.occurs_on
+        if slot.fate is OccurrenceOutcome.NO_SUCH_DAY:
             continue
         assert day >= series.starts_on
         assert series.month_day in {None, day.day}
@@ -142,42 +142,41 @@ def test_every_turn_is_on_a_day_of_the_rule(series):
 
 
 @given(rules(), st.integers(0, 5000))
-def test_what_comes_does_not_depend_on_when_one_asks(series, days):
+def test_upcoming_meetings_do_not_depend_on_query_time(series, days):
     later = BEGIN + timedelta(days=days)
 
     asked_later = list(islice(meetings(series, after=later), 3))
 
     asked_first = (
-        turn for turn in meetings(series, after=BEGIN) if turn.moment.starts_at > later
+        slot for slot in meetings(series, after=BEGIN) if slot.moment.starts_at > later
     )
     assert asked_later == list(islice(asked_first, 3))
 
 
-def test_second_tuesdays_of_brussels_in_2021_have_the_hours_of_the_sample_group():
+def test_second_tuesdays_of_2021_match_sample_group():
     sample = json.loads(CORPUS.read_text("utf-8"))
-    held = {each["id"] for each in sample["meetings"]}
+    held = {m["id"] for m in sample["meetings"]}
     early = set(sample["expected"]["meetings_starting_13z"])
-    series = a_series()
+    series = make_series()
 
-    found = [
-        turn.moment.starts_at for turn in islice(meetings(series, after=BEGIN), 12)
+    result = [
+        slot.moment.starts_at for slot in islice(meetings(series, after=BEGIN), 12)
     ]
 
-    hours = {f"M-{moment:%Y-%m}": moment.hour for moment in found}
+    hours = {f"M-{moment:%Y-%m}": moment.hour for moment in result}
     assert hours.keys() == held
     assert {name for name, hour in hours.items() if hour == 13} == early
     assert {name for name, hour in hours.items() if hour == 12} == held - early
     dates = {
-        each["id"]: each["moved_from"] or each["starts_local"][:10]
-        for each in sample["meetings"]
+        m["id"]: m["moved_from"] or m["starts_local"][:10] for m in sample["meetings"]
     }
-    assert {f"M-{m:%Y-%m}": f"{m:%Y-%m-%d}" for m in found} == dates
+    assert {f"M-{m:%Y-%m}": f"{m:%Y-%m-%d}" for m in result} == dates
 
 
-def test_a_month_without_the_31st_has_no_meeting_and_the_preview_says_so():
-    shown = preview(by_day(31), after=BEGIN, count=3)
+def test_preview_shows_months_without_31st():
+    result = preview(by_day(31), after=BEGIN, count=3)
 
-    assert [(each.occurs_on.isoformat(), each.fate) for each in shown] == [
+    assert [(slot.occurs_on.isoformat(), slot.fate) for slot in result] == [
         ("2021-01-31", OccurrenceOutcome.MEETS),
         ("2021-02-01", OccurrenceOutcome.NO_SUCH_DAY),
         ("2021-03-31", OccurrenceOutcome.MEETS),
@@ -186,20 +185,20 @@ def test_a_month_without_the_31st_has_no_meeting_and_the_preview_says_so():
     ]
 
 
-def test_29_february_comes_in_leap_years_only():
+def test_29_february_occurs_in_leap_years_only():
     yearly = by_day(29, every=12, starts_on=date(2024, 2, 29))
 
-    found = islice(meetings(yearly, after=BEGIN), 3)
+    result = islice(meetings(yearly, after=BEGIN), 3)
 
-    assert [each.occurs_on.year for each in found] == [2024, 2028, 2032]
+    assert [slot.occurs_on.year for slot in result] == [2024, 2028, 2032]
 
 
-def test_a_fifth_friday_is_left_out_where_there_is_none():
-    series = a_series(weekday=4, nth=5)
+def test_month_without_fifth_friday_is_skipped():
+    series = make_series(weekday=4, nth=5)
 
-    found = list(islice(meetings(series, after=BEGIN), 4))
+    result = list(islice(meetings(series, after=BEGIN), 4))
 
-    assert [each.occurs_on.isoformat() for each in found] == [
+    assert [slot.occurs_on.isoformat() for slot in result] == [
         "2021-01-29",
         "2021-04-30",
         "2021-07-30",
@@ -208,7 +207,7 @@ def test_a_fifth_friday_is_left_out_where_there_is_none():
 
 
 @pytest.mark.parametrize(
-    ("zone", "day", "at", "means"),
+    ("zone", "day", "at", "expected"),
     [
         pytest.param(
             *("Europe/Brussels", date(2021, 3, 28), time(2, 30)),
@@ -227,8 +226,8 @@ def test_a_fifth_friday_is_left_out_where_there_is_none():
         ),
     ],
 )
-def test_an_hour_of_the_change_is_resolved(zone, day, at, means):
-    series = a_series(
+def test_dst_gap_and_overlap_are_resolved(zone, day, at, expected):
+    series = make_series(
         cadence=Cadence.WEEKS,
         weekday=day.weekday(),
         nth=None,
@@ -237,15 +236,15 @@ def test_an_hour_of_the_change_is_resolved(zone, day, at, means):
         zone=zone,
     )
 
-    turn = next(meetings(series, after=BEGIN))
+    slot = next(meetings(series, after=BEGIN))
 
-    shown = turn.moment.starts_local.isoformat(timespec="minutes")
-    assert (shown, f"{turn.moment.starts_at:%H:%M}", turn.moment.shift) == means
-    assert turn.wall == datetime.combine(day, at)
+    local = slot.moment.starts_local.isoformat(timespec="minutes")
+    assert (local, f"{slot.moment.starts_at:%H:%M}", slot.moment.shift) == expected
+    assert slot.wall == datetime.combine(day, at)
 
 
-def test_a_holiday_leaves_out_moves_or_asks():
-    easter_monday = a_series(
+def test_holiday_policy_skips_moves_or_asks():
+    easter_monday = make_series(
         cadence=Cadence.WEEKS,
         weekday=0,
         nth=None,
@@ -253,12 +252,12 @@ def test_a_holiday_leaves_out_moves_or_asks():
         holiday_countries=("BE", "EE", "DE"),
     )
 
-    def second(does):
-        series = replace(easter_monday, on_holiday=does)
+    def second(policy):
+        series = replace(easter_monday, on_holiday=policy)
         return list(islice(occurrences(series), 2))[1]
 
     assert second(OnHoliday.SKIP).fate is OccurrenceOutcome.HOLIDAY
-    assert [each.country for each in second(OnHoliday.SKIP).holidays] == ["BE", "DE"]
+    assert [slot.country for slot in second(OnHoliday.SKIP).holidays] == ["BE", "DE"]
     later = second(OnHoliday.NEXT_WORKING_DAY)
     assert later.fate is OccurrenceOutcome.MEETS_LATER
     assert later.moment.starts_local.date() == date(2021, 4, 6)
@@ -268,8 +267,8 @@ def test_a_holiday_leaves_out_moves_or_asks():
     assert asked.moment.starts_local.date() == date(2021, 4, 5)
 
 
-def test_the_next_working_day_is_none_of_any_country():
-    # Good Friday is free in Estonia, Easter Monday in Belgium: the meeting waits.
+def test_next_working_day_considers_all_countries():
+    # Good Friday is a holiday in Estonia, and Easter Monday in Belgium.
     series = by_day(
         2,
         starts_on=date(2021, 4, 2),
@@ -277,20 +276,20 @@ def test_the_next_working_day_is_none_of_any_country():
         on_holiday=OnHoliday.NEXT_WORKING_DAY,
     )
 
-    turn = next(meetings(series, after=BEGIN))
+    slot = next(meetings(series, after=BEGIN))
 
-    assert turn.moment.starts_local.date() == date(2021, 4, 6)
+    assert slot.moment.starts_local.date() == date(2021, 4, 6)
 
 
-def test_a_rule_that_always_meets_a_holiday_has_no_meetings():
+def test_rule_that_always_hits_holiday_has_no_meetings():
     christmas = by_day(25, every=12, starts_on=date(2021, 12, 25))
     christmas = replace(christmas, holiday_countries=("BE",))
 
     assert preview(christmas, after=BEGIN) == ()
 
 
-def test_a_series_ends_with_its_last_day():
-    series = a_series(ends_on=date(2021, 3, 9))
+def test_series_end_date_is_inclusive():
+    series = make_series(ends_on=date(2021, 3, 9))
 
     assert len(list(meetings(series, after=BEGIN))) == 3
 
@@ -305,8 +304,8 @@ def test_a_series_ends_with_its_last_day():
         (date(2021, 4, 13), Cadence.WEEKS, False, (1, None, None)),
     ],
 )
-def test_a_day_stands_for_a_rule(day, cadence, is_last, parts):
-    series = starting_on(a_series(cadence=cadence), day, is_last=is_last)
+def test_starting_on_derives_rule_from_date(day, cadence, is_last, parts):
+    series = starting_on(make_series(cadence=cadence), day, is_last=is_last)
 
     assert (series.weekday, series.nth, series.month_day) == parts
     assert next(occurrences(series)).occurs_on == day

@@ -21,11 +21,11 @@ MOMENTS = st.datetimes(
     datetime(2041, 1, 1),  # noqa: DTZ001
     timezones=st.just(UTC),
 ).map(lambda moment: moment.replace(microsecond=0))
-LADDERS = st.lists(st.integers(-10, 40 * 24 * 60), max_size=6).map(tuple)
+LEAD_TIMES = st.lists(st.integers(-10, 40 * 24 * 60), max_size=6).map(tuple)
 HOUR = timedelta(hours=1)
 
 
-def an_occasion(starts_at, **changes):
+def make_meeting(starts_at, **changes):
     values = {
         "id": 7,
         "number": 1,
@@ -37,24 +37,22 @@ def an_occasion(starts_at, **changes):
     return ReminderMeeting(**(values | changes))
 
 
-@given(MOMENTS, LADDERS)
-def test_reminders_come_in_order_before_the_start_and_each_until_the_next(
-    starts_at, ladder
-):
-    found = list(reminders.reminders(an_occasion(starts_at, ladder=ladder)))
+@given(MOMENTS, LEAD_TIMES)
+def test_reminders_are_ordered_and_expire_at_next_one(starts_at, ladder):
+    planned = list(reminders.reminders(make_meeting(starts_at, ladder=ladder)))
 
-    times = [each.due_at for each in found]
+    times = [m.due_at for m in planned]
     assert times == sorted(set(times))
-    assert len(found) == len({each for each in ladder if each > 0})
-    ends = [*times[1:], starts_at] if found else []
-    assert [each.not_after for each in found] == ends
-    assert len({each.key for each in found}) == len(found)
+    assert len(planned) == len({m for m in ladder if m > 0})
+    ends = [*times[1:], starts_at] if planned else []
+    assert [m.not_after for m in planned] == ends
+    assert len({m.key for m in planned}) == len(planned)
 
 
 @given(MOMENTS, MOMENTS)
-def test_another_start_is_another_reminder(one, other):
+def test_key_depends_on_start_time(one, other):
     def keys(starts_at):
-        return {each.key for each in reminders.reminders(an_occasion(starts_at))}
+        return {m.key for m in reminders.reminders(make_meeting(starts_at))}
 
     same_minute = one.replace(second=0) == other.replace(second=0)
     assert (keys(one) == keys(other)) is same_minute
@@ -62,9 +60,9 @@ def test_another_start_is_another_reminder(one, other):
 
 
 @pytest.mark.parametrize("minutes", DEFAULT_LEAD_TIMES)
-def test_every_step_of_the_ladder_is_for_something_else(minutes):
+def test_each_default_lead_time_has_own_stage(minutes):
     assert (
-        len({reminders.reminder_stage(each) for each in DEFAULT_LEAD_TIMES})
+        len({reminders.reminder_stage(n) for n in DEFAULT_LEAD_TIMES})
         == len(DEFAULT_LEAD_TIMES)
         == len(ReminderStage)
     )
@@ -74,31 +72,27 @@ def test_every_step_of_the_ladder_is_for_something_else(minutes):
     )
 
 
-def requests(occasion, sig=None, zone=None):
-    return list(
-        reminders.notes_requests(occasion, sig or Sig(), reader_id=3, zone=zone)
-    )
+def requests(meeting, sig=None, zone=None):
+    return list(reminders.notes_requests(meeting, sig or Sig(), reader_id=3, zone=zone))
 
 
 @given(MOMENTS, st.sampled_from(ZONES))
-def test_notes_are_asked_for_after_the_meeting_and_on_two_working_mornings(
-    ends_at, zone
-):
-    first, *later = found = requests(an_occasion(ends_at - HOUR), zone=zone)
+def test_notes_are_requested_at_end_and_on_two_weekdays(ends_at, zone):
+    first, *later = planned = requests(make_meeting(ends_at - HOUR), zone=zone)
 
     assert first.due_at == Sig().when_awake(ends_at, zone)
     assert len(later) == 2
-    for each in later:
-        local = each.due_at.astimezone(ZoneInfo(zone))
+    for m in later:
+        local = m.due_at.astimezone(ZoneInfo(zone))
         assert (local.time(), local.weekday() < 5) == (time(9), True)
-    assert [each.not_after for each in found[:2]] == [each.due_at for each in later]
-    assert all(each.due_at < each.not_after for each in found)
-    assert len({each.key for each in found}) == 3
+    assert [m.not_after for m in planned[:2]] == [m.due_at for m in later]
+    assert all(m.due_at < m.not_after for m in planned)
+    assert len({m.key for m in planned}) == 3
 
 
 @given(MOMENTS, st.sampled_from(ZONES))
-def test_a_missing_link_is_pointed_out_on_a_working_day_in_time(start, zone):
-    due = reminders.link_warning(an_occasion(start), Sig(), reader_id=3, zone=zone)
+def test_link_warning_is_due_on_weekday_before_meeting(start, zone):
+    due = reminders.link_warning(make_meeting(start), Sig(), reader_id=3, zone=zone)
 
     assert due.due_at.astimezone(ZoneInfo(zone)).weekday() < 5
     assert timedelta(days=2) < start - due.due_at < timedelta(days=6)
@@ -113,25 +107,25 @@ def test_a_missing_link_is_pointed_out_on_a_working_day_in_time(start, zone):
         {"minutes_waived": True},
     ],
 )
-def test_nobody_is_asked_for_minutes_that_are_there_or_never_will(changes):
+def test_no_notes_request_if_minutes_exist_or_are_not_needed(changes):
     start = datetime(2026, 12, 8, 13, tzinfo=UTC)
 
-    assert requests(an_occasion(start, **changes)) == []
+    assert requests(make_meeting(start, **changes)) == []
 
 
-def test_a_zone_that_nobody_knows_is_that_of_the_group():
+def test_unknown_zone_falls_back_to_group_zone():
     start = datetime(2026, 12, 8, 13, tzinfo=UTC)
 
-    found = requests(an_occasion(start), zone="Mars/Olympus")
+    planned = requests(make_meeting(start), zone="Mars/Olympus")
 
-    assert found[1].due_at == datetime(2026, 12, 11, 8, tzinfo=UTC)
+    assert planned[1].due_at == datetime(2026, 12, 11, 8, tzinfo=UTC)
 
 
-def test_quiet_hours_are_kept():
+def test_notes_requests_avoid_quiet_hours():
     start = datetime(2026, 12, 8, 16, tzinfo=UTC)
     sig = Sig(quiet_from=time(17), quiet_until=time(10, 30))
 
-    first, second, _ = requests(an_occasion(start), sig)
+    first, second, _ = requests(make_meeting(start), sig)
 
     assert first.due_at == datetime(2026, 12, 9, 9, 30, tzinfo=UTC)
     assert second.due_at == datetime(2026, 12, 11, 9, 30, tzinfo=UTC)

@@ -38,13 +38,13 @@ HOME = "Europe/Brussels"
         ("0900", 9, 9),
     ],
 )
-def test_a_time_is_converted_from_its_own_zone(cell, winter, summer):
-    found = times.read_times(cell)
+def test_time_is_converted_from_its_own_zone(cell, winter, summer):
+    parsed = times.read_times(cell)
 
-    (start,) = found.hours
+    (start,) = parsed.hours
     walls = (datetime.combine(date(2027, month, 15), start) for month in (1, 7))
-    assert [times.in_zone(e, found.zone, HOME).hour for e in walls] == [winter, summer]
-    assert found.rest == ""
+    assert [times.in_zone(w, parsed.zone, HOME).hour for w in walls] == [winter, summer]
+    assert parsed.rest == ""
 
 
 @pytest.mark.parametrize(
@@ -58,10 +58,10 @@ def test_a_time_is_converted_from_its_own_zone(cell, winter, summer):
         ("14:00 AEST", [14], "aest"),
     ],
 )
-def test_an_end_and_other_words_are_told_apart(cell, hours, rest):
-    found = times.read_times(cell)
+def test_end_time_is_separated_from_other_text(cell, hours, rest):
+    parsed = times.read_times(cell)
 
-    assert (found.hours, found.rest) == (tuple(map(time, hours)), rest)
+    assert (parsed.hours, parsed.rest) == (tuple(map(time, hours)), rest)
 
 
 @pytest.mark.parametrize(
@@ -73,10 +73,10 @@ def test_an_end_and_other_words_are_told_apart(cell, hours, rest):
         ("Date et heure", None),
     ],
 )
-def test_the_zone_of_a_heading_or_a_column(text, zone):
-    found = timezones.zone_in(text)
+def test_zone_is_found_in_heading(text, zone):
+    parsed = timezones.zone_in(text)
 
-    assert (found and str(found)) == zone
+    assert (parsed and str(parsed)) == zone
 
 
 @pytest.mark.parametrize(
@@ -95,12 +95,12 @@ def test_the_zone_of_a_heading_or_a_column(text, zone):
         ("15 March 2027, 14-16 Uhr", None),
     ],
 )
-def test_two_days_in_a_cell(cell, days):
+def test_split_date_range(cell, days):
     assert cells.split_range(cell) == days
 
 
 @pytest.mark.parametrize(
-    ("words", "day", "hour"),
+    ("text", "day", "hour"),
     [
         ("14 January 14:00 CET", "2027-01-14", "14:00"),
         ("14 January at 2 pm UK time", "2027-01-14", "15:00"),
@@ -114,9 +114,9 @@ def test_two_days_in_a_cell(cell, days):
         ("10:00", None, "10:00"),
     ],
 )
-def test_where_a_meeting_is_moved_to(words, day, hour):
-    found = times.day_and_time(
-        words, today=date(2026, 12, 18), near=date(2027, 1, 12), zone=HOME
+def test_day_and_time_parses_reschedule_target(text, day, hour):
+    parsed = times.day_and_time(
+        text, today=date(2026, 12, 18), near=date(2027, 1, 12), zone=HOME
     )
 
-    assert (found.get("day"), found.get("time")) == (day, hour)
+    assert (parsed.get("day"), parsed.get("time")) == (day, hour)

@@ -18,7 +18,7 @@ from support.processes import environment_of, free_port, get, process, wait_for
 from support.scenarios_forms import seen
 
 CHANNEL = "CSIG"
-ADDRESS = re.compile(r"`(http://127\.0\.0\.1:\d+/calendar/([\w-]{43})\.ics)`")
+FEED_URL = re.compile(r"`(http://127\.0\.0\.1:\d+/calendar/([\w-]{43})\.ics)`")
 
 
 @pytest.fixture
@@ -41,7 +41,7 @@ def bot(slack, environment, tmp_path):
 
 @pytest.fixture
 def group(bot, database_url):
-    """The group of the running bot, whose meetings change behind its back."""
+    """The running bot's group, changed directly in the database."""
     database = open_database(database_url)
     onboard(database, CHANNEL, "UCHAIR", "UMEMBER", "UOTHER")
     with database.read() as session:
@@ -50,108 +50,104 @@ def group(bot, database_url):
     database.close()
 
 
-def ask(url, **headers):
-    """Return status, headers and body, as a calendar program asks for them."""
+def fetch(url, **headers):
+    """Return the status, headers and body of a GET request."""
     request = urllib.request.Request(url, headers=headers)  # noqa: S310 - loopback
     try:
-        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
-            return answer.status, answer.headers, answer.read()
+        with urllib.request.urlopen(request, timeout=Playground.patience) as response:  # noqa: S310
+            return response.status, response.headers, response.read()
     except urllib.error.HTTPError as error:
         return error.code, error.headers, error.read()
 
 
-def addresses(person):
-    """Return the addresses that a person was shown, oldest first."""
-    found = []
+def feed_urls(person):
+    """Return the feed URLs shown to a person, oldest first."""
+    urls = []
     for message in person.messages(CHANNEL):
         for block in message.blocks:
-            found += ADDRESS.findall(str(block.get("text", {}).get("text", "")))
-    return found
+            urls += FEED_URL.findall(str(block.get("text", {}).get("text", "")))
+    return urls
 
 
 def subscribe(slack, person, count=1):
     assert person.command("/meeting", "calendar", channel=CHANNEL).ok
-    slack.wait_until(lambda: len(addresses(person)) == count)
-    return addresses(person)[-1]
+    slack.wait_until(lambda: len(feed_urls(person)) == count)
+    return feed_urls(person)[-1]
 
 
-def test_a_calendar_program_follows_the_meetings(slack, bot, group):
+def test_feed_follows_meeting_changes(slack, bot, group):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     now = group.clock()
     first = group.schedule(in_days(10, clock=now))
     second = group.schedule(in_days(200, clock=now))
 
     url, secret = subscribe(slack, member)
-    status, headers, data = ask(url)
+    status, headers, data = fetch(url)
 
     assert status == 200
     assert headers["Content-Type"] == "text/calendar; charset=utf-8"
     assert headers["Cache-Control"].startswith("private")
-    assert instants(data) == [
-        (each.starts_at, each.ends_at) for each in (first, second)
-    ]
-    assert addresses(other) == []
+    assert instants(data) == [(m.starts_at, m.ends_at) for m in (first, second)]
+    assert feed_urls(other) == []
     assert seen(member, CHANNEL, "Your calendar link for")[-1].ephemeral
 
-    status, headers, body = ask(url, **{"If-None-Match": headers["ETag"]})
+    status, headers, body = fetch(url, **{"If-None-Match": headers["ETag"]})
     assert (status, body) == (304, b"")
     client = Client()
     client.subscribe(data)
     moved = group.move(first, in_days(12, clock=now))
-    status, new_headers, data = ask(url, **{"If-None-Match": headers["ETag"]})
+    status, new_headers, data = fetch(url, **{"If-None-Match": headers["ETag"]})
     client.subscribe(data)
     assert status == 200
     assert new_headers["ETag"] != headers["ETag"]
     assert client.shown == [moved.starts_at, second.starts_at]
     group.cancel(moved)
-    client.subscribe(ask(url)[2])
+    client.subscribe(fetch(url)[2])
     assert client.shown == [second.starts_at]
 
     bot.terminate()
-    printed = bot.communicate()[0]
-    assert "Convenor is running." in printed
-    assert secret not in printed
+    output = bot.communicate()[0]
+    assert "Convenor is running." in output
+    assert secret not in output
 
 
-def test_only_the_newest_address_opens_a_calendar_until_it_is_switched_off(
-    slack, bot, group, environment
-):
+def test_only_newest_url_works_until_switched_off(slack, bot, group, environment):
     member = slack.person("UMEMBER")
     group.schedule(in_days(10, clock=group.clock()))
     old, _ = subscribe(slack, member)
-    assert_nothing_else_opens_one(environment["CONVENOR_URL"])
+    assert_other_urls_not_found(environment["CONVENOR_URL"])
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(member, CHANNEL, "I don't store it"))
     message = seen(member, CHANNEL, "I don't store it")[-1]
-    assert len(addresses(member)) == 1
+    assert len(feed_urls(member)) == 1
 
     assert member.press(message, "New link").ok
-    slack.wait_until(lambda: len(addresses(member)) == 2)
-    new = addresses(member)[-1][0]
+    slack.wait_until(lambda: len(feed_urls(member)) == 2)
+    new = feed_urls(member)[-1][0]
 
-    assert ask(old)[0] == 404
-    assert ask(new)[0] == 200
+    assert fetch(old)[0] == 404
+    assert fetch(new)[0] == 200
     message = seen(member, CHANNEL, "Your calendar link for")[-1]
     assert member.press(message, "Turn off").ok
     slack.wait_until(lambda: seen(member, CHANNEL, "has been turned off"))
-    assert ask(new)[0] == 404
+    assert fetch(new)[0] == 404
     assert slack.complaints == []
 
 
-def assert_nothing_else_opens_one(home):
-    answers = [
-        ask(f"{home}calendar/{secret}.ics")
+def assert_other_urls_not_found(base_url):
+    responses = [
+        fetch(f"{base_url}calendar/{secret}.ics")
         for secret in ("x", "a" * 43, "%00", "%F0%9F%8E%89", "..%2f..%2fetc%2fpasswd")
     ]
 
-    assert {status for status, _, _ in answers} == {404}
-    assert ask(f"{home}calendar/.ics")[0] == 404
-    assert ask(f"{home}calendar/")[0] == 404
-    headers = {tuple(sorted(set(found.keys()))) for _, found, _ in answers[:2]}
+    assert {status for status, _, _ in responses} == {404}
+    assert fetch(f"{base_url}calendar/.ics")[0] == 404
+    assert fetch(f"{base_url}calendar/")[0] == 404
+    headers = {tuple(sorted(set(fields.keys()))) for _, fields, _ in responses[:2]}
     assert len(headers) == 1
 
 
-def test_without_a_public_address_it_says_who_can_help(slack, convenor):
+def test_calendar_command_explains_missing_public_url(slack, convenor):
     member = slack.person("UMEMBER")
 
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok

@@ -21,8 +21,8 @@ from support.scenarios_forms import seen
 CHANNEL = "CSIG"
 
 
-class Postbox(Handler):
-    """Keeps the e-mails that a mail server gets, and takes its time if asked to."""
+class RecordingHandler(Handler):
+    """An SMTP handler that stores messages and can be made to stall."""
 
     def __init__(self):
         super().__init__()
@@ -42,10 +42,10 @@ class Postbox(Handler):
 
 
 @pytest.fixture
-def postbox():
-    with socket.create_server(("127.0.0.1", 0)) as found:
-        port = found.getsockname()[1]
-    controller = Controller(Postbox(), hostname="127.0.0.1", port=port)
+def smtp():
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        port = server.getsockname()[1]
+    controller = Controller(RecordingHandler(), hostname="127.0.0.1", port=port)
     controller.start()
     yield controller
     controller.stop()
@@ -65,7 +65,7 @@ def files(messages):
     return [file for message in messages for file in message.files]
 
 
-def test_the_button_below_a_meeting_sends_its_file_in_private(slack, convenor):
+def test_calendar_button_sends_file_by_direct_message(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     group = group_of(convenor)
     meeting = group.schedule(days(group, 10), title="Monthly <b> & @channel")
@@ -96,7 +96,7 @@ def test_the_button_below_a_meeting_sends_its_file_in_private(slack, convenor):
     assert slack.complaints == []
 
 
-def test_one_meeting_can_be_asked_for_by_name(slack, convenor):
+def test_calendar_command_sends_named_meeting(slack, convenor):
     member = slack.person("UMEMBER")
     group = group_of(convenor)
     group.schedule(days(group, 10))
@@ -108,14 +108,14 @@ def test_one_meeting_can_be_asked_for_by_name(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "find a meeting M-77"))
 
 
-def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, postbox):
-    chosen = settings.model_copy(
+def test_guest_is_invited_and_removed_by_email(slack, start, settings, smtp):
+    with_mail = settings.model_copy(
         update={
-            "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{postbox.port}"),
+            "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{smtp.port}"),
             "convenor_mail_from": "group@example.eu",
         }
     )
-    convenor = start(chosen)
+    convenor = start(with_mail)
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     member = slack.person("UMEMBER")
     group = group_of(convenor)
@@ -137,8 +137,8 @@ def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, post
     member.fill({"email": "pharmacy@hospital.example"})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: postbox.handler.mails)
-    (mail,) = postbox.handler.mails
+    slack.wait_until(lambda: smtp.handler.mails)
+    (mail,) = smtp.handler.mails
     assert mail["To"] == "pharmacy@hospital.example"
     (part,) = [p for p in mail.walk() if p.get_content_subtype() == "calendar"]
     client = Client()
@@ -148,39 +148,39 @@ def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, post
 
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(member, CHANNEL, "*1 guest*"))
-    listed = seen(member, CHANNEL, "*1 guest*")[-1]
-    assert member.press(listed, "Remove guest").ok
+    listing = seen(member, CHANNEL, "*1 guest*")[-1]
+    assert member.press(listing, "Remove guest").ok
     slack.wait_until(lambda: seen(member, CHANNEL, "their email address deleted"))
     group.cancel(meeting)
     convenor.deps.wake()
     slack.wait_until(lambda: seen(member, CHANNEL, "has been cancelled"))
-    assert len(postbox.handler.mails) == 1
+    assert len(smtp.handler.mails) == 1
     assert slack.complaints == []
 
 
-def test_nothing_in_slack_waits_for_a_slow_mail_server(slack, start, settings, postbox):
+def test_slow_smtp_server_does_not_block_slack(slack, start, settings, smtp):
     mail = {
-        "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{postbox.port}"),
+        "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{smtp.port}"),
         "convenor_mail_from": "group@example.eu",
     }
     convenor = start(settings.model_copy(update=mail))
     member = slack.person("UMEMBER")
     group = group_of(convenor)
     group.guest()
-    postbox.handler.is_ready.clear()
+    smtp.handler.is_ready.clear()
     group.schedule(days(group, 10), title="First")
-    slack.wait_until(lambda: postbox.handler.callers)
+    slack.wait_until(lambda: smtp.handler.callers)
 
     group.schedule(days(group, 11), title="Second")
     convenor.deps.wake()
 
     slack.wait_until(lambda: seen(member, CHANNEL, "Second"))
-    assert postbox.handler.mails == []
-    postbox.handler.is_ready.set()
-    slack.wait_until(lambda: len(postbox.handler.mails) == 2)
+    assert smtp.handler.mails == []
+    smtp.handler.is_ready.set()
+    slack.wait_until(lambda: len(smtp.handler.mails) == 2)
 
 
-def test_without_a_mail_server_the_form_says_who_can_help(slack, convenor):
+def test_guests_command_explains_missing_smtp(slack, convenor):
     chair = slack.person("UCHAIR")
 
     assert chair.command("/meeting", "guests", channel=CHANNEL).ok

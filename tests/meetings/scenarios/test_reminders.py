@@ -38,42 +38,42 @@ def schedule(convenor, starts_at, **changes):
         )
 
 
-def at(convenor, clock, moment):
-    """Let the time be this, and do what is due."""
+def tick_at(convenor, clock, moment):
+    """Set the clock and run the jobs that are due."""
     clock.moment = moment
     tick(convenor)
 
 
-def live(convenor, clock, until):
-    """Let the days pass, as they do where the bot runs."""
+def run_until(convenor, clock, until):
+    """Advance the clock six hours at a time."""
     tick(convenor)
     while clock.moment < until:
-        at(convenor, clock, clock.moment + timedelta(hours=6))
+        tick_at(convenor, clock, clock.moment + timedelta(hours=6))
 
 
-def nobody_wants_summaries(convenor):
-    """Let no weekly summary be among the messages that are counted."""
+def disable_digests(convenor):
+    """Turn off the weekly digests, which would distort the message counts."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        for each in members.roster(session, sig.id):
-            action_reminders.pause(session, sig.id, each.person.id, until=None)
+        for m in members.roster(session, sig.id):
+            action_reminders.pause(session, sig.id, m.person.id, until=None)
 
 
 def channel(slack):
-    return [each.text for each in slack.person("UMEMBER").messages(CHANNEL)]
+    return [m.text for m in slack.person("UMEMBER").messages(CHANNEL)]
 
 
 def reminders(slack, words):
     return [text for text in channel(slack) if text.startswith(words)]
 
 
-def test_the_channel_hears_four_times_and_each_time_once(slack, start, clock):
+def test_channel_gets_each_of_four_reminders_once(slack, start, clock):
     convenor = start()
     schedule(convenor, FIRST, join_url="https://meet.example.org/sig")
 
-    live(convenor, clock, FIRST - timedelta(hours=6))
-    at(convenor, clock, FIRST - timedelta(minutes=14))
-    live(convenor, clock, FIRST + timedelta(days=1))
+    run_until(convenor, clock, FIRST - timedelta(hours=6))
+    tick_at(convenor, clock, FIRST - timedelta(minutes=14))
+    run_until(convenor, clock, FIRST + timedelta(days=1))
 
     (call,) = reminders(slack, "*Save the date:*")
     (agenda,) = reminders(slack, "*Agenda for M-1")
@@ -86,13 +86,13 @@ def test_the_channel_hears_four_times_and_each_time_once(slack, start, clock):
     assert slack.complaints == []
 
 
-def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
+def test_downtime_sends_useful_reminders_late_and_logs_missed(slack, start, clock):
     convenor = start()
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
-    nobody_wants_summaries(convenor)
+    disable_digests(convenor)
     schedule(convenor, FIRST, join_url="https://meet.example.org/sig")
     schedule(convenor, SECOND)
-    live(convenor, clock, FIRST - timedelta(days=2))
+    run_until(convenor, clock, FIRST - timedelta(days=2))
     before = channel(slack)
     convenor.close()
 
@@ -101,8 +101,8 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     slack.wait_until(lambda: len(channel(slack)) > len(before))
     tick(convenor)
 
-    # M-1 is over: its last two reminders are of no use any more. Whether people come
-    # to M-2 can still be asked, a day late.
+    # M-1 is over, so its last two reminders have expired. The first one for M-2 is
+    # still useful a day late.
     (late,) = channel(slack)[len(before) :]
     assert late.startswith("*Save the date:* *M-2*")
     assert late.endswith("(posted late)")
@@ -125,7 +125,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     assert slack.complaints == []
 
 
-def test_who_no_longer_leads_the_group_does_not_see_the_log(slack, start):
+def test_former_chair_cannot_open_delivery_log(slack, start):
     convenor = start()
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok
@@ -141,34 +141,34 @@ def test_who_no_longer_leads_the_group_does_not_see_the_log(slack, start):
     assert not seen(chair, CHANNEL, "*Delivery log.*")
 
 
-def test_the_secretariat_is_asked_in_private_for_missing_minutes(slack, start, clock):
+def test_secretariat_is_asked_privately_for_missing_minutes(slack, start, clock):
     convenor = start()
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
     schedule(convenor, FIRST, status=MeetingStatus.HELD)
     before = channel(slack)
 
     for days in range(8):
-        at(convenor, clock, FIRST + timedelta(days=days))
+        tick_at(convenor, clock, FIRST + timedelta(days=days))
 
-    asked = [each.text for each in slack.person("UOTHER").direct_messages()]
-    asked = [text for text in asked if "M-1" in text]
-    # After the meeting, and on Friday; the last reminder is still to come.
-    assert len(asked) == 2
+    texts = [m.text for m in slack.person("UOTHER").direct_messages()]
+    texts = [text for text in texts if "M-1" in text]
+    # One after the meeting and one on Friday; the last is not due yet.
+    assert len(texts) == 2
     assert channel(slack) == before
 
 
-def test_a_channel_that_was_archived_meanwhile_is_noticed(slack, start, clock):
+def test_archived_channel_is_reported_to_chair_once(slack, start, clock):
     convenor = start()
     schedule(convenor, FIRST)
-    at(convenor, clock, FIRST - timedelta(days=2))
+    tick_at(convenor, clock, FIRST - timedelta(days=2))
     before = channel(slack)
     with slack.workspace.change():
         slack.workspace.channels[CHANNEL].archived = True
 
-    at(convenor, clock, FIRST - timedelta(days=1))
-    at(convenor, clock, FIRST - timedelta(minutes=15))
-    at(convenor, clock, FIRST + timedelta(minutes=15))
+    tick_at(convenor, clock, FIRST - timedelta(days=1))
+    tick_at(convenor, clock, FIRST - timedelta(minutes=15))
+    tick_at(convenor, clock, FIRST + timedelta(minutes=15))
 
-    told = [each.text for each in slack.person("UCHAIR").direct_messages()]
-    assert len([text for text in told if "has been archived" in text]) == 1
+    texts = [m.text for m in slack.person("UCHAIR").direct_messages()]
+    assert len([text for text in texts if "has been archived" in text]) == 1
     assert channel(slack) == before

@@ -41,7 +41,7 @@ def later():
 
 @pytest.fixture
 def sig(database):
-    return a_group(database, "CSIG")
+    return add_group(database, "CSIG")
 
 
 @pytest.fixture
@@ -49,37 +49,37 @@ def meeting(database, sig):
     return plan(database, sig.id)
 
 
-def a_group(database, channel, name="Group"):
+def add_group(database, channel, name="Group"):
     with database.begin() as session:
-        made = sigs.add(session, Sig(name=name, zone="Europe/Brussels"))
-        return sigs.bind(session, made.id, team_id=TEAM, channel_id=channel)
+        added = sigs.add(session, Sig(name=name, zone="Europe/Brussels"))
+        return sigs.bind(session, added.id, team_id=TEAM, channel_id=channel)
 
 
-def somebody(database, sig, user, country, role=Role.MEMBER):
+def add_member(database, sig, user, country, role=Role.MEMBER):
     cluster_id = a_cluster(database, sig.id, country)
     return a_caller(database, sig, role, user, cluster_id=cluster_id)
 
 
-def say(database, caller, meeting, said, at=clock, **more):
+def send_rsvp(database, caller, meeting, rsvp, at=clock, **arguments):
     return rsvps.answer(
-        database, at, caller=caller, meeting_id=meeting.id, said=said, **more
+        database, at, caller=caller, meeting_id=meeting.id, said=rsvp, **arguments
     )
 
 
-def expected(database, sig, meeting):
+def forecast_counts(database, sig, meeting):
     with database.read() as session:
         work = UnitOfWork(session=session, sig=sigs.get(session, sig.id), now=NOW)
-        found = rsvps.forecast_of(work, meeting)
-    return len(found.coming), len(found.maybe), len(found.declined), found.needed
+        result = rsvps.forecast_of(work, meeting)
+    return len(result.coming), len(result.maybe), len(result.declined), result.needed
 
 
-def test_one_voice_per_cluster_also_after_a_merger(database, sig, meeting):
-    first = somebody(database, sig, "U1", "EE")
-    second = somebody(database, sig, "U2", "DK")
-    somebody(database, sig, "U3", "PT")
-    say(database, first, meeting, Rsvp.YES)
-    say(database, second, meeting, Rsvp.YES)
-    assert expected(database, sig, meeting) == (2, 0, 0, 2)
+def test_merged_clusters_count_once(database, sig, meeting):
+    first = add_member(database, sig, "U1", "EE")
+    second = add_member(database, sig, "U2", "DK")
+    add_member(database, sig, "U3", "PT")
+    send_rsvp(database, first, meeting, Rsvp.YES)
+    send_rsvp(database, second, meeting, Rsvp.YES)
+    assert forecast_counts(database, sig, meeting) == (2, 0, 0, 2)
 
     chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
     merger = SuccessionPlan(
@@ -89,78 +89,78 @@ def test_one_voice_per_cluster_also_after_a_merger(database, sig, meeting):
         country="DK",
         effective_on=NOW.date(),
     )
-    agreed = mergers.preview(database, clock, caller=chair, plan=merger)
+    preview = mergers.preview(database, clock, caller=chair, plan=merger)
     mergers.commit(
-        database, clock, caller=chair, nonce="n", plan=merger, digest=agreed.digest
+        database, clock, caller=chair, nonce="n", plan=merger, digest=preview.digest
     )
 
-    assert expected(database, sig, meeting) == (1, 0, 0, 1)
+    assert forecast_counts(database, sig, meeting) == (1, 0, 0, 1)
 
 
-def test_only_those_who_speak_for_a_cluster_count(database, sig, meeting):
-    watcher = somebody(database, sig, "U1", "EE", Role.OBSERVER)
-    secretary = somebody(database, sig, "U2", "EE", Role.SECRETARIAT)
-    for who in (watcher, secretary):
-        found = say(database, who, meeting, Rsvp.YES)
+def test_only_representatives_count(database, sig, meeting):
+    watcher = add_member(database, sig, "U1", "EE", Role.OBSERVER)
+    secretary = add_member(database, sig, "U2", "EE", Role.SECRETARIAT)
+    for caller in (watcher, secretary):
+        result = send_rsvp(database, caller, meeting, Rsvp.YES)
 
-    assert expected(database, sig, meeting) == (0, 0, 0, 1)
-    assert found.others == 2
+    assert forecast_counts(database, sig, meeting) == (0, 0, 0, 1)
+    assert result.others == 2
 
 
-def test_somebody_who_left_is_not_expected_any_more(database, sig, meeting):
-    gone = somebody(database, sig, "U1", "EE")
-    say(database, gone, meeting, Rsvp.YES)
-    assert expected(database, sig, meeting)[0] == 1
+def test_former_member_is_not_counted(database, sig, meeting):
+    leaver = add_member(database, sig, "U1", "EE")
+    send_rsvp(database, leaver, meeting, Rsvp.YES)
+    assert forecast_counts(database, sig, meeting)[0] == 1
     with database.begin() as session:
-        remove_membership(session, sig.id, gone.person.id)
+        remove_membership(session, sig.id, leaver.person.id)
 
-    assert expected(database, sig, meeting)[0] == 0
+    assert forecast_counts(database, sig, meeting)[0] == 0
 
 
-def test_a_meeting_of_another_group_cannot_be_answered(database, sig, meeting):
-    other = a_group(database, "COTHER", "Other")
-    stranger = somebody(database, other, "U1", "EE")
+def test_meeting_of_other_group_is_not_found(database, sig, meeting):
+    other = add_group(database, "COTHER", "Other")
+    stranger = add_member(database, other, "U1", "EE")
 
     with pytest.raises(NotFoundError):
-        say(database, stranger, meeting, Rsvp.YES)
+        send_rsvp(database, stranger, meeting, Rsvp.YES)
     with pytest.raises(NotFoundError):
         rsvps.list_replies(database, clock, caller=stranger, meeting_id=meeting.id)
 
 
-def test_nobody_answers_after_it_began(database, sig, meeting):
-    member = somebody(database, sig, "U1", "EE")
-    say(database, member, meeting, Rsvp.YES)
+def test_reply_after_start_is_rejected(database, sig, meeting):
+    member = add_member(database, sig, "U1", "EE")
+    send_rsvp(database, member, meeting, Rsvp.YES)
 
     with pytest.raises(
         InvalidTransitionError,
         match="M-1 has already started, so you can't change your reply",
     ):
-        say(database, member, meeting, Rsvp.NO, at=later)
-    assert expected(database, sig, meeting)[0] == 1
+        send_rsvp(database, member, meeting, Rsvp.NO, at=later)
+    assert forecast_counts(database, sig, meeting)[0] == 1
 
 
-def test_the_list_by_person_is_for_members(database, sig, meeting):
+def test_guest_cannot_list_replies(database, sig, meeting):
     guest = a_caller(database, sig, Role.EXTERNAL, "UEXT", meetings=(meeting.number,))
-    member = somebody(database, sig, "U1", "EE")
-    say(database, member, meeting, Rsvp.REPRESENTED, represented_by="Our manager")
+    member = add_member(database, sig, "U1", "EE")
+    send_rsvp(database, member, meeting, Rsvp.REPRESENTED, represented_by="Our manager")
 
     with pytest.raises(
         NotAllowedError,
         match="Only members of the group can see who is attending a meeting",
     ):
         rsvps.list_replies(database, clock, caller=guest, meeting_id=meeting.id)
-    found = rsvps.get_replies(database, clock, caller=guest, text="")
-    assert (found.guests, found.names) == ((), {})
-    seen = rsvps.list_replies(database, clock, caller=member, meeting_id=meeting.id)
-    assert [each.represented_by for each in seen.guests] == ["Our manager"]
+    result = rsvps.get_replies(database, clock, caller=guest, text="")
+    assert (result.guests, result.names) == ((), {})
+    view = rsvps.list_replies(database, clock, caller=member, meeting_id=meeting.id)
+    assert [reply.represented_by for reply in view.guests] == ["Our manager"]
 
 
-def test_many_answers_at_once_leave_one_of_each_person(database, sig, meeting):
-    people = [somebody(database, sig, f"U{n}", "EE") for n in range(4)]
+def test_concurrent_replies_leave_one_row_per_person(database, sig, meeting):
+    people = [add_member(database, sig, f"U{n}", "EE") for n in range(4)]
 
-    def run(turn):
-        answer = (Rsvp.YES, Rsvp.NO)[turn % 2]
-        say(database, people[turn % 4], meeting, answer)
+    def run(n):
+        answer = (Rsvp.YES, Rsvp.NO)[n % 2]
+        send_rsvp(database, people[n % 4], meeting, answer)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(run, range(12)))
@@ -169,10 +169,10 @@ def test_many_answers_at_once_leave_one_of_each_person(database, sig, meeting):
         assert len(session.exec(select(RsvpRow)).all()) == 4
 
 
-def test_attendance_is_counted_by_cluster_and_by_nothing_else(database, sig, meeting):
-    member = somebody(database, sig, "U1", "EE")
-    somebody(database, sig, "U2", "DK")
-    say(database, member, meeting, Rsvp.YES)
+def test_quorum_uses_attendance_not_rsvps(database, sig, meeting):
+    member = add_member(database, sig, "U1", "EE")
+    add_member(database, sig, "U2", "DK")
+    send_rsvp(database, member, meeting, Rsvp.YES)
     change(database, sig.id, meeting, status=MeetingStatus.HELD)
 
     def count():
@@ -184,13 +184,13 @@ def test_attendance_is_counted_by_cluster_and_by_nothing_else(database, sig, mee
 
     assert not count().is_met
     with database.begin() as session:
-        there = Attendance(present=("cl-dk",), absent=("cl-ee",))
-        attendance_rows.save(session, sig.id, meeting.id, there)
+        attendance = Attendance(present=("cl-dk",), absent=("cl-ee",))
+        attendance_rows.save(session, sig.id, meeting.id, attendance)
     assert count().is_met
     assert count().present == {"cl-dk"}
 
 
-def test_the_announcement_is_brought_up_to_date(database, sig, meeting):
+def test_reply_refreshes_announcement(database, sig, meeting):
     with database.begin() as session:
         meeting_notifications.announce(
             UnitOfWork(session=session, sig=sig, now=NOW), meeting
@@ -199,9 +199,9 @@ def test_the_announcement_is_brought_up_to_date(database, sig, meeting):
         row = session.exec(select(OutboxRow).where(is_card)).one()
         key = row.key
         row.state, row.ts, row.channel_id = MessageState.SENT, "1.1", "CSIG"
-    member = somebody(database, sig, "U1", "EE")
-    for said in (Rsvp.NO, Rsvp.YES):
-        say(database, member, meeting, said)
+    member = add_member(database, sig, "U1", "EE")
+    for rsvp in (Rsvp.NO, Rsvp.YES):
+        send_rsvp(database, member, meeting, rsvp)
 
     with database.read() as session:
         is_refresh = OutboxRow.kind == MessageKind.MEETING_ANSWERS

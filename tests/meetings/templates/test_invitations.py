@@ -41,8 +41,8 @@ ZONES = (
     "Pacific/Apia",
     "UTC",
 )
-# What breaks a format that consists of lines, and what breaks its escapes.
-NASTY = st.one_of(
+# Text that could break a line-based format or its escaping.
+HOSTILE = st.one_of(
     st.text(max_size=60),
     st.lists(
         st.sampled_from(
@@ -57,7 +57,7 @@ NASTY = st.one_of(
 )
 
 
-def a_meeting(local=datetime(2026, 7, 7, 14), zone="Europe/Brussels", **changes):  # noqa: DTZ001 - wall time
+def make_meeting(local=datetime(2026, 7, 7, 14), zone="Europe/Brussels", **changes):  # noqa: DTZ001 - wall time
     values = {
         "id": 3,
         "number": 4,
@@ -73,7 +73,7 @@ def a_meeting(local=datetime(2026, 7, 7, 14), zone="Europe/Brussels", **changes)
     return Meeting(**(values | changes))
 
 
-def an_invitation(meeting, **changes):
+def make_invitation(meeting, **changes):
     values = {
         "meeting": meeting,
         "sig": SIG,
@@ -84,7 +84,7 @@ def an_invitation(meeting, **changes):
     return Invitation(**(values | changes))
 
 
-def the_event(data):
+def only_event(data):
     (event,) = parse(data).walk("VEVENT")
     return event
 
@@ -93,8 +93,8 @@ def lines(data):
     return data.decode().replace("\r\n ", "").split("\r\n")
 
 
-def test_an_invitation_says_everything_that_a_calendar_needs():
-    meeting = a_meeting(
+def test_invitation_has_all_properties():
+    meeting = make_meeting(
         join_url="https://meet.example.eu/x?a=1&b=2",
         place="Room 4; 2nd floor, left",
         agenda=(
@@ -112,10 +112,10 @@ def test_an_invitation_says_everything_that_a_calendar_needs():
         sequence=2,
     )
 
-    data = ics_file(an_invitation(meeting), mail_from="group@example.eu")
+    data = ics_file(make_invitation(meeting), mail_from="group@example.eu")
 
-    said = lines(data)
-    assert said[:5] == [
+    content = lines(data)
+    assert content[:5] == [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//Convenor//Meetings//EN",
@@ -138,40 +138,42 @@ def test_an_invitation_says_everything_that_a_calendar_needs():
             "https://meet.example.eu/x?a=1&b=2\\n\\nAgenda\\n1. Welcome (5 min)\\n"
             "2. New names (10 min)"
         ),
-    } <= set(said)
-    assert not [line for line in said if line.startswith("ATTENDEE")]
+    } <= set(content)
+    assert not [line for line in content if line.startswith("ATTENDEE")]
 
 
-def test_only_whom_an_e_mail_invites_is_asked_to_come():
-    invited = an_invitation(a_meeting(), attendee="guest@example.eu")
-    off = a_meeting(status=MeetingStatus.CANCELLED, sequence=1, version=2)
+def test_only_email_invitation_has_attendee():
+    invited = make_invitation(make_meeting(), attendee="guest@example.eu")
+    cancelled = make_meeting(status=MeetingStatus.CANCELLED, sequence=1, version=2)
 
-    said = lines(ics_file(invited))
-    over = lines(ics_file(an_invitation(off, attendee="guest@example.eu")))
+    content = lines(ics_file(invited))
+    cancel_lines = lines(
+        ics_file(make_invitation(cancelled, attendee="guest@example.eu"))
+    )
 
-    assert "METHOD:REQUEST" in said
-    (attendee,) = [line for line in said if line.startswith("ATTENDEE")]
+    assert "METHOD:REQUEST" in content
+    (attendee,) = [line for line in content if line.startswith("ATTENDEE")]
     assert "RSVP=FALSE" in attendee
     assert attendee.endswith(":mailto:guest@example.eu")
-    assert "METHOD:CANCEL" in over
-    assert attendee in over
-    for data in (ics_file(invited), ics_file(an_invitation(off))):
-        parse(data)  # by the table of its method
+    assert "METHOD:CANCEL" in cancel_lines
+    assert attendee in cancel_lines
+    for data in (ics_file(invited), ics_file(make_invitation(cancelled))):
+        parse(data)  # validates the properties allowed for its method
 
 
-def test_an_entry_begins_at_0_and_rises_with_each_change():
+def test_sequence_starts_at_0_and_rises_with_each_change():
     def sequence(after=0, **changes):
         moment = NOW + timedelta(seconds=after)
-        return an_invitation(a_meeting(**changes), changed_at=moment).sequence
+        return make_invitation(make_meeting(**changes), changed_at=moment).sequence
 
-    point = AgendaItem(position=1, kind="other", title="Welcome", minutes=5)
-    proposed = replace(point, state=AgendaState.PROPOSED)
+    item = AgendaItem(position=1, kind="other", title="Welcome", minutes=5)
+    proposed = replace(item, state=AgendaState.PROPOSED)
     numbers = [
         sequence(),
-        sequence(agenda=(point,)),
-        sequence(agenda=(replace(point, version=2),)),  # in the same second
-        sequence(agenda=(replace(point, version=2),), version=2, sequence=1),
-        sequence(after=3600, sequence=1),  # on another machine, which counts anew
+        sequence(agenda=(item,)),
+        sequence(agenda=(replace(item, version=2),)),  # in the same second
+        sequence(agenda=(replace(item, version=2),), version=2, sequence=1),
+        sequence(after=3600, sequence=1),  # on another machine, where versions restart
     ]
 
     assert numbers[0] == sequence(agenda=(proposed,)) == 0
@@ -179,57 +181,57 @@ def test_an_entry_begins_at_0_and_rises_with_each_change():
     assert numbers[-1] < 2**31
 
 
-def test_a_cancellation_says_so_with_its_reason():
-    meeting = a_meeting(
+def test_cancellation_includes_reason():
+    meeting = make_meeting(
         status=MeetingStatus.CANCELLED, cancelled_reason="Strike", sequence=1
     )
 
-    data = ics_file(an_invitation(meeting))
+    data = ics_file(make_invitation(meeting))
 
-    said = lines(data)
-    assert {"METHOD:CANCEL", "STATUS:CANCELLED"} <= set(said)
-    assert "Cancelled. Strike" in the_event(data)["DESCRIPTION"]
+    content = lines(data)
+    assert {"METHOD:CANCEL", "STATUS:CANCELLED"} <= set(content)
+    assert "Cancelled. Strike" in only_event(data)["DESCRIPTION"]
 
 
-def test_what_is_not_known_is_left_out():
-    data = ics_file(an_invitation(a_meeting(title="", note=None, uid=None)))
+def test_empty_properties_are_omitted():
+    data = ics_file(make_invitation(make_meeting(title="", note=None, uid=None)))
 
     assert b"None" not in data
     assert not re.search(r"^[A-Z-]+:$", data.decode(), re.MULTILINE)
     assert "SUMMARY:M-4" in lines(data)
-    assert {"LOCATION", "URL"}.isdisjoint(the_event(data))
+    assert {"LOCATION", "URL"}.isdisjoint(only_event(data))
 
 
-def test_the_organiser_without_an_address_is_one_that_nobody_can_write_to():
-    event = the_event(ics_file(an_invitation(a_meeting())))
+def test_default_organiser_is_undeliverable():
+    event = only_event(ics_file(make_invitation(make_meeting())))
 
     assert event["ORGANIZER"] == "mailto:group-7@convenor.invalid"
     assert organiser_of(SIG, "group@example.eu") == "group@example.eu"
 
 
-def test_an_old_meeting_gets_a_uid_that_depends_on_nothing_that_changes():
-    meeting = a_meeting()
-    moved = a_meeting(number=9, title="x", local=datetime(2027, 1, 1, 9))  # noqa: DTZ001
+def test_derived_uid_is_stable_and_unique():
+    meeting = make_meeting()
+    moved = make_meeting(number=9, title="x", local=datetime(2027, 1, 1, 9))  # noqa: DTZ001
 
-    same = uid_of(SIG, meeting)
+    uid = uid_of(SIG, meeting)
 
-    assert same == uid_of(SIG, moved)
-    assert same != uid_of(SIG, a_meeting(id=4))
-    assert same != uid_of(Sig(id=8, team_id="T1"), meeting)
-    assert same != uid_of(Sig(id=7, team_id="T2"), meeting)
-    assert uid_of(SIG, a_meeting(uid="kept")) == "kept"
+    assert uid == uid_of(SIG, moved)
+    assert uid != uid_of(SIG, make_meeting(id=4))
+    assert uid != uid_of(Sig(id=8, team_id="T1"), meeting)
+    assert uid != uid_of(Sig(id=7, team_id="T2"), meeting)
+    assert uid_of(SIG, make_meeting(uid="kept")) == "kept"
 
 
 @settings(max_examples=60)
-@given(NASTY, NASTY, NASTY, NASTY)
-def test_nothing_typed_becomes_a_line_of_its_own(title, place, url, group):
-    meeting = a_meeting(
+@given(HOSTILE, HOSTILE, HOSTILE, HOSTILE)
+def test_user_text_cannot_inject_properties(title, place, url, group):
+    meeting = make_meeting(
         title=title, place=place, join_url="https://a.eu/" + url, cancelled_reason=url
     )
     sig = Sig(id=7, team_id="T1", name=group)
 
     for status in (MeetingStatus.SCHEDULED, MeetingStatus.CANCELLED):
-        changed = a_meeting(
+        changed = make_meeting(
             title=title,
             place=place,
             join_url=meeting.join_url,
@@ -237,16 +239,16 @@ def test_nothing_typed_becomes_a_line_of_its_own(title, place, url, group):
             status=status,
             sequence=1,
         )
-        data = ics_file(an_invitation(changed, sig=sig))
-        check_form(data)
-        event = the_event(data)
+        data = ics_file(make_invitation(changed, sig=sig))
+        assert_well_formed(data)
+        event = only_event(data)
         assert len(event.subcomponents) == 0
         names = re.findall(r"^([A-Z-]+)[;:]", "\n".join(lines(data)), re.MULTILINE)
         assert (names.count("ORGANIZER"), names.count("ATTENDEE")) == (1, 0)
         assert instants(data) == [(meeting.starts_at, meeting.ends_at)]
 
 
-def check_form(data):
+def assert_well_formed(data):
     """RFC 5545, 3.1: lines of at most 75 octets that end with CRLF, in UTF-8."""
     text = data.decode("utf-8")
     assert data.endswith(b"\r\n")
@@ -259,18 +261,18 @@ def check_form(data):
 
 
 @pytest.mark.parametrize("letter", ["é", "Ω", "界", "🎉", "👩‍⚕️"])
-def test_3000_characters_of_several_bytes_are_folded_and_read_back(letter):
+def test_long_multibyte_title_is_folded(letter):
     title = letter * 3000
 
-    data = ics_file(an_invitation(a_meeting(title=title)))
+    data = ics_file(make_invitation(make_meeting(title=title)))
 
-    check_form(data)
-    assert str(the_event(data)["SUMMARY"]) == title
+    assert_well_formed(data)
+    assert str(only_event(data)["SUMMARY"]) == title
 
 
 @pytest.mark.parametrize("zone", ZONES)
 @pytest.mark.parametrize("first", [1995, 2011, 2016, 2026, 2040])
-def test_the_description_of_a_zone_is_right_at_every_hour(zone, first):
+def test_vtimezone_offsets_match_zoneinfo(zone, first):
     described = vtimezone(zone, first, first + 1).to_tz(lookup_tzid=False)
 
     moment = datetime(first, 1, 1, tzinfo=UTC)
@@ -278,25 +280,25 @@ def test_the_description_of_a_zone_is_right_at_every_hour(zone, first):
         local = moment.astimezone(ZoneInfo(zone))
         wall = local.replace(tzinfo=None)
         if local.utcoffset() == local.replace(fold=1 - local.fold).utcoffset():
-            said = wall.replace(tzinfo=described).utcoffset()
-            assert said == local.utcoffset(), local
+            offset = wall.replace(tzinfo=described).utcoffset()
+            assert offset == local.utcoffset(), local
         moment += timedelta(hours=7)
 
 
-def test_a_zone_of_the_union_is_written_as_two_rules():
-    said = lines(vtimezone("Europe/Brussels", 2026, 2026).to_ical())
+def test_eu_zone_is_written_as_two_rules():
+    content = lines(vtimezone("Europe/Brussels", 2026, 2026).to_ical())
 
-    rules = [line for line in said if line.startswith("RRULE")]
+    rules = [line for line in content if line.startswith("RRULE")]
     assert rules == [
         "RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=3",
         "RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=10",
     ]
 
 
-def test_clocks_that_change_on_a_second_sunday_are_written_as_rules_too():
-    said = lines(vtimezone("America/New_York", 2026, 2026).to_ical())
+def test_second_sunday_zone_is_written_as_rules():
+    content = lines(vtimezone("America/New_York", 2026, 2026).to_ical())
 
-    assert [line for line in said if line.startswith("RRULE")] == [
+    assert [line for line in content if line.startswith("RRULE")] == [
         "RRULE:FREQ=YEARLY;BYDAY=2SU;BYMONTH=3",
         "RRULE:FREQ=YEARLY;BYDAY=1SU;BYMONTH=11",
     ]
@@ -308,12 +310,12 @@ def test_clocks_that_change_on_a_second_sunday_are_written_as_rules_too():
     st.sampled_from(ZONES),
     st.integers(15, 600),
 )
-def test_every_wall_time_expands_to_its_instant(local, zone, minutes):
-    # Also one in the gap or the overlap: what counts is the instant that is stored.
+def test_every_local_time_expands_to_stored_instant(local, zone, minutes):
+    # Includes times in a daylight saving gap or overlap.
     local = local.replace(second=0, microsecond=0)
-    meeting = a_meeting(local=local, zone=zone, duration_minutes=minutes)
+    meeting = make_meeting(local=local, zone=zone, duration_minutes=minutes)
 
-    data = ics_file(an_invitation(meeting))
+    data = ics_file(make_invitation(meeting))
 
     assert instants(data) == [(meeting.starts_at, meeting.ends_at)]
 
@@ -326,22 +328,22 @@ def test_every_wall_time_expands_to_its_instant(local, zone, minutes):
         pytest.param(datetime(2026, 10, 25, 2, 30), 1, id="second of two"),  # noqa: DTZ001
     ],
 )
-def test_an_hour_that_calendars_disagree_about_is_given_in_utc(local, fold):
+def test_ambiguous_local_time_is_written_in_utc(local, fold):
     zone = ZoneInfo("Europe/Brussels")
     starts_at = local.replace(tzinfo=zone, fold=fold).astimezone(UTC)
-    meeting = a_meeting(local=local, starts_at=starts_at)
+    meeting = make_meeting(local=local, starts_at=starts_at)
 
-    data = ics_file(an_invitation(meeting))
+    data = ics_file(make_invitation(meeting))
 
     assert f"DTSTART:{starts_at:%Y%m%dT%H%M%SZ}" in lines(data)
     assert b"VTIMEZONE" not in data
 
 
-def test_a_zone_that_this_machine_does_not_know_is_given_in_utc():
-    meeting = a_meeting(starts_at=NOW, zone="Europe/Brussels")
+def test_unknown_zone_is_written_in_utc():
+    meeting = make_meeting(starts_at=NOW, zone="Europe/Brussels")
     lost = Meeting(**{**_values(meeting), "zone": "Europe/Atlantis"})
 
-    data = ics_file(an_invitation(lost))
+    data = ics_file(make_invitation(lost))
 
     assert "DTSTART:20260105T093015Z" in lines(data)
 
@@ -350,11 +352,11 @@ def _values(meeting):
     return {name: getattr(meeting, name) for name in meeting.__slots__}
 
 
-def test_a_change_replaces_the_entry_and_a_cancellation_removes_it():
-    first = a_meeting(uid="one")
-    other = a_meeting(uid="two", number=5, local=datetime(2026, 8, 4, 14))  # noqa: DTZ001
-    moved = a_meeting(uid="one", local=datetime(2026, 7, 9, 10), sequence=1)  # noqa: DTZ001
-    off = a_meeting(
+def test_client_replaces_and_removes_entry():
+    first = make_meeting(uid="one")
+    other = make_meeting(uid="two", number=5, local=datetime(2026, 8, 4, 14))  # noqa: DTZ001
+    moved = make_meeting(uid="one", local=datetime(2026, 7, 9, 10), sequence=1)  # noqa: DTZ001
+    cancelled = make_meeting(
         uid="one",
         local=datetime(2026, 7, 9, 10),  # noqa: DTZ001
         sequence=2,
@@ -362,40 +364,40 @@ def test_a_change_replaces_the_entry_and_a_cancellation_removes_it():
     )
     client = Client()
 
-    client.take(ics_file(an_invitation(first)))
-    client.take(ics_file(an_invitation(other)))
-    client.take(ics_file(an_invitation(moved)))
+    client.take(ics_file(make_invitation(first)))
+    client.take(ics_file(make_invitation(other)))
+    client.take(ics_file(make_invitation(moved)))
     assert client.shown == [moved.starts_at, other.starts_at]
-    client.take(ics_file(an_invitation(first)))  # an old file, opened late
+    client.take(ics_file(make_invitation(first)))  # an old file, opened late
     assert client.shown == [moved.starts_at, other.starts_at]
-    client.take(ics_file(an_invitation(off)))
+    client.take(ics_file(make_invitation(cancelled)))
 
     assert client.shown == [other.starts_at]
     assert len(client.entries) == 2
 
 
-def test_a_feed_names_nobody_and_is_the_same_bytes_for_the_same_meetings():
+def test_feed_is_deterministic_and_has_no_attendees():
     meetings = [
-        a_meeting(id=n, number=n, local=datetime(2026, n, 3, 14), zone=ZONES[n])  # noqa: DTZ001
+        make_meeting(id=n, number=n, local=datetime(2026, n, 3, 14), zone=ZONES[n])  # noqa: DTZ001
         for n in range(1, 12)
     ]
-    entries = tuple(an_invitation(each) for each in meetings)
+    entries = tuple(make_invitation(m) for m in meetings)
     sig = Sig(id=7, name="A; B, C\nATTENDEE:mailto:a@b.eu")
 
     data = feed(Calendar(sig=sig, entries=entries))
 
-    check_form(data)
+    assert_well_formed(data)
     assert data == feed(Calendar(sig=sig, entries=entries))
-    said = lines(data)
-    assert "METHOD:PUBLISH" in said
-    assert "REFRESH-INTERVAL;VALUE=DURATION:PT1H" in said
-    assert "NAME:A\\; B\\, C ATTENDEE:mailto:a@b.eu" in said
-    assert not [line for line in said if line.startswith("ATTENDEE")]
+    content = lines(data)
+    assert "METHOD:PUBLISH" in content
+    assert "REFRESH-INTERVAL;VALUE=DURATION:PT1H" in content
+    assert "NAME:A\\; B\\, C ATTENDEE:mailto:a@b.eu" in content
+    assert not [line for line in content if line.startswith("ATTENDEE")]
     assert instants(data) == sorted((m.starts_at, m.ends_at) for m in meetings)
 
 
-def test_a_feed_without_meetings_is_a_calendar_too():
+def test_empty_feed_is_valid():
     data = feed(Calendar(sig=SIG, entries=()))
 
-    check_form(data)
+    assert_well_formed(data)
     assert parse(data).walk("VEVENT") == []

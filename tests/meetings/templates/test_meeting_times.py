@@ -22,10 +22,10 @@ from templates.scheduling.modals import MeetingModalState
 
 from support.factories_meetings import a_meeting
 
-# The clocks of Europe have gone forward, not all of the others.
+# Europe is already on summer time, but not every other zone is.
 WALL = datetime(2026, 3, 30, 10)  # noqa: DTZ001 - wall time
-THERE = "10:00 Brussels time"
-ABOUT = MeetingModalState(sig_id=1, nonce="n")
+LOCAL_TIME = "10:00 Brussels time"
+STATE = MeetingModalState(sig_id=1, nonce="n")
 MEETING = replace(a_meeting(WALL), status=MeetingStatus.SCHEDULED)
 CHANGED = MeetingChange(meeting=MEETING, is_stale=True)
 PRIVATE = {
@@ -60,33 +60,31 @@ FORMS = {
         (None, 0),
     ],
 )
-def test_a_private_answer_says_a_time_once_where_the_day_is_the_same(
-    name, reader, times
-):
+def test_private_reply_shows_time_once_if_date_is_same(name, reader, times):
     post = PRIVATE[name](reader)
 
     playground_validation.check_message(post.arguments())
     assert post.text.count("<!date^") == 1 or name == "list"
     assert str(post.content()["blocks"]).count("<!date^") == 1
-    assert str(post.content()["blocks"]).count(THERE) == times
+    assert str(post.content()["blocks"]).count(LOCAL_TIME) == times
 
 
 @pytest.mark.parametrize("name", sorted(FORMS))
-def test_a_form_says_a_time_once_where_the_day_is_the_same(name):
-    here = str(FORMS[name](ABOUT, CHANGED, reader="Europe/Brussels").to_dict())
-    away = str(FORMS[name](ABOUT, CHANGED, reader="Pacific/Honolulu").to_dict())
+def test_modal_shows_time_once_if_date_is_same(name):
+    same_day = str(FORMS[name](STATE, CHANGED, reader="Europe/Brussels").to_dict())
+    other_day = str(FORMS[name](STATE, CHANGED, reader="Pacific/Honolulu").to_dict())
 
-    assert "<!date^" in here
-    assert THERE not in here
-    assert THERE in away
+    assert "<!date^" in same_day
+    assert LOCAL_TIME not in same_day
+    assert LOCAL_TIME in other_day
 
 
 @pytest.mark.parametrize(
-    "say",
+    "render",
     [meeting_messages.announced, meeting_messages.moved, meeting_messages.cancelled],
 )
-def test_a_channel_reads_a_time_once(say):
-    text = say(MeetingView(meeting=MEETING)).text
+def test_channel_post_shows_time_once(render):
+    text = render(MeetingView(meeting=MEETING)).text
 
     assert text.count("<!date^") == 1
-    assert THERE not in text
+    assert LOCAL_TIME not in text

@@ -28,36 +28,36 @@ from support.factories import NOW
 YES, MAYBE, NO = PollAnswer.YES, PollAnswer.IF_NEED_BE, PollAnswer.NO
 CLUSTERS = ("dk", "ee", "lv", "pt", "se")
 BRUSSELS, NEW_YORK = "Europe/Brussels", "America/New_York"
-NOBODY = Lineage()
+NO_MERGERS = Lineage()
 
-# What the clocks of a place show, as people write it.
+# Parses a naive local time.
 wall = datetime.fromisoformat
 
 
-def followed(kind, *pairs):
-    """Return a lineage in which clusters went up in others."""
+def make_lineage(kind, *pairs):
+    """Return a lineage with these predecessor and successor pairs."""
     parts = tuple(
         SuccessionPair(
             predecessor=old, successor=new, predecessor_name=old, successor_name=new
         )
         for old, new in pairs
     )
-    made = Succession(
+    succession = Succession(
         id=1, kind=kind, effective_on=date(2021, 1, 1), parts=parts, made_at=NOW
     )
-    return Lineage((made,))
+    return Lineage((succession,))
 
 
-MERGED = followed(SuccessionKind.MERGER, ("ee", "lv"), ("pt", "lv"))
+MERGED = make_lineage(SuccessionKind.MERGER, ("ee", "lv"), ("pt", "lv"))
 
 
-def a_slot(number, days=None):
+def make_slot(number, days=None):
     starts = NOW + timedelta(days=20 + (days or number))
     local = starts.astimezone(ZoneInfo(BRUSSELS)).replace(tzinfo=None)
     return Slot(id=number, position=number, starts_local=local, starts_at=starts)
 
 
-def a_poll(*slots, **changes):
+def make_poll(*slots, **changes):
     values = {
         "id": 1,
         "number": 3,
@@ -66,25 +66,25 @@ def a_poll(*slots, **changes):
         "duration_minutes": 60,
         "mode": "online",
         "deadline_at": NOW + timedelta(days=7),
-        "slots": slots or TWO,
+        "slots": slots or TWO_SLOTS,
     }
     return Poll(**values | changes)
 
 
-def a_ballot(cluster, slot=1, answer=YES, **changes):
+def make_vote(cluster, slot=1, answer=YES, **changes):
     values = {"slot_id": slot, "person_id": 1, "answer": answer}
     return PollVote(**values | {"cluster": cluster, "speaks_for": cluster} | changes)
 
 
-TWO = (a_slot(1), a_slot(2))
+TWO_SLOTS = (make_slot(1), make_slot(2))
 
 
-def count(*ballots, slots=TWO, lineage=NOBODY):
+def count(*ballots, slots=TWO_SLOTS, lineage=NO_MERGERS):
     return tally(slots, ballots, clusters=CLUSTERS, lineage=lineage)
 
 
 def slots_on(days):
-    return tuple(a_slot(number, day) for number, day in enumerate(days, start=1))
+    return tuple(make_slot(number, day) for number, day in enumerate(days, start=1))
 
 
 some_slots = st.lists(st.integers(1, 3), min_size=2, max_size=6).map(slots_on)
@@ -100,23 +100,23 @@ some_ballots = st.lists(
     max_size=30,
 )
 lineages = st.sampled_from(
-    (NOBODY, MERGED, followed(SuccessionKind.SPLIT, ("ee", "lv"), ("ee", "pt")))
+    (NO_MERGERS, MERGED, make_lineage(SuccessionKind.SPLIT, ("ee", "lv"), ("ee", "pt")))
 )
 
 
 @given(some_slots, some_ballots, lineages)
-def test_a_cluster_has_one_voice_for_each_time(slots, ballots, lineage):
-    counted = count(*ballots, slots=slots, lineage=lineage)
+def test_cluster_has_one_vote_per_slot(slots, ballots, lineage):
+    result = count(*ballots, slots=slots, lineage=lineage)
 
-    for each in counted.counts:
-        voices = [*each.yes, *each.if_need_be, *each.no]
-        assert len(voices) == len(set(voices)) <= len(counted.seats)
-        assert set(voices) <= counted.answered <= counted.seats
-    assert counted.seats == counted.answered | counted.silent
+    for slot in result.counts:
+        keys = [*slot.yes, *slot.if_need_be, *slot.no]
+        assert len(keys) == len(set(keys)) <= len(result.seats)
+        assert set(keys) <= result.answered <= result.seats
+    assert result.seats == result.answered | result.silent
 
 
 @given(some_slots, some_ballots, lineages, st.randoms())
-def test_the_order_of_ballots_does_not_matter(slots, ballots, lineage, chance):
+def test_tally_ignores_vote_order(slots, ballots, lineage, chance):
     shuffled = list(ballots)
     chance.shuffle(shuffled)
 
@@ -126,40 +126,40 @@ def test_the_order_of_ballots_does_not_matter(slots, ballots, lineage, chance):
 
 
 @given(some_slots, some_ballots)
-def test_a_ballot_that_comes_twice_counts_once(slots, ballots):
+def test_duplicate_votes_count_once(slots, ballots):
     assert count(*ballots, *ballots, slots=slots) == count(*ballots, slots=slots)
 
 
 @given(some_slots, some_ballots, st.randoms())
-def test_there_is_always_one_winner_whatever_the_order(slots, ballots, chance):
+def test_ranking_is_strict_and_ignores_slot_order(slots, ballots, chance):
     shuffled = list(slots)
     chance.shuffle(shuffled)
     ranked = count(*ballots, slots=slots).ranked
 
     assert count(*ballots, slots=shuffled).ranked == ranked
-    ranks = [each.rank for each in ranked]
+    ranks = [slot.rank for slot in ranked]
     assert ranks == sorted(set(ranks))
 
 
 @given(some_slots, some_ballots, st.sampled_from(CLUSTERS))
-def test_one_more_yes_never_lets_a_time_fall_back(slots, ballots, cluster):
+def test_extra_yes_never_lowers_rank(slots, ballots, cluster):
     first = slots[0].id
 
     before = count(*ballots, slots=slots).ranked
-    after = count(*ballots, a_ballot(cluster, first), slots=slots).ranked
+    after = count(*ballots, make_vote(cluster, first), slots=slots).ranked
 
-    def place(ranked):
-        return [each.slot_id for each in ranked].index(first)
+    def rank_of(ranked):
+        return [slot.slot_id for slot in ranked].index(first)
 
-    assert place(after) <= place(before)
+    assert rank_of(after) <= rank_of(before)
 
 
 @pytest.mark.parametrize(
-    ("said", "expected"),
+    ("answers", "expected"),
     [([NO, YES], "yes"), ([NO, MAYBE], "if_need_be"), ([NO, NO], "no")],
 )
-def test_of_two_people_of_a_cluster_the_best_answer_counts(said, expected):
-    two = [a_ballot("ee", answer=each, person_id=n) for n, each in enumerate(said)]
+def test_best_answer_of_cluster_counts(answers, expected):
+    two = [make_vote("ee", answer=a, person_id=n) for n, a in enumerate(answers)]
 
     first, _ = count(*two).counts
 
@@ -167,54 +167,54 @@ def test_of_two_people_of_a_cluster_the_best_answer_counts(said, expected):
     assert first.available == (expected != "no")
 
 
-def test_clusters_that_became_one_have_one_voice():
-    ballots = [a_ballot("ee"), a_ballot("pt", answer=NO), a_ballot("lv", answer=NO)]
+def test_merged_clusters_share_one_vote():
+    ballots = [make_vote("ee"), make_vote("pt", answer=NO), make_vote("lv", answer=NO)]
 
-    counted = count(*ballots, lineage=MERGED)
+    result = count(*ballots, lineage=MERGED)
 
-    assert counted.counts[0].yes == {"lv"}
-    assert counted.counts[0].no == frozenset()
-    assert counted.seats == {"dk", "lv", "se"}
+    assert result.counts[0].yes == {"lv"}
+    assert result.counts[0].no == frozenset()
+    assert result.seats == {"dk", "lv", "se"}
 
 
 @pytest.mark.parametrize("now", [None, "se"], ids=["left", "moved"])
-def test_who_no_longer_speaks_for_a_cluster_does_not_count_for_it(now):
-    counted = count(a_ballot("ee", speaks_for=now))
+def test_former_representatives_vote_is_ignored(now):
+    result = count(make_vote("ee", speaks_for=now))
 
-    assert counted.answered == frozenset()
-
-
-def test_an_answer_goes_on_counting_when_its_cluster_goes_up_in_another():
-    assert count(a_ballot("ee", speaks_for="lv"), lineage=MERGED).answered == {"lv"}
+    assert result.answered == frozenset()
 
 
-def winner(*ballots, slots=TWO):
+def test_vote_survives_merger():
+    assert count(make_vote("ee", speaks_for="lv"), lineage=MERGED).answered == {"lv"}
+
+
+def winner(*ballots, slots=TWO_SLOTS):
     return count(*ballots, slots=slots).ranked[0].slot_id
 
 
-def test_the_winner_is_the_time_at_which_most_can_come():
-    many = [a_ballot(each, 2, MAYBE) for each in ("dk", "ee", "lv")]
+def test_winner_has_most_available_clusters():
+    many = [make_vote(key, 2, MAYBE) for key in ("dk", "ee", "lv")]
 
-    assert winner(a_ballot("dk"), a_ballot("ee"), *many) == 2
-
-
-def test_of_two_with_as_many_the_one_with_more_yes_comes_first():
-    assert winner(a_ballot("dk", 1, MAYBE), a_ballot("dk", 2, YES)) == 2
+    assert winner(make_vote("dk"), make_vote("ee"), *many) == 2
 
 
-def test_of_two_that_are_equal_the_earlier_comes_first():
-    late_first = (a_slot(1, days=5), a_slot(2, days=3))
+def test_tie_goes_to_more_yes_votes():
+    assert winner(make_vote("dk", 1, MAYBE), make_vote("dk", 2, YES)) == 2
+
+
+def test_full_tie_goes_to_earlier_slot():
+    late_first = (make_slot(1, days=5), make_slot(2, days=3))
 
     assert winner(slots=late_first) == 2
-    assert winner(slots=(a_slot(1, days=3), a_slot(2, days=3))) == 1
+    assert winner(slots=(make_slot(1, days=3), make_slot(2, days=3))) == 1
 
 
-def test_a_poll_is_over_at_its_deadline_closed_or_not():
-    poll = a_poll()
+def test_poll_is_closed_from_its_deadline():
+    poll = make_poll()
 
     assert poll.at(poll.deadline_at - timedelta(seconds=1)).state is PollState.OPEN
     assert poll.at(poll.deadline_at).state is PollState.CLOSED
-    decided = a_poll(state=PollState.DECIDED)
+    decided = make_poll(state=PollState.DECIDED)
     assert decided.at(poll.deadline_at) == decided
 
 
@@ -224,28 +224,28 @@ def test_a_poll_is_over_at_its_deadline_closed_or_not():
     ),
     st.sampled_from((BRUSSELS, NEW_YORK, "Asia/Kolkata", "Australia/Lord_Howe")),
 )
-def test_a_wall_time_that_exists_is_shown_again(local, zone):
+def test_to_utc_round_trips(local, zone):
     moment = to_utc(local, zone)
 
     if moment is not None:
         assert moment.astimezone(ZoneInfo(zone)).replace(tzinfo=None) == local
 
 
-def test_a_time_over_which_the_clocks_jump_does_not_exist():
+def test_to_utc_returns_none_in_dst_gap():
     assert to_utc(wall("2027-03-28 02:30"), BRUSSELS) is None
     assert to_utc(wall("2027-03-28 02:30"), NEW_YORK) is not None
 
 
-def test_an_hour_that_comes_twice_counts_the_first_time():
+def test_to_utc_uses_first_of_repeated_hour():
     moment = to_utc(wall("2026-10-25 02:30"), BRUSSELS)
 
     assert f"{moment:%H:%M}" == "00:30"
 
 
-# What a chair types
+# Form input
 
 
-def a_form(**changes):
+def make_form(**changes):
     values = {
         "title": "Kick-off",
         "minutes": "60",
@@ -263,7 +263,7 @@ def a_form(**changes):
 
 
 def read(**changes):
-    return read_poll(a_form(**changes), now=NOW)
+    return read_poll(make_form(**changes), now=NOW)
 
 
 def problems(**changes):
@@ -272,7 +272,7 @@ def problems(**changes):
     return error.value.fields
 
 
-def test_the_times_are_in_order_and_in_the_zone_that_was_chosen():
+def test_slots_are_sorted_and_use_selected_zone():
     poll = read()
 
     first, second = poll.slots
@@ -283,7 +283,7 @@ def test_the_times_are_in_order_and_in_the_zone_that_was_chosen():
 
 
 @pytest.mark.parametrize(
-    ("field", "changes", "said"),
+    ("field", "changes", "message"),
     [
         ("title", {"title": " "}, "Please enter a title."),
         ("title", {"title": "x" * 121}, "That's 121 characters; the limit is 120."),
@@ -317,30 +317,30 @@ def test_the_times_are_in_order_and_in_the_zone_that_was_chosen():
         ("deadline_day", {"deadline_day": "2026-12-07"}, "7 December 2026, 10:00"),
     ],
 )
-def test_what_does_not_fit_is_said_beside_its_field(field, changes, said):
-    assert said in problems(**changes)[field]
+def test_invalid_form_reports_field_error(field, changes, message):
+    assert message in problems(**changes)[field]
 
 
-def test_a_poll_has_at_most_ten_times():
+def test_slots_beyond_maximum_are_ignored():
     extra = {f"day_{MAX_SLOTS + 1}": "2026-12-09", f"time_{MAX_SLOTS + 1}": "10:00"}
 
     assert len(read(**extra).slots) == 2
 
 
-def test_in_another_zone_the_clocks_show_the_same_times():
+def test_zone_change_keeps_local_times():
     poll = read()
 
-    there = with_time_zone(poll, NEW_YORK, now=NOW)
+    moved = with_time_zone(poll, NEW_YORK, now=NOW)
 
-    assert [each.starts_local for each in there.slots] == [
-        each.starts_local for each in poll.slots
+    assert [slot.starts_local for slot in moved.slots] == [
+        slot.starts_local for slot in poll.slots
     ]
-    assert there.slots[0].starts_at.isoformat() == "2026-12-07T15:00:00+00:00"
-    assert there.deadline_at == poll.deadline_at
+    assert moved.slots[0].starts_at.isoformat() == "2026-12-07T15:00:00+00:00"
+    assert moved.deadline_at == poll.deadline_at
 
 
 @pytest.mark.parametrize(
-    ("form", "zone", "said"),
+    ("form", "zone", "message"),
     [
         (
             {"zone": NEW_YORK, "day_1": "2027-03-28", "time_1": "02:30"},
@@ -354,31 +354,31 @@ def test_in_another_zone_the_clocks_show_the_same_times():
         ),
     ],
 )
-def test_a_zone_in_which_the_times_make_no_sense_is_refused(form, zone, said):
-    with pytest.raises(InvalidInputError, match=said):
+def test_zone_change_with_invalid_times_is_rejected(form, zone, message):
+    with pytest.raises(InvalidInputError, match=message):
         with_time_zone(read(**form), zone, now=NOW)
 
 
-def test_a_zone_that_nobody_knows_is_refused():
+def test_unknown_zone_is_rejected():
     with pytest.raises(InvalidInputError, match="large city"):
         read_zone({"zone": "Mars/Base"})
 
 
 @pytest.mark.parametrize(
-    ("day", "said"),
+    ("day", "message"),
     [
         ("2026-11-20", "That time has passed. Select a later one."),
         ("2026-12-09", "before the first"),
     ],
 )
-def test_another_deadline_lies_ahead_and_before_the_times(day, said):
-    typed = {"deadline_day": day, "deadline_time": "12:00"}
+def test_new_deadline_must_be_future_and_before_slots(day, message):
+    values = {"deadline_day": day, "deadline_time": "12:00"}
 
-    with pytest.raises(InvalidInputError, match=said):
-        read_deadline(typed, read(), now=NOW)
+    with pytest.raises(InvalidInputError, match=message):
+        read_deadline(values, read(), now=NOW)
 
 
-def test_when_all_times_are_over_no_deadline_helps():
+def test_deadline_is_rejected_once_all_slots_have_passed():
     poll, later = read(), NOW + timedelta(days=60)
 
     with pytest.raises(

@@ -43,11 +43,11 @@ def known(known):
 def convenor(start):
     """A bot with a group of two clusters."""
     bot = start()
-    settle(bot)
+    seed_group(bot)
     return bot
 
 
-def settle(bot):
+def seed_group(bot):
     with bot.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         row = session.get(SigRow, sig.id)
@@ -75,18 +75,18 @@ def chair(slack, convenor):
 
 
 @pytest.fixture
-def one(slack, convenor):
+def member(slack, convenor):
     return slack.person("UMEMBER")
 
 
 @pytest.fixture
 def people(slack, convenor):
-    """Those who take part: the chair, and somebody of each of two clusters."""
+    """The chair and one member from each of two clusters."""
     return [slack.person(user) for user in ("UCHAIR", "UMEMBER", "UOTHER")]
 
 
 def command(slack, person, text, words):
-    """Type a command and return the newest private answer with these words."""
+    """Run a command and return the newest private reply containing ``words``."""
     before = len(seen(person, CHANNEL, words))
     assert person.command("/meeting", text, channel=CHANNEL).ok
     slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
@@ -94,7 +94,7 @@ def command(slack, person, text, words):
 
 
 def open_form(slack, person):
-    """Open the whole form, without the times that the bot proposes."""
+    """Open the expanded form, without the suggested times."""
     assert person.command("/meeting", "poll", channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
     person.fill({"times": []})
@@ -102,12 +102,12 @@ def open_form(slack, person):
 
 
 def posted(person):
-    """Return the poll as it stands in the channel now."""
-    found = [m for m in seen(person, CHANNEL, "Poll 1: ") if not m.ephemeral]
-    return found[0] if found else None
+    """Return the poll's current channel post."""
+    posts = [m for m in seen(person, CHANNEL, "Poll 1: ") if not m.ephemeral]
+    return posts[0] if posts else None
 
 
-def ask(slack, chair, **changes):
+def create_poll(slack, chair, **changes):
     open_form(slack, chair)
     fill(slack, chair, FORM | changes)
     assert chair.submit().errors == {}
@@ -115,78 +115,82 @@ def ask(slack, chair, **changes):
     return posted(chair)
 
 
-def answer(slack, person, *choices):
-    """Press the button in the channel, fill in the form, save."""
+def vote(slack, person, *choices):
+    """Vote through the button in the channel."""
     person.press(posted(person), "Vote")
     slack.wait_until(lambda: person.view is not None)
-    fill(slack, person, dict(zip(times(person.view), choices, strict=False)))
-    done = person.submit()
-    assert done.errors == {}
-    return done
+    fill(slack, person, dict(zip(slot_blocks(person.view), choices, strict=False)))
+    response = person.submit()
+    assert response.errors == {}
+    return response
 
 
-def times(view):
+def slot_blocks(view):
     return [b["block_id"] for b in view["blocks"] if b["block_id"].startswith("slot_")]
 
 
-def shows(slack, person, words):
+def wait_for_post(slack, person, words):
     slack.wait_until(lambda: words in str(posted(person).blocks))
 
 
-def told(person, words):
+def dms(person, words):
     return [m for m in person.direct_messages() if words in m.text]
 
 
-def planned(convenor):
+def all_meetings(convenor):
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         return meetings.all_meetings(session, sig.id)
 
 
-def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
-    chair, one, other = people
-    question = ask(slack, chair)
+def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
+    chair, member, other = people
+    question = create_poll(slack, chair)
     assert "<!channel>" not in question.text
     assert "<!date^" in str(question.blocks)
     assert "0 of 2 clusters have voted" in str(question.blocks)
 
-    answer(slack, one, "No", "Yes")
-    shows(slack, other, "1 of 2 clusters have voted")
+    vote(slack, member, "No", "Yes")
+    wait_for_post(slack, other, "1 of 2 clusters have voted")
     clock.moment = DEADLINE - timedelta(days=1)
     convenor.tick()
-    slack.wait_until(lambda: told(other, "hasn't voted"))
-    assert told(one, "hasn't voted") == []
-    other.press(told(other, "hasn't voted")[0], "Vote")
+    slack.wait_until(lambda: dms(other, "hasn't voted"))
+    assert dms(member, "hasn't voted") == []
+    other.press(dms(other, "hasn't voted")[0], "Vote")
     slack.wait_until(lambda: other.view is not None)
-    fill(slack, other, dict(zip(times(other.view), ("No", "If need be"), strict=True)))
+    fill(
+        slack,
+        other,
+        dict(zip(slot_blocks(other.view), ("No", "If need be"), strict=True)),
+    )
     assert other.submit().errors == {}
-    shows(slack, one, "2 of 2 clusters have voted")
-    assert "1 yes (Cluster ee)" in str(posted(one).blocks)
-    assert "UMEMBER" not in str(posted(one).blocks)
+    wait_for_post(slack, member, "2 of 2 clusters have voted")
+    assert "1 yes (Cluster ee)" in str(posted(member).blocks)
+    assert "UMEMBER" not in str(posted(member).blocks)
 
     clock.moment = DEADLINE
     convenor.tick()
-    slack.wait_until(lambda: told(chair, "has closed"))
-    shows(slack, one, "The chair will now select a time")
-    assert "Vote" not in str(posted(one).blocks)
-    result = told(chair, "has closed")[0]
+    slack.wait_until(lambda: dms(chair, "has closed"))
+    wait_for_post(slack, member, "The chair will now select a time")
+    assert "Vote" not in str(posted(member).blocks)
+    result = dms(chair, "has closed")[0]
     winner = result.blocks[1]
     assert "Suits the most clusters" in winner["text"]["text"]
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
     assert "Ties go to" in str(result.blocks)
-    assert told(one, "has closed") == []
+    assert dms(member, "has closed") == []
 
     chair.press(result, "poll_decide", block_id=winner["block_id"])
-    slack.wait_until(lambda: told(chair, "scheduled as *M-1*"))
-    shows(slack, one, "scheduled as *M-1*")
-    (meeting,) = planned(convenor)
+    slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
+    wait_for_post(slack, member, "scheduled as *M-1*")
+    (meeting,) = all_meetings(convenor)
     assert meeting.starts_at.isoformat() == "2026-12-08T13:00:00+00:00"
     assert slack.complaints == []
 
 
-def test_a_double_click_makes_one_meeting(slack, convenor, chair, one):
-    ask(slack, chair)
-    answer(slack, one, "Yes", "No")
+def test_double_click_schedules_one_meeting(slack, convenor, chair, member):
+    create_poll(slack, chair)
+    vote(slack, member, "Yes", "No")
     card = command(slack, chair, "poll 1", "Poll 1: ")
     chair.press(card, "Close now")
     slack.wait_until(lambda: seen(chair, CHANNEL, "Select a time and"))
@@ -196,20 +200,20 @@ def test_a_double_click_makes_one_meeting(slack, convenor, chair, one):
     chair.press(result, "poll_decide", **block)
     slack.redeliver_last()
     slack.wait_until(lambda: seen(chair, CHANNEL, "scheduled as *M-1*"))
-    slack.wait_until(lambda: "has been scheduled" in posted(one).text)
+    slack.wait_until(lambda: "has been scheduled" in posted(member).text)
 
-    assert len(planned(convenor)) == 1
+    assert len(all_meetings(convenor)) == 1
 
 
-def test_wrong_input_comes_back_beside_its_field(slack, chair):
+def test_invalid_input_shows_field_errors(slack, chair):
     open_form(slack, chair)
-    wrong = {
+    invalid = {
         "join_url": "http://example.org",
         "day_1": "2026-11-01",
         "day_2": "2027-03-28",
         "time_2": "02:30",
     }
-    fill(slack, chair, FORM | wrong)
+    fill(slack, chair, FORM | invalid)
 
     errors = chair.submit().errors
 
@@ -221,7 +225,7 @@ def test_wrong_input_comes_back_beside_its_field(slack, chair):
     slack.wait_until(lambda: posted(chair))
 
 
-def test_suggested_times_fill_the_form_and_keep_what_was_typed(slack, chair):
+def test_suggest_button_keeps_entered_values(slack, chair):
     open_form(slack, chair)
     fill(slack, chair, {"title": "Kick-off", "day_2": "2026-12-08", "time_2": "08:15"})
 
@@ -240,75 +244,73 @@ def test_suggested_times_fill_the_form_and_keep_what_was_typed(slack, chair):
     assert len([b for b in posted(chair).blocks if "<!date^" in str(b)]) == 5
 
 
-def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one):
-    ask(slack, chair)
-    one.press(posted(one), "Vote")
-    slack.wait_until(lambda: one.view is not None)
-    slots = times(one.view)
-    fill(slack, one, {slots[0]: "Yes"})
+def test_late_vote_is_rejected_in_modal(slack, convenor, clock, chair, member):
+    create_poll(slack, chair)
+    member.press(posted(member), "Vote")
+    slack.wait_until(lambda: member.view is not None)
+    slots = slot_blocks(member.view)
+    fill(slack, member, {slots[0]: "Yes"})
 
     clock.moment = DEADLINE
-    errors = one.submit().errors
+    errors = member.submit().errors
 
     assert "Poll 1 has closed" in errors[slots[0]]
-    assert "0 of 2" in str(command(slack, one, "poll 1", "Poll 1: ").blocks)
+    assert "0 of 2" in str(command(slack, member, "poll 1", "Poll 1: ").blocks)
 
 
 @pytest.mark.parametrize(
-    ("user", "said"),
+    ("user", "message"),
     [
         ("USTRANGER", "Guests need an invitation"),
         ("UGUEST", "cluster representatives"),
         ("UCHAIR", "which cluster you represent"),
     ],
 )
-def test_who_has_no_voice_is_told_so_in_private(slack, chair, one, user, said):
-    question, intruder = ask(slack, chair), slack.person(user)
+def test_non_voter_gets_private_refusal(slack, chair, member, user, message):
+    question, intruder = create_poll(slack, chair), slack.person(user)
 
     intruder.press(question, "Vote")
-    slack.wait_until(lambda: seen(intruder, CHANNEL, said))
+    slack.wait_until(lambda: seen(intruder, CHANNEL, message))
 
     assert intruder.view is None
-    assert seen(one, CHANNEL, said) == []
+    assert seen(member, CHANNEL, message) == []
 
 
-def test_the_chair_corrects_the_zone_and_who_answered_is_told(
-    slack, convenor, chair, one
-):
-    ask(slack, chair)
-    answer(slack, one, "Yes", "No")
-    shows(slack, one, "1 of 2")
+def test_zone_change_notifies_voters(slack, convenor, chair, member):
+    create_poll(slack, chair)
+    vote(slack, member, "Yes", "No")
+    wait_for_post(slack, member, "1 of 2")
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
 
     fill(slack, chair, {"zone": "Europe/Lisbon"})
     assert chair.submit().errors == {}
 
-    shows(slack, one, "8 December 2026, 14:00 UTC")
-    slack.wait_until(lambda: told(one, "has been corrected"))
-    assert "I've kept your answers" in told(one, "has been corrected")[0].text
-    assert "1 yes (Cluster ee)" in str(posted(one).blocks)
+    wait_for_post(slack, member, "8 December 2026, 14:00 UTC")
+    slack.wait_until(lambda: dms(member, "has been corrected"))
+    assert "I've kept your answers" in dms(member, "has been corrected")[0].text
+    assert "1 yes (Cluster ee)" in str(posted(member).blocks)
 
 
-def test_an_answer_to_times_that_moved_is_looked_at_again(slack, chair, one):
-    ask(slack, chair)
-    one.press(posted(one), "Vote")
-    slack.wait_until(lambda: one.view is not None)
-    fill(slack, one, {times(one.view)[0]: "Yes"})
+def test_vote_during_zone_change_must_be_confirmed(slack, chair, member):
+    create_poll(slack, chair)
+    member.press(posted(member), "Vote")
+    slack.wait_until(lambda: member.view is not None)
+    fill(slack, member, {slot_blocks(member.view)[0]: "Yes"})
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"zone": "Europe/Lisbon"})
     chair.submit()
 
-    one.submit()
+    member.submit()
 
-    assert "was changed while you were voting" in str(one.view["blocks"][0])
-    assert one.submit().errors == {}
-    shows(slack, chair, "1 yes (Cluster ee)")
+    assert "was changed while you were voting" in str(member.view["blocks"][0])
+    assert member.submit().errors == {}
+    wait_for_post(slack, chair, "1 yes (Cluster ee)")
 
 
-def test_more_time_and_the_end(slack, convenor, chair, one):
-    ask(slack, chair)
+def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
+    create_poll(slack, chair)
     card = command(slack, chair, "poll 1", "Poll 1: ")
     chair.press(card, "Change deadline")
     slack.wait_until(lambda: chair.view is not None)
@@ -316,34 +318,32 @@ def test_more_time_and_the_end(slack, convenor, chair, one):
     assert "before the first proposed time" in chair.submit().errors["deadline_day"]
     fill(slack, chair, {"deadline_day": "2026-12-02"})
     assert chair.submit().errors == {}
-    shows(slack, one, "2 December 2026, 16:00 UTC")
+    wait_for_post(slack, member, "2 December 2026, 16:00 UTC")
 
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel poll")
-    shows(slack, one, "This poll has been cancelled")
+    wait_for_post(slack, member, "This poll has been cancelled")
 
-    assert "Vote" not in str(posted(one).blocks)
-    listed = command(slack, one, "poll list", "1 poll")
-    assert "Cancelled" in listed.text
-
-
-def test_members_cannot_ask_for_a_date(slack, one):
-    assert one.command("/meeting", "poll", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(one, CHANNEL, "the chair or secretariat"))
-
-    assert one.view is None
+    assert "Vote" not in str(posted(member).blocks)
+    listing = command(slack, member, "poll list", "1 poll")
+    assert "Cancelled" in listing.text
 
 
-def test_after_days_of_downtime_the_poll_closes_late_and_once(
-    slack, convenor, clock, chair, one
-):
-    ask(slack, chair)
-    answer(slack, one, "Yes", "Yes")
-    shows(slack, one, "1 of 2")
+def test_member_cannot_create_poll(slack, member):
+    assert member.command("/meeting", "poll", channel=CHANNEL).ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "the chair or secretariat"))
+
+    assert member.view is None
+
+
+def test_poll_closes_once_after_downtime(slack, convenor, clock, chair, member):
+    create_poll(slack, chair)
+    vote(slack, member, "Yes", "Yes")
+    wait_for_post(slack, member, "1 of 2")
     clock.moment = DEADLINE + timedelta(days=3)
 
     for _ in range(2):
         convenor.tick()
-    slack.wait_until(lambda: told(chair, "has closed"))
+    slack.wait_until(lambda: dms(chair, "has closed"))
 
-    assert len(told(chair, "has closed")) == 1
-    assert told(slack.person("UOTHER"), "hasn't voted") == []
+    assert len(dms(chair, "has closed")) == 1
+    assert dms(slack.person("UOTHER"), "hasn't voted") == []

@@ -32,7 +32,7 @@ FORM = {
 
 
 @dataclass
-class Asking:
+class PollFixture:
     """A group and its members, with helpers for poll operations."""
 
     group: Group
@@ -57,21 +57,23 @@ class Asking:
     def do(self, use_case, caller, **arguments):
         return self.group.do(use_case, caller, **arguments)
 
-    def answer(self, who, poll, *words, zone="Europe/Brussels"):
+    def answer(self, caller, poll, *choices, zone="Europe/Brussels"):
         slots = self.poll(poll).slots
-        said = {slot.id: word for slot, word in zip(slots, words, strict=False) if word}
+        answers = {
+            slot.id: word for slot, word in zip(slots, choices, strict=False) if word
+        }
         return self.do(
-            polls.answer, who, poll_id=poll.id, zone=zone, answers=said
+            polls.answer, caller, poll_id=poll.id, zone=zone, answers=answers
         ).is_saved
 
-    def decide(self, who, poll, position=1):
+    def decide(self, caller, poll, position=1):
         slot = self.poll(poll).slots[position - 1]
-        return self.do(polls.decide, who, poll_id=poll.id, slot_id=slot.id)
+        return self.do(polls.decide, caller, poll_id=poll.id, slot_id=slot.id)
 
-    def change(self, use_case, poll, who=None, version=None, **values):
+    def change(self, use_case, poll, caller=None, version=None, **values):
         return self.do(
             use_case,
-            who or self.chair,
+            caller or self.chair,
             poll_id=poll.id,
             version=version or self.poll(poll).version,
             values=values,
@@ -81,34 +83,34 @@ class Asking:
         with self.database.read() as session:
             return poll_rows.get(session, self.group.sig.id, poll.id)
 
-    def shown(self, poll, who=None):
-        return self.do(polls.get_poll, who or self.chair, poll_id=poll.id)
+    def shown(self, poll, caller=None):
+        return self.do(polls.get_poll, caller or self.chair, poll_id=poll.id)
 
     def rows(self, kind, state=None) -> list[OutboxRow]:
-        found = self.group.messages(kind.value)
-        return [row for row in found if state in (None, row.state)]
+        rows = self.group.messages(kind.value)
+        return [row for row in rows if state in (None, row.state)]
 
     def message(self, kind, user=None) -> OutboxMessage:
         """Return the latest message of a kind, optionally for one recipient."""
-        found = [r for r in self.rows(kind) if user in (None, r.recipient)]
+        rows = [r for r in self.rows(kind) if user in (None, r.recipient)]
         with self.database.read() as session:
-            return outbox.by_key(session, found[-1].key)
+            return outbox.by_key(session, rows[-1].key)
 
-    def live_in(self, who, zone):
+    def live_in(self, caller, zone):
         with self.database.begin() as session:
-            members.save_person(session, replace(who.person, zone=zone))
+            members.save_person(session, replace(caller.person, zone=zone))
 
     def rendered(self, kind, user=None):
         return polls.for_message(self.database, self.message(kind, user))
 
 
 @pytest.fixture
-def asking(database) -> Asking:
+def env(database) -> PollFixture:
     group = Group(database)
     with database.begin() as session:
-        night = sigs.get(session, group.sig.id)
-        group.sig = sigs.save(session, replace(night, quiet_from=night.quiet_until))
-    return Asking(
+        sig = sigs.get(session, group.sig.id)
+        group.sig = sigs.save(session, replace(sig, quiet_from=sig.quiet_until))
+    return PollFixture(
         group=group,
         chair=group.add(Role.CHAIR, "UCHAIR"),
         one=group.add(Role.MEMBER, "UONE", group.estonia),

@@ -23,83 +23,83 @@ from support.people import Group, reload
 REMINDER = MessageKind.POLL_REMINDER
 
 
-def test_the_channel_is_asked_once_however_often_the_form_comes(asking):
-    first, again = asking.open(), asking.open()
+def test_open_poll_is_idempotent_on_nonce(env):
+    first, repeat = env.open(), env.open()
 
-    assert again == first
+    assert repeat == first
     assert (first.number, len(first.slots)) == (1, 2)
-    (row,) = asking.rows(MessageKind.POLL_OPENED)
-    assert row.recipient == asking.group.channel
-    assert asking.open("other").number == 2
+    (row,) = env.rows(MessageKind.POLL_OPENED)
+    assert row.recipient == env.group.channel
+    assert env.open("other").number == 2
 
 
-def test_a_form_that_does_not_fit_changes_nothing(asking):
+def test_invalid_form_stores_nothing(env):
     with pytest.raises(InvalidInputError) as error:
-        asking.open(join_url="http://example.org", day_1="2026-11-01")
+        env.open(join_url="http://example.org", day_1="2026-11-01")
 
     assert error.value.fields.keys() == {"join_url", "day_1"}
-    assert asking.group.messages() == []
-    assert asking.do(polls.listed, asking.chair) == ()
+    assert env.group.messages() == []
+    assert env.do(polls.listed, env.chair) == ()
 
 
-def test_answers_count_by_cluster_and_can_be_changed(asking):
-    poll = asking.open()
+def test_answers_count_by_cluster_and_can_be_changed(env):
+    poll = env.open()
 
-    assert asking.answer(asking.one, poll, "yes", "no")
-    assert asking.answer(asking.other, poll, "if_need_be")
-    first, second = asking.shown(poll).tally.counts
+    assert env.answer(env.one, poll, "yes", "no")
+    assert env.answer(env.other, poll, "if_need_be")
+    first, second = env.shown(poll).tally.counts
     assert (first.yes, first.if_need_be) == ({"ee"}, {"lv"})
     assert second.no == {"ee"}
 
-    asking.answer(asking.one, poll, None, "yes")
-    first, second = asking.shown(poll).tally.counts
+    env.answer(env.one, poll, None, "yes")
+    first, second = env.shown(poll).tally.counts
     assert (first.yes, second.yes) == (frozenset(), {"ee"})
-    sheet = asking.do(polls.voter_answers, asking.one, poll_id=poll.id)
-    assert list(sheet.answers.values()) == [PollAnswer.YES]
+    ballot = env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    assert list(ballot.answers.values()) == [PollAnswer.YES]
 
 
-def test_the_same_answer_again_is_told_to_nobody(asking):
-    poll = asking.open()
+def test_repeated_answer_causes_no_refresh(env):
+    poll = env.open()
 
     for _ in range(2):
-        asking.answer(asking.one, poll, "yes", "no")
+        env.answer(env.one, poll, "yes", "no")
 
-    assert len(asking.rows(MessageKind.POLL_REFRESH)) == 1
-    assert asking.group.log().count("answered") == 1
+    assert len(env.rows(MessageKind.POLL_REFRESH)) == 1
+    assert env.group.log().count("answered") == 1
 
 
-def test_two_people_of_a_cluster_are_one_voice(asking):
-    poll = asking.open()
-    second = asking.group.add(Role.ALTERNATE, "USECOND", asking.group.estonia)
+def test_two_members_of_cluster_count_once(env):
+    poll = env.open()
+    second = env.group.add(Role.ALTERNATE, "USECOND", env.group.estonia)
 
-    asking.answer(asking.one, poll, "no", "yes")
-    asking.answer(second, poll, "yes", "no")
+    env.answer(env.one, poll, "no", "yes")
+    env.answer(second, poll, "yes", "no")
 
-    for count in asking.shown(poll).tally.counts:
+    for count in env.shown(poll).tally.counts:
         assert (count.yes, count.no) == ({"ee"}, frozenset())
 
 
-def test_nobody_changes_the_answers_of_somebody_else(asking):
-    poll = asking.open()
-    second = asking.group.add(Role.ALTERNATE, "USECOND", asking.group.estonia)
-    asking.answer(asking.one, poll, "yes", "no")
+def test_answers_are_stored_per_person(env):
+    poll = env.open()
+    second = env.group.add(Role.ALTERNATE, "USECOND", env.group.estonia)
+    env.answer(env.one, poll, "yes", "no")
 
-    asking.answer(second, poll, "no", "no")
+    env.answer(second, poll, "no", "no")
 
-    sheet = asking.do(polls.voter_answers, asking.one, poll_id=poll.id)
-    assert [each.value for each in sheet.answers.values()] == ["yes", "no"]
+    ballot = env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    assert [a.value for a in ballot.answers.values()] == ["yes", "no"]
 
 
 @pytest.mark.parametrize(
     "role", [Role.OBSERVER, Role.SECRETARIAT, Role.EXTERNAL], ids=str
 )
-def test_who_speaks_for_no_cluster_does_not_answer(asking, role):
-    poll = asking.open()
-    who = asking.group.add(role, "UWATCHER")
+def test_non_representative_cannot_vote(env, role):
+    poll = env.open()
+    caller = env.group.add(role, "UWATCHER")
 
     for use_case in (
-        lambda: asking.answer(who, poll, "yes"),
-        lambda: asking.do(polls.voter_answers, who, poll_id=poll.id),
+        lambda: env.answer(caller, poll, "yes"),
+        lambda: env.do(polls.voter_answers, caller, poll_id=poll.id),
     ):
         with pytest.raises(
             NotAllowedError, match="Only cluster representatives can answer a poll"
@@ -107,9 +107,9 @@ def test_who_speaks_for_no_cluster_does_not_answer(asking, role):
             use_case()
 
 
-def test_a_member_of_whom_nobody_knows_the_cluster_hears_what_to_do(asking):
-    poll = asking.open()
-    who = asking.group.add(Role.MEMBER, "UNEW")
+def test_member_without_cluster_cannot_vote(env):
+    poll = env.open()
+    caller = env.group.add(Role.MEMBER, "UNEW")
 
     with pytest.raises(
         NotAllowedError,
@@ -118,12 +118,12 @@ def test_a_member_of_whom_nobody_knows_the_cluster_hears_what_to_do(asking):
             "represent"
         ),
     ):
-        asking.answer(who, poll, "yes")
+        env.answer(caller, poll, "yes")
 
 
-def test_another_group_has_no_such_poll(asking):
-    poll = asking.open()
-    elsewhere = Group(asking.database, channel="CELSE")
+def test_poll_of_other_group_is_not_found(env):
+    poll = env.open()
+    elsewhere = Group(env.database, channel="CELSE")
     stranger = elsewhere.add(Role.CHAIR, "USTRANGER", elsewhere.estonia)
 
     for use_case, arguments in (
@@ -137,135 +137,135 @@ def test_another_group_has_no_such_poll(asking):
         with pytest.raises(
             NotFoundError, match="That poll doesn't exist in this group"
         ):
-            asking.do(use_case, stranger, poll_id=poll.id, **arguments)
+            env.do(use_case, stranger, poll_id=poll.id, **arguments)
 
 
-def test_a_late_answer_is_refused_though_nobody_has_closed_the_poll(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "yes")
-    asking.group.clock.moment = poll.deadline_at
+def test_vote_after_deadline_is_rejected_before_close(env):
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "yes")
+    env.group.clock.moment = poll.deadline_at
 
     with pytest.raises(
         InvalidTransitionError,
         match="Poll 1 has closed and the chair will now select a time",
     ):
-        asking.answer(asking.one, poll, "no", "no")
+        env.answer(env.one, poll, "no", "no")
 
-    assert asking.shown(poll).tally.counts[0].yes == {"ee"}
+    assert env.shown(poll).tally.counts[0].yes == {"ee"}
 
 
 @pytest.mark.parametrize(
-    ("end", "said"),
+    ("end", "message"),
     [
         (polls.close, "Poll 1 has closed and the chair will now select a time"),
         (polls.cancel, "Poll 1 has been cancelled, so there's no need to vote"),
     ],
 )
-def test_a_poll_that_ended_while_somebody_answers_takes_nothing(asking, end, said):
-    poll = asking.open()
-    asking.do(polls.voter_answers, asking.one, poll_id=poll.id)
-    asking.do(end, asking.chair, poll_id=poll.id)
+def test_vote_on_closed_or_cancelled_poll_is_rejected(env, end, message):
+    poll = env.open()
+    env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    env.do(end, env.chair, poll_id=poll.id)
 
-    with pytest.raises(InvalidTransitionError, match=said):
-        asking.answer(asking.one, poll, "yes")
+    with pytest.raises(InvalidTransitionError, match=message):
+        env.answer(env.one, poll, "yes")
 
-    assert asking.shown(poll).tally.answered == frozenset()
+    assert env.shown(poll).tally.answered == frozenset()
 
 
-def test_an_answer_to_times_that_moved_is_shown_again(asking):
-    poll = asking.open()
-    asking.change(polls.correct_zone, poll, zone="Europe/Lisbon")
+def test_vote_with_outdated_zone_is_not_saved(env):
+    poll = env.open()
+    env.change(polls.correct_zone, poll, zone="Europe/Lisbon")
 
-    assert not asking.answer(asking.one, poll, "yes", "no")
-    assert asking.shown(poll).tally.answered == frozenset()
-    assert asking.answer(asking.one, poll, "yes", "no", zone="Europe/Lisbon")
+    assert not env.answer(env.one, poll, "yes", "no")
+    assert env.shown(poll).tally.answered == frozenset()
+    assert env.answer(env.one, poll, "yes", "no", zone="Europe/Lisbon")
 
 
 @pytest.mark.parametrize("answers", [{}, {99_999: "yes"}, {None: "perhaps"}])
-def test_an_answer_that_does_not_fit_changes_nothing(asking, answers):
-    poll = asking.open()
-    said = {poll.slots[0].id if k is None else k: word for k, word in answers.items()}
+def test_invalid_answers_are_rejected(env, answers):
+    poll = env.open()
+    by_slot = {
+        poll.slots[0].id if k is None else k: choice for k, choice in answers.items()
+    }
 
     with pytest.raises(InvalidInputError):
-        asking.do(
-            polls.answer, asking.one, poll_id=poll.id, zone=poll.zone, answers=said
-        )
+        env.do(polls.answer, env.one, poll_id=poll.id, zone=poll.zone, answers=by_slot)
 
 
-def test_who_left_does_not_count_any_more(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "yes")
+def test_former_members_vote_is_ignored(env):
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "yes")
 
-    with asking.database.begin() as session:
-        remove_membership(session, asking.group.sig.id, asking.one.person.id)
+    with env.database.begin() as session:
+        remove_membership(session, env.group.sig.id, env.one.person.id)
 
-    assert asking.shown(poll).tally.answered == frozenset()
-
-
-def test_only_silent_clusters_are_reminded_once_a_day_before(asking):
-    poll = asking.open()
-    second = asking.group.add(Role.ALTERNATE, "USECOND", asking.group.latvia)
-
-    asking.answer(asking.one, poll, "yes")
-
-    waiting = asking.rows(REMINDER, MessageState.PENDING)
-    assert [row.recipient for row in waiting] == ["UOTHER"]
-    assert waiting[0].due_at == poll.deadline_at - timedelta(days=1)
-    assert asking.rendered(REMINDER, "UOTHER").poll.number == 1
-    asking.answer(second, poll, "no")
-    assert asking.rows(REMINDER, MessageState.PENDING) == []
-    assert asking.rendered(REMINDER, "UOTHER") is None
+    assert env.shown(poll).tally.answered == frozenset()
 
 
-def test_a_reminder_waits_for_the_morning_of_its_reader(asking):
-    asking.live_in(asking.one, "America/Los_Angeles")
-    with asking.database.begin() as session:
-        sig = sigs.get(session, asking.group.sig.id)
+def test_only_silent_clusters_are_reminded(env):
+    poll = env.open()
+    second = env.group.add(Role.ALTERNATE, "USECOND", env.group.latvia)
+
+    env.answer(env.one, poll, "yes")
+
+    pending = env.rows(REMINDER, MessageState.PENDING)
+    assert [row.recipient for row in pending] == ["UOTHER"]
+    assert pending[0].due_at == poll.deadline_at - timedelta(days=1)
+    assert env.rendered(REMINDER, "UOTHER").poll.number == 1
+    env.answer(second, poll, "no")
+    assert env.rows(REMINDER, MessageState.PENDING) == []
+    assert env.rendered(REMINDER, "UOTHER") is None
+
+
+def test_reminder_waits_for_recipients_morning(env):
+    env.live_in(env.one, "America/Los_Angeles")
+    with env.database.begin() as session:
+        sig = sigs.get(session, env.group.sig.id)
         sigs.save(session, replace(sig, quiet_from=time(20), quiet_until=time(9)))
-    asking.chair = reload(asking.group, asking.chair)
+    env.chair = reload(env.group, env.chair)
 
-    poll = asking.open()
+    poll = env.open()
 
-    (due,) = [row.due_at for row in asking.rows(REMINDER) if row.recipient == "UONE"]
-    # 17:00 in Brussels is 8:00 there: their day has not begun.
+    (due,) = [row.due_at for row in env.rows(REMINDER) if row.recipient == "UONE"]
+    # 17:00 in Brussels is 8:00 there, which is still within quiet hours.
     assert due == poll.deadline_at - timedelta(days=1) + timedelta(hours=1)
 
 
-def test_no_reminder_where_the_poll_is_shorter_than_a_day(asking):
-    asking.open(deadline_day="2026-11-22", deadline_time="12:00")
+def test_poll_shorter_than_day_has_no_reminder(env):
+    env.open(deadline_day="2026-11-22", deadline_time="12:00")
 
-    assert asking.rows(REMINDER) == []
+    assert env.rows(REMINDER) == []
 
 
-def test_suggestions_know_the_members_and_the_holidays(asking):
-    asking.live_in(asking.one, "Asia/Tokyo")
+def test_form_defaults_use_member_zones(env):
+    env.live_in(env.one, "Asia/Tokyo")
 
-    found = asking.do(polls.form_defaults, asking.chair)
+    draft = env.do(polls.form_defaults, env.chair)
 
-    assert found.zones == {"Asia/Tokyo": 1, "Europe/Brussels": 1}
-    assert len(list(found.times())) == 4
-    more = asking.do(polls.add_slots, asking.chair, values=found.values, shown=4)
-    assert (more.shown, more.values) == (7, found.values)
+    assert draft.zones == {"Asia/Tokyo": 1, "Europe/Brussels": 1}
+    assert len(list(draft.times())) == 4
+    more = env.do(polls.add_slots, env.chair, values=draft.values, shown=4)
+    assert (more.shown, more.values) == (7, draft.values)
 
 
 @pytest.mark.parametrize("text", ["1", "#1", "poll 1", "001"])
-def test_a_poll_is_found_by_its_number(asking, text):
-    asking.open()
+def test_poll_is_found_by_number(env, text):
+    env.open()
 
-    assert asking.do(polls.numbered, asking.one, text=text).poll.number == 1
+    assert env.do(polls.numbered, env.one, text=text).poll.number == 1
 
 
 @pytest.mark.parametrize(
     ("text", "error"), [("7", NotFoundError), ("soon", InvalidInputError)]
 )
-def test_another_number_is_answered_kindly(asking, text, error):
+def test_invalid_poll_number_error_has_hint(env, text, error):
     with pytest.raises(error, match="/meeting poll"):
-        asking.do(polls.numbered, asking.one, text=text)
+        env.do(polls.numbered, env.one, text=text)
 
 
-def test_externals_see_no_polls(asking):
-    poll = asking.open()
-    who = a_caller(asking.database, asking.group.sig, Role.EXTERNAL, "UEXTERNAL")
+def test_guest_cannot_see_polls(env):
+    poll = env.open()
+    caller = a_caller(env.database, env.group.sig, Role.EXTERNAL, "UEXTERNAL")
 
     for use_case, arguments in (
         (polls.listed, {}),
@@ -273,4 +273,4 @@ def test_externals_see_no_polls(asking):
         (polls.numbered, {"text": "1"}),
     ):
         with pytest.raises(NotAllowedError):
-            asking.do(use_case, who, **arguments)
+            env.do(use_case, caller, **arguments)

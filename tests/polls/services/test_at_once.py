@@ -15,12 +15,12 @@ from storage import meetings
 from storage.group import clusters
 
 
-def at_once(*steps):
-    """Do all steps at the same moment; return what each of them gives."""
-    gate = Barrier(len(steps))
+def concurrently(*steps):
+    """Run the steps concurrently and return their results."""
+    barrier = Barrier(len(steps))
 
     def run(step):
-        gate.wait()
+        barrier.wait()
         try:
             return step()
         except InvalidTransitionError as error:
@@ -30,86 +30,89 @@ def at_once(*steps):
         return list(pool.map(run, steps))
 
 
-def test_two_chairs_who_choose_at_once_make_one_meeting(asking):
-    second = asking.group.add(Role.VICE_CHAIR, "USECOND")
-    poll = asking.open()
-    asking.do(polls.close, asking.chair, poll_id=poll.id)
+def test_concurrent_decisions_schedule_one_meeting(env):
+    second = env.group.add(Role.VICE_CHAIR, "USECOND")
+    poll = env.open()
+    env.do(polls.close, env.chair, poll_id=poll.id)
 
-    boards = at_once(
-        lambda: asking.decide(asking.chair, poll, 1),
-        lambda: asking.decide(second, poll, 2),
+    views = concurrently(
+        lambda: env.decide(env.chair, poll, 1),
+        lambda: env.decide(second, poll, 2),
     )
 
-    assert [board.meeting_ref for board in boards] == ["M-1", "M-1"]
-    with asking.database.read() as session:
-        (meeting,) = meetings.all_meetings(session, asking.group.sig.id)
+    assert [view.meeting_ref for view in views] == ["M-1", "M-1"]
+    with env.database.read() as session:
+        (meeting,) = meetings.all_meetings(session, env.group.sig.id)
     assert meeting.starts_at in {slot.starts_at for slot in poll.slots}
-    assert len(asking.rows(MessageKind.MEETING_ANNOUNCED)) == 1
-    assert asking.group.log().count("decided") == 1
+    assert len(env.rows(MessageKind.MEETING_ANNOUNCED)) == 1
+    assert env.group.log().count("decided") == 1
 
 
 @pytest.mark.parametrize("end", [polls.close, polls.cancel])
-def test_an_answer_and_the_end_at_once_come_one_after_the_other(asking, end):
-    poll = asking.open()
+def test_concurrent_vote_and_close_are_serialised(env, end):
+    poll = env.open()
 
-    _, said = at_once(
-        lambda: asking.do(end, asking.chair, poll_id=poll.id),
-        lambda: asking.answer(asking.one, poll, "yes", "yes"),
+    _, outcome = concurrently(
+        lambda: env.do(end, env.chair, poll_id=poll.id),
+        lambda: env.answer(env.one, poll, "yes", "yes"),
     )
 
-    board = asking.shown(poll)
-    assert board.poll.state is not PollState.OPEN
-    is_counted = board.tally.answered == {"ee"}
-    assert is_counted is (said is True)
-    assert is_counted or isinstance(said, InvalidTransitionError)
+    view = env.shown(poll)
+    assert view.poll.state is not PollState.OPEN
+    is_counted = view.tally.answered == {"ee"}
+    assert is_counted is (outcome is True)
+    assert is_counted or isinstance(outcome, InvalidTransitionError)
 
 
-def test_everybody_who_answers_at_once_is_counted(asking):
+def test_concurrent_votes_are_all_counted(env):
     people = []
-    with asking.database.begin() as session:
+    with env.database.begin() as session:
         for number in range(8):
             new = Cluster(key=f"c{number}", name=f"Cluster {number}", country="EE")
-            added = clusters.add_cluster(session, asking.group.sig.id, new)
+            added = clusters.add_cluster(session, env.group.sig.id, new)
             people.append((f"U{number}", added))
-    callers = [asking.group.add(Role.MEMBER, user, own) for user, own in people]
-    poll = asking.open()
+    callers = [env.group.add(Role.MEMBER, user, cluster) for user, cluster in people]
+    poll = env.open()
 
-    done = at_once(
-        *(lambda who=who: asking.answer(who, poll, "yes", "no") for who in callers)
+    results = concurrently(
+        *(
+            lambda caller=caller: env.answer(caller, poll, "yes", "no")
+            for caller in callers
+        )
     )
 
-    assert done == [True] * 8
-    first, second = asking.shown(poll).tally.counts
+    assert results == [True] * 8
+    first, second = env.shown(poll).tally.counts
     assert len(first.yes) == len(second.no) == 8
-    assert len(asking.rows(MessageKind.POLL_REFRESH)) == 8
-    waiting = asking.rows(MessageKind.POLL_REMINDER, MessageState.PENDING)
-    assert {row.recipient for row in waiting} == {"UONE", "UOTHER"}
+    assert len(env.rows(MessageKind.POLL_REFRESH)) == 8
+    pending = env.rows(MessageKind.POLL_REMINDER, MessageState.PENDING)
+    assert {row.recipient for row in pending} == {"UONE", "UOTHER"}
 
 
-def test_the_same_form_twice_at_once_is_one_poll(asking):
-    first, second = at_once(asking.open, asking.open)
+def test_concurrent_duplicate_forms_create_one_poll(env):
+    first, second = concurrently(env.open, env.open)
 
     assert first == second
-    assert len(asking.do(polls.listed, asking.chair)) == 1
-    assert len(asking.rows(MessageKind.POLL_OPENED)) == 1
+    assert len(env.do(polls.listed, env.chair)) == 1
+    assert len(env.rows(MessageKind.POLL_OPENED)) == 1
 
 
-def test_two_polls_at_once_have_two_numbers(asking):
-    made = at_once(lambda: asking.open("a"), lambda: asking.open("b"))
+def test_concurrent_polls_get_distinct_numbers(env):
+    created = concurrently(lambda: env.open("a"), lambda: env.open("b"))
 
-    assert sorted(poll.number for poll in made) == [1, 2]
+    assert sorted(poll.number for poll in created) == [1, 2]
 
 
-def test_the_deadline_and_the_chair_at_once_close_it_once(asking):
-    poll = asking.open()
-    asking.group.clock.moment = poll.deadline_at
+def test_concurrent_deadline_and_close_log_once(env):
+    poll = env.open()
+    env.group.clock.moment = poll.deadline_at
 
-    at_once(
-        lambda: asking.rendered(MessageKind.POLL_OVER),
-        lambda: asking.rendered(MessageKind.POLL_RESULT),
-        lambda: asking.do(polls.close, asking.chair, poll_id=poll.id),
+    concurrently(
+        lambda: env.rendered(MessageKind.POLL_OVER),
+        lambda: env.rendered(MessageKind.POLL_RESULT),
+        lambda: env.do(polls.close, env.chair, poll_id=poll.id),
     )
 
-    assert asking.poll(poll).state is PollState.CLOSED
-    assert asking.group.log().count("closed") == 1
-    assert len(asking.rows(MessageKind.POLL_RESULT)) == 1
+    assert env.poll(poll).state is PollState.CLOSED
+    assert env.group.log().count("closed") == 1
+    assert len(env.rows(MessageKind.POLL_RESULT)) == 1

@@ -28,252 +28,250 @@ PENDING, CANCELLED = MessageState.PENDING, MessageState.CANCELLED
 LATER = {"deadline_day": "2026-12-04", "deadline_time": "12:00"}
 
 
-def planned(asking):
-    with asking.database.read() as session:
-        return meetings.all_meetings(session, asking.group.sig.id)
+def all_meetings(env):
+    with env.database.read() as session:
+        return meetings.all_meetings(session, env.group.sig.id)
 
 
-def closed(asking, **form):
+def closed_poll(env, **form):
     """Open a poll, let both clusters answer, and close it."""
-    poll = asking.open(**form)
-    asking.answer(asking.one, poll, "no", "yes")
-    asking.answer(asking.other, poll, "if_need_be", "if_need_be")
-    asking.do(polls.close, asking.chair, poll_id=poll.id)
+    poll = env.open(**form)
+    env.answer(env.one, poll, "no", "yes")
+    env.answer(env.other, poll, "if_need_be", "if_need_be")
+    env.do(polls.close, env.chair, poll_id=poll.id)
     return poll
 
 
-def sent(asking, kind):
-    """Let everything of a kind be sent, as far as the database is concerned."""
-    with asking.database.begin() as session:
-        for row in asking.rows(kind):
+def mark_sent(env, kind):
+    """Mark all outbox rows of a kind as sent."""
+    with env.database.begin() as session:
+        for row in env.rows(kind):
             session.merge(row).state = MessageState.SENT
 
 
-def test_the_poll_closes_by_itself_and_the_chairs_get_the_result(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "no", "yes")
-    (due,) = asking.rows(RESULT, PENDING)
+def test_result_message_closes_poll(env):
+    poll = env.open()
+    env.answer(env.one, poll, "no", "yes")
+    (due,) = env.rows(RESULT, PENDING)
     assert (due.recipient, due.due_at) == ("UCHAIR", poll.deadline_at)
 
-    board = asking.rendered(RESULT)
+    view = env.rendered(RESULT)
 
-    assert asking.poll(poll).state is PollState.CLOSED
-    assert board.tally.ranked[0].position == 2
-    assert board.may_lead
-    assert asking.group.log().count("closed") == 1
-    assert asking.rendered(OVER).poll.state is PollState.CLOSED
-    assert asking.rendered(RESULT) is not None
-    assert asking.group.log().count("closed") == 1
-
-
-def test_a_message_that_was_due_before_does_not_close_it(asking):
-    poll = asking.open()
-
-    asking.wait(days=30)
-    assert asking.rendered(MessageKind.POLL_OPENED) is not None
-
-    assert asking.poll(poll).state is PollState.OPEN
+    assert env.poll(poll).state is PollState.CLOSED
+    assert view.tally.ranked[0].position == 2
+    assert view.may_lead
+    assert env.group.log().count("closed") == 1
+    assert env.rendered(OVER).poll.state is PollState.CLOSED
+    assert env.rendered(RESULT) is not None
+    assert env.group.log().count("closed") == 1
 
 
-def test_who_became_chair_meanwhile_gets_the_result_too(asking):
-    asking.open()
-    asking.group.add(Role.SECRETARIAT, "ULATER")
+def test_message_due_before_deadline_does_not_close_poll(env):
+    poll = env.open()
 
-    asking.rendered(OVER)
+    env.wait(days=30)
+    assert env.rendered(MessageKind.POLL_OPENED) is not None
 
-    assert {row.recipient for row in asking.rows(RESULT)} == {"UCHAIR", "ULATER"}
-
-
-def test_who_leads_no_more_does_not_get_it(asking):
-    asking.open()
-    asking.group.add(Role.CHAIR, "UNEXT")
-    asking.group.add(Role.OBSERVER, "UCHAIR")
-
-    assert asking.rendered(RESULT, "UCHAIR") is None
+    assert env.poll(poll).state is PollState.OPEN
 
 
-def test_closing_early_tells_the_chairs_at_once(asking):
-    poll = closed(asking)
+def test_new_secretariat_also_gets_result(env):
+    env.open()
+    env.group.add(Role.SECRETARIAT, "ULATER")
 
-    (row,) = asking.rows(RESULT, PENDING)
-    assert row.due_at == asking.now
-    assert asking.rows(REMINDER, PENDING) == []
-    assert asking.rendered(RESULT).tally.ranked[0].position == 2
-    again = asking.do(polls.close, asking.chair, poll_id=poll.id)
-    assert again.poll.state is PollState.CLOSED
-    assert asking.group.log().count("closed") == 1
+    env.rendered(OVER)
+
+    assert {row.recipient for row in env.rows(RESULT)} == {"UCHAIR", "ULATER"}
 
 
-def test_the_choice_makes_the_meeting_once(asking):
-    poll = closed(asking)
+def test_former_chair_does_not_get_result(env):
+    env.open()
+    env.group.add(Role.CHAIR, "UNEXT")
+    env.group.add(Role.OBSERVER, "UCHAIR")
 
-    first = asking.decide(asking.chair, poll, 2)
-    again = asking.decide(asking.chair, poll, 1)
+    assert env.rendered(RESULT, "UCHAIR") is None
 
-    assert (first.meeting_ref, again.meeting_ref) == ("M-1", "M-1")
-    (meeting,) = planned(asking)
+
+def test_early_close_sends_result_immediately(env):
+    poll = closed_poll(env)
+
+    (row,) = env.rows(RESULT, PENDING)
+    assert row.due_at == env.now
+    assert env.rows(REMINDER, PENDING) == []
+    assert env.rendered(RESULT).tally.ranked[0].position == 2
+    repeat = env.do(polls.close, env.chair, poll_id=poll.id)
+    assert repeat.poll.state is PollState.CLOSED
+    assert env.group.log().count("closed") == 1
+
+
+def test_decide_schedules_one_meeting(env):
+    poll = closed_poll(env)
+
+    first = env.decide(env.chair, poll, 2)
+    repeat = env.decide(env.chair, poll, 1)
+
+    assert (first.meeting_ref, repeat.meeting_ref) == ("M-1", "M-1")
+    (meeting,) = all_meetings(env)
     assert meeting.starts_at.isoformat() == "2026-12-08T13:00:00+00:00"
     assert f"{meeting.starts_local:%H:%M} {meeting.zone}" == "14:00 Europe/Brussels"
     assert meeting.status is MeetingStatus.SCHEDULED
     assert meeting.join_url == "https://example.org/room"
-    assert asking.rows(RESULT, PENDING) == []
-    assert len(asking.rows(MessageKind.MEETING_ANNOUNCED)) == 1
-    assert asking.rendered(RESULT) is None
+    assert env.rows(RESULT, PENDING) == []
+    assert len(env.rows(MessageKind.MEETING_ANNOUNCED)) == 1
+    assert env.rendered(RESULT) is None
 
 
 @pytest.mark.parametrize(
     ("position", "replies"), [(1, [Rsvp.NO, Rsvp.MAYBE]), (2, [Rsvp.YES, Rsvp.MAYBE])]
 )
-def test_the_answers_for_the_chosen_time_become_replies(asking, position, replies):
-    asking.decide(asking.chair, closed(asking), position)
+def test_votes_for_chosen_slot_become_rsvps(env, position, replies):
+    env.decide(env.chair, closed_poll(env), position)
 
-    (meeting,) = planned(asking)
-    with asking.database.read() as session:
-        given = rsvps.of_meeting(session, meeting.id)
-    assert [e.answer for e in sorted(given, key=lambda e: e.person_id)] == replies
-
-
-def test_of_two_chairs_the_second_sees_what_the_first_chose(asking):
-    poll = closed(asking)
-    second = asking.group.add(Role.VICE_CHAIR, "USECOND")
-
-    asking.decide(asking.chair, poll, 1)
-    seen = asking.decide(second, poll, 2)
-
-    assert seen.poll.state is PollState.DECIDED
-    assert seen.poll.meeting == 1
-    assert len(planned(asking)) == 1
+    (meeting,) = all_meetings(env)
+    with env.database.read() as session:
+        stored = rsvps.of_meeting(session, meeting.id)
+    assert [r.answer for r in sorted(stored, key=lambda r: r.person_id)] == replies
 
 
-def test_the_other_chairs_see_the_choice_where_they_got_the_result(asking):
-    asking.group.add(Role.SECRETARIAT, "UOFFICE")
-    poll = closed(asking)
-    sent(asking, RESULT)
+def test_second_decide_returns_first_choice(env):
+    poll = closed_poll(env)
+    second = env.group.add(Role.VICE_CHAIR, "USECOND")
 
-    asking.decide(asking.chair, poll)
+    env.decide(env.chair, poll, 1)
+    view = env.decide(second, poll, 2)
 
-    again = asking.rows(MessageKind.POLL_RESULT_REFRESH)
-    assert {row.recipient for row in again} == {"UCHAIR", "UOFFICE"}
-    message = asking.message(MessageKind.POLL_RESULT_REFRESH, "UOFFICE")
-    assert polls.result_of(asking.database, message).recipient == "UOFFICE"
-    assert asking.rendered(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
+    assert view.poll.state is PollState.DECIDED
+    assert view.poll.meeting == 1
+    assert len(all_meetings(env)) == 1
 
 
-def test_an_open_poll_is_not_decided(asking):
-    poll = asking.open()
+def test_decide_refreshes_all_chairs_results(env):
+    env.group.add(Role.SECRETARIAT, "UOFFICE")
+    poll = closed_poll(env)
+    mark_sent(env, RESULT)
+
+    env.decide(env.chair, poll)
+
+    refreshes = env.rows(MessageKind.POLL_RESULT_REFRESH)
+    assert {row.recipient for row in refreshes} == {"UCHAIR", "UOFFICE"}
+    message = env.message(MessageKind.POLL_RESULT_REFRESH, "UOFFICE")
+    assert polls.result_of(env.database, message).recipient == "UOFFICE"
+    assert env.rendered(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
+
+
+def test_open_poll_cannot_be_decided(env):
+    poll = env.open()
 
     with pytest.raises(
         InvalidTransitionError, match="Close it before selecting a time"
     ):
-        asking.decide(asking.chair, poll)
+        env.decide(env.chair, poll)
 
-    assert planned(asking) == ()
+    assert all_meetings(env) == ()
 
 
-def test_a_time_that_is_over_is_not_chosen(asking):
-    poll = closed(asking)
-    asking.group.clock.moment = poll.slots[0].starts_at
+def test_past_slot_cannot_be_chosen(env):
+    poll = closed_poll(env)
+    env.group.clock.moment = poll.slots[0].starts_at
 
     with pytest.raises(InvalidTransitionError, match="That time has passed"):
-        asking.decide(asking.chair, poll, 1)
+        env.decide(env.chair, poll, 1)
 
-    assert asking.decide(asking.chair, poll, 2).meeting_ref == "M-1"
+    assert env.decide(env.chair, poll, 2).meeting_ref == "M-1"
 
 
-def test_a_time_of_another_poll_is_not_chosen(asking):
-    poll, other = closed(asking), asking.open("other")
+def test_slot_of_other_poll_cannot_be_chosen(env):
+    poll, other = closed_poll(env), env.open("other")
 
     with pytest.raises(
         NotFoundError, match="That time isn't one of the options in Poll 1"
     ):
-        asking.do(
-            polls.decide, asking.chair, poll_id=poll.id, slot_id=other.slots[0].id
-        )
+        env.do(polls.decide, env.chair, poll_id=poll.id, slot_id=other.slots[0].id)
 
 
-def test_more_time_opens_a_closed_poll_again(asking):
-    poll = closed(asking)
+def test_extend_reopens_closed_poll(env):
+    poll = closed_poll(env)
 
-    board = asking.change(polls.extend, poll, **LATER)
+    view = env.change(polls.extend, poll, **LATER)
 
-    assert board.poll.state is PollState.OPEN
-    assert asking.answer(asking.one, poll, "yes", "yes")
-    (waiting,) = asking.rows(RESULT, PENDING)
-    assert waiting.due_at == board.poll.deadline_at
-    assert [row.state for row in asking.rows(RESULT)].count(CANCELLED) == 2
-
-
-def test_with_another_deadline_silent_clusters_are_reminded_before_that_one(asking):
-    poll = asking.open()
-
-    board = asking.change(polls.extend, poll, **LATER)
-
-    waiting = asking.rows(REMINDER, PENDING)
-    assert {row.recipient for row in waiting} == {"UONE", "UOTHER"}
-    due = board.poll.deadline_at - timedelta(days=1)
-    assert {row.due_at for row in waiting} == {due}
+    assert view.poll.state is PollState.OPEN
+    assert env.answer(env.one, poll, "yes", "yes")
+    (pending,) = env.rows(RESULT, PENDING)
+    assert pending.due_at == view.poll.deadline_at
+    assert [row.state for row in env.rows(RESULT)].count(CANCELLED) == 2
 
 
-def test_an_hour_more_does_not_remind_anybody_again(asking):
-    poll = asking.open()
-    sent(asking, REMINDER)
-    asking.group.clock.moment = poll.deadline_at - timedelta(hours=2)
+def test_extend_replans_reminders(env):
+    poll = env.open()
 
-    asking.change(polls.extend, poll, deadline_day="2026-11-30", deadline_time="18:00")
+    view = env.change(polls.extend, poll, **LATER)
 
-    assert asking.rows(REMINDER, PENDING) == []
-
-
-def test_a_late_row_of_a_reminder_survives_an_answer_of_somebody_else(asking):
-    poll = asking.open()
-    asking.group.clock.moment = poll.deadline_at - timedelta(hours=3)
-
-    asking.answer(asking.one, poll, "yes")
-
-    (waiting,) = asking.rows(REMINDER, PENDING)
-    assert waiting.recipient == "UOTHER"
+    pending = env.rows(REMINDER, PENDING)
+    assert {row.recipient for row in pending} == {"UONE", "UOTHER"}
+    due = view.poll.deadline_at - timedelta(days=1)
+    assert {row.due_at for row in pending} == {due}
 
 
-def test_the_same_deadline_again_changes_nothing(asking):
-    poll = asking.open()
+def test_short_extension_does_not_remind_again(env):
+    poll = env.open()
+    mark_sent(env, REMINDER)
+    env.group.clock.moment = poll.deadline_at - timedelta(hours=2)
+
+    env.change(polls.extend, poll, deadline_day="2026-11-30", deadline_time="18:00")
+
+    assert env.rows(REMINDER, PENDING) == []
+
+
+def test_overdue_reminder_survives_other_clusters_vote(env):
+    poll = env.open()
+    env.group.clock.moment = poll.deadline_at - timedelta(hours=3)
+
+    env.answer(env.one, poll, "yes")
+
+    (pending,) = env.rows(REMINDER, PENDING)
+    assert pending.recipient == "UOTHER"
+
+
+def test_extend_with_same_deadline_is_noop(env):
+    poll = env.open()
     same = {"deadline_day": "2026-11-30", "deadline_time": "17:00"}
 
-    board = asking.change(polls.extend, poll, **same)
+    view = env.change(polls.extend, poll, **same)
 
-    assert board.poll.version == poll.version
-    assert "extended" not in asking.group.log()
+    assert view.poll.version == poll.version
+    assert "extended" not in env.group.log()
 
 
-def test_another_zone_keeps_what_the_clocks_show_and_tells_who_answered(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "no")
+def test_zone_change_keeps_local_times_and_notifies_voters(env):
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "no")
 
-    board = asking.change(polls.correct_zone, poll, zone="Europe/Lisbon")
+    view = env.change(polls.correct_zone, poll, zone="Europe/Lisbon")
 
     lisbon = ZoneInfo("Europe/Lisbon")
-    for before, after in zip(poll.slots, board.poll.slots, strict=True):
+    for before, after in zip(poll.slots, view.poll.slots, strict=True):
         assert after.starts_local == before.starts_local
         assert after.starts_at - before.starts_at == timedelta(hours=1)
         assert after.starts_at.astimezone(lisbon).hour == before.starts_local.hour
-    assert board.tally.counts[0].yes == {"ee"}
-    assert [row.recipient for row in asking.rows(ZONE)] == ["UONE"]
-    assert asking.rendered(ZONE).poll.zone == "Europe/Lisbon"
+    assert view.tally.counts[0].yes == {"ee"}
+    assert [row.recipient for row in env.rows(ZONE)] == ["UONE"]
+    assert env.rendered(ZONE).poll.zone == "Europe/Lisbon"
 
 
-def test_a_zone_that_is_corrected_twice_is_told_once(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "no")
+def test_second_zone_change_replaces_pending_notice(env):
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "no")
 
     for zone in ("Europe/Lisbon", "Europe/Tallinn"):
-        asking.change(polls.correct_zone, poll, zone=zone)
+        env.change(polls.correct_zone, poll, zone=zone)
 
-    assert len(asking.rows(ZONE, PENDING)) == 1
-    assert asking.change(polls.correct_zone, poll, zone="Europe/Tallinn").poll
-    assert len(asking.rows(ZONE)) == 2
+    assert len(env.rows(ZONE, PENDING)) == 1
+    assert env.change(polls.correct_zone, poll, zone="Europe/Tallinn").poll
+    assert len(env.rows(ZONE)) == 2
 
 
-def test_a_zone_without_one_of_the_times_is_refused(asking):
-    poll = asking.open(zone="America/New_York", day_2="2027-03-28", time_2="02:30")
+def test_zone_change_into_dst_gap_is_rejected(env):
+    poll = env.open(zone="America/New_York", day_2="2027-03-28", time_2="02:30")
 
     with pytest.raises(
         InvalidInputError,
@@ -282,67 +280,67 @@ def test_a_zone_without_one_of_the_times_is_refused(asking):
             "forward"
         ),
     ):
-        asking.change(polls.correct_zone, poll, zone="Europe/Brussels")
+        env.change(polls.correct_zone, poll, zone="Europe/Brussels")
 
-    assert asking.poll(poll) == poll
+    assert env.poll(poll) == poll
 
 
 @pytest.mark.parametrize(
     ("change", "values"),
     [(polls.extend, LATER), (polls.correct_zone, {"zone": "Europe/Lisbon"})],
 )
-def test_of_two_chairs_with_the_same_form_the_second_is_told(asking, change, values):
-    poll = asking.open()
-    asking.change(polls.extend, poll, deadline_day="2026-12-01", deadline_time="09:00")
+def test_stale_version_is_rejected(env, change, values):
+    poll = env.open()
+    env.change(polls.extend, poll, deadline_day="2026-12-01", deadline_time="09:00")
 
     with pytest.raises(StaleVersionError, match="/meeting poll 1"):
-        asking.change(change, poll, version=poll.version, **values)
+        env.change(change, poll, version=poll.version, **values)
 
 
 @pytest.mark.parametrize("step", [polls.close, polls.cancel, polls.to_change])
-def test_members_do_not_lead_a_poll(asking, step):
-    poll = asking.open()
+def test_member_cannot_manage_poll(env, step):
+    poll = env.open()
 
     with pytest.raises(
         NotAllowedError, match="Only the chair or secretariat can start a date poll"
     ):
-        asking.do(step, asking.one, poll_id=poll.id)
+        env.do(step, env.one, poll_id=poll.id)
 
-    assert asking.poll(poll) == poll
+    assert env.poll(poll) == poll
 
 
-def test_a_cancelled_poll_says_nothing_more(asking):
-    poll = asking.open()
+def test_cancel_drops_pending_messages(env):
+    poll = env.open()
 
     for _ in range(2):
-        board = asking.do(polls.cancel, asking.chair, poll_id=poll.id)
+        view = env.do(polls.cancel, env.chair, poll_id=poll.id)
 
-    assert board.poll.state is PollState.CANCELLED
+    assert view.poll.state is PollState.CANCELLED
     for kind in (REMINDER, RESULT, OVER):
-        assert {row.state for row in asking.rows(kind)} == {CANCELLED}
-    assert asking.rendered(MessageKind.POLL_OPENED) is None
-    assert asking.group.log().count("cancelled") == 1
+        assert {row.state for row in env.rows(kind)} == {CANCELLED}
+    assert env.rendered(MessageKind.POLL_OPENED) is None
+    assert env.group.log().count("cancelled") == 1
     with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
-        asking.decide(asking.chair, poll)
+        env.decide(env.chair, poll)
 
 
-def test_a_decided_poll_cannot_be_changed_any_more(asking):
-    poll = closed(asking)
-    asking.decide(asking.chair, poll)
+def test_decided_poll_cannot_be_changed(env):
+    poll = closed_poll(env)
+    env.decide(env.chair, poll)
 
     for step in (polls.close, polls.cancel, polls.to_change):
         with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
-            asking.do(step, asking.chair, poll_id=poll.id)
+            env.do(step, env.chair, poll_id=poll.id)
 
 
-def test_in_a_private_channel_of_the_chairs_the_result_comes_once(asking):
-    asking.group.add(Role.SECRETARIAT, "UOFFICE")
-    with asking.database.begin() as session:
-        sig = sigs.get(session, asking.group.sig.id)
+def test_result_goes_to_chairs_channel(env):
+    env.group.add(Role.SECRETARIAT, "UOFFICE")
+    with env.database.begin() as session:
+        sig = sigs.get(session, env.group.sig.id)
         sigs.save(session, replace(sig, chairs_channel_id="GCHAIRS"))
 
-    asking.open()
+    env.open()
 
-    (row,) = asking.rows(RESULT, PENDING)
+    (row,) = env.rows(RESULT, PENDING)
     assert row.recipient == "GCHAIRS"
-    assert asking.rendered(RESULT).may_lead
+    assert env.rendered(RESULT).may_lead

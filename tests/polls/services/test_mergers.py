@@ -10,20 +10,20 @@ from bot.services import mergers
 from support.people import reload
 
 
-def change(asking, kind, old, new):
-    """Carry out a change of clusters as the chair does."""
-    day = asking.now.date()
+def commit_change(env, kind, old, new):
+    """Preview and commit a merger or split as the chair."""
+    day = env.now.date()
     plan = SuccessionPlan(
         kind=kind,
-        predecessors=tuple(each.id for each in old),
+        predecessors=tuple(c.id for c in old),
         new=new,
         country="EE",
         effective_on=day,
     )
-    preview = asking.do(mergers.preview, asking.chair, plan=plan)
-    return asking.do(
+    preview = env.do(mergers.preview, env.chair, plan=plan)
+    return env.do(
         mergers.commit,
-        asking.chair,
+        env.chair,
         plan=plan,
         nonce=str(kind),
         digest=preview.digest,
@@ -31,57 +31,57 @@ def change(asking, kind, old, new):
 
 
 @pytest.fixture
-def merged(asking):
-    """A poll that both clusters answered before they became one."""
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "no")
-    asking.answer(asking.other, poll, "no", "no")
-    group = asking.group
+def merged(env):
+    """A poll that both clusters answered before merging."""
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "no")
+    env.answer(env.other, poll, "no", "no")
+    group = env.group
     old = (group.estonia, group.latvia)
-    made = change(asking, SuccessionKind.MERGER, old, ("Baltic cluster",))
-    return asking, poll, made
+    merger = commit_change(env, SuccessionKind.MERGER, old, ("Baltic cluster",))
+    return env, poll, merger
 
 
-def test_after_a_merger_they_are_one_voice(merged):
-    asking, poll, _ = merged
+def test_merged_clusters_share_one_vote(merged):
+    env, poll, _ = merged
 
-    board = asking.shown(poll)
+    view = env.shown(poll)
 
-    first, second = board.tally.counts
-    assert len(board.tally.seats) == len(board.tally.answered) == 1
+    first, second = view.tally.counts
+    assert len(view.tally.seats) == len(view.tally.answered) == 1
     assert (len(first.yes), len(first.no)) == (1, 0)
     assert (len(second.yes), len(second.no)) == (0, 1)
-    assert list(board.names.values()) == ["Baltic cluster"]
+    assert list(view.names.values()) == ["Baltic cluster"]
 
 
-def test_their_people_go_on_answering_for_the_new_one(merged):
-    asking, poll, _ = merged
+def test_members_vote_for_successor(merged):
+    env, poll, _ = merged
 
-    assert asking.answer(reload(asking.group, asking.other), poll, "no", "yes")
+    assert env.answer(reload(env.group, env.other), poll, "no", "yes")
 
-    first, second = asking.shown(poll).tally.counts
+    first, second = env.shown(poll).tally.counts
     assert len(first.yes) == len(second.yes) == 1
 
 
-def test_when_the_merger_is_taken_back_they_are_two_again(merged):
-    asking, poll, made = merged
+def test_undoing_merger_restores_two_votes(merged):
+    env, poll, merger = merged
 
-    asking.do(mergers.undo, asking.chair, succession_id=made.id)
+    env.do(mergers.undo, env.chair, succession_id=merger.id)
 
-    first, _ = asking.shown(poll).tally.counts
+    first, _ = env.shown(poll).tally.counts
     assert (first.yes, first.no) == ({"ee"}, {"lv"})
 
 
-def test_after_a_split_people_say_first_for_whom_they_speak(asking):
-    poll = asking.open()
-    asking.answer(asking.one, poll, "yes", "yes")
+def test_split_drops_vote_until_cluster_is_reassigned(env):
+    poll = env.open()
+    env.answer(env.one, poll, "yes", "yes")
     new = ("North", "South")
 
-    change(asking, SuccessionKind.SPLIT, (asking.group.estonia,), new)
+    commit_change(env, SuccessionKind.SPLIT, (env.group.estonia,), new)
 
-    board = asking.shown(poll)
-    assert board.tally.answered == frozenset()
-    assert len(board.tally.seats) == 3
+    view = env.shown(poll)
+    assert view.tally.answered == frozenset()
+    assert len(view.tally.seats) == 3
     with pytest.raises(
         NotAllowedError,
         match=(
@@ -89,18 +89,18 @@ def test_after_a_split_people_say_first_for_whom_they_speak(asking):
             "represent"
         ),
     ):
-        asking.answer(reload(asking.group, asking.one), poll, "yes")
+        env.answer(reload(env.group, env.one), poll, "yes")
 
 
-def test_one_reminder_for_clusters_that_became_one(asking):
-    asking.open()
-    old = (asking.group.estonia, asking.group.latvia)
+def test_merged_clusters_get_one_reminder(env):
+    env.open()
+    old = (env.group.estonia, env.group.latvia)
 
-    change(asking, SuccessionKind.MERGER, old, ("Baltic cluster",))
+    commit_change(env, SuccessionKind.MERGER, old, ("Baltic cluster",))
 
-    asked = [
+    reminded = [
         user
         for user in ("UONE", "UOTHER")
-        if asking.rendered(MessageKind.POLL_REMINDER, user) is not None
+        if env.rendered(MessageKind.POLL_REMINDER, user) is not None
     ]
-    assert asked == ["UONE"]
+    assert reminded == ["UONE"]

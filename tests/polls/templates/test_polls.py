@@ -28,11 +28,11 @@ from support.factories import NOW
 
 BRUSSELS = "Europe/Brussels"
 HOSTILE = "<!channel> *bold* & <@U1> " + "x" * 90
-# What Slack allows in a message, and the longest text of a message it shows whole.
+# Slack's block limit, and the longest text that it shows in full.
 BLOCKS, TEXT = 50, 4000
 
 
-def a_poll(slots=2, **changes):
+def make_poll(slots=2, **changes):
     starts = [NOW + timedelta(days=20 + number) for number in range(slots)]
     values = {
         "id": 4,
@@ -55,18 +55,18 @@ def a_poll(slots=2, **changes):
     return Poll(**values | changes)
 
 
-def a_ballot(slot, cluster, answer=PollAnswer.YES):
+def make_vote(slot, cluster, answer=PollAnswer.YES):
     return PollVote(
         slot_id=slot, person_id=1, answer=answer, cluster=cluster, speaks_for=cluster
     )
 
 
-def a_board(poll, *ballots, clusters=("ee", "lv"), names=None, **changes):
-    counted = tally(poll.slots, ballots, clusters=clusters, lineage=Lineage())
+def make_view(poll, *ballots, clusters=("ee", "lv"), names=None, **changes):
+    totals = tally(poll.slots, ballots, clusters=clusters, lineage=Lineage())
     values = {
         "sig_id": 1,
         "poll": poll,
-        "tally": counted,
+        "tally": totals,
         "names": names or {},
         "zones": {BRUSSELS: 2},
         "as_of": NOW,
@@ -82,22 +82,22 @@ def text_of(post):
 
 
 @pytest.mark.parametrize("state", PollState)
-def test_the_largest_poll_fits_into_slack(state):
+def test_largest_poll_fits_slack_limits(state):
     keys = [f"c{number}" for number in range(60)]
-    poll = a_poll(MAX_SLOTS, title=HOSTILE, place=HOSTILE * 2, state=state)
-    ballots = [a_ballot(slot.id, key) for slot in poll.slots for key in keys]
+    poll = make_poll(MAX_SLOTS, title=HOSTILE, place=HOSTILE * 2, state=state)
+    ballots = [make_vote(slot.id, key) for slot in poll.slots for key in keys]
     names = {key: f"{HOSTILE} {key}" for key in keys}
     zones = dict.fromkeys(("Asia/Tokyo", "America/New_York", "Pacific/Apia"), 1)
-    board = a_board(poll, *ballots, clusters=keys, names=names, zones=zones)
+    poll_view = make_view(poll, *ballots, clusters=keys, names=names, zones=zones)
 
-    for view in (
+    for render in (
         cards.question,
         cards.card,
         cards.result,
         cards.reminder,
         cards.zone_corrected,
     ):
-        post = view(board)
+        post = render(poll_view)
         blocks = [block.to_dict() for block in post.blocks]
         assert len(blocks) <= BLOCKS
         assert len(post.text) <= TEXT
@@ -107,8 +107,8 @@ def test_the_largest_poll_fits_into_slack(state):
         assert "<@U1>" not in str(blocks)
 
 
-def test_the_list_escapes_titles_and_pages():
-    polls = [a_poll(id=n, number=n, title=HOSTILE) for n in range(1, 25)]
+def test_list_escapes_titles_and_pages():
+    polls = [make_poll(id=n, number=n, title=HOSTILE) for n in range(1, 25)]
 
     post = cards.listing(polls, sig_id=1, offset=10)
 
@@ -118,63 +118,63 @@ def test_the_list_escapes_titles_and_pages():
     assert "No polls yet" in cards.listing([], sig_id=1).text
 
 
-def test_the_question_shows_nothing_for_chairs_to_everybody():
-    shown = text_of(cards.question(a_board(a_poll(), may_lead=False)))
+def test_channel_post_has_no_chair_buttons():
+    text = text_of(cards.question(make_view(make_poll(), may_lead=False)))
 
-    assert "poll_answer" in shown
-    assert "poll_close" not in shown
+    assert "poll_answer" in text
+    assert "poll_close" not in text
 
 
-def test_clusters_are_named_and_people_are_not():
-    board = a_board(
-        a_poll(),
-        a_ballot(1, "ee"),
-        a_ballot(1, "lv", PollAnswer.IF_NEED_BE),
+def test_votes_name_clusters():
+    poll_view = make_view(
+        make_poll(),
+        make_vote(1, "ee"),
+        make_vote(1, "lv", PollAnswer.IF_NEED_BE),
         names={"ee": "Estonia", "lv": "Latvia"},
     )
 
-    shown = text_of(cards.question(board))
+    text = text_of(cards.question(poll_view))
 
-    assert "1 yes (Estonia)" in shown
-    assert "1 if need be (Latvia)" in shown
-    assert "2 of 2 clusters have voted" in shown
+    assert "1 yes (Estonia)" in text
+    assert "1 if need be (Latvia)" in text
+    assert "2 of 2 clusters have voted" in text
 
 
 @pytest.mark.parametrize(
-    ("ballots", "said"),
+    ("ballots", "expected"),
     [
-        ([a_ballot(2, "ee")], "Suits the most clusters"),
+        ([make_vote(2, "ee")], "Suits the most clusters"),
         (
-            [a_ballot(1, "ee", PollAnswer.IF_NEED_BE), a_ballot(2, "lv")],
+            [make_vote(1, "ee", PollAnswer.IF_NEED_BE), make_vote(2, "lv")],
             "has more yes votes",
         ),
         (
-            [a_ballot(1, "ee"), a_ballot(2, "lv")],
+            [make_vote(1, "ee"), make_vote(2, "lv")],
             "The earliest of the best times",
         ),
     ],
 )
-def test_it_is_said_why_the_winner_comes_first(ballots, said):
-    post = cards.result(a_board(a_poll(state=PollState.CLOSED), *ballots))
+def test_result_explains_winner(ballots, expected):
+    post = cards.result(make_view(make_poll(state=PollState.CLOSED), *ballots))
 
-    assert said in post.blocks[1].to_dict()["text"]["text"]
+    assert expected in post.blocks[1].to_dict()["text"]["text"]
     assert "Ties go to the time with more yes votes" in text_of(post)
 
 
-def test_without_answers_there_is_no_winner():
-    post = cards.result(a_board(a_poll(state=PollState.CLOSED)))
+def test_no_winner_without_votes():
+    post = cards.result(make_view(make_poll(state=PollState.CLOSED)))
 
     assert "You can extend the deadline or select a time yourself" in post.text
     assert ":trophy:" not in text_of(post)
 
 
-def test_times_that_are_over_have_no_button():
+def test_past_slots_have_no_button():
     later = NOW + timedelta(days=20, hours=1)
-    poll = a_poll(state=PollState.CLOSED)
+    poll = make_poll(state=PollState.CLOSED)
 
-    some = cards.result(a_board(poll, a_ballot(1, "ee"), as_of=later))
+    some = cards.result(make_view(poll, make_vote(1, "ee"), as_of=later))
     none = cards.result(
-        a_board(poll, a_ballot(1, "ee"), as_of=later + timedelta(days=9))
+        make_view(poll, make_vote(1, "ee"), as_of=later + timedelta(days=9))
     )
 
     assert text_of(some).count("poll_decide") == 1
@@ -184,10 +184,10 @@ def test_times_that_are_over_have_no_button():
 
 
 @pytest.mark.parametrize(
-    ("minutes", "said"), [(45, "45 min"), (60, "1 h"), (90, "1 h 30 min")]
+    ("minutes", "expected"), [(45, "45 min"), (60, "1 h"), (90, "1 h 30 min")]
 )
-def test_a_length_of_time_in_words(minutes, said):
-    assert duration(minutes) == said
+def test_duration_format(minutes, expected):
+    assert duration(minutes) == expected
 
 
 # Forms
@@ -206,49 +206,49 @@ def submitted(view):
             }
             option = ("selected_option", element.get("initial_option"))
             name, value = names.get(element["type"], option)
-            held = {"type": element["type"], name: value}
-            state[block["block_id"]] = {element["action_id"]: held}
+            entry = {"type": element["type"], name: value}
+            state[block["block_id"]] = {element["action_id"]: entry}
     return body | {"state": {"values": state}}
 
 
-ABOUT = PollModalState(sig_id=7, nonce="n", poll_id=4, version=2, zone=BRUSSELS)
+STATE = PollModalState(sig_id=7, nonce="n", poll_id=4, version=2, zone=BRUSSELS)
 
 
 @pytest.mark.parametrize("generation", [0, 3])
-def test_a_new_poll_comes_back_as_it_was_shown(generation):
+def test_new_poll_modal_round_trips(generation):
     start = blank(BRUSSELS, zones={BRUSSELS: 1}, now=NOW)
-    typed = {"title": HOSTILE, "day_1": "2026-12-07", "time_1": "10:00"}
+    entered = {"title": HOSTILE, "day_1": "2026-12-07", "time_1": "10:00"}
     draft = PollDraft(
-        values={**start.values, **typed},
+        values={**start.values, **entered},
         shown=MAX_SLOTS,
         generation=generation,
         zones=start.zones,
     )
-    about = replace(ABOUT, shown=MAX_SLOTS, generation=generation)
+    state = replace(STATE, shown=MAX_SLOTS, generation=generation)
 
-    read, values = poll_modals.read(submitted(poll_modals.expanded(about, draft)))
+    parsed, values = poll_modals.read(submitted(poll_modals.expanded(state, draft)))
 
-    assert read == about
-    given = {name: value for name, value in values.items() if value}
-    assert given == dict(draft.values)
+    assert parsed == state
+    filled = {name: value for name, value in values.items() if value}
+    assert filled == dict(draft.values)
 
 
-def test_answers_come_back_as_they_were_shown():
+def test_ballot_round_trips():
     answers = {1: PollAnswer.YES, 2: PollAnswer.NO}
-    sheet = VoterAnswers(poll=a_poll(MAX_SLOTS), answers=answers)
+    answered = VoterAnswers(poll=make_poll(MAX_SLOTS), answers=answers)
 
-    for shown in (sheet, replace(sheet, is_saved=False)):
-        read, values = poll_modals.read(submitted(poll_modals.ballot(ABOUT, shown)))
+    for variant in (answered, replace(answered, is_saved=False)):
+        parsed, values = poll_modals.read(submitted(poll_modals.ballot(STATE, variant)))
 
-        assert read == ABOUT
+        assert parsed == STATE
         assert poll_modals.read_answers(values) == {1: "yes", 2: "no"}
 
 
-def test_another_deadline_and_zone_start_with_those_of_now():
-    poll = a_poll()
+def test_deadline_and_zone_modals_are_prefilled():
+    poll = make_poll()
 
-    _, deadline = poll_modals.read(submitted(poll_modals.deadline(ABOUT, poll)))
-    _, zone = poll_modals.read(submitted(poll_modals.zone(ABOUT, poll)))
+    _, deadline = poll_modals.read(submitted(poll_modals.deadline(STATE, poll)))
+    _, zone = poll_modals.read(submitted(poll_modals.zone(STATE, poll)))
 
     assert deadline == {
         "deadline_day": "2026-11-28",

@@ -39,25 +39,25 @@ orders = st.lists(
     st.tuples(st.integers(0, 9), st.sampled_from(MoveDirection) | st.integers(-3, 20)),
     max_size=30,
 )
-# Imported agendas may have gaps, and two points in the same place.
+# Imported agendas may have gaps or duplicate positions.
 agendas = st.lists(st.integers(0, 12), max_size=8).map(
-    lambda places: [an_item(n, place) for n, place in enumerate(places)]
+    lambda positions: [an_item(n, position) for n, position in enumerate(positions)]
 )
 
 
 @given(agendas, orders)
-def test_the_order_stays_a_permutation_whatever_is_moved(items, moves):
+def test_any_moves_leave_permutation(items, moves):
     order = list(items)
     for item_id, step in moves:
         change = moved if isinstance(step, MoveDirection) else placed
         order = list(change(order, item_id, step))
 
-        assert sorted(each.id for each in order) == sorted(each.id for each in items)
-        assert [each.position for each in order] == [*range(1, len(items) + 1)]
+        assert sorted(i.id for i in order) == sorted(i.id for i in items)
+        assert [i.position for i in order] == [*range(1, len(items) + 1)]
 
 
 @given(agendas, st.integers(0, 9))
-def test_up_and_down_again_is_where_it_was(items, item_id):
+def test_move_up_then_down_restores_order(items, item_id):
     before = moved(items, -1, MoveDirection.UP)
     is_first = bool(before) and before[0].id == item_id
 
@@ -67,19 +67,19 @@ def test_up_and_down_again_is_where_it_was(items, item_id):
 
 
 @given(agendas, st.integers(0, 9), st.integers(1, 9))
-def test_a_point_goes_where_it_is_put(items, item_id, place):
+def test_item_moves_to_given_position(items, item_id, place):
     order = placed(items, item_id, place)
-    ids = [each.id for each in order]
+    ids = [i.id for i in order]
 
     if item_id in ids:
         assert ids.index(item_id) == min(place, len(ids)) - 1
 
 
-def test_moving_changes_only_the_two_that_change_places():
+def test_move_changes_only_swapped_items():
     items = [an_item(n) for n in range(1, 6)]
     after_move = moved(items, 3, MoveDirection.UP)
 
-    changed = {each.id for each in after_move if each not in items}
+    changed = {i.id for i in after_move if i not in items}
     assert changed == {2, 3}
 
 
@@ -90,34 +90,34 @@ def test_moving_changes_only_the_two_that_change_places():
     ),
     st.integers(1, 600),
 )
-def test_times_add_up_of_what_the_meeting_goes_through(points, available):
+def test_timing_sums_accepted_and_done_items(specs, available):
     items = [
         an_item(n, minutes=minutes, state=state)
-        for n, (minutes, state) in enumerate(points)
+        for n, (minutes, state) in enumerate(specs)
     ]
     meeting = a_meeting(agenda=tuple(items), duration_minutes=available)
     counts = {AgendaState.ACCEPTED, AgendaState.DONE}
 
-    found = timing(meeting)
+    result = timing(meeting)
 
-    total = sum(minutes for minutes, state in points if state in counts)
-    assert found.planned == total
-    assert found.overrun == max(0, total - available)
-    assert sum(each.minutes for each in accepted_items(meeting)) == total
+    total = sum(minutes for minutes, state in specs if state in counts)
+    assert result.planned == total
+    assert result.overrun == max(0, total - available)
+    assert sum(i.minutes for i in accepted_items(meeting)) == total
 
 
-def test_what_opens_a_meeting_counts_too():
+def test_timing_includes_standing_items():
     meeting = a_meeting(agenda=(an_item(1, minutes=85),))
     actions = (ActionItem(number=1, title="Send it"),)
-    opened = standing_items(meeting, OpenBusiness(actions=actions, today=TODAY))
+    standing = standing_items(meeting, OpenBusiness(actions=actions, today=TODAY))
 
-    assert timing(meeting, opened).planned == 95
-    assert timing(meeting, opened).overrun == 5
+    assert timing(meeting, standing).planned == 95
+    assert timing(meeting, standing).overrun == 5
 
 
 @pytest.mark.parametrize("state", AgendaState)
 @pytest.mark.parametrize("to", AgendaState)
-def test_only_what_is_possible_can_become_of_a_point(state, to):
+def test_only_allowed_transitions_succeed(state, to):
     item = an_item(1, state=state)
     if to in allowed_states(item):
         assert with_state(item, to).state is to
@@ -126,20 +126,20 @@ def test_only_what_is_possible_can_become_of_a_point(state, to):
             with_state(item, to)
 
 
-def test_late_actions_come_first_and_nobody_is_named():
+def test_action_review_lists_overdue_first():
     actions = (
         ActionItem(number=1, title="No day", owner="cl-a"),
         ActionItem(number=2, title="Late", due_on=TODAY - timedelta(days=2)),
         ActionItem(number=3, title="Soon", due_on=TODAY + timedelta(days=2)),
         ActionItem(number=4, title="Done", status=ActionStatus.DONE),
     )
-    (found,) = standing_items(a_meeting(), OpenBusiness(actions=actions, today=TODAY))
+    (review,) = standing_items(a_meeting(), OpenBusiness(actions=actions, today=TODAY))
 
-    assert [each.number for each in found.actions] == [2, 3, 1]
-    assert found.overdue == 1
+    assert [i.number for i in review.actions] == [2, 3, 1]
+    assert review.overdue == 1
 
 
-def test_minutes_are_approved_only_once_they_were_sent_round():
+def test_approval_item_requires_circulated_minutes():
     last = a_meeting(NOW - timedelta(days=20), number=2, status=MeetingStatus.HELD)
     older = replace(
         last,
@@ -150,8 +150,8 @@ def test_minutes_are_approved_only_once_they_were_sent_round():
     meeting = a_meeting(number=3)
 
     def kinds(*meetings):
-        situation = OpenBusiness(meetings=meetings, today=TODAY)
-        return [each.kind for each in standing_items(meeting, situation)]
+        business = OpenBusiness(meetings=meetings, today=TODAY)
+        return [i.kind for i in standing_items(meeting, business)]
 
     assert kinds(older, last) == []
     sent = replace(last, minutes_status=MinutesStatus.CIRCULATED)
@@ -159,29 +159,29 @@ def test_minutes_are_approved_only_once_they_were_sent_round():
     assert kinds(replace(sent, minutes_status=MinutesStatus.APPROVED)) == []
 
 
-def test_an_opening_gives_way_to_a_point_of_its_kind():
+def test_standing_item_is_skipped_if_agenda_has_its_kind():
     network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
-    situation = OpenBusiness(networks=(network,), today=TODAY)
-    point = an_item(1, kind="network_liaison")
+    business = OpenBusiness(networks=(network,), today=TODAY)
+    item = an_item(1, kind="network_liaison")
 
-    assert len(standing_items(a_meeting(), situation)) == 1
-    assert standing_items(a_meeting(agenda=(point,)), situation) == ()
-    gone = replace(point, state=AgendaState.WITHDRAWN)
-    assert len(standing_items(a_meeting(agenda=(gone,)), situation)) == 1
-    over = a_meeting(status=MeetingStatus.HELD)
-    assert standing_items(over, situation) == ()
+    assert len(standing_items(a_meeting(), business)) == 1
+    assert standing_items(a_meeting(agenda=(item,)), business) == ()
+    withdrawn = replace(item, state=AgendaState.WITHDRAWN)
+    assert len(standing_items(a_meeting(agenda=(withdrawn,)), business)) == 1
+    held = a_meeting(status=MeetingStatus.HELD)
+    assert standing_items(held, business) == ()
 
 
-def test_a_practice_is_suggested_where_none_is_presented():
+def test_practice_is_suggested_unless_one_is_planned():
     practice = a_practice()
-    situation = OpenBusiness(practice=practice, today=TODAY)
+    business = OpenBusiness(practice=practice, today=TODAY)
     planned = an_item(1, kind="practice_presentation", state=AgendaState.PROPOSED)
 
-    assert suggestion(a_meeting(), situation) == practice
-    assert suggestion(a_meeting(agenda=(planned,)), situation) is None
+    assert suggestion(a_meeting(), business) == practice
+    assert suggestion(a_meeting(agenda=(planned,)), business) is None
 
 
-def test_what_is_carried_says_where_it_comes_from():
+def test_carried_item_refers_to_original():
     item = an_item(7, state=AgendaState.DEFERRED, version=5)
 
     new = carried_over(item, 3)
@@ -192,20 +192,20 @@ def test_what_is_carried_says_where_it_comes_from():
     assert carried_over(proposal, 1).state is AgendaState.PROPOSED
 
 
-def test_the_following_meeting_is_the_next_that_takes_place():
+def test_next_meeting_skips_cancelled():
     first = a_meeting(number=1)
     cancelled = a_meeting(
         NOW + timedelta(days=20), number=2, status=MeetingStatus.CANCELLED
     )
     late = a_meeting(NOW + timedelta(days=60), number=3)
     next_one = a_meeting(NOW + timedelta(days=40), number=4)
-    known = (first, cancelled, late, next_one)
+    meetings = (first, cancelled, late, next_one)
 
-    assert next_meeting(known, first, now=NOW) == next_one
-    assert next_meeting(known, late, now=NOW) is None
+    assert next_meeting(meetings, first, now=NOW) == next_one
+    assert next_meeting(meetings, late, now=NOW) is None
 
 
-def test_an_agenda_is_closed_when_its_meeting_is_over():
+def test_agenda_closes_when_meeting_ends():
     meeting = a_meeting()
     require_open(meeting, now=NOW)
     require_open(replace(meeting, status=MeetingStatus.IN_PROGRESS), now=NOW)
@@ -216,7 +216,7 @@ def test_an_agenda_is_closed_when_its_meeting_is_over():
         require_open(meeting, now=NOW + timedelta(days=365))
 
 
-def test_an_agenda_is_full_at_some_point():
+def test_full_agenda_rejects_new_item():
     items = tuple(an_item(n) for n in range(MAX_ITEMS))
     with pytest.raises(InvalidInputError, match="already has 60 items"):
         require_space(a_meeting(agenda=items))
@@ -225,7 +225,7 @@ def test_an_agenda_is_full_at_some_point():
 
 
 @pytest.mark.parametrize(
-    ("text", "meeting", "words"),
+    ("text", "meeting", "topic"),
     [
         ("", "", ""),
         ("M-5", "M-5", ""),
@@ -237,20 +237,20 @@ def test_an_agenda_is_full_at_some_point():
         ("P-7 by Estonia", "", "P-7 by Estonia"),
     ],
 )
-def test_a_text_may_begin_with_a_meeting(text, meeting, words):
-    assert split(text) == (meeting, words)
+def test_split_takes_leading_meeting_reference(text, meeting, topic):
+    assert split(text) == (meeting, topic)
 
 
 @given(st.text(max_size=200))
-def test_splitting_loses_no_word(text):
-    meeting, words = split(text)
+def test_split_loses_no_words(text):
+    meeting, topic = split(text)
 
-    assert f"{meeting} {words}".split() == text.split()
+    assert f"{meeting} {topic}".split() == text.split()
 
 
-@pytest.mark.parametrize("typed", ["", "0", "-5", "481", "1.5", "ten", "٣", "9" * 30])
-def test_minutes_are_a_sensible_number(typed):
-    form = FormReader({"title": "A point", "kind": "decision", "minutes": typed})
+@pytest.mark.parametrize("value", ["", "0", "-5", "481", "1.5", "ten", "٣", "9" * 30])
+def test_invalid_minutes_are_rejected(value):
+    form = FormReader({"title": "A point", "kind": "decision", "minutes": value})
     read(form, an_item(1))
 
     assert "from 1 to 480" in form.problems["minutes"]
@@ -264,7 +264,7 @@ def test_minutes_are_a_sensible_number(typed):
         }
     )
 )
-def test_whatever_a_form_says_is_read_without_an_error(typed):
+def test_any_form_input_is_parsed_without_exception(typed):
     form = FormReader(typed)
     draft = read(form, an_item(1))
 
@@ -272,7 +272,7 @@ def test_whatever_a_form_says_is_read_without_an_error(typed):
     assert 1 <= draft.minutes <= MAX_MINUTES
 
 
-def test_a_person_and_a_cluster_cannot_both_present():
+def test_person_and_cluster_cannot_both_present():
     both = {"person": "U1", "cluster": "cl-a"}
     form = FormReader({"title": "A", "kind": "aob", "minutes": "5"} | both)
     read(form, an_item(1))
@@ -282,8 +282,10 @@ def test_a_person_and_a_cluster_cannot_both_present():
     }
 
 
-def test_a_day_is_not_late_on_its_own_day():
+def test_action_due_today_is_not_overdue():
     action = ActionItem(number=1, title="Today", due_on=date(2026, 11, 21))
-    (found,) = standing_items(a_meeting(), OpenBusiness(actions=(action,), today=TODAY))
+    (review,) = standing_items(
+        a_meeting(), OpenBusiness(actions=(action,), today=TODAY)
+    )
 
-    assert found.overdue == 0
+    assert review.overdue == 0

@@ -1,4 +1,4 @@
-"""Resetting a recurrence rule to its first upcoming date, aligned with the input."""
+"""Starting a series earlier, in step with the entered date."""
 
 from datetime import UTC, date, datetime, time, timedelta
 from itertools import islice
@@ -35,22 +35,22 @@ def rules(draw):
 
 
 @given(rules(), st.integers(0, 6))
-def test_it_begins_so_many_meetings_earlier_and_comes_to_the_same_day(series, before):
-    found = start_earlier(series, before=before, after=NOW)
+def test_start_earlier_stays_in_step_with_entered_date(series, before):
+    shifted = start_earlier(series, before=before, after=NOW)
 
     days = [
-        turn.occurs_on
-        for turn in islice(occurrences(found), 150)
-        if turn.fate is not OccurrenceOutcome.NO_SUCH_DAY
+        slot.occurs_on
+        for slot in islice(occurrences(shifted), 150)
+        if slot.fate is not OccurrenceOutcome.NO_SUCH_DAY
     ]
-    assert TODAY <= found.starts_on <= series.starts_on
-    assert days[0] == found.starts_on
+    assert TODAY <= shifted.starts_on <= series.starts_on
+    assert days[0] == shifted.starts_on
     assert days.index(series.starts_on) <= before
-    again = start_earlier(series, before=before + 1, after=NOW)
-    assert again.starts_on <= found.starts_on
+    further = start_earlier(series, before=before + 1, after=NOW)
+    assert further.starts_on <= shifted.starts_on
 
 
-def test_a_month_that_is_left_out_is_no_meeting_before():
+def test_start_earlier_ignores_skipped_months():
     summer = Series(
         title="Meeting",
         cadence=Cadence.DAY_OF_MONTH,
@@ -63,6 +63,6 @@ def test_a_month_that_is_left_out_is_no_meeting_before():
         skip_months=(8,),
     )
 
-    found = start_earlier(summer, before=1, after=NOW)
+    shifted = start_earlier(summer, before=1, after=NOW)
 
-    assert found.starts_on == date(2021, 7, 14)
+    assert shifted.starts_on == date(2021, 7, 14)

@@ -53,7 +53,7 @@ def preview_of(slack, person):
     return texts(person.view)
 
 
-def live_in(convenor, **zones):
+def set_zones(convenor, **zones):
     with convenor.deps.db.begin() as session:
         for user_id, zone in zones.items():
             person = members.find_person(session, TEAM, user_id)
@@ -65,8 +65,8 @@ def texts(view):
     return "\n".join(block["text"]["text"] for block in blocks)
 
 
-def plan(slack, person, **values):
-    """Schedule a series and return the channel's message of its first meeting."""
+def schedule_series(slack, person, **values):
+    """Schedule a series through the modals."""
     open_form(slack, person)
     fill_in(person, **values)
     preview_of(slack, person)
@@ -76,52 +76,52 @@ def plan(slack, person, **values):
     )
 
 
-def of_group(convenor):
+def load_all(convenor):
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         return meetings.all_meetings(session, sig.id), series.of_group(session, sig.id)
 
 
-def test_a_series_from_the_form_to_the_channel(slack, convenor, chair):
+def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     day = second_tuesday()
-    left_out = (day.month + 1) % 12 + 1
-    live_in(convenor, UMEMBER="Europe/Tallinn", UOTHER="Europe/Lisbon")
+    skipped = (day.month + 1) % 12 + 1
+    set_zones(convenor, UMEMBER="Europe/Tallinn", UOTHER="Europe/Lisbon")
     open_form(slack, chair)
     unfold(slack, chair)
     fill_in(
         chair,
-        skip_months=[str(left_out)],
+        skip_months=[str(skipped)],
         holiday_countries=["EE", "LV"],
         reminders=["10080", "60"],
     )
 
-    shown = preview_of(slack, chair)
+    preview = preview_of(slack, chair)
     chair.close_view()
     assert chair.view["state"]["values"]["title"]["value"]["value"] == "Monthly meeting"
-    again = preview_of(slack, chair)
+    reopened = preview_of(slack, chair)
     chair.fill({"ahead": "4"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been scheduled"))
 
-    assert again == shown
-    assert "On the second Tuesday of every month at 14:00 Brussels time" in shown
-    assert "I'll post a reminder in the channel 7 days and 1 hour before" in shown
-    assert "Tallinn 15:00 (1 person)" in shown
-    assert "Lisbon 13:00 (1 person)" in shown
-    assert shown.count("*Tuesday ") == 6
+    assert reopened == preview
+    assert "On the second Tuesday of every month at 14:00 Brussels time" in preview
+    assert "I'll post a reminder in the channel 7 days and 1 hour before" in preview
+    assert "Tallinn 15:00 (1 person)" in preview
+    assert "Lisbon 13:00 (1 person)" in preview
+    assert preview.count("*Tuesday ") == 6
     assert chair.view is None
     slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 is coming up"))
-    made, (rule,) = of_group(convenor)
-    assert [each.number for each in made] == [1, 2, 3, 4]
-    assert made[0].starts_local == datetime.combine(day, rule.local_time)
+    stored, (rule,) = load_all(convenor)
+    assert [m.number for m in stored] == [1, 2, 3, 4]
+    assert stored[0].starts_local == datetime.combine(day, rule.local_time)
     assert (rule.skip_months, rule.holiday_countries) == (
-        (left_out,),
+        (skipped,),
         ("EE", "LV"),
     )
     assert rule.reminder_minutes == (10080, 60)
 
 
-def test_mistakes_stand_beside_their_fields(slack, chair):
+def test_invalid_input_shows_field_errors(slack, chair):
     open_form(slack, chair)
     unfold(slack, chair)
     fill_in(
@@ -137,11 +137,11 @@ def test_mistakes_stand_beside_their_fields(slack, chair):
     assert "That time has passed" in errors["day"]
     assert "end date is before the first meeting" in errors["ends_on"]
     assert "https://" in errors["join_url"]
-    typed = chair.view["state"]["values"]["join_url"]["value"]["value"]
-    assert typed == "http://example.org/room"
+    entered = chair.view["state"]["values"]["join_url"]["value"]["value"]
+    assert entered == "http://example.org/room"
 
 
-def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
+def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     open_form(slack, chair)
     unfold(slack, chair)
     fill_in(chair, repeats="once", join_url="https://example.org/room")
@@ -166,7 +166,7 @@ def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     assert chair.command("/meeting", "reopen M-1", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(chair, CHANNEL, "is going ahead after all"))
 
-    (meeting,), _ = of_group(convenor)
+    (meeting,), _ = load_all(convenor)
     assert meeting.starts_local == datetime.combine(day, datetime.min.time()).replace(
         hour=15, minute=30
     )
@@ -176,10 +176,8 @@ def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     assert len(seen(chair, CHANNEL, "is going ahead after all")) == 1
 
 
-def test_the_second_of_two_chairs_sees_what_the_first_did(
-    slack, convenor, chair, second
-):
-    plan(slack, chair)
+def test_concurrent_edit_warns_and_keeps_input(slack, convenor, chair, second):
+    schedule_series(slack, chair)
     open_form(slack, chair, "move M-1")
     open_form(slack, second, "move M-1")
     first, later = (second_tuesday() + timedelta(days=days) for days in (1, 2))
@@ -192,41 +190,41 @@ def test_the_second_of_two_chairs_sees_what_the_first_did(
 
     assert chair.view["state"]["values"]["day"]["value"]["selected_date"] == str(later)
     assert chair.view["state"]["values"]["reason"]["value"]["value"] == "Holiday"
-    meeting = of_group(convenor)[0][0]
+    meeting = load_all(convenor)[0][0]
     assert meeting.starts_local.date() == first
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: of_group(convenor)[0][0].starts_local.date() == later)
+    slack.wait_until(lambda: load_all(convenor)[0][0].starts_local.date() == later)
 
 
-def test_all_meetings_to_come_follow_a_new_rule(slack, convenor, chair):
-    plan(slack, chair)
+def test_new_rule_applies_to_all_upcoming_meetings(slack, convenor, chair):
+    schedule_series(slack, chair)
     moved = second_tuesday(2) + timedelta(days=3)
     open_form(slack, chair, "move M-2")
     chair.fill({"day": moved.isoformat()})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: of_group(convenor)[0][1].sequence == 1)
+    slack.wait_until(lambda: load_all(convenor)[0][1].sequence == 1)
 
     open_form(slack, chair, "move M-1")
     wednesday = second_tuesday() + timedelta(days=1)
     chair.fill({"scope": "all", "day": wednesday.isoformat(), "time": "10:00"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Edit series")
-    shown = preview_of(slack, chair)
+    preview = preview_of(slack, chair)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been rescheduled"))
 
-    assert re.search(r"M-2 \(.*\) won't change", shown)
-    made, (old, new) = of_group(convenor)
-    assert [each.number for each in made] == [1, 2, 3]
-    assert made[0].starts_local.date() == wednesday
-    assert made[1].starts_local.date() == moved
-    assert made[2].starts_local.weekday() == wednesday.weekday()
-    assert {each.series_id for each in made} == {new.id}
+    assert re.search(r"M-2 \(.*\) won't change", preview)
+    stored, (old, new) = load_all(convenor)
+    assert [m.number for m in stored] == [1, 2, 3]
+    assert stored[0].starts_local.date() == wednesday
+    assert stored[1].starts_local.date() == moved
+    assert stored[2].starts_local.weekday() == wednesday.weekday()
+    assert {m.series_id for m in stored} == {new.id}
     assert new.replaces_id == old.id
     assert old.ends_on < wednesday
 
 
-def test_a_changed_series_keeps_how_many_meetings_exist_ahead(slack, convenor, chair):
+def test_series_change_keeps_ahead_count(slack, convenor, chair):
     open_form(slack, chair)
     fill_in(chair)
     preview_of(slack, chair)
@@ -243,34 +241,34 @@ def test_a_changed_series_keeps_how_many_meetings_exist_ahead(slack, convenor, c
     preview_of(slack, chair)
     assert chair.submit().errors == {}
 
-    _, (old, new) = of_group(convenor)
+    _, (old, new) = load_all(convenor)
     assert (old.ahead, new.ahead) == (5, 5)
 
 
-def test_a_series_ends_with_one_of_its_meetings(slack, convenor, chair):
-    plan(slack, chair)
+def test_cancelling_following_meetings_ends_series(slack, convenor, chair):
+    schedule_series(slack, chair)
     open_form(slack, chair, "cancel M-2")
     chair.fill({"scope": "following", "reason": "The project is over."})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, ") is ending."))
 
-    made, _ = of_group(convenor)
-    assert [each.status for each in made] == ["scheduled", "cancelled", "cancelled"]
+    stored, _ = load_all(convenor)
+    assert [m.status for m in stored] == ["scheduled", "cancelled", "cancelled"]
     assert slack.said("M-2 has been cancelled") == []
 
 
-def test_the_list_shows_what_is_asked_for(slack, convenor, chair):
+def test_list_filters_by_period(slack, convenor, chair):
     member = slack.person("UMEMBER")
-    plan(slack, chair)
+    schedule_series(slack, chair)
     open_form(slack, chair, "cancel M-3")
     chair.fill({"reason": "August"})
     assert chair.submit().errors == {}
 
     member.command("/meeting", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Upcoming meetings:* 2"))
-    listed = seen(member, CHANNEL, "Upcoming meetings")[-1]
-    assert "Schedule" not in str(listed.blocks)
-    member.press(listed, "Cancelled")
+    listing = seen(member, CHANNEL, "Upcoming meetings")[-1]
+    assert "Schedule" not in str(listing.blocks)
+    member.press(listing, "Cancelled")
     slack.wait_until(lambda: seen(member, CHANNEL, "Cancelled meetings"))
     member.press(seen(member, CHANNEL, "Cancelled meetings")[-1], "View")
     slack.wait_until(lambda: seen(member, CHANNEL, "*Cancelled.* August"))
@@ -283,19 +281,19 @@ def test_the_list_shows_what_is_asked_for(slack, convenor, chair):
 
 
 def next_christmas():
-    """Return Christmas Day of next year, so that it is surely to come."""
+    """Return next year's Christmas Day, which is always in the future."""
     return date(system_clock().year + 1, 12, 25)
 
 
-def never_quiet(convenor):
-    """Let questions come at once, also when tests run at night."""
+def disable_quiet_hours(convenor):
+    """Disable quiet hours, so that the tests also pass at night."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         sigs.save(session, replace(sig, quiet_from=sig.quiet_until))
 
 
-def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair):
-    never_quiet(convenor)
+def test_chair_resolves_holiday_with_button(slack, convenor, chair):
+    disable_quiet_hours(convenor)
     open_form(slack, chair)
     unfold(slack, chair)
     fill_in(
@@ -306,7 +304,7 @@ def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair)
         holiday_countries=["BE", "EE"],
         on_holiday="ask",
     )
-    shown = preview_of(slack, chair)
+    preview = preview_of(slack, chair)
     chair.fill({"ahead": "1"})
     assert chair.submit().errors == {}
 
@@ -315,29 +313,29 @@ def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair)
 
     slack.wait_until(question)
     chair.press(question()[0], "Move to next working day")
-    slack.wait_until(lambda: of_group(convenor)[0][0].sequence == 1)
+    slack.wait_until(lambda: load_all(convenor)[0][0].sequence == 1)
 
-    assert "Christmas Day (Belgium, Estonia). I'll ask you what to do." in shown
-    (meeting,), _ = of_group(convenor)
+    assert "Christmas Day (Belgium, Estonia). I'll ask you what to do." in preview
+    (meeting,), _ = load_all(convenor)
     assert meeting.starts_local.date() > next_christmas() + timedelta(days=1)
     assert meeting.starts_local.weekday() < 5
     slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been rescheduled"))
 
 
-def test_an_hour_that_the_clocks_leave_out_is_said_before_saving(slack, chair):
+def test_preview_warns_of_dst_gap(slack, chair):
     year = system_clock().year + 1
     march = date(year, 3, 31)
     last_sunday = march - timedelta(days=(march.weekday() + 1) % 7)
     open_form(slack, chair)
     fill_in(chair, day=last_sunday.isoformat(), time="02:30", repeats="once")
 
-    shown = preview_of(slack, chair)
+    preview = preview_of(slack, chair)
 
-    assert "go forward in Brussels that day and skip 02:30" in shown
-    assert "the meeting will start at 03:30" in shown
+    assert "go forward in Brussels that day and skip 02:30" in preview
+    assert "the meeting will start at 03:30" in preview
 
 
-def test_the_help_shows_what_one_may_do(slack, convenor, chair):
+def test_help_depends_on_role(slack, convenor, chair):
     member = slack.person("UMEMBER")
     member.command("/meeting", "help", channel=CHANNEL)
     chair.command("/meeting", "help", channel=CHANNEL)

@@ -25,7 +25,7 @@ from support.factories import NOW, a_practice
 from support.groups import TEAM, a_caller, a_cluster
 from support.meeting_group import change, plan, put, read
 
-TYPED = {"title": "A point", "kind": "discussion", "minutes": "10"}
+FORM = {"title": "A point", "kind": "discussion", "minutes": "10"}
 
 
 def clock():
@@ -34,7 +34,7 @@ def clock():
 
 @pytest.fixture
 def sig(database):
-    return a_group(database, "CSIG")
+    return add_group(database, "CSIG")
 
 
 @pytest.fixture
@@ -58,32 +58,32 @@ def meeting(database, sig):
     return plan(database, sig.id)
 
 
-def a_group(database, channel, name="Group"):
+def add_group(database, channel, name="Group"):
     with database.begin() as session:
-        made = sigs.add(session, Sig(name=name, zone="Europe/Brussels"))
-        return sigs.bind(session, made.id, team_id=TEAM, channel_id=channel)
+        added = sigs.add(session, Sig(name=name, zone="Europe/Brussels"))
+        return sigs.bind(session, added.id, team_id=TEAM, channel_id=channel)
 
 
-def propose(database, caller, meeting, nonce="n", **typed):
+def propose(database, caller, meeting, nonce="n", **values):
     return agendas.propose(
         database,
         clock,
         caller=caller,
         number=meeting.number,
         nonce=nonce,
-        typed=TYPED | typed,
+        values=FORM | values,
     )
 
 
-def edit(database, caller, item, **typed):
-    shown = {"title": item.title, "kind": item.kind, "minutes": str(item.minutes)}
+def edit(database, caller, item, **values):
+    current = {"title": item.title, "kind": item.kind, "minutes": str(item.minutes)}
     return agendas.edit(
         database,
         clock,
         caller=caller,
         item_id=item.id,
         version=item.version,
-        typed=shown | typed,
+        values=current | values,
     )
 
 
@@ -91,21 +91,21 @@ def end(database, sig, meeting, *, held=True):
     status = MeetingStatus.HELD if held else MeetingStatus.IN_PROGRESS
     change(database, sig.id, meeting, status=status)
     with database.begin() as session:
-        known = meetings.find(session, sig.id, meeting.number)
+        current = meetings.find(session, sig.id, meeting.number)
         return carryover.carry_over(
-            UnitOfWork(session=session, sig=sig, now=NOW), known
+            UnitOfWork(session=session, sig=sig, now=NOW), current
         )
 
 
-def stored(database, sig, meeting):
-    return {each.title: each for each in read(database, sig.id, meeting).agenda}
+def items_by_title(database, sig, meeting):
+    return {i.title: i for i in read(database, sig.id, meeting).agenda}
 
 
 def titles(database, sig, meeting):
-    return [each.title for each in accepted_items(read(database, sig.id, meeting))]
+    return [i.title for i in accepted_items(read(database, sig.id, meeting))]
 
 
-def test_what_was_not_finished_goes_on_once(database, sig, chair, member, meeting):
+def test_unfinished_items_are_carried_over_once(database, sig, chair, member, meeting):
     later = plan(database, sig.id, days=40)
     done, left = put(database, sig.id, meeting, "Done", "Left")
     propose(database, member, meeting, title="Proposed")
@@ -113,19 +113,19 @@ def test_what_was_not_finished_goes_on_once(database, sig, chair, member, meetin
 
     added = end(database, sig, meeting)
 
-    assert [each.title for each in added] == ["Left", "Proposed"]
+    assert [i.title for i in added] == ["Left", "Proposed"]
     assert end(database, sig, meeting) == ()
     assert end(database, sig, meeting, held=False) == ()
-    there = stored(database, sig, later)
-    assert set(there) == {"Left", "Proposed"}
-    assert there["Left"].carried_from_id == left.id
-    assert there["Left"].state is AgendaState.ACCEPTED
-    assert there["Proposed"].state is AgendaState.PROPOSED
-    assert stored(database, sig, meeting)["Left"].state is AgendaState.DEFERRED
-    assert stored(database, sig, meeting)["Done"].state is AgendaState.DONE
+    carried = items_by_title(database, sig, later)
+    assert set(carried) == {"Left", "Proposed"}
+    assert carried["Left"].carried_from_id == left.id
+    assert carried["Left"].state is AgendaState.ACCEPTED
+    assert carried["Proposed"].state is AgendaState.PROPOSED
+    assert items_by_title(database, sig, meeting)["Left"].state is AgendaState.DEFERRED
+    assert items_by_title(database, sig, meeting)["Done"].state is AgendaState.DONE
 
 
-def test_what_waits_for_a_meeting_goes_on_once_there_is_one(database, sig, meeting):
+def test_deferred_item_waits_for_next_meeting(database, sig, meeting):
     put(database, sig.id, meeting, "Left")
     assert end(database, sig, meeting) == ()
     later = plan(database, sig.id, days=40)
@@ -139,7 +139,7 @@ def test_what_waits_for_a_meeting_goes_on_once_there_is_one(database, sig, meeti
     assert titles(database, sig, later) == ["Left"]
 
 
-def test_what_was_imported_long_ago_is_left_alone(database, sig, meeting):
+def test_old_imported_items_are_not_carried_over(database, sig, meeting):
     old = plan(database, sig.id, days=-300, status=MeetingStatus.HELD)
     put(database, sig.id, old, "Of last year")
 
@@ -151,7 +151,7 @@ def test_what_was_imported_long_ago_is_left_alone(database, sig, meeting):
     assert titles(database, sig, meeting) == []
 
 
-def test_a_point_is_carried_over_several_meetings(database, sig, meeting):
+def test_item_is_carried_over_repeatedly(database, sig, meeting):
     second = plan(database, sig.id, days=40)
     third = plan(database, sig.id, days=70)
     put(database, sig.id, meeting, "Left")
@@ -159,19 +159,19 @@ def test_a_point_is_carried_over_several_meetings(database, sig, meeting):
     end(database, sig, second)
 
     assert titles(database, sig, third) == ["Left"]
-    carried = stored(database, sig, second)["Left"]
-    assert stored(database, sig, third)["Left"].carried_from_id == carried.id
+    carried = items_by_title(database, sig, second)["Left"]
+    assert items_by_title(database, sig, third)["Left"].carried_from_id == carried.id
 
 
-def test_two_who_end_a_meeting_at_once_carry_each_point_once(database, sig, meeting):
+def test_concurrent_carry_over_copies_each_item_once(database, sig, meeting):
     later = plan(database, sig.id, days=40)
     put(database, sig.id, meeting, "One", "Two")
     change(database, sig.id, meeting, status=MeetingStatus.HELD)
 
     def run(_):
         with database.begin() as session:
-            known = meetings.find(session, sig.id, meeting.number)
-            carryover.carry_over(UnitOfWork(session=session, sig=sig, now=NOW), known)
+            current = meetings.find(session, sig.id, meeting.number)
+            carryover.carry_over(UnitOfWork(session=session, sig=sig, now=NOW), current)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(run, range(4)))
@@ -179,44 +179,42 @@ def test_two_who_end_a_meeting_at_once_carry_each_point_once(database, sig, meet
     assert titles(database, sig, later) == ["One", "Two"]
 
 
-def test_a_point_that_is_put_off_goes_on_and_keeps_who_proposed_it(
-    database, sig, chair, member, meeting
-):
+def test_deferred_item_keeps_proposer(database, sig, chair, member, meeting):
     later = plan(database, sig.id, days=40)
     propose(database, member, meeting)
     (item,) = read(database, sig.id, meeting).agenda
 
     saved = edit(database, chair, item, state="deferred", person="UMEMBER")
-    again = edit(database, chair, saved.stored, state="deferred", person="UMEMBER")
+    repeat = edit(database, chair, saved.stored, state="deferred", person="UMEMBER")
 
-    assert again.typed is None
+    assert repeat.typed is None
     (carried,) = read(database, sig.id, later).agenda
     assert carried.proposed_by == member.person.id
     assert carried.presenter == "T0PLAYGROUND.UMEMBER"
 
 
-def test_two_chairs_who_order_at_once_lose_no_point(database, sig, chair, meeting):
+def test_concurrent_moves_lose_no_item(database, sig, chair, meeting):
     other = a_caller(database, sig, Role.SECRETARIAT, "USECRETARY")
     put(database, sig.id, meeting, *"ABCDEF")
     seen = read(database, sig.id, meeting).agenda
 
-    def press(turn):
-        who, item = ((chair, other)[turn % 2], seen[turn % len(seen)])
-        to = (MoveDirection.UP, MoveDirection.DOWN)[turn % 2]
+    def press(n):
+        caller, item = ((chair, other)[n % 2], seen[n % len(seen)])
+        to = (MoveDirection.UP, MoveDirection.DOWN)[n % 2]
         return agendas.move(
-            database, clock, caller=who, item_id=item.id, version=item.version, to=to
+            database, clock, caller=caller, item_id=item.id, version=item.version, to=to
         )
 
     with ThreadPoolExecutor(4) as pool:
         results = list(pool.map(press, range(12)))
 
     items = read(database, sig.id, meeting).agenda
-    assert sorted(each.title for each in items) == [*"ABCDEF"]
-    assert [each.position for each in items] == [1, 2, 3, 4, 5, 6]
-    assert any(each.is_stale for each in results)
+    assert sorted(i.title for i in items) == [*"ABCDEF"]
+    assert [i.position for i in items] == [1, 2, 3, 4, 5, 6]
+    assert any(i.is_stale for i in results)
 
 
-def test_a_second_click_moves_nothing(database, chair, sig, meeting):
+def test_repeated_move_is_stale(database, chair, sig, meeting):
     put(database, sig.id, meeting, "A", "B", "C")
     (first, *_) = read(database, sig.id, meeting).agenda
     pressed = {"item_id": first.id, "version": first.version, "to": MoveDirection.DOWN}
@@ -228,14 +226,16 @@ def test_a_second_click_moves_nothing(database, chair, sig, meeting):
     assert titles(database, sig, meeting) == ["B", "A", "C"]
 
 
-def test_a_form_sent_twice_at_once_makes_one_point(database, sig, member, meeting):
+def test_concurrent_duplicate_forms_add_one_item(database, sig, member, meeting):
     with ThreadPoolExecutor(3) as pool:
         list(pool.map(lambda _: propose(database, member, meeting), range(3)))
 
     assert len(read(database, sig.id, meeting).agenda) == 1
 
 
-def test_those_who_lead_are_told_once_an_hour(database, sig, chair, member, meeting):
+def test_chair_is_notified_of_proposals_once_per_hour(
+    database, sig, chair, member, meeting
+):
     for nonce in ("a", "b"):
         propose(database, member, meeting, nonce)
     propose(database, chair, meeting, "c", title="Of the chair")
@@ -246,27 +246,29 @@ def test_those_who_lead_are_told_once_an_hour(database, sig, chair, member, meet
     assert titles(database, sig, meeting) == ["Of the chair"]
 
 
-def test_another_group_neither_sees_nor_changes_a_point(database, sig, chair, meeting):
-    other = a_group(database, "COTHER", "Other")
+def test_item_of_other_group_is_not_found(database, sig, chair, meeting):
+    other = add_group(database, "COTHER", "Other")
     stranger = a_caller(database, other, Role.CHAIR, "UOTHER")
     (item,) = put(database, sig.id, meeting, "Ours")
-    about = {"caller": stranger, "item_id": item.id}
+    arguments = {"caller": stranger, "item_id": item.id}
 
-    for ask in (
+    for call in (
         lambda: agendas.get_agenda(database, clock, caller=stranger, text="M-1"),
-        lambda: agendas.editable(database, clock, **about),
-        lambda: agendas.accept(database, clock, **about, version=1),
-        lambda: agendas.finish(database, clock, **about, version=1),
-        lambda: agendas.move(database, clock, **about, version=1, to=MoveDirection.UP),
+        lambda: agendas.editable(database, clock, **arguments),
+        lambda: agendas.accept(database, clock, **arguments, version=1),
+        lambda: agendas.finish(database, clock, **arguments, version=1),
+        lambda: agendas.move(
+            database, clock, **arguments, version=1, to=MoveDirection.UP
+        ),
         lambda: edit(database, stranger, item, title="Theirs"),
         lambda: propose(database, stranger, meeting),
     ):
         with pytest.raises(NotFoundError):
-            ask()
+            call()
     assert titles(database, sig, meeting) == ["Ours"]
 
 
-def test_a_member_changes_neither_what_others_propose_nor_what_is_accepted(
+def test_member_can_only_edit_own_pending_proposal(
     database, sig, chair, member, meeting
 ):
     (item,) = put(database, sig.id, meeting, "Accepted", proposed_by=member.person.id)
@@ -275,12 +277,12 @@ def test_a_member_changes_neither_what_others_propose_nor_what_is_accepted(
     ):
         edit(database, member, item, title="Mine")
     propose(database, member, meeting)
-    own = stored(database, sig, meeting)["A point"]
+    own = items_by_title(database, sig, meeting)["A point"]
     with pytest.raises(NotAllowedError):
         edit(database, member, own, state="accepted")
 
     assert edit(database, member, own, state="withdrawn").stored.title == "A point"
-    withdrawn = stored(database, sig, meeting)["A point"]
+    withdrawn = items_by_title(database, sig, meeting)["A point"]
     assert withdrawn.state is AgendaState.WITHDRAWN
     with pytest.raises(ConvenorError):
         agendas.finish(
@@ -292,14 +294,14 @@ def test_a_member_changes_neither_what_others_propose_nor_what_is_accepted(
         )
 
 
-def test_a_meeting_long_past_that_nobody_ended_takes_no_points(database, member, sig):
+def test_past_meeting_that_never_ended_rejects_items(database, member, sig):
     past = plan(database, sig.id, days=-30)
 
     with pytest.raises(ConvenorError, match="M-1 has ended"):
         propose(database, member, past)
 
 
-def test_the_practice_of_the_month_is_offered_to_present(database, sig, chair, meeting):
+def test_suggested_practice_prefills_item(database, sig, chair, meeting):
     with database.begin() as session:
         practice = a_practice(
             id=0,
@@ -316,10 +318,10 @@ def test_the_practice_of_the_month_is_offered_to_present(database, sig, chair, m
         submitted = practice_rows.submit(session, draft.submit(1, NOW), "nonce")
     practices.accept(database, clock, caller=chair, practice_id=submitted.id)
 
-    shown = agendas.get_agenda(database, clock, caller=chair, text="")
-    assert shown.suggestion.number == 1
-    filled = agendas.choices(database, clock, caller=chair, text="", suggested=True)
-    assert filled.item.title.startswith("P-1 Digital prescriptions")
+    agenda = agendas.get_agenda(database, clock, caller=chair, text="")
+    assert agenda.suggestion.number == 1
+    options = agendas.choices(database, clock, caller=chair, text="", suggested=True)
+    assert options.item.title.startswith("P-1 Digital prescriptions")
     propose(database, chair, meeting, kind="practice_presentation", practice="p 1")
     (item,) = read(database, sig.id, meeting).agenda
     assert item.practice == 1
@@ -334,8 +336,8 @@ def test_the_practice_of_the_month_is_offered_to_present(database, sig, chair, m
         agendas.choices(database, clock, caller=chair, text="", suggested=True)
 
 
-def test_a_message_says_nothing_of_a_meeting_that_is_gone(database, sig, meeting):
-    said = OutboxMessage(
+def test_loaders_skip_past_or_cancelled_meeting(database, sig, meeting):
+    message = OutboxMessage(
         key="agenda",
         kind=MessageKind.AGENDA_PROPOSED,
         sig_id=sig.id,
@@ -343,31 +345,31 @@ def test_a_message_says_nothing_of_a_meeting_that_is_gone(database, sig, meeting
         recipient="CSIG",
         due_at=NOW,
     )
-    assert agendas.for_message(database, said, now=NOW).meeting.number == 1
-    assert agendas.proposal_of(database, said) is None
+    assert agendas.for_message(database, message, now=NOW).meeting.number == 1
+    assert agendas.proposal_of(database, message) is None
     late = NOW + timedelta(days=11)
-    assert agendas.for_message(database, said, now=late) is None
+    assert agendas.for_message(database, message, now=late) is None
     change(database, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    assert agendas.for_message(database, said, now=NOW) is None
+    assert agendas.for_message(database, message, now=NOW) is None
 
 
-def test_what_was_done_after_all_goes_on_no_more(database, sig, chair, meeting):
+def test_finishing_deferred_item_withdraws_its_copy(database, sig, chair, meeting):
     later = plan(database, sig.id, days=40)
     put(database, sig.id, meeting, "Done", "Left")
     end(database, sig, meeting)
     assert titles(database, sig, later) == ["Done", "Left"]
-    item = stored(database, sig, meeting)["Done"]
-    said = {"caller": chair, "item_id": item.id, "version": item.version}
+    item = items_by_title(database, sig, meeting)["Done"]
+    arguments = {"caller": chair, "item_id": item.id, "version": item.version}
 
-    shown = agendas.finish(database, clock, **said)
-    agendas.finish(database, clock, **said)
+    agenda = agendas.finish(database, clock, **arguments)
+    agendas.finish(database, clock, **arguments)
 
-    assert shown.is_correctable
+    assert agenda.is_correctable
     assert titles(database, sig, meeting) == ["Done"]
     assert titles(database, sig, later) == ["Left"]
     assert end(database, sig, meeting) == ()
     change(database, sig.id, meeting, minutes_status=MinutesStatus.APPROVED)
-    left = stored(database, sig, meeting)["Left"]
+    left = items_by_title(database, sig, meeting)["Left"]
     with pytest.raises(ConvenorError, match="M-1 has ended"):
         agendas.finish(
             database, clock, caller=chair, item_id=left.id, version=left.version

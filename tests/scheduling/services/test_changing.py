@@ -66,14 +66,14 @@ def add_group(database, channel):
         return sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
 
 
-def move(database, chair, meeting, *, now=NOW, **typed):
+def move(database, chair, meeting, *, now=NOW, **values):
     return scheduling_commands.reschedule(
         database,
         lambda: now,
         caller=chair,
         number=meeting.number,
         version=meeting.version,
-        typed=meeting_form_values(meeting) | typed,
+        typed=meeting_form_values(meeting) | values,
     )
 
 
@@ -94,13 +94,13 @@ def reopen(database, chair, meeting, now=NOW):
     )
 
 
-def stored(database, meeting):
+def reload(database, meeting):
     with database.read() as session:
         return meetings.find_by_id(session, meeting.id)[1]
 
 
-def waiting(database):
-    """Return the notices that wait to be posted."""
+def pending_notices(database):
+    """Return the kinds of the pending announcements."""
     with database.read() as session:
         rows = session.exec(select(OutboxRow).order_by(OutboxRow.id))
         return [
@@ -110,62 +110,62 @@ def waiting(database):
         ]
 
 
-def test_a_moved_meeting_keeps_its_number_and_its_invitation(database, chair, planned):
+def test_moved_meeting_keeps_number_and_uid(database, chair, planned):
     day = (planned.starts_local + timedelta(days=7)).date()
 
-    done = move(database, chair, planned, day=day.isoformat(), reason="Conference")
+    result = move(database, chair, planned, day=day.isoformat(), reason="Conference")
 
-    found = stored(database, planned)
-    assert done.meeting == found
-    assert (found.number, found.uid) == (planned.number, planned.uid)
-    assert found.starts_local.date() == day
-    assert found.moved_from == planned.starts_local.date()
-    assert (found.sequence, found.note) == (1, "Conference")
-    assert waiting(database) == [MessageKind.MEETING_MOVED]
+    saved = reload(database, planned)
+    assert result.meeting == saved
+    assert (saved.number, saved.uid) == (planned.number, planned.uid)
+    assert saved.starts_local.date() == day
+    assert saved.moved_from == planned.starts_local.date()
+    assert (saved.sequence, saved.note) == (1, "Conference")
+    assert pending_notices(database) == [MessageKind.MEETING_MOVED]
     with database.read() as session:
         verbs = [row.verb for row in session.exec(select(AuditEventRow))]
     assert verbs == ["scheduled", "moved"]
 
 
-def test_moving_it_twice_posts_one_notice(database, chair, planned):
+def test_second_move_supersedes_first_notice(database, chair, planned):
     first = move(database, chair, planned, time="15:00").meeting
 
     move(database, chair, first, time="16:00")
 
-    assert waiting(database) == [MessageKind.MEETING_MOVED]
+    assert pending_notices(database) == [MessageKind.MEETING_MOVED]
     with database.read() as session:
         key = f"meeting:{planned.id}:meeting_moved:1:channel"
-        overtaken = outbox.by_key(session, key)
-    assert meeting_notifications.for_message(database, overtaken) is None
+        superseded = outbox.by_key(session, key)
+    assert meeting_notifications.for_message(database, superseded) is None
 
 
-def test_the_same_form_sent_twice_moves_it_once(database, chair, planned):
+def test_repeated_move_is_noop(database, chair, planned):
     first = move(database, chair, planned, time="15:00")
 
-    again = move(database, chair, planned, time="15:00")
+    repeat = move(database, chair, planned, time="15:00")
 
-    assert (first.is_new, again.is_new, again.is_stale) == (True, False, False)
-    assert again.meeting == first.meeting
+    assert (first.is_new, repeat.is_new, repeat.is_stale) == (True, False, False)
+    assert repeat.meeting == first.meeting
 
 
-def test_the_second_chair_is_told_and_changes_nothing(database, chair, planned):
+def test_stale_move_changes_nothing(database, chair, planned):
     first = move(database, chair, planned, time="15:00")
 
     second = move(database, chair, planned, time="16:00")
 
     assert second.is_stale
-    assert second.meeting == first.meeting == stored(database, planned)
+    assert second.meeting == first.meeting == reload(database, planned)
 
 
-def test_a_new_link_is_no_move(database, chair, planned):
-    done = move(database, chair, planned, join_url="https://example.org/new")
+def test_new_link_is_not_a_move(database, chair, planned):
+    result = move(database, chair, planned, join_url="https://example.org/new")
 
-    assert (done.meeting.sequence, done.meeting.moved_from) == (1, None)
-    assert waiting(database) == [MessageKind.MEETING_CHANGED]
+    assert (result.meeting.sequence, result.meeting.moved_from) == (1, None)
+    assert pending_notices(database) == [MessageKind.MEETING_CHANGED]
 
 
 @pytest.mark.parametrize(
-    ("typed", "field"),
+    ("values", "field"),
     [
         ({"day": "2026-11-19"}, "day"),
         ({"day": "2026-11-20", "time": "09:59"}, "day"),
@@ -175,51 +175,51 @@ def test_a_new_link_is_no_move(database, chair, planned):
         ({"reason": "x" * 301}, "reason"),
     ],
 )
-def test_a_bad_move_is_refused_beside_its_field(database, chair, planned, typed, field):
+def test_invalid_move_reports_field_error(database, chair, planned, values, field):
     with pytest.raises(InvalidInputError) as caught:
-        move(database, chair, planned, **typed)
+        move(database, chair, planned, **values)
 
     assert list(caught.value.fields) == [field]
-    assert stored(database, planned) == planned
+    assert reload(database, planned) == planned
 
 
-def test_a_move_into_the_gap_of_the_clocks_goes_forward(database, chair, planned):
-    done = move(database, chair, planned, day="2027-03-28", time="02:30")
+def test_move_into_dst_gap_shifts_forward(database, chair, planned):
+    result = move(database, chair, planned, day="2027-03-28", time="02:30")
 
-    assert done.meeting.starts_local.isoformat() == "2027-03-28T03:30:00"
-    assert done.meeting.starts_at.isoformat() == "2027-03-28T01:30:00+00:00"
+    assert result.meeting.starts_local.isoformat() == "2027-03-28T03:30:00"
+    assert result.meeting.starts_at.isoformat() == "2027-03-28T01:30:00+00:00"
 
 
-def test_cancelled_and_reopened_it_says_each_once(database, chair, planned):
+def test_cancel_and_reopen_are_idempotent(database, chair, planned):
     cancelled = cancel(database, chair, planned).meeting
     assert cancel(database, chair, planned).meeting == cancelled
-    assert waiting(database) == [MessageKind.MEETING_CANCELLED]
+    assert pending_notices(database) == [MessageKind.MEETING_CANCELLED]
 
-    opened = reopen(database, chair, planned).meeting
-    assert reopen(database, chair, planned).meeting == opened
+    reopened = reopen(database, chair, planned).meeting
+    assert reopen(database, chair, planned).meeting == reopened
 
-    assert (cancelled.sequence, opened.sequence) == (1, 2)
+    assert (cancelled.sequence, reopened.sequence) == (1, 2)
     assert cancelled.cancelled_reason == "Too few can come."
-    assert (opened.status, opened.cancelled_reason) == (MeetingStatus.SCHEDULED, "")
-    assert opened.uid == planned.uid
-    assert waiting(database) == [MessageKind.MEETING_REOPENED]
+    assert (reopened.status, reopened.cancelled_reason) == (MeetingStatus.SCHEDULED, "")
+    assert reopened.uid == planned.uid
+    assert pending_notices(database) == [MessageKind.MEETING_REOPENED]
 
 
-def test_without_a_reason_nothing_is_cancelled(database, chair, planned):
+def test_cancel_requires_reason(database, chair, planned):
     with pytest.raises(InvalidInputError, match="Please give a short reason"):
         cancel(database, chair, planned, reason=" ")
 
-    assert stored(database, planned) == planned
+    assert reload(database, planned) == planned
 
 
-def test_a_cancelled_meeting_is_reopened_before_it_is_moved(database, chair, planned):
+def test_cancelled_meeting_cannot_be_moved(database, chair, planned):
     cancel(database, chair, planned)
 
     with pytest.raises(InvalidTransitionError, match="/meeting reopen M-1"):
         move(database, chair, planned, time="15:00")
 
 
-def test_what_is_over_is_not_reopened(database, chair, planned):
+def test_past_meeting_cannot_be_reopened(database, chair, planned):
     cancel(database, chair, planned)
 
     with pytest.raises(
@@ -227,11 +227,11 @@ def test_what_is_over_is_not_reopened(database, chair, planned):
     ):
         reopen(database, chair, planned, now=planned.starts_at)
 
-    assert stored(database, planned).status is MeetingStatus.CANCELLED
+    assert reload(database, planned).status is MeetingStatus.CANCELLED
 
 
 @pytest.mark.parametrize("status", [MeetingStatus.HELD, MeetingStatus.IN_PROGRESS])
-def test_what_was_held_or_runs_stays(database, chair, planned, status):
+def test_started_meeting_cannot_be_changed(database, chair, planned, status):
     with database.begin() as session:
         held = meetings.change(session, 1, replace(planned, status=status))
 
@@ -242,10 +242,10 @@ def test_what_was_held_or_runs_stays(database, chair, planned, status):
     with pytest.raises(InvalidTransitionError):
         reopen(database, chair, held)
 
-    assert stored(database, planned) == held
+    assert reload(database, planned) == held
 
 
-def test_a_chair_of_another_group_reaches_nothing(database, planned):
+def test_meeting_of_other_group_is_not_found(database, planned):
     other = a_caller(database, add_group(database, "COTHER"), Role.CHAIR, "UELSE")
 
     with pytest.raises(NotFoundError):
@@ -254,7 +254,7 @@ def test_a_chair_of_another_group_reaches_nothing(database, planned):
         cancel(database, other, planned)
 
 
-def test_a_member_may_not(database, sig, planned):
+def test_member_cannot_move_meeting(database, sig, planned):
     member = a_caller(database, sig, Role.MEMBER, "UMEMBER")
 
     with pytest.raises(NotAllowedError):

@@ -33,7 +33,7 @@ def sig(database):
         return sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
 
 
-def nags(database, state=MessageState.PENDING):
+def requests(database, state=MessageState.PENDING):
     with database.read() as session:
         query = select(OutboxRow).where(
             OutboxRow.kind == MessageKind.MINUTES_MISSING.value,
@@ -56,63 +56,63 @@ def held(database, sig):
     return meeting
 
 
-def test_the_secretariat_is_asked_at_the_end_and_reminded_twice(database, held):
+def test_secretariat_is_asked_at_end_and_reminded_twice(database, held):
     times = ("Tue 15:00", "Fri 09:00", "Wed 09:00")
 
-    assert nags(database) == [("USECRETARIAT", each) for each in times]
+    assert requests(database) == [("USECRETARIAT", at) for at in times]
 
 
-def test_nothing_is_asked_once_the_minutes_are_posted(database, sig, held):
+def test_posted_minutes_cancel_requests(database, sig, held):
     change(database, sig, held, now=START, minutes_status=MinutesStatus.CIRCULATED)
 
-    assert nags(database) == []
+    assert requests(database) == []
 
 
-def test_after_a_break_there_is_one_word_and_not_one_for_every_day(database, held):
+def test_one_request_is_sent_after_outage(database, held):
     monday = datetime(2026, 12, 14, 10, tzinfo=UTC)
 
     for _ in range(2):
         meeting_reminders.plan_all(database, lambda: monday)
 
-    due_now = [message for message, _ in due_nags(database, monday)]
+    due_now = [message for message, _ in due_requests(database, monday)]
     assert [message.recipient for message in due_now] == ["USECRETARIAT"]
 
 
-def due_nags(database, now):
+def due_requests(database, now):
     with database.begin() as session:
-        found = []
+        claimed = []
         while message := outbox.claim(session, now, LEASE, "worker"):
-            found += [message] if message.not_after > now else []
-    told = [
+            claimed += [message] if message.not_after > now else []
+    loaded = [
         (message, meeting_reminders.missing_minutes_for_message(database, message))
-        for message in found
+        for message in claimed
     ]
-    return [(message, missing) for message, missing in told if missing]
+    return [(message, missing) for message, missing in loaded if missing]
 
 
-def test_without_a_secretariat_the_chair_hears_of_it(database, sig):
+def test_chair_is_asked_without_secretariat(database, sig):
     a_caller(database, sig, Role.CHAIR, "UCHAIR")
     a_caller(database, sig, Role.MEMBER, "UMEMBER")
 
     schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
 
-    assert {to for to, _ in nags(database)} == {"UCHAIR"}
+    assert {to for to, _ in requests(database)} == {"UCHAIR"}
 
 
-def test_it_waits_for_the_morning_of_who_reads_it(database, sig, held):
+def test_reminder_uses_recipients_zone(database, sig, held):
     with database.begin() as session:
         person = members.find_person(session, TEAM, "USECRETARIAT")
         members.save_person(session, replace(person, zone="America/New_York"))
 
     meeting_reminders.plan_all(database, lambda: START)
 
-    assert nags(database)[1] == ("USECRETARIAT", "Fri 15:00")
+    assert requests(database)[1] == ("USECRETARIAT", "Fri 15:00")
 
 
-def test_the_word_is_private_and_says_what_to_do(database, sig, held):
+def test_request_is_private_and_offers_add_notes(database, sig, held):
     friday = datetime(2026, 12, 11, 8, tzinfo=UTC)
 
-    ((message, missing),) = due_nags(database, friday)
+    ((message, missing),) = due_requests(database, friday)
 
     text = str(request_views.request(missing).content())
     assert message.recipient == "USECRETARIAT"
@@ -129,7 +129,7 @@ def test_the_word_is_private_and_says_what_to_do(database, sig, held):
         {"status": MeetingStatus.CANCELLED},
     ],
 )
-def test_a_word_on_its_way_is_not_said_once_it_is_untrue(database, sig, held, changes):
+def test_obsolete_claimed_request_loads_nothing(database, sig, held, changes):
     friday = datetime(2026, 12, 11, 8, tzinfo=UTC)
     with database.begin() as session:
         claimed = outbox.claim(session, friday, LEASE, "worker")
@@ -138,20 +138,20 @@ def test_a_word_on_its_way_is_not_said_once_it_is_untrue(database, sig, held, ch
     assert meeting_reminders.missing_minutes_for_message(database, claimed) is None
 
 
-def test_a_group_that_comes_with_its_history_is_not_asked_about_it(database, sig, held):
+def test_old_meeting_gets_no_requests(database, sig, held):
     with database.begin() as session:
         meeting_reminders.replan(
             UnitOfWork(session=session, sig=sig, now=START + timedelta(days=61))
         )
 
-    assert nags(database) == []
+    assert requests(database) == []
 
 
-def test_one_that_nobody_ended_is_asked_about_too(database, sig):
+def test_meeting_that_was_never_ended_is_asked_about(database, sig):
     a_caller(database, sig, Role.CHAIR, "UCHAIR")
     schedule(database, sig, now=START)
     friday = datetime(2026, 12, 11, 8, tzinfo=UTC)
 
-    found = due_nags(database, friday)
+    claimed = due_requests(database, friday)
 
-    assert "It didn't take place" in str(request_views.request(found[0][1]).content())
+    assert "It didn't take place" in str(request_views.request(claimed[0][1]).content())

@@ -41,13 +41,13 @@ def sig(database):
         return sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
 
 
-def test_a_meeting_has_four_reminders(database, sig):
+def test_meeting_has_four_reminders(database, sig):
     schedule(database, sig)
 
     assert planned(database) == ladder()
 
 
-def test_planning_again_changes_nothing(database, sig):
+def test_planning_is_idempotent(database, sig):
     schedule(database, sig)
     before = everything(database)
 
@@ -61,7 +61,7 @@ def test_planning_again_changes_nothing(database, sig):
     assert everything(database) == before
 
 
-def test_each_is_of_use_until_the_next_and_the_last_until_the_start(database, sig):
+def test_reminder_expires_at_next_one_or_start(database, sig):
     schedule(database, sig)
 
     ends = [not_after for *_, not_after in everything(database)]
@@ -69,13 +69,13 @@ def test_each_is_of_use_until_the_next_and_the_last_until_the_start(database, si
     assert ends == [moment for _, moment in ladder()[1:]] + [START]
 
 
-def test_one_planned_late_skips_what_is_over(database, sig):
+def test_late_scheduling_skips_expired_reminders(database, sig):
     schedule(database, sig, now=START - timedelta(days=3))
 
     assert planned(database) == ladder()[2:]
 
 
-def test_what_was_planned_in_time_stays_though_nobody_was_there(database, sig):
+def test_overdue_reminders_survive_replanning(database, sig):
     schedule(database, sig)
 
     meeting_reminders.plan_all(database, lambda: START - timedelta(days=3))
@@ -83,7 +83,7 @@ def test_what_was_planned_in_time_stays_though_nobody_was_there(database, sig):
     assert planned(database) == ladder()
 
 
-def test_a_series_has_its_own_reminders(database, sig):
+def test_series_lead_times_override_defaults(database, sig):
     meeting = schedule(database, sig)
     series = {
         "title": "Monthly",
@@ -107,7 +107,7 @@ def test_a_series_has_its_own_reminders(database, sig):
     assert planned(database) == [(CHANNEL, START - timedelta(hours=1))]
 
 
-def test_a_moved_meeting_gets_new_reminders_and_the_old_ones_end(database, sig):
+def test_move_replaces_reminders(database, sig):
     meeting = schedule(database, sig)
 
     change(database, sig, meeting, **moved(meeting, days=1))
@@ -116,11 +116,11 @@ def test_a_moved_meeting_gets_new_reminders_and_the_old_ones_end(database, sig):
     assert planned(database, MessageState.CANCELLED) == ladder()
 
 
-def test_one_that_is_moved_back_has_its_first_reminders_again(database, sig):
+def test_moving_back_revives_reminders(database, sig):
     meeting = schedule(database, sig)
 
-    away = change(database, sig, meeting, **moved(meeting, days=1))
-    change(database, sig, away, **moved(away, days=-1))
+    postponed = change(database, sig, meeting, **moved(meeting, days=1))
+    change(database, sig, postponed, **moved(postponed, days=-1))
 
     assert planned(database) == ladder()
     assert planned(database, MessageState.CANCELLED) == ladder(
@@ -128,7 +128,7 @@ def test_one_that_is_moved_back_has_its_first_reminders_again(database, sig):
     )
 
 
-def test_what_was_said_is_not_said_again_when_the_clock_goes_back(database, sig):
+def test_sent_reminder_is_not_repeated_if_clock_goes_back(database, sig):
     schedule(database, sig)
     now = START - timedelta(days=14)
     ((message, _),) = due(database, now)
@@ -147,7 +147,7 @@ def test_what_was_said_is_not_said_again_when_the_clock_goes_back(database, sig)
     "status",
     [MeetingStatus.CANCELLED, MeetingStatus.HELD, MeetingStatus.IN_PROGRESS],
 )
-def test_what_is_over_is_not_spoken_of(database, sig, status):
+def test_started_or_cancelled_meeting_has_no_reminders(database, sig, status):
     meeting = schedule(database, sig)
 
     change(database, sig, meeting, status=status)
@@ -155,12 +155,12 @@ def test_what_is_over_is_not_spoken_of(database, sig, status):
     assert planned(database) == []
 
 
-def test_one_that_was_cancelled_and_opened_again_is_spoken_of_again(database, sig):
+def test_reopening_revives_future_reminders(database, sig):
     meeting = schedule(database, sig)
 
-    off = change(database, sig, meeting, status=MeetingStatus.CANCELLED)
+    cancelled = change(database, sig, meeting, status=MeetingStatus.CANCELLED)
     later = START - timedelta(days=7)
-    change(database, sig, off, status=MeetingStatus.SCHEDULED, now=later)
+    change(database, sig, cancelled, status=MeetingStatus.SCHEDULED, now=later)
 
     assert planned(database) == ladder()[1:]
 
@@ -173,7 +173,7 @@ def test_one_that_was_cancelled_and_opened_again_is_spoken_of_again(database, si
         {"starts_at": START + timedelta(hours=1)},
     ],
 )
-def test_a_change_between_claim_and_post_is_seen(database, sig, changes):
+def test_change_after_claim_drops_reminder(database, sig, changes):
     meeting = schedule(database, sig)
     now = START - timedelta(days=1)
     with database.begin() as session:
@@ -183,7 +183,7 @@ def test_a_change_between_claim_and_post_is_seen(database, sig, changes):
     assert meeting_reminders.for_message(database, claimed) is None
 
 
-def test_a_group_without_a_channel_is_not_reminded_until_it_has_one(database):
+def test_reminders_wait_until_group_has_channel(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
     schedule(database, sig)
@@ -196,7 +196,7 @@ def test_a_group_without_a_channel_is_not_reminded_until_it_has_one(database):
     assert planned(database) == ladder()[2:]
 
 
-def test_reminders_go_where_the_group_is_now(database, sig):
+def test_reminders_follow_channel_change(database, sig):
     schedule(database, sig)
     with database.begin() as session:
         sigs.bind(session, sig.id, team_id=TEAM, channel_id="CNEW")
@@ -206,7 +206,7 @@ def test_reminders_go_where_the_group_is_now(database, sig):
     assert {recipient for recipient, _ in planned(database)} == {"CNEW"}
 
 
-def test_a_group_never_plans_for_another(database, sig):
+def test_replan_ignores_other_groups(database, sig):
     schedule(database, sig)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
@@ -218,7 +218,7 @@ def test_a_group_never_plans_for_another(database, sig):
     assert planned(database) == ladder()
 
 
-def test_two_processes_plan_the_same_once(database, sig):
+def test_repeated_plan_all_adds_reminders_once(database, sig):
     with database.begin() as session:
         meetings.add(session, sig.id, a_meeting())
 
@@ -228,37 +228,37 @@ def test_two_processes_plan_the_same_once(database, sig):
     assert planned(database) == ladder()
 
 
-# --- what they say -------------------------------------------------------------------
+# Content
 
 
-def said(database, now):
-    *_, (_, found) = due(database, now)
-    return meeting_views.reminder(found)
+def render_due(database, now):
+    *_, (_, reminder) = due(database, now)
+    return meeting_views.reminder(reminder)
 
 
-def test_the_first_asks_who_comes_and_what_to_talk_about(database, sig):
+def test_first_reminder_asks_for_rsvps_and_agenda_items(database, sig):
     schedule(database, sig, a_meeting(title="Monthly <meeting>"))
 
-    post = said(database, START - timedelta(days=14))
+    post = render_due(database, START - timedelta(days=14))
 
     assert "*Are you attending?* Please reply below." in post.text
     assert "*Anything for the agenda?* Open it below" in post.text
     assert "Monthly &lt;meeting&gt;" in post.text
     assert "8 December 2026, 13:00 UTC" in post.text
-    assert [each.type for each in post.blocks] == ["section", *["actions"] * 3]
+    assert [block.type for block in post.blocks] == ["section", *["actions"] * 3]
 
 
-def test_the_last_says_how_to_join(database, sig):
+def test_last_reminder_has_link_and_location(database, sig):
     meeting = a_meeting(join_url="https://meet.example.org/sig", place="Room 4")
     schedule(database, sig, meeting)
 
-    post = said(database, START - timedelta(minutes=15))
+    post = render_due(database, START - timedelta(minutes=15))
 
     assert "Join: <https://meet.example.org/sig>" in post.text
     assert "Location: Room 4" in post.text
 
 
-def test_in_the_week_after_the_clocks_changed_it_says_so(database, sig):
+def test_reminder_warns_of_recent_clock_change(database, sig):
     wall = datetime(2026, 10, 27, 14)  # noqa: DTZ001 - wall time
     meeting = a_meeting(wall)
     a_caller(database, sig, Role.MEMBER, "UFAR")
@@ -267,7 +267,7 @@ def test_in_the_week_after_the_clocks_changed_it_says_so(database, sig):
         members.save_person(session, replace(person, zone="America/New_York"))
     schedule(database, sig, meeting, now=meeting.starts_at - timedelta(days=2))
 
-    post = said(database, meeting.starts_at - timedelta(days=1))
+    post = render_due(database, meeting.starts_at - timedelta(days=1))
 
     assert (
         "The clocks in Brussels went back one hour on Sunday 25 October." in post.text

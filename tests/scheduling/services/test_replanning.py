@@ -38,7 +38,7 @@ STEPS = st.lists(
 
 
 class Story:
-    """One meeting, and what happens to it; times are in days."""
+    """Applies generated steps to one meeting. Times are in days."""
 
     def __init__(self, database):
         self.database = database
@@ -62,9 +62,9 @@ class Story:
             self.meeting = meetings.change(session, self.sig.id, changed)
             self.replan(session)
 
-    def do(self, what, days):
+    def do(self, step, days):
         later = timedelta(days=days)
-        match what:
+        match step:
             case "move":
                 self.change(
                     starts_local=self.meeting.starts_local + later,
@@ -86,36 +86,39 @@ class Story:
                 meeting_reminders.plan_all(self.database, lambda: self.now)
 
     def send(self):
-        """Do what the worker does: render what is due, and confirm or end it."""
+        """Load the due messages and confirm or finish them, as the worker does."""
         while True:
             with self.database.begin() as session:
-                found = outbox.claim(session, self.now, LEASE, "w")
-            if found is None:
+                message = outbox.claim(session, self.now, LEASE, "w")
+            if message is None:
                 return
-            said = meeting_reminders.for_message(self.database, found)
-            if said is not None:
-                assert said.meeting.starts_at == self.meeting.starts_at
-                assert said.meeting.status is MeetingStatus.SCHEDULED
-                self.said.append(found.key)
+            reminder = meeting_reminders.for_message(self.database, message)
+            if reminder is not None:
+                assert reminder.meeting.starts_at == self.meeting.starts_at
+                assert reminder.meeting.status is MeetingStatus.SCHEDULED
+                self.said.append(message.key)
             with self.database.begin() as session:
-                if said is None or found.not_after < self.now:
-                    state = MessageState.CANCELLED if said is None else None
+                if reminder is None or message.not_after < self.now:
+                    state = MessageState.CANCELLED if reminder is None else None
                     state = state or MessageState.MISSED
-                    outbox.finish(session, found, state=state, worker="w", reason="x")
+                    outbox.finish(session, message, state=state, worker="w", reason="x")
                 else:
                     outbox.confirm(
-                        session, found, worker="w", ts="1", channel_id="C", now=self.now
+                        session,
+                        message,
+                        worker="w",
+                        ts="1",
+                        channel_id="C",
+                        now=self.now,
                     )
 
     def rows(self):
         with self.database.read() as session:
-            found = session.exec(select(OutboxRow).order_by(OutboxRow.id))
-            return [
-                (each.key, each.state, each.due_at, each.not_after) for each in found
-            ]
+            rows = session.exec(select(OutboxRow).order_by(OutboxRow.id))
+            return [(row.key, row.state, row.due_at, row.not_after) for row in rows]
 
     def wanted(self):
-        occasion = ReminderMeeting(
+        meeting = ReminderMeeting(
             id=self.meeting.id,
             number=self.meeting.number,
             starts_at=self.meeting.starts_at,
@@ -124,7 +127,7 @@ class Story:
             minutes_status=self.meeting.minutes_status,
             ladder=DEFAULT_LEAD_TIMES,
         )
-        return {each.key: each for each in reminders.reminders(occasion)}
+        return {due.key: due for due in reminders.reminders(meeting)}
 
 
 @pytest.fixture(scope="module")
@@ -134,29 +137,27 @@ def folder(tmp_path_factory):
 
 @settings(max_examples=25)
 @given(steps=STEPS)
-def test_the_planner_plans_the_same_however_often_it_runs(
-    steps, migrated_sqlite, folder
-):
+def test_planning_is_idempotent_after_any_steps(steps, migrated_sqlite, folder):
     path = shutil.copy(migrated_sqlite, folder / "story.db")
     database = open_database(f"sqlite:///{path}")
-    story = Story(database)
+    run = Story(database)
     for step in steps:
-        story.do(*step)
+        run.do(*step)
     with database.begin() as session:
-        story.replan(session)
-    before = story.rows()
+        run.replan(session)
+    before = run.rows()
 
     for _ in range(2):
-        meeting_reminders.plan_all(database, lambda: story.now)
-    after = story.rows()
-    wanted = story.wanted()
+        meeting_reminders.plan_all(database, lambda: run.now)
+    after = run.rows()
+    wanted = run.wanted()
     database.close()
 
     assert after == before
-    assert len(story.said) == len(set(story.said))
-    waiting = {key: due for key, state, due, _ in after if state == "pending"}
-    assert set(waiting) <= set(wanted)
+    assert len(run.said) == len(set(run.said))
+    pending = {key: due for key, state, due, _ in after if state == "pending"}
+    assert set(pending) <= set(wanted)
     ended = {key for key, state, *_ in after if state in {"sent", "missed"}}
-    still_to_come = {key for key, each in wanted.items() if each.due_at > story.now}
-    assert still_to_come - ended <= set(waiting)
-    assert all(waiting[key] == wanted[key].due_at for key in waiting)
+    future = {key for key, due in wanted.items() if due.due_at > run.now}
+    assert future - ended <= set(pending)
+    assert all(pending[key] == wanted[key].due_at for key in pending)

@@ -28,7 +28,7 @@ from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 from support.groups import TEAM, a_caller
 
 NOW = datetime(2020, 12, 20, 9, tzinfo=UTC)
-TYPED = {
+FORM = {
     "title": "Monthly meeting",
     "day": "2021-01-12",
     "time": "14:00",
@@ -57,9 +57,9 @@ def chair(database, sig):
     return a_caller(database, sig, Role.CHAIR)
 
 
-def schedule(database, chair, nonce="n", **typed):
+def schedule(database, chair, nonce="n", **values):
     return creation.schedule(
-        database, clock, caller=chair, nonce=nonce, typed=TYPED | typed
+        database, clock, caller=chair, nonce=nonce, values=FORM | values
     )
 
 
@@ -68,7 +68,7 @@ def top_up(database, sig, now=NOW):
         return creation.top_up(session, sig.id, now)
 
 
-def of_group(database, sig):
+def all_meetings(database, sig):
     with database.read() as session:
         return meetings.all_meetings(session, sig.id)
 
@@ -78,37 +78,37 @@ def kinds(database):
         return sorted(session.exec(select(OutboxRow.kind)))
 
 
-def test_a_series_makes_its_first_three_meetings(database, chair, sig):
-    done = schedule(database, chair)
+def test_series_creates_first_three_meetings(database, chair, sig):
+    result = schedule(database, chair)
 
-    found = of_group(database, sig)
-    assert [each.number for each in done.meetings] == [1, 2, 3]
-    assert [each.starts_at.isoformat() for each in found] == [
+    stored = all_meetings(database, sig)
+    assert [m.number for m in result.meetings] == [1, 2, 3]
+    assert [m.starts_at.isoformat() for m in stored] == [
         "2021-01-12T13:00:00+00:00",
         "2021-02-09T13:00:00+00:00",
         "2021-03-09T13:00:00+00:00",
     ]
-    assert [each.occurs_on.day for each in found] == [12, 9, 9]
-    assert len({each.uid for each in found}) == 3
+    assert [m.occurs_on.day for m in stored] == [12, 9, 9]
+    assert len({m.uid for m in stored}) == 3
     assert kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 1
     assert kinds(database).count(MessageKind.MEETING_ANNOUNCED) == 3
 
 
-def test_the_same_form_sent_twice_is_one_series(database, chair, sig):
+def test_schedule_is_idempotent_on_nonce(database, chair, sig):
     first = schedule(database, chair)
-    again = schedule(database, chair)
+    repeat = schedule(database, chair)
 
-    assert (again.series, again.meetings) == (first.series, ())
-    assert len(of_group(database, sig)) == 3
+    assert (repeat.series, repeat.meetings) == (first.series, ())
+    assert len(all_meetings(database, sig)) == 3
 
 
-def test_making_them_again_changes_nothing(database, chair, sig):
+def test_top_up_is_idempotent(database, chair, sig):
     schedule(database, chair)
-    before = of_group(database, sig), kinds(database)
+    before = all_meetings(database, sig), kinds(database)
 
     assert [top_up(database, sig) for _ in range(3)] == [(), (), ()]
 
-    assert (of_group(database, sig), kinds(database)) == before
+    assert (all_meetings(database, sig), kinds(database)) == before
 
 
 @settings(
@@ -117,66 +117,68 @@ def test_making_them_again_changes_nothing(database, chair, sig):
 )
 @given(
     repeats=st.sampled_from(["weekday", "last_weekday", "day", "weeks"]),
-    does=st.sampled_from(OnHoliday),
+    policy=st.sampled_from(OnHoliday),
     days=st.lists(st.integers(0, 400), min_size=1, max_size=4).map(sorted),
-    again=st.integers(1, 3),
+    extra=st.integers(1, 3),
 )
-def test_however_often_they_are_made_they_are_the_same(
-    sqlite_database, repeats, does, days, again
+def test_repeated_top_ups_create_same_meetings(
+    sqlite_database, repeats, policy, days, extra
 ):
-    typed = {"day": "2021-01-26", "repeats": repeats, "on_holiday": does.value}
-    typed["holiday_countries"] = ["BE", "EE"]
+    values = {"day": "2021-01-26", "repeats": repeats, "on_holiday": policy.value}
+    values["holiday_countries"] = ["BE", "EE"]
 
-    def made(times):
+    def run(times):
         sig = add_group(sqlite_database, uuid.uuid4().hex)
         chair = a_caller(sqlite_database, sig, Role.CHAIR, uuid.uuid4().hex)
-        schedule(sqlite_database, chair, **typed)
+        schedule(sqlite_database, chair, **values)
         for day in days:
             for _ in range(times):
                 top_up(sqlite_database, sig, NOW + timedelta(days=day))
-        found = of_group(sqlite_database, sig)
-        return [(each.number, each.occurs_on, each.starts_at) for each in found]
+        stored = all_meetings(sqlite_database, sig)
+        return [(m.number, m.occurs_on, m.starts_at) for m in stored]
 
-    assert made(1) == made(1 + again)
+    assert run(1) == run(1 + extra)
 
 
-def test_two_processes_make_each_meeting_once(database, chair, sig, database_url):
+def test_concurrent_top_ups_create_each_meeting_once(
+    database, chair, sig, database_url
+):
     schedule(database, chair)
     later = NOW + timedelta(days=60)
     others = [open_database(database_url) for _ in range(2)]
 
     with ThreadPoolExecutor(2) as pool:
-        made = list(pool.map(lambda each: top_up(each, sig, later), others))
+        created = list(pool.map(lambda db: top_up(db, sig, later), others))
 
     for other in others:
         other.close()
-    assert sorted(len(each) for each in made) == [0, 2]
-    assert [each.occurs_on.month for each in of_group(database, sig)] == [1, 2, 3, 4, 5]
+    assert sorted(len(batch) for batch in created) == [0, 2]
+    assert [m.occurs_on.month for m in all_meetings(database, sig)] == [1, 2, 3, 4, 5]
 
 
-def test_a_cancelled_meeting_is_not_made_again_but_one_more_is(database, chair, sig):
+def test_top_up_replaces_cancelled_meeting_with_later_one(database, chair, sig):
     schedule(database, chair)
     scheduling_commands.cancel(
         database, clock, caller=chair, number=2, version=1, typed={"reason": "Ski week"}
     )
 
-    assert [each.occurs_on for each in top_up(database, sig)] == [date(2021, 4, 13)]
+    assert [m.occurs_on for m in top_up(database, sig)] == [date(2021, 4, 13)]
     assert top_up(database, sig) == ()
 
 
-def test_a_zone_that_nobody_knows_any_more_stops_no_other_series(database, chair, sig):
+def test_unknown_zone_does_not_block_other_series(database, chair, sig):
     first = schedule(database, chair, "first", ahead="1").series
     second = schedule(database, chair, "second", ahead="1", time="16:00").series
     with database.begin() as session:
         session.get(MeetingSeriesRow, first.id).zone = "Europe/Atlantis"
 
-    made = top_up(database, sig, NOW + timedelta(days=40))
+    created = top_up(database, sig, NOW + timedelta(days=40))
 
-    assert [each.series_id for each in made] == [second.id]
+    assert [m.series_id for m in created] == [second.id]
 
 
 @pytest.mark.parametrize(
-    ("chosen", "kept"),
+    ("selected", "expected"),
     [
         (None, None),
         (["20160", "7200", "1440", "15"], None),
@@ -184,13 +186,13 @@ def test_a_zone_that_nobody_knows_any_more_stops_no_other_series(database, chair
         ([], ()),
     ],
 )
-def test_a_series_has_reminders_of_its_own(sqlite_database, chosen, kept):
+def test_series_stores_custom_lead_times(sqlite_database, selected, expected):
     sig = add_group(sqlite_database)
     chair = a_caller(sqlite_database, sig, Role.CHAIR)
 
-    made = schedule(sqlite_database, chair, reminders=chosen).series
+    created = schedule(sqlite_database, chair, reminders=selected).series
 
-    assert made.reminder_minutes == kept
+    assert created.reminder_minutes == expected
 
 
 def in_zone(database, zone, **changes):
@@ -202,44 +204,42 @@ def in_zone(database, zone, **changes):
             row.sqlmodel_update(changes)
 
 
-def test_a_renamed_zone_is_called_by_its_name_of_today(database, chair, sig):
+def test_renamed_zone_is_updated(database, chair, sig):
     schedule(database, chair, zone="America/Los_Angeles")
-    before = of_group(database, sig)
+    before = all_meetings(database, sig)
     in_zone(database, "US/Pacific-New")
 
     assert top_up(database, sig) == ()
 
-    assert of_group(database, sig) == before
+    assert all_meetings(database, sig) == before
     assert len(top_up(database, sig, NOW + timedelta(days=40))) == 1
 
 
-def test_meetings_keep_their_wall_time_when_a_country_changes_its_rules(
-    database, chair, sig
-):
+def test_zone_rule_change_keeps_local_time(database, chair, sig):
     schedule(database, chair, repeats="once")
     in_zone(database, "Europe/Brussels", starts_at=NOW + timedelta(days=1))
 
     top_up(database, sig)
-    (meeting,) = of_group(database, sig)
+    (meeting,) = all_meetings(database, sig)
     top_up(database, sig)
 
     assert meeting.starts_local.hour == 14
     assert meeting.starts_at == datetime(2021, 1, 12, 13, tzinfo=UTC)
-    assert (meeting.sequence, of_group(database, sig)) == (1, (meeting,))
+    assert (meeting.sequence, all_meetings(database, sig)) == (1, (meeting,))
     assert kinds(database).count(MessageKind.MEETING_CHANGED) == 1
 
 
-def test_one_meeting_alone_belongs_to_no_series(database, chair, sig):
-    done = schedule(database, chair, repeats="once", reason="Bring coffee.")
+def test_single_meeting_has_no_series(database, chair, sig):
+    result = schedule(database, chair, repeats="once", reason="Bring coffee.")
 
-    (meeting,) = of_group(database, sig)
-    assert done.meetings[0].number == meeting.number
+    (meeting,) = all_meetings(database, sig)
+    assert result.meetings[0].number == meeting.number
     assert (meeting.series_id, meeting.note) == (None, "Bring coffee.")
     assert kinds(database).count(MessageKind.MEETING_ANNOUNCED) == 1
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "said"),
+    ("values", "field", "message"),
     [
         ({"day": "2020-12-19"}, "day", "That time has passed:"),
         ({"day": "2041-01-01"}, "day", "more than ten years"),
@@ -273,15 +273,15 @@ def test_one_meeting_alone_belongs_to_no_series(database, chair, sig):
         ({"title": ""}, "title", "title"),
     ],
 )
-def test_bad_input_is_said_beside_its_field(sqlite_database, typed, field, said):
+def test_invalid_form_reports_field_error(sqlite_database, values, field, message):
     sig = add_group(sqlite_database)
     chair = a_caller(sqlite_database, sig, Role.CHAIR)
 
     with pytest.raises(InvalidInputError) as caught:
-        schedule(sqlite_database, chair, **typed)
+        schedule(sqlite_database, chair, **values)
 
-    assert said in caught.value.fields[field]
-    assert of_group(sqlite_database, sig) == ()
+    assert message in caught.value.fields[field]
+    assert all_meetings(sqlite_database, sig) == ()
 
 
 def add_group(database, channel="CSIG"):
@@ -290,21 +290,21 @@ def add_group(database, channel="CSIG"):
         return sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
 
 
-def test_the_preview_saves_nothing_and_counts_people_by_zone(sqlite_database):
+def test_preview_saves_nothing_and_counts_people_by_zone(sqlite_database):
     sig = add_group(sqlite_database)
     chair = a_caller(sqlite_database, sig, Role.CHAIR)
 
-    shown = creation.preview(
-        sqlite_database, clock, caller=chair, typed=TYPED | {"skip_months": ["2"]}
+    preview = creation.preview(
+        sqlite_database, clock, caller=chair, typed=FORM | {"skip_months": ["2"]}
     )
 
-    assert dict(shown.people) == {"Europe/Brussels": 1}
-    assert [each.occurs_on.month for each in shown.turns] == [1, 2, 3, 4, 5, 6, 7]
-    assert sum(each.moment is not None for each in shown.turns) == 6
-    assert of_group(sqlite_database, sig) == ()
+    assert dict(preview.people) == {"Europe/Brussels": 1}
+    assert [m.occurs_on.month for m in preview.turns] == [1, 2, 3, 4, 5, 6, 7]
+    assert sum(m.moment is not None for m in preview.turns) == 6
+    assert all_meetings(sqlite_database, sig) == ()
 
 
-def test_members_may_not_schedule_and_externals_see_their_meetings_only(
+def test_member_cannot_schedule_and_guest_list_is_filtered(
     sqlite_database,
 ):
     sig = add_group(sqlite_database)
@@ -314,31 +314,31 @@ def test_members_may_not_schedule_and_externals_see_their_meetings_only(
 
     with pytest.raises(NotAllowedError):
         schedule(sqlite_database, member)
-    listed = meeting_queries.listed(
+    listing = meeting_queries.listed(
         sqlite_database, clock, caller=guest, which=MeetingFilter.COMING
     )
-    assert [each.number for each in listed.meetings] == [2]
+    assert [m.number for m in listing.meetings] == [2]
 
 
-def on_may_day(database, chair, does):
-    typed = {"day": "2021-05-01", "repeats": "day", "holiday_countries": ["EE", "BE"]}
-    schedule(database, chair, on_holiday=does.value, ahead="1", **typed)
+def on_may_day(database, chair, policy):
+    values = {"day": "2021-05-01", "repeats": "day", "holiday_countries": ["EE", "BE"]}
+    schedule(database, chair, on_holiday=policy.value, ahead="1", **values)
 
 
-def test_a_holiday_of_a_cluster_s_region_is_one(database, chair, sig):
+def test_regional_holiday_of_cluster_counts(database, chair, sig):
     # 3 June 2021 is a holiday in Bavaria, and not in all of Germany.
-    typed = {"day": "2021-06-03", "repeats": "day", "holiday_countries": ["DE"]}
+    values = {"day": "2021-06-03", "repeats": "day", "holiday_countries": ["DE"]}
     with database.begin() as session:
         bavarian = Cluster(key="by", name="Munich", country="DE", nuts="DE212")
         clusters.add_cluster(session, sig.id, bavarian)
 
-    shown = creation.preview(
-        database, clock, caller=chair, typed=TYPED | typed | {"on_holiday": "ask"}
+    preview = creation.preview(
+        database, clock, caller=chair, typed=FORM | values | {"on_holiday": "ask"}
     )
-    schedule(database, chair, ahead="1", **typed)
+    schedule(database, chair, ahead="1", **values)
 
-    assert [each.where for each in shown.turns[0].holidays] == ["Bayern, Germany"]
-    (meeting,) = of_group(database, sig)
+    assert [m.where for m in preview.turns[0].holidays] == ["Bayern, Germany"]
+    (meeting,) = all_meetings(database, sig)
     assert meeting.starts_local.date() == date(2021, 7, 3)
 
 
@@ -350,21 +350,19 @@ def test_a_holiday_of_a_cluster_s_region_is_one(database, chair, sig):
         (HolidayChoice.SKIP, MeetingStatus.CANCELLED, date(2021, 5, 1)),
     ],
 )
-def test_the_chair_is_asked_about_a_holiday_and_decides_once(
-    sqlite_database, choice, status, day
-):
+def test_holiday_choice_is_applied_once(sqlite_database, choice, status, day):
     sig = add_group(sqlite_database)
     chair = a_caller(sqlite_database, sig, Role.CHAIR)
     on_may_day(sqlite_database, chair, OnHoliday.ASK)
     assert kinds(sqlite_database).count(MessageKind.MEETING_HOLIDAY) == 1
 
     for _ in range(2):
-        asked = scheduling_commands.resolve_holiday(
+        result = scheduling_commands.resolve_holiday(
             sqlite_database, clock, caller=chair, number=1, choice=choice
         )
 
-    meeting = of_group(sqlite_database, sig)[0]
+    meeting = all_meetings(sqlite_database, sig)[0]
     assert (meeting.status, meeting.starts_local.date()) == (status, day)
     assert meeting.occurs_on == date(2021, 5, 1)
     assert meeting.sequence == (choice is not HolidayChoice.KEEP)
-    assert asked.meeting.starts_at == meeting.starts_at
+    assert result.meeting.starts_at == meeting.starts_at

@@ -31,8 +31,8 @@ HOSTILE = "<!channel> <@U1> & *bold* @here <https://evil.example|look> "
 TITLE = (HOSTILE * 3)[:120]
 
 
-def an_agenda(count=60, **changes):
-    """Return an agenda with as much on it as fits, all of it hostile."""
+def make_agenda(count=60, **changes):
+    """Return a full agenda whose texts all contain hostile markup."""
     states = [AgendaState.ACCEPTED] * 40 + [AgendaState.PROPOSED] * 20
     items = tuple(
         an_item(n, title=TITLE, state=states[n], presenter="cl-a", practice=n + 1)
@@ -44,12 +44,12 @@ def an_agenda(count=60, **changes):
         Network(slug=f"n{n}", name=TITLE, kind="network", relation="host")
         for n in range(8)
     )
-    situation = OpenBusiness(actions=actions, networks=networks, today=NOW.date())
-    opened = standing_items(meeting, situation)
+    business = OpenBusiness(actions=actions, networks=networks, today=NOW.date())
+    standing = standing_items(meeting, business)
     values = {
         "meeting": meeting,
-        "timing": timing(meeting, opened),
-        "openings": opened,
+        "timing": timing(meeting, standing),
+        "openings": standing,
         "suggestion": a_practice(content=replace(a_practice().content, title=TITLE)),
         "presenters": {"cl-a": Presenter(name=TITLE)},
         "is_open": True,
@@ -59,38 +59,38 @@ def an_agenda(count=60, **changes):
 
 
 def assert_safe(post):
-    """Let pass what Slack takes, with nothing in it that pings or links."""
-    shown = json.dumps(post.content())
+    """Assert that a post is within Slack's limits and has no mentions or links."""
+    payload = json.dumps(post.content())
     assert len(post.blocks) <= 50
     assert len(post.text) <= 40000
-    for sign in ("<!channel", "<@U1>", "<https://evil", "@here "):
-        assert sign not in shown
+    for markup in ("<!channel", "<@U1>", "<https://evil", "@here "):
+        assert markup not in payload
 
 
 @pytest.mark.parametrize("offset", [0, 10, 50, 999])
-def test_a_full_agenda_fits_page_by_page(offset):
-    assert_safe(agendas.listing(an_agenda(), offset=offset))
-    assert_safe(agendas.saved(an_agenda(may_order=False, own=frozenset({59}))))
+def test_full_agenda_fits_on_each_page(offset):
+    assert_safe(agendas.listing(make_agenda(), offset=offset))
+    assert_safe(agendas.saved(make_agenda(may_order=False, own=frozenset({59}))))
 
 
-def test_a_full_agenda_fits_into_one_message_of_the_channel():
-    post = agendas.posted(an_agenda())
+def test_full_agenda_fits_one_channel_post():
+    post = agendas.posted(make_agenda())
 
     assert_safe(post)
     assert "20 more items have been proposed" in str(post.content())
     assert "40. " in str(post.content())
 
 
-def test_proposals_are_told_to_those_who_lead():
-    assert_safe(agendas.proposals(an_agenda()))
+def test_proposals_notice_is_safe():
+    assert_safe(agendas.proposals(make_agenda()))
 
 
-def test_buttons_are_for_those_who_may_use_them():
+def test_buttons_depend_on_permissions_and_state():
     def names(agenda):
         blocks = agendas.listing(agenda).content()["blocks"]
         return {element["action_id"] for _, element in elements(blocks)}
 
-    agenda = an_agenda(3, suggestion=None)
+    agenda = make_agenda(3, suggestion=None)
     ordering = {agendas.UP, agendas.DOWN, agendas.EDIT}
     assert names(agenda) == {*ordering, agendas.PROPOSE}
     assert names(replace(agenda, may_order=False)) == {agendas.PROPOSE}
@@ -98,8 +98,8 @@ def test_buttons_are_for_those_who_may_use_them():
     assert names(replace(agenda, is_running=True)) >= {agendas.FINISH}
 
 
-def test_a_meeting_without_points_says_what_to_do():
-    agenda = an_agenda(0, openings=(), suggestion=None)
+def test_empty_agenda_invites_proposals():
+    agenda = make_agenda(0, openings=(), suggestion=None)
 
     assert "Be the first to propose one" in str(agendas.listing(agenda).content())
     assert "You can propose one below" in str(agendas.posted(agenda).content())
@@ -108,18 +108,18 @@ def test_a_meeting_without_points_says_what_to_do():
     assert "propose" not in closed
 
 
-def test_the_form_of_a_point_keeps_every_word_of_a_long_text():
+def test_item_modal_quotes_overlong_text():
     text = "word " * 600
-    choices = AgendaItemOptions(meeting=a_meeting(title=TITLE), person="U1")
+    options = AgendaItemOptions(meeting=a_meeting(title=TITLE), person="U1")
     view = agendas.new_item_modal(
-        RecordModalState(nonce="n", channel="C1", record_id=1), choices, text=text
+        RecordModalState(nonce="n", channel="C1", record_id=1), options, text=text
     )
 
-    shown = json.dumps(view.to_dict())
-    assert shown.count("word ") >= 590
+    payload = json.dumps(view.to_dict())
+    assert payload.count("word ") >= 590
 
 
-def test_the_list_of_answers_names_people_for_members_only():
+def test_only_reply_list_names_people():
     guests = tuple(
         PersonReply(
             user_id=f"U{n}",
@@ -146,7 +146,7 @@ def test_the_list_of_answers_names_people_for_members_only():
 
 
 @pytest.mark.parametrize(
-    ("forecast", "said"),
+    ("forecast", "expected"),
     [
         (AttendanceForecast(), "No replies yet."),
         (
@@ -171,14 +171,15 @@ def test_the_list_of_answers_names_people_for_members_only():
         ),
     ],
 )
-def test_the_forecast_in_words(forecast, said):
+def test_forecast_wording(forecast, expected):
     assert (
-        said in f"{rsvps.attendance_line(forecast)} {rsvps.quorum_forecast(forecast)}"
+        expected
+        in f"{rsvps.attendance_line(forecast)} {rsvps.quorum_forecast(forecast)}"
     )
     assert "quorum" not in rsvps.attendance_line(forecast)
 
 
-def test_attendance_with_many_hostile_names_fits():
+def test_attendance_fits_with_many_hostile_names():
     names = {f"cl-{n}": TITLE for n in range(150)}
     marked = AttendanceRecord(
         attendance=Attendance(present=tuple(names), external_present=("x",)),
@@ -195,6 +196,6 @@ def test_attendance_with_many_hostile_names_fits():
     )
 
     assert_safe(attendance.card(sheet))
-    about = RecordModalState(nonce="n", channel="C1", record_id=1)
-    view = attendance.form(about, sheet, typed=marked)
+    state = RecordModalState(nonce="n", channel="C1", record_id=1)
+    view = attendance.form(state, sheet, typed=marked)
     assert len(view.to_dict()["blocks"]) < 50

@@ -13,9 +13,9 @@ from templates.scheduling.previews import schedule_preview
 @pytest.mark.parametrize(
     ("day", "has_hint"), [("2026-12-31", True), ("2026-12-24", False)]
 )
-def test_a_series_on_a_fifth_weekday_points_to_the_last_weekday(day, has_hint):
-    typed = {"title": "Monthly", "day": day, "time": "14:00", "repeats": "weekday"}
-    form = FormReader(typed | {"zone": "Europe/Brussels"})
+def test_fifth_weekday_preview_suggests_last_weekday(day, has_hint):
+    values = {"title": "Monthly", "day": day, "time": "14:00", "repeats": "weekday"}
+    form = FormReader(values | {"zone": "Europe/Brussels"})
     schedule = read_schedule(form, now=datetime(2026, 12, 1, tzinfo=UTC))
 
     preview = schedule_preview(MeetingModalState(sig_id=1), schedule)

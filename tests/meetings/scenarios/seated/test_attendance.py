@@ -18,20 +18,20 @@ CHANNEL = "CSIG"
 
 @pytest.fixture
 def meeting(convenor, sig):
-    """A meeting that began an hour ago; a member comes, another does not."""
+    """A meeting that started an hour ago, with one acceptance and one apology."""
     db, now = convenor.deps.db, convenor.deps.clock() - timedelta(hours=1)
     guest(db, CHANNEL, "UEXT")
     meeting = plan(db, sig.id, now=now, days=0, status=MeetingStatus.IN_PROGRESS)
-    said = {"UMEMBER": Rsvp.YES, "UTHIRD": Rsvp.NO, "UEXT": Rsvp.YES}
+    replies = {"UMEMBER": Rsvp.YES, "UTHIRD": Rsvp.NO, "UEXT": Rsvp.YES}
     with db.begin() as session:
-        for user, answer in said.items():
+        for user, answer in replies.items():
             person = members.find_person(session, TEAM, user)
             reply = StoredRsvp(person_id=person.id, cluster_id=None, answer=answer)
             rsvps.answer(session, meeting.id, reply)
     return meeting
 
 
-def ask(slack, user, text, words):
+def run_command(slack, user, text, words):
     person = slack.person(user)
     before = len(seen(person, CHANNEL, words))
     assert person.command("/meeting", text, channel=CHANNEL).ok
@@ -39,30 +39,30 @@ def ask(slack, user, text, words):
     return seen(person, CHANNEL, words)[-1]
 
 
-def form(slack, user="UCHAIR", text="attendance"):
+def open_form(slack, user="UCHAIR", text="attendance"):
     person = slack.person(user)
     assert person.command("/meeting", text, channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
     return person
 
 
-def chosen(person, name):
+def selected(person, name):
     state = person.view["state"]["values"][name]["value"]
     return [option["value"] for option in state["selected_options"]]
 
 
-def test_the_form_is_filled_in_and_nothing_is_noted_before_it_is_sent(
-    slack, db, sig, meeting
-):
-    chair = form(slack)
+def test_form_is_prefilled_but_stores_nothing_until_saved(slack, db, sig, meeting):
+    chair = open_form(slack)
 
-    assert chosen(chair, "present") == ["cl-ee"]
-    assert chosen(chair, "apologies") == ["cl-dk"]
-    assert len(chosen(chair, "externals")) == 1
+    assert selected(chair, "present") == ["cl-ee"]
+    assert selected(chair, "apologies") == ["cl-dk"]
+    assert len(selected(chair, "externals")) == 1
     assert "Please check it before saving" in str(chair.view["blocks"])
     assert read(db, sig.id, meeting).attendance == Attendance()
-    shown = ask(slack, "UMEMBER", "attendance", "Attendance hasn't been recorded yet")
-    assert "attendance_mark" not in str(shown.blocks)
+    reply = run_command(
+        slack, "UMEMBER", "attendance", "Attendance hasn't been recorded yet"
+    )
+    assert "attendance_mark" not in str(reply.blocks)
 
     chair.fill({"guests": "Ministry of health\n\nA <!here> guest"})
     assert chair.submit().errors == {}
@@ -75,8 +75,8 @@ def test_the_form_is_filled_in_and_nothing_is_noted_before_it_is_sent(
     assert slack.complaints == []
 
 
-def test_it_can_be_corrected_until_the_minutes_are_approved(slack, db, sig, meeting):
-    chair = form(slack)
+def test_attendance_is_editable_until_minutes_are_approved(slack, db, sig, meeting):
+    chair = open_form(slack)
     chair.fill({"present": [], "apologies": ["cl-dk"], "externals": []})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved."))
@@ -100,12 +100,14 @@ def test_it_can_be_corrected_until_the_minutes_are_approved(slack, db, sig, meet
     slack.wait_until(
         lambda: seen(chair, CHANNEL, "The minutes of M-1 have been approved")
     )
-    shown = ask(slack, "UCHAIR", "attendance M-1", "*Present:* Cluster EE, Cluster DK")
-    assert "attendance_mark" not in str(shown.blocks)
+    reply = run_command(
+        slack, "UCHAIR", "attendance M-1", "*Present:* Cluster EE, Cluster DK"
+    )
+    assert "attendance_mark" not in str(reply.blocks)
 
 
-def test_of_two_who_note_it_the_second_sees_both(slack, db, sig, meeting):
-    chair = form(slack)
+def test_concurrent_edit_shows_both_versions(slack, db, sig, meeting):
+    chair = open_form(slack)
     with db.begin() as session:
         elsewhere = Attendance(present=("cl-dk",), absent=("cl-ee",))
         attendance.save(session, sig.id, meeting.id, elsewhere)
@@ -114,18 +116,20 @@ def test_of_two_who_note_it_the_second_sees_both(slack, db, sig, meeting):
 
     assert "Someone else saved the attendance" in str(chair.view["blocks"][1])
     assert "*Present:* Cluster DK" in str(chair.view["blocks"][1])
-    assert chosen(chair, "present") == ["cl-ee"]
+    assert selected(chair, "present") == ["cl-ee"]
     assert read(db, sig.id, meeting).attendance == elsewhere
     assert chair.submit().errors == {}
     assert read(db, sig.id, meeting).attendance.present == ("cl-ee",)
 
 
-def test_a_meeting_to_come_and_a_cancelled_one_are_refused(slack, db, sig, meeting):
+def test_future_and_cancelled_meetings_have_no_attendance(slack, db, sig, meeting):
     plan(db, sig.id, now=meeting.starts_at)
-    ask(slack, "UCHAIR", "attendance M-2", "Attendance hasn't been recorded yet")
+    run_command(
+        slack, "UCHAIR", "attendance M-2", "Attendance hasn't been recorded yet"
+    )
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    ask(slack, "UCHAIR", "attendance", "No meeting has started yet")
-    ask(
+    run_command(slack, "UCHAIR", "attendance", "No meeting has started yet")
+    run_command(
         slack,
         "UEXT",
         "attendance M-1",

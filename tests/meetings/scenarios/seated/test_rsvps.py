@@ -25,7 +25,7 @@ CHANNEL = "CSIG"
 
 @pytest.fixture
 def card(slack, meeting):
-    """A message in the channel with the buttons; pressed by whoever is given."""
+    """Post the RSVP buttons and return a function that presses one as a user."""
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     post = Post(text="Come?", blocks=[section("Come?"), rsvps.buttons(meeting)])
     client.chat_postMessage(channel=CHANNEL, **post.arguments())
@@ -46,7 +46,7 @@ def answers(db):
         return {row.person_id: row.answer for row in session.exec(select(RsvpRow))}
 
 
-def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
+def test_two_members_of_cluster_count_once(slack, db, card, meeting):
     first = card("UMEMBER", "Attending", "Thank you. You're attending.")
     assert first.ephemeral
     assert "*Attending: 1 of 2 clusters*." in first.text
@@ -64,23 +64,23 @@ def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
     assert slack.complaints == []
 
 
-def test_an_answer_can_be_changed_until_the_meeting_begins(db, card, sig, meeting):
+def test_reply_can_be_changed_until_meeting_starts(db, card, sig, meeting):
     card("UMEMBER", "Attending", "You're attending")
     changed = card("UMEMBER", "Not attending", "You're not attending")
     assert "*Attending: 0 of 2 clusters*" in changed.text
     assert "*Not attending:* Cluster EE" in changed.text
 
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
-    refused = card(
+    reply = card(
         "UMEMBER", "Attending", "M-1 has ended, so you can't change your reply."
     )
-    assert "The chair records attendance" in refused.text
+    assert "The chair records attendance" in reply.text
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
     card("UMEMBER", "Attending", "M-1 has been cancelled, so there's no need to reply.")
     assert list(answers(db).values()) == [Rsvp.NO]
 
 
-def test_somebody_else_goes(slack, db, card, meeting):
+def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meeting):
     member = slack.person("UMEMBER")
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
     member.press(message, "Send a substitute")
@@ -95,29 +95,29 @@ def test_somebody_else_goes(slack, db, card, meeting):
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "as your substitute"))
 
-    (told,) = seen(member, CHANNEL, "Thank you.")
-    assert "our &lt;!channel&gt; manager as your substitute" in told.text
-    assert "*Attending: 1 of 2 clusters*" in told.text
-    member.press(told, "View replies")
+    (reply,) = seen(member, CHANNEL, "Thank you.")
+    assert "our &lt;!channel&gt; manager as your substitute" in reply.text
+    assert "*Attending: 1 of 2 clusters*" in reply.text
+    member.press(reply, "View replies")
     slack.wait_until(lambda: seen(member, CHANNEL, "is sending"))
-    (listed,) = seen(member, CHANNEL, "is sending")
-    assert listed.ephemeral
-    assert "<@UMEMBER> (Cluster EE)" in listed.text
+    (listing,) = seen(member, CHANNEL, "is sending")
+    assert listing.ephemeral
+    assert "<@UMEMBER> (Cluster EE)" in listing.text
 
 
-def test_an_external_sees_numbers_and_no_names(slack, db, sig, card, meeting):
+def test_guest_sees_counts_but_no_names(slack, db, sig, card, meeting):
     guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
     card("UMEMBER", "Attending", "Thank you.")
 
-    told = card("UEXT", "Attending", "Thank you.")
+    reply = card("UEXT", "Attending", "Thank you.")
 
-    assert "*Attending: 1 of 2 clusters*" in told.text
-    assert "Cluster EE" not in told.text
-    assert "Plus 1 not representing" in told.text
-    assert "View replies" not in str(told.blocks)
+    assert "*Attending: 1 of 2 clusters*" in reply.text
+    assert "Cluster EE" not in reply.text
+    assert "Plus 1 not representing" in reply.text
+    assert "View replies" not in str(reply.blocks)
 
 
-def test_an_external_who_is_not_invited_is_refused(db, card, sig, meeting):
+def test_uninvited_guest_cannot_reply(db, card, sig, meeting):
     guest(db, CHANNEL, "UEXT", meetings=(99,))
     card("UEXT", "Attending", "find a meeting M-1 that you're invited to.")
     card("USTRANGER", "Attending", "Guests need an invitation from a member cluster")
@@ -125,23 +125,23 @@ def test_an_external_who_is_not_invited_is_refused(db, card, sig, meeting):
     assert answers(db) == {}
 
 
-def test_ones_own_answer_and_the_forecast_by_command(slack, card, meeting):
+def test_rsvp_command_shows_own_reply_and_forecast(slack, card, meeting):
     watcher = slack.person("UWATCH")
     watcher.command("/meeting", "rsvp", channel=CHANNEL)
     slack.wait_until(lambda: seen(watcher, CHANNEL, "You haven't replied yet."))
-    (shown,) = seen(watcher, CHANNEL, "You haven't replied yet.")
-    assert "*No reply yet:* Cluster DK, Cluster EE" in shown.text
-    watcher.press(shown, "Attending")
+    (status,) = seen(watcher, CHANNEL, "You haven't replied yet.")
+    assert "*No reply yet:* Cluster DK, Cluster EE" in status.text
+    watcher.press(status, "Attending")
     slack.wait_until(lambda: seen(watcher, CHANNEL, "Thank you."))
 
-    (told,) = seen(watcher, CHANNEL, "Thank you.")
-    # An observer speaks for no cluster.
-    assert "No replies yet." in told.text
+    (reply,) = seen(watcher, CHANNEL, "Thank you.")
+    # An observer represents no cluster.
+    assert "No replies yet." in reply.text
     watcher.command("/meeting", "rsvp M-77", channel=CHANNEL)
     slack.wait_until(lambda: seen(watcher, CHANNEL, "find a meeting M-77"))
 
 
-def test_many_answers_change_the_announcement_once(db, sig, card, meeting, convenor):
+def test_replies_are_batched_into_one_refresh(db, sig, card, meeting, convenor):
     with db.begin() as session:
         announced = OutboxMessage(
             key="announced",
@@ -160,11 +160,11 @@ def test_many_answers_change_the_announcement_once(db, sig, card, meeting, conve
     with db.read() as session:
         query = select(OutboxRow).where(OutboxRow.kind == MessageKind.MEETING_ANSWERS)
         refreshed = session.exec(query).all()
-    # Four answers within some seconds, which may lie around one turn of the clock.
+    # The four replies may straddle the boundary between two batches.
     assert 1 <= len(refreshed) <= 2
 
 
-def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
+def test_remind_messages_silent_clusters_once(slack, convenor, meeting):
     chair, member, third = map(slack.person, ("UCHAIR", "UMEMBER", "UTHIRD"))
     chair.command("/meeting", "remind", channel=CHANNEL)
     slack.wait_until(lambda: member.direct_messages() and third.direct_messages())
@@ -178,13 +178,13 @@ def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
     assert len(third.direct_messages()) == 1
 
 
-def test_a_wish_to_move_fills_the_form(slack, meeting):
+def test_move_command_prefills_form(slack, meeting):
     chair, day = slack.person("UCHAIR"), meeting.starts_local.date()
     chair.command("/meeting", "move to Thursday at 10:00", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)
 
-    typed = read_values(chair.view)
-    assert (typed["day"], typed["time"]) == (
+    values = read_values(chair.view)
+    assert (values["day"], values["time"]) == (
         str(day + timedelta(3 - day.weekday())),
         "10:00",
     )

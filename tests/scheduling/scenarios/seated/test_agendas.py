@@ -19,7 +19,7 @@ CHANNEL = "CSIG"
 
 
 @pytest.fixture
-def ask(slack):
+def command(slack):
     def run(user, text, words):
         person = slack.person(user)
         before = len(seen(person, CHANNEL, words))
@@ -30,34 +30,34 @@ def ask(slack):
     return run
 
 
-def form(slack, user, text):
+def open_form(slack, user, text):
     person = slack.person(user)
     assert person.command("/meeting", text, channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
     return person
 
 
-def send(slack, person, words, **typed):
-    fill(slack, person, typed)
+def submit(slack, person, words, **values):
+    fill(slack, person, values)
     assert person.submit().errors == {}
     slack.wait_until(lambda: seen(person, CHANNEL, words))
     return seen(person, CHANNEL, words)[-1]
 
 
-def press(slack, user, message, button, words, **which):
+def press(slack, user, message, button, words, **target):
     person = slack.person(user)
-    person.press(message, button, **which)
+    person.press(message, button, **target)
     slack.wait_until(lambda: seen(person, CHANNEL, words))
     return seen(person, CHANNEL, words)[-1]
 
 
 def titles(db, sig, meeting):
-    return [each.title for each in accepted_items(read(db, sig.id, meeting))]
+    return [item.title for item in accepted_items(read(db, sig.id, meeting))]
 
 
-def test_a_member_proposes_and_the_chair_accepts(slack, db, sig, meeting, ask):
-    member = form(slack, "UMEMBER", "agenda Licence of the paper")
-    told = send(
+def test_member_proposes_and_chair_accepts(slack, db, sig, meeting, command):
+    member = open_form(slack, "UMEMBER", "agenda Licence of the paper")
+    reply = submit(
         slack,
         member,
         "Your proposal has gone to the chair",
@@ -65,56 +65,54 @@ def test_a_member_proposes_and_the_chair_accepts(slack, db, sig, meeting, ask):
         kind="decision",
     )
     assert (
-        "Proposed: *Licence of the paper* — Decision, <@UMEMBER>, 25 min" in told.text
+        "Proposed: *Licence of the paper* — Decision, <@UMEMBER>, 25 min" in reply.text
     )
-    assert "*0 of 90 minutes allocated.*" in told.text
+    assert "*0 of 90 minutes allocated.*" in reply.text
 
     chair = slack.person("UCHAIR")
     slack.wait_until(chair.direct_messages)
-    (asked,) = [
+    (notice,) = [
         m
         for m in chair.direct_messages()
         if "An agenda item has been proposed" in m.text
     ]
-    assert "Licence of the paper" in asked.text
-    chair.press(asked, "Review agenda")
-    shown = slack.wait_until(lambda: chair.direct_messages()[1:])[-1]
-    chair.press(shown, "Accept")
+    assert "Licence of the paper" in notice.text
+    chair.press(notice, "Review agenda")
+    listing = slack.wait_until(lambda: chair.direct_messages()[1:])[-1]
+    chair.press(listing, "Accept")
     slack.wait_until(lambda: titles(db, sig, meeting) == ["Licence of the paper"])
 
-    agenda = ask("UWATCH", "agenda", "*25 of 90 minutes")
+    agenda = command("UWATCH", "agenda", "*25 of 90 minutes")
     assert "1. *Licence of the paper*" in agenda.text
     assert agenda.ephemeral
     assert slack.complaints == []
 
 
-def test_the_chair_puts_points_in_order_and_an_overrun_is_said(
-    slack, db, sig, meeting, ask
-):
+def test_chair_reorders_items_and_sees_overrun(slack, db, sig, meeting, command):
     put(db, sig.id, meeting, "One", "Two", "Three", minutes=40)
-    shown = ask("UCHAIR", "agenda", "*120 of 90 minutes")
-    assert "30 minutes over time" in shown.text
+    listing = command("UCHAIR", "agenda", "*120 of 90 minutes")
+    assert "30 minutes over time" in listing.text
 
     (one, _, _) = read(db, sig.id, meeting).agenda
     down = {"block_id": f"agenda_{one.id}"}
-    press(slack, "UCHAIR", shown, "Move down", "1. *Two*", **down)
+    press(slack, "UCHAIR", listing, "Move down", "1. *Two*", **down)
     assert titles(db, sig, meeting) == ["Two", "One", "Three"]
-    # The same click once more is about an agenda that is gone.
-    press(slack, "UCHAIR", shown, "Move down", "your change wasn't applied", **down)
+    # A repeated click refers to an outdated version.
+    press(slack, "UCHAIR", listing, "Move down", "your change wasn't applied", **down)
     assert titles(db, sig, meeting) == ["Two", "One", "Three"]
 
 
-def test_a_form_moves_puts_off_and_withdraws(slack, db, sig, meeting, ask):
+def test_edit_form_moves_defers_and_withdraws(slack, db, sig, meeting, command):
     later = plan(db, sig.id, now=meeting.starts_at, days=30)
     put(db, sig.id, meeting, "One", "Two", "Three")
     one, two, three = read(db, sig.id, meeting).agenda
     chair = slack.person("UCHAIR")
-    shown = ask("UCHAIR", "agenda", "1. *One*")
+    listing = command("UCHAIR", "agenda", "1. *One*")
 
-    def edit(item, **typed):
-        chair.press(shown, "Edit", block_id=f"agenda_{item.id}")
+    def edit(item, **values):
+        chair.press(listing, "Edit", block_id=f"agenda_{item.id}")
         slack.wait_until(lambda: chair.view is not None)
-        fill(slack, chair, typed)
+        fill(slack, chair, values)
         assert chair.submit().errors == {}
         slack.wait_until(lambda: chair.view is None)
 
@@ -126,13 +124,13 @@ def test_a_form_moves_puts_off_and_withdraws(slack, db, sig, meeting, ask):
     assert titles(db, sig, meeting) == ["Third & first"]
     (carried,) = read(db, sig.id, later).agenda
     assert (carried.title, carried.carried_from_id) == ("One", one.id)
-    agenda = ask("UCHAIR", "agenda", "Deferred to the next meeting: *One*")
+    agenda = command("UCHAIR", "agenda", "Deferred to the next meeting: *One*")
     assert "Two" not in agenda.text
-    following = ask("UCHAIR", "agenda M-2", "Agenda for M-2")
+    following = command("UCHAIR", "agenda M-2", "Agenda for M-2")
     assert "1. *One* — Discussion, 10 min, carried over from the last" in following.text
 
 
-def test_a_meeting_opens_with_what_is_open(slack, db, sig, meeting, ask):
+def test_agenda_starts_with_standing_items(slack, db, sig, meeting, command):
     now = meeting.starts_at
     last = plan(db, sig.id, now=now, days=-30)
     change(
@@ -152,51 +150,47 @@ def test_a_meeting_opens_with_what_is_open(slack, db, sig, meeting, ask):
         network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
         networks.ROWS.add(session, sig.id, network)
 
-    shown = ask("UMEMBER", "agenda", "*20 of 90 minutes")
+    listing = command("UMEMBER", "agenda", "*20 of 90 minutes")
 
     for words in (
         "*Approval of the minutes of M-2*",
         "2 actions are open (1 overdue), 10 min\n• A-1 Send the figures",
         "no contact with 1 network for 90 days, 5 min\n• ScanBalt",
     ):
-        assert words in shown.text
+        assert words in listing.text
     put(db, sig.id, meeting, "Minutes of last time", kind="minutes_approval")
-    again = ask("UMEMBER", "agenda", "*25 of 90 minutes")
-    assert "*Approval of the minutes of M-2*" not in again.text
+    updated = command("UMEMBER", "agenda", "*25 of 90 minutes")
+    assert "*Approval of the minutes of M-2*" not in updated.text
 
 
-def test_an_external_proposes_and_sees_no_names_of_the_group(
-    slack, db, sig, meeting, ask
-):
+def test_guest_proposes_but_sees_no_group_records(slack, db, sig, meeting, command):
     guest(db, CHANNEL, "UEXT", meetings=(1,))
     with db.begin() as session:
         actions.save(session, sig.id, [ActionItem(number=1, title="Secret title")])
 
-    person = form(slack, "UEXT", "agenda M-1 Our test bed")
+    person = open_form(slack, "UEXT", "agenda M-1 Our test bed")
     assert "Cluster EE" not in str(person.view)
-    told = send(slack, person, "Your proposal has gone to the chair")
+    reply = submit(slack, person, "Your proposal has gone to the chair")
 
-    assert "1 action is open" in told.text
-    assert "Secret title" not in told.text
+    assert "1 action is open" in reply.text
+    assert "Secret title" not in reply.text
     plan(db, sig.id, now=meeting.starts_at)
-    ask("UEXT", "agenda M-2", "find a meeting M-2 that you're invited to.")
-    ask("UEXT", "agenda M-2 A word", "find a meeting M-2")
+    command("UEXT", "agenda M-2", "find a meeting M-2 that you're invited to.")
+    command("UEXT", "agenda M-2 A word", "find a meeting M-2")
 
 
 @pytest.mark.parametrize("text", ["x" * 3000, "<!channel> *bold* & <@UCHAIR>"])
-def test_text_of_any_kind_becomes_a_title(slack, db, sig, meeting, text):
-    member = form(slack, "UMEMBER", f"agenda {text}")
-    send(slack, member, "Your proposal has gone to the chair")
+def test_any_text_becomes_title(slack, db, sig, meeting, text):
+    member = open_form(slack, "UMEMBER", f"agenda {text}")
+    submit(slack, member, "Your proposal has gone to the chair")
 
     (item,) = read(db, sig.id, meeting).agenda
     assert len(item.title) <= 120
     assert slack.complaints == []
 
 
-def test_bad_input_is_answered_beside_its_field_and_changes_nothing(
-    slack, db, sig, meeting
-):
-    member = form(slack, "UMEMBER", "agenda A word")
+def test_invalid_input_shows_field_errors(slack, db, sig, meeting):
+    member = open_form(slack, "UMEMBER", "agenda A word")
     fill(
         slack,
         member,
@@ -216,36 +210,34 @@ def test_bad_input_is_answered_beside_its_field_and_changes_nothing(
     assert read(db, sig.id, meeting).agenda == ()
 
 
-def test_a_form_that_comes_twice_makes_one_point(slack, db, sig, meeting):
-    member = form(slack, "UMEMBER", "agenda Once")
+def test_duplicate_submission_adds_one_item(slack, db, sig, meeting):
+    member = open_form(slack, "UMEMBER", "agenda Once")
     slack.faults.duplicate_next()
-    send(slack, member, "Your proposal has gone to the chair")
+    submit(slack, member, "Your proposal has gone to the chair")
 
     assert len(read(db, sig.id, meeting).agenda) == 1
 
 
-def test_a_member_changes_what_is_theirs_until_it_is_accepted(
-    slack, db, sig, meeting, ask
-):
-    member = form(slack, "UMEMBER", "agenda Mine")
-    shown = send(slack, member, "Your proposal has gone to the chair")
-    member.press(shown, "Edit")
+def test_member_edits_only_own_proposal(slack, db, sig, meeting, command):
+    member = open_form(slack, "UMEMBER", "agenda Mine")
+    listing = submit(slack, member, "Your proposal has gone to the chair")
+    member.press(listing, "Edit")
     slack.wait_until(lambda: member.view is not None)
-    assert send(slack, member, "Saved.", title="Mine, and better")
+    assert submit(slack, member, "Saved.", title="Mine, and better")
     (item,) = read(db, sig.id, meeting).agenda
     assert (item.title, item.state) == ("Mine, and better", AgendaState.PROPOSED)
 
     for user in ("UOTHER", "UWATCH"):
-        agenda = ask(user, "agenda", "Mine, and better")
+        agenda = command(user, "agenda", "Mine, and better")
         assert "agenda_edit" not in str(agenda.blocks)
         assert "agenda_accept" not in str(agenda.blocks)
 
 
-def test_of_two_chairs_the_second_sees_both_texts(slack, db, sig, meeting, ask):
+def test_concurrent_edit_shows_both_titles(slack, db, sig, meeting, command):
     (item,) = put(db, sig.id, meeting, "First words")
     chair = slack.person("UCHAIR")
-    shown = ask("UCHAIR", "agenda", "First words")
-    chair.press(shown, "Edit")
+    listing = command("UCHAIR", "agenda", "First words")
+    chair.press(listing, "Edit")
     slack.wait_until(lambda: chair.view is not None)
     with db.begin() as session:
         from_elsewhere = read_item(session, item.id)
@@ -263,11 +255,11 @@ def read_item(session, item_id):
     return session.get(AgendaItemRow, item_id)
 
 
-def test_a_meeting_that_is_over_takes_no_points(slack, db, sig, meeting, ask):
+def test_past_or_cancelled_meeting_rejects_items(slack, db, sig, meeting, command):
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
-    ask("UMEMBER", "agenda M-1 Too late", "M-1 has ended.")
+    command("UMEMBER", "agenda M-1 Too late", "M-1 has ended.")
     change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    ask("UMEMBER", "agenda M-1 Too late", "M-1 has been cancelled.")
-    ask("UMEMBER", "agenda Anything", "No meeting is scheduled.")
+    command("UMEMBER", "agenda M-1 Too late", "M-1 has been cancelled.")
+    command("UMEMBER", "agenda Anything", "No meeting is scheduled.")
 
     assert read(db, sig.id, meeting).agenda == ()
