@@ -13,9 +13,9 @@ from bot.playground.models import Channel, Json, User
 class WorkspaceAdmin:
     """A simulated admin who changes channels, users and the installation."""
 
-    def __init__(self, site: SimulatorContext) -> None:
-        self._site = site
-        self._space = site.workspace
+    def __init__(self, sim: SimulatorContext) -> None:
+        self._site = sim
+        self._space = sim.workspace
 
     def archive(self, channel: str) -> DeliveryAttempt | None:
         return self._archive(channel, "archive", archived=True)
@@ -27,9 +27,9 @@ class WorkspaceAdmin:
         conversation = self._space.channels[channel]
         with self._space.change():
             conversation.name = name
-        about = {"id": channel, "name": name, "created": conversation.created}
+        details = {"id": channel, "name": name, "created": conversation.created}
         return self._site.emit(
-            {"type": f"{_event_prefix(conversation)}_rename", "channel": about}
+            {"type": f"{_event_prefix(conversation)}_rename", "channel": details}
         )
 
     def delete(self, channel: str) -> DeliveryAttempt | None:
@@ -97,13 +97,13 @@ class WorkspaceAdmin:
         self._site.emit({"type": "app_uninstalled"})
 
     def _archive(
-        self, channel: str, what: str, *, archived: bool
+        self, channel: str, verb: str, *, archived: bool
     ) -> DeliveryAttempt | None:
         conversation = self._space.channels[channel]
         with self._space.change():
             conversation.archived = archived
         return self._site.emit(
-            {"type": f"{_event_prefix(conversation)}_{what}", "channel": channel}
+            {"type": f"{_event_prefix(conversation)}_{verb}", "channel": channel}
         )
 
     def _share(

@@ -17,7 +17,9 @@ RESPONSE_URL_SECONDS = 30 * 60
 
 # The `channel_type` of message events, by kind of channel.
 CHANNEL_TYPES = {"channels": "channel", "groups": "group", "im": "im", "mpim": "mpim"}
-_MESSAGES = {word: f"message.{kind}" for kind, word in CHANNEL_TYPES.items()}
+_MESSAGES = {
+    channel_type: f"message.{kind}" for kind, channel_type in CHANNEL_TYPES.items()
+}
 # The simulated events, by the scope that they require
 # (https://docs.slack.dev/reference/events). If listed under two, either is enough.
 _SHARED_CHANNEL_EVENTS = (
@@ -30,9 +32,12 @@ _EVENTS = {
     "app_mentions:read": ["app_mention"],
     "channels:read": [
         *_SHARED_CHANNEL_EVENTS,
-        *(f"channel_{what}" for what in _CHANGES),
+        *(f"channel_{change}" for change in _CHANGES),
     ],
-    "groups:read": [*_SHARED_CHANNEL_EVENTS, *(f"group_{what}" for what in _CHANGES)],
+    "groups:read": [
+        *_SHARED_CHANNEL_EVENTS,
+        *(f"group_{change}" for change in _CHANGES),
+    ],
     "users:read": ["user_change", "team_join"],
     "files:read": ["file_shared"],
     **{f"{kind}:history": [f"message.{kind}"] for kind in CHANNEL_TYPES},
@@ -70,9 +75,11 @@ class AppInstallation:
     grants: dict[str, str] = field(default_factory=dict)
     expiries: dict[str, float] = field(default_factory=dict)
 
-    def knows(self, *given: str | None) -> bool:
+    def knows(self, *credentials: str | None) -> bool:
         """Return whether any of these is a token or code for this workspace."""
-        return not {self.bot_token, *self.grants, *self.expiries}.isdisjoint(given)
+        return not {self.bot_token, *self.grants, *self.expiries}.isdisjoint(
+            credentials
+        )
 
     def wants(self, event: Json) -> bool:
         """Return whether the app subscribes to an event and has the scope for it."""

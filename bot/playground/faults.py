@@ -104,20 +104,18 @@ class Faults:
     def takes_effect_anyway(self, error: str) -> bool:
         """Return whether a randomly rejected call should take effect anyway."""
         with self._lock:
-            share, chance, _ = self._refusals
-            return (
-                bool(share) and error in _PARTIAL_FAILURES and chance.random() < _HALF
-            )
+            share, rng, _ = self._refusals
+            return bool(share) and error in _PARTIAL_FAILURES and rng.random() < _HALF
 
     def refusal_of(self, method: str, *, channel: str | None = None) -> str | None:
         """Return the error to inject into this call, if any."""
         if error := self.take("refuse", method, channel=channel):
             return str(error)
         with self._lock:
-            share, chance, errors = self._refusals
-            if not share or chance.random() >= share:
+            share, rng, errors = self._refusals
+            if not share or rng.random() >= share:
                 return None
-            return chance.choice(errors(method) or [None])
+            return rng.choice(errors(method) or [None])
 
     def lose_answer(
         self, times: int = 1, *, method: str | None = None, channel: str | None = None
@@ -176,10 +174,10 @@ class Faults:
         if self.take("lose_answer", method, channel=channel):
             return True
         with self._lock:
-            share, chance = self._losses.get(
+            share, rng = self._losses.get(
                 method, self._losses.get(None, _NO_REFUSALS[:2])
             )
-            return chance.random() < share
+            return rng.random() < share
 
     def _add(self, kind: str, fault: _Fault) -> None:
         with self._lock:

@@ -16,8 +16,8 @@ _PACKAGE = Path(__file__).parents[1]
 @cache
 def load_manifest() -> Json:
     """Return the manifest from the installed package or the source checkout."""
-    packed = _PACKAGE / _NAME
-    path = packed if packed.exists() else _PACKAGE.parent / _NAME
+    packaged = _PACKAGE / _NAME
+    path = packaged if packaged.exists() else _PACKAGE.parent / _NAME
     manifest: Json = json.loads(path.read_text("utf-8"))
     return manifest
 

@@ -140,10 +140,10 @@ class MethodSpec(NamedTuple):
 METHODS: Mapping[str, MethodSpec] = {
     name: MethodSpec(
         scope=scope or "",
-        needs=tuple((needs or "").split()),
+        needs=tuple((required or "").split()),
         errors=tuple(sorted({*_COMMON_ERRORS.split(), *errors.split()})),
     )
-    for name, scope, needs, errors in (
+    for name, scope, required, errors in (
         entry.groups() for entry in _ENTRY.finditer(_TABLE)
     )
 }
@@ -188,8 +188,8 @@ class SlackError(Exception):
 class Args(dict[str, Any]):
     """Arguments by name; JSON null counts as absent, as it does for Slack."""
 
-    def __init__(self, given: dict[str, Any]) -> None:
-        super().__init__({k: v for k, v in given.items() if v is not None})
+    def __init__(self, values: dict[str, Any]) -> None:
+        super().__init__({k: v for k, v in values.items() if v is not None})
 
     def require(self, *names: str) -> None:
         """Check that the named arguments are present.
@@ -210,7 +210,7 @@ class Args(dict[str, Any]):
         return str(self.get(name)) in {"1", "true", "True"}
 
     def number(self, name: str, default: int, *, most: int) -> int:
-        """Return an integer argument between 1 and `most`.
+        """Return an integer argument between 1 and `maximum`.
 
         Raises:
             SlackError: `invalid_limit`.
@@ -226,8 +226,8 @@ class Args(dict[str, Any]):
     def ids(self, name: str) -> list[str]:
         """Return ids given as a list or as comma-separated text."""
         value = self.get(name) or []
-        listed = value.split(",") if isinstance(value, str) else value
-        return [item.strip(' []"') for item in listed if item.strip(' []"')]
+        items = value.split(",") if isinstance(value, str) else value
+        return [item.strip(' []"') for item in items if item.strip(' []"')]
 
     def json(self, name: str, *, error: str = "invalid_arguments") -> Any:
         """Return a structured argument, which form data sends as JSON text.

@@ -261,8 +261,8 @@ class SlackView:
     @property
     def hash(self) -> str:
         """The hash that `views.update` checks; it changes with every version."""
-        seen = json.dumps([self.id, self.version, self.body], sort_keys=True)
-        return f"{self.version}.{hashlib.sha256(seen.encode()).hexdigest()[:8]}"
+        content = json.dumps([self.id, self.version, self.body], sort_keys=True)
+        return f"{self.version}.{hashlib.sha256(content.encode()).hexdigest()[:8]}"
 
     def to_json(self, *, team: str, app: str, bot: str) -> Json:
         """Return the view object of `views.open` and of every view payload."""
@@ -291,5 +291,5 @@ class DisplayedItem:
 
 def _copied(value: Json) -> Json:
     """Copy a value through JSON, which is three times as fast as a deep copy."""
-    copied: Json = json.loads(json.dumps(value))
-    return copied
+    result: Json = json.loads(json.dumps(value))
+    return result

@@ -117,8 +117,8 @@ def state_of(
         state = (before or {}).get(block_id, {}).get(action_id)
         if state is None or state["type"] != element["type"]:
             slot = SLOTS[element["type"]]
-            start = copy.deepcopy(element.get(slot.initial, slot.empty))
-            state = {"type": element["type"], slot.key: start}
+            initial = copy.deepcopy(element.get(slot.initial, slot.empty))
+            state = {"type": element["type"], slot.key: initial}
         values.setdefault(block_id, {})[action_id] = state
     return values
 
@@ -181,19 +181,19 @@ def validator() -> Callable[[Any], Any]:
     """Compile the schema lazily and once per process, as it takes 0.3 s."""
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
     schema = json.loads(text, object_hook=_bisected)
-    named: dict[str, Any] = {
+    properties: dict[str, Any] = {
         key: {"$ref": f"#/definitions/{name}"} for key, name in _DOCUMENT.items()
     }
     attachment = {"$ref": "#/definitions/MessageAttachment"}
-    named["attachments"] = {"type": "array", "items": attachment}
+    properties["attachments"] = {"type": "array", "items": attachment}
     select = schema["definitions"]["StaticSelect"]["properties"]
-    named["options"] = select["options"]
-    named["option_groups"] = select["option_groups"]
+    properties["options"] = select["options"]
+    properties["option_groups"] = select["option_groups"]
     # Documented, but missing from the types that the schema is generated from:
     # https://docs.slack.dev/reference/block-kit/block-elements/rich-text-list-element
     rich_list = schema["definitions"]["RichTextList"]["properties"]
     rich_list["offset"] = {"type": "number"}
-    combined = schema | {"type": "object", "properties": named}
+    combined = schema | {"type": "object", "properties": properties}
     check: Callable[[Any], Any] = fastjsonschema.compile(combined, use_default=False)
     return check
 

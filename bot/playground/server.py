@@ -78,21 +78,23 @@ class Playground:
         self._wire = LoopbackServer(host=host, port=port)
         bot = User(id=bot_user_id, name="convenor", team_id=team_id, is_bot=True)
         bot.real_name = "Convenor"
-        self.workspace = space = SimulatedWorkspace(
+        self.workspace = workspace = SimulatedWorkspace(
             clock=clock, team_id=team_id, bot=bot, app_id=app.app_id
         )
         self.faults = Faults()
-        self.sockets = SocketModeTransport(self._wire, space, self.faults)
+        self.sockets = SocketModeTransport(self._wire, workspace, self.faults)
         self.faults.mend = self.sockets.mend
         self._webhooks = events_url and HttpTransport(
-            events_url, self._wire, app, space.now
+            events_url, self._wire, app, workspace.now
         )
-        carrier: PayloadTransport = self._webhooks or self.sockets
-        self.courier = PayloadDispatcher(carrier, self._wire, self.faults, space.touch)
+        transport: PayloadTransport = self._webhooks or self.sockets
+        self.courier = PayloadDispatcher(
+            transport, self._wire, self.faults, workspace.touch
+        )
         if deliver_timeout is not None:
             self.courier.timeout = deliver_timeout
         self.site = SimulatorContext(
-            workspace=space,
+            workspace=workspace,
             installation=app,
             courier=self.courier,
             sockets=self.sockets,
@@ -125,7 +127,7 @@ class Playground:
     def __enter__(self) -> Self:
         return self.start()
 
-    def __exit__(self, *_ending: object) -> None:
+    def __exit__(self, *_exc_info: object) -> None:
         self.close()
 
     @property
@@ -178,7 +180,7 @@ class Playground:
     @property
     def late_acks(self) -> list[DeliveryAttempt]:
         """The deliveries that were acknowledged after the timeout."""
-        return [each for each in self.deliveries if each.late]
+        return [delivery for delivery in self.deliveries if delivery.late]
 
     def said(self, text: str) -> list[Json]:
         """Return everything that the bot has displayed that contains `text`."""

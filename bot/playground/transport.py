@@ -36,8 +36,8 @@ class _Server(uvicorn.Server):
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         for server in self.servers:
             server.close()
-        for listening in sockets or []:
-            listening.close()
+        for listener in sockets or []:
+            listener.close()
         for connection in list(self.server_state.connections):
             connection.transport.abort()
         for _ in range(50):
@@ -49,8 +49,8 @@ class _Server(uvicorn.Server):
 class _BlackHole(asyncio.Protocol):
     """A protocol that drops all traffic but forwards the disconnection."""
 
-    def __init__(self, hearing: asyncio.BaseProtocol) -> None:
-        self.hearing = hearing
+    def __init__(self, wrapped: asyncio.BaseProtocol) -> None:
+        self.hearing = wrapped
 
     def connection_lost(self, exc: Exception | None) -> None:
         self.hearing.connection_lost(exc)
@@ -72,8 +72,8 @@ class LoopbackServer:
     def start(self, app: Starlette) -> None:
         """Start the server, and return once it accepts requests."""
         self.pool = ThreadPoolExecutor(_POSTING_THREADS, "playground-post")
-        listening = socket.create_server((self._host, self._port), backlog=512)
-        self._port = listening.getsockname()[1]
+        listener = socket.create_server((self._host, self._port), backlog=512)
+        self._port = listener.getsockname()[1]
         self.url = f"http://{self._host}:{self._port}"
         config = uvicorn.Config(
             app,
@@ -87,8 +87,8 @@ class LoopbackServer:
             date_header=False,
         )
         self._server = server = _Server(config)
-        serving = partial(asyncio.run, self._serve(server, listening))
-        self._thread = threading.Thread(target=serving, name="playground", daemon=True)
+        serve = partial(asyncio.run, self._serve(server, listener))
+        self._thread = threading.Thread(target=serve, name="playground", daemon=True)
         self._thread.start()
         server.up.wait()
 
@@ -103,10 +103,10 @@ class LoopbackServer:
             self.pool.shutdown(wait=False, cancel_futures=True)
         self._server = self._thread = self.pool = None
 
-    async def _serve(self, server: _Server, listening: socket.socket) -> None:
+    async def _serve(self, server: _Server, listener: socket.socket) -> None:
         self._loop = asyncio.get_running_loop()
         try:
-            await server.serve(sockets=[listening])
+            await server.serve(sockets=[listener])
         finally:
             server.up.set()  # release waiters even if startup failed
 
@@ -117,22 +117,22 @@ class LoopbackServer:
         if self._loop is not None:
             self._loop.call_soon_threadsafe(function, *args)
 
-    def run(self, work: Coroutine[Any, Any, Result]) -> Result:
+    def run(self, coroutine: Coroutine[Any, Any, Result]) -> Result:
         """Run a coroutine in the loop from another thread and wait for it."""
         if self._loop is None or threading.current_thread() is self._thread:
-            work.close()
+            coroutine.close()
             raise RuntimeError("not running, or called from the server's own thread")
-        return asyncio.run_coroutine_threadsafe(work, self._loop).result()
+        return asyncio.run_coroutine_threadsafe(coroutine, self._loop).result()
 
-    def spawn(self, work: Coroutine[Any, Any, object]) -> None:
+    def spawn(self, coroutine: Coroutine[Any, Any, object]) -> None:
         """Start a coroutine in the loop from any thread, without waiting for it."""
         if self._loop is None:
-            work.close()
+            coroutine.close()
             return
-        self.call(self._adopt, work)
+        self.call(self._adopt, coroutine)
 
-    def _adopt(self, work: Coroutine[Any, Any, object]) -> None:
-        task = asyncio.get_running_loop().create_task(work)
+    def _adopt(self, coroutine: Coroutine[Any, Any, object]) -> None:
+        task = asyncio.get_running_loop().create_task(coroutine)
         self._tasks.add(task)
         task.add_done_callback(self._drop_task)
 

@@ -74,8 +74,10 @@ def _check_attachments(attachments: Any) -> None:
 
 def check_blocks(blocks: Any) -> None:
     """Validate a message's blocks."""
-    shape = schema.problem("blocks", blocks)
-    problems = [shape] if shape else list(_problems(blocks, "blocks", "message"))
+    schema_error = schema.problem("blocks", blocks)
+    problems = (
+        [schema_error] if schema_error else list(_problems(blocks, "blocks", "message"))
+    )
     if problems:
         raise SlackError("invalid_blocks", *problems)
     if sum(map(len, _visible_text(blocks))) > MESSAGE_BLOCKS_LIMIT:
@@ -107,8 +109,8 @@ def _check_metadata(metadata: Any) -> None:
 
     https://docs.slack.dev/messaging/message-metadata
     """
-    is_whole = isinstance(metadata, dict) and "event_payload" in metadata
-    kind = metadata.get("event_type") if is_whole else None
+    has_payload = isinstance(metadata, dict) and "event_payload" in metadata
+    kind = metadata.get("event_type") if has_payload else None
     if not isinstance(kind, str) or not kind:
         raise SlackError("invalid_metadata_format")
     payload = metadata["event_payload"]
@@ -118,39 +120,39 @@ def _check_metadata(metadata: Any) -> None:
         raise SlackError("metadata_too_large")
 
 
-def check_options(answer: Any) -> list[Json]:
+def check_options(response: Any) -> list[Json]:
     """Validate a response to `block_suggestion` and return its options.
 
     Raises:
         SlackError: `invalid_arguments`, where Slack would show no results.
     """
-    if not isinstance(answer, dict) or len(answer.keys() & _OPTION_KEYS) != 1:
+    if not isinstance(response, dict) or len(response.keys() & _OPTION_KEYS) != 1:
         raise SlackError("invalid_arguments", "either `options` or `option_groups`")
-    (key,) = answer.keys() & _OPTION_KEYS
+    (key,) = response.keys() & _OPTION_KEYS
     # An empty result is valid here, although a static menu needs an option.
-    if answer[key] and (problem := schema.problem(key, answer[key])):
+    if response[key] and (problem := schema.problem(key, response[key])):
         raise SlackError("invalid_arguments", problem)
-    return choices(answer)
+    return choices(response)
 
 
 def _problems(blocks: list[Json], pointer: str, surface: str) -> Iterator[str]:
     yield from _repeated("block_id", blocks, pointer)
     for index, block in enumerate(blocks):
-        here = f"{pointer}/{index}"
+        path = f"{pointer}/{index}"
         if block["type"] in _UNSUPPORTED_BLOCKS[surface]:
-            yield at(f"{here}/type", f"unsupported type: {block['type']}")
-        own = [element for _block, element in elements([block])]
-        yield from _repeated("action_id", own, here)
-        yield from _bad_urls(block, here)
-        for element in own:
-            yield from _element_problems(element, here, surface)
+            yield at(f"{path}/type", f"unsupported type: {block['type']}")
+        block_elements = [element for _block, element in elements([block])]
+        yield from _repeated("action_id", block_elements, path)
+        yield from _bad_urls(block, path)
+        for element in block_elements:
+            yield from _element_problems(element, path, surface)
     yield from _too_long_together(blocks, pointer)
     if sum(bool(e.get("focus_on_load")) for _b, e in elements(blocks)) > 1:
         yield at(pointer, "only one element can have `focus_on_load`")
 
 
 def _repeated(key: str, items: list[Json], pointer: str) -> Iterator[str]:
-    ids = [thing[key] for thing in items if key in thing]
+    ids = [item[key] for item in items if key in item]
     for id_ in dict.fromkeys(ids):
         if ids.count(id_) > 1:
             yield at(pointer, f"`{key}` {id_!r} already exists")
@@ -162,28 +164,28 @@ def _element_problems(element: Json, pointer: str, surface: str) -> Iterator[str
     slot = SLOTS.get(element["type"])
     options = choices(element)
     if slot and options and slot.initial in element:
-        start = element[slot.initial]
-        chosen = start if isinstance(start, list) else [start]
-        if any(option not in options for option in chosen):
+        initial = element[slot.initial]
+        selection = initial if isinstance(initial, list) else [initial]
+        if any(option not in options for option in selection):
             yield at(pointer, f"`{slot.initial}` must match a provided option")
     if element["type"] == "plain_text_input":
         yield from _text_input_problems(element, pointer)
 
 
 def _text_input_problems(element: Json, pointer: str) -> Iterator[str]:
-    longest = element.get("max_length", 3000)
-    if element.get("min_length", 0) > longest:
+    max_length = element.get("max_length", 3000)
+    if element.get("min_length", 0) > max_length:
         yield at(pointer, "`min_length` must not be above `max_length`")
-    if len(element.get("initial_value") or "") > longest:
-        where = f"{pointer}/element/initial_value"
-        yield at(where, f"must be less than {longest + 1} characters")
+    if len(element.get("initial_value") or "") > max_length:
+        path = f"{pointer}/element/initial_value"
+        yield at(path, f"must be less than {max_length + 1} characters")
 
 
 def _inputs_without_submit(blocks: list[Json]) -> Iterator[str]:
     for index, block in enumerate(blocks):
         if block["type"] == "input":
-            where = f"view/blocks/{index}/input"
-            yield at(where, "must define `submit` to use an `input` block in modals")
+            path = f"view/blocks/{index}/input"
+            yield at(path, "must define `submit` to use an `input` block in modals")
 
 
 def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
@@ -205,10 +207,10 @@ def _is_url(value: Any) -> bool:
 
 def _too_long_together(blocks: list[Json], pointer: str) -> Iterator[str]:
     for kind, limit in (("markdown", MARKDOWN_LIMIT), ("table", TABLE_LIMIT)):
-        same = [block for block in blocks if block["type"] == kind]
-        if sum(map(len, _visible_text(same))) > limit:
-            most = f"must be less than {limit + 1} characters"
-            yield at(pointer, f"all {kind} blocks together {most}")
+        matching = [block for block in blocks if block["type"] == kind]
+        if sum(map(len, _visible_text(matching))) > limit:
+            message = f"must be less than {limit + 1} characters"
+            yield at(pointer, f"all {kind} blocks together {message}")
 
 
 def _visible_text(value: Any) -> Iterator[str]:

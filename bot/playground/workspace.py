@@ -170,8 +170,8 @@ class SimulatedWorkspace:
         """Return the user with this handle or display name."""
         with self._changed:
             users = list(self.users.values())
-        handles = {each.name: each for each in users}
-        return handles.get(name) or {each.real_name: each for each in users}.get(name)
+        handles = {user.name: user for user in users}
+        return handles.get(name) or {user.real_name: user for user in users}.get(name)
 
     def channel_named(self, name: str) -> Channel | None:
         """Return the channel with that name."""
@@ -239,10 +239,10 @@ class SimulatedWorkspace:
             ephemerals = [
                 m for m in self.ephemerals.get(user, []) if m.channel == channel
             ]
-            seen = sorted(
+            messages = sorted(
                 [*conversation.messages.values(), *ephemerals], key=lambda m: m.ts
             )
-            return [message.snapshot() for message in seen]
+            return [message.snapshot() for message in messages]
 
     def new_file(self, name: str, user: str) -> SlackFile:
         """Return a new empty file that is not yet stored in the workspace."""

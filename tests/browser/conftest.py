@@ -43,14 +43,16 @@ _NO_BROWSER = f"no browser: none of {', '.join(_NAMES)} is installed"
 @pytest.fixture(scope="session")
 def chromium() -> Iterator[Browser]:
     """A headless browser."""
-    found = next(filter(None, map(shutil.which, _NAMES)), None)
-    if found is None and os.environ.get("CI"):
+    executable = next(filter(None, map(shutil.which, _NAMES)), None)
+    if executable is None and os.environ.get("CI"):
         pytest.fail(_NO_BROWSER)
-    if found is None:
+    if executable is None:
         pytest.skip(_NO_BROWSER)
     with sync_playwright() as playwright:
         expect.set_options(timeout=Playground.patience * 1000)
-        browser = playwright.chromium.launch(executable_path=found, args=_ARGUMENTS)
+        browser = playwright.chromium.launch(
+            executable_path=executable, args=_ARGUMENTS
+        )
         yield browser
         browser.close()
 
@@ -71,20 +73,20 @@ class Pool:
 
     def tab(self, **options) -> Page:
         """Return a blank tab of a context with these options."""
-        given = {"viewport": sample_app.DESKTOP} | options
-        kind = json.dumps(given, sort_keys=True)
-        if kind not in self._contexts:
-            self._contexts[kind] = self._context(given)
-        free = self._free.setdefault(kind, [])
-        tab = free.pop() if free else self._contexts[kind].new_page()
-        self._used.append((kind, tab))
+        settings = {"viewport": sample_app.DESKTOP} | options
+        key = json.dumps(settings, sort_keys=True)
+        if key not in self._contexts:
+            self._contexts[key] = self._context(settings)
+        free = self._free.setdefault(key, [])
+        tab = free.pop() if free else self._contexts[key].new_page()
+        self._used.append((key, tab))
         return tab
 
     def clear(self) -> list[str]:
         """Reset every tab to blank and return the errors logged in them."""
-        for kind, tab in self._used:
+        for key, tab in self._used:
             tab.goto("about:blank")
-            self._free[kind].append(tab)
+            self._free[key].append(tab)
         problems = self._problems.copy()
         self._used.clear()
         self._problems.clear()
@@ -115,29 +117,29 @@ def ports() -> list[int]:
 
 
 def _serving(port: int) -> Playground:
-    running = Playground(
+    playground = Playground(
         port=port,
         commands={
             c["command"] for c in sample_app.MANIFEST["features"]["slash_commands"]
         },
         events={"app_home_opened", "message.im"},
     )
-    running.extra_routes += page.routes(running, manifest=sample_app.MANIFEST)
-    return running.start()
+    playground.extra_routes += page.routes(playground, manifest=sample_app.MANIFEST)
+    return playground.start()
 
 
 @pytest.fixture
 def slack(ports) -> Iterator[Playground]:
     """The local Slack with the sample app connected by Socket Mode."""
     try:
-        running = _serving(ports[0])
+        playground = _serving(ports[0])
     except OSError:  # another process took the port
-        running = _serving(0)
-    ports[0] = int(urlsplit(running.url).port or 0)
-    with contextlib.closing(running):
-        sample_app.settle(running)
-        with connected(running, sample_app.make(client_of(running))):
-            yield running
+        playground = _serving(0)
+    ports[0] = int(urlsplit(playground.url).port or 0)
+    with contextlib.closing(playground):
+        sample_app.settle(playground)
+        with connected(playground, sample_app.make(client_of(playground))):
+            yield playground
 
 
 @pytest.fixture
@@ -151,9 +153,9 @@ def new_tab(pool) -> Iterator[Callable[..., Page]]:
 def visit(slack, new_tab) -> Callable[..., Page]:
     """Open the page as a given user."""
 
-    def opening(person: str = "", place: str = "", **options) -> Page:
+    def open_page(person: str = "", place: str = "", **options) -> Page:
         tab = new_tab(**options)
         tab.goto(f"{slack.url}/#/{person}{'/' if place else ''}{place}")
         return tab
 
-    return opening
+    return open_page

@@ -27,7 +27,7 @@ OPERATED = {
 
 
 def write(tab: Page, text: str) -> None:
-    """Type something and press Enter."""
+    """Type a message and press Enter."""
     field = tab.get_by_role("textbox", name=re.compile("^Message"))
     field.fill(text)
     field.press("Enter")
@@ -77,7 +77,7 @@ def unnamed(tab: Page) -> list[str]:
 def assert_open_to_all(tab, rules=20):
     # The page's policy blocks injected scripts, so only these tests allow axe to run.
     options = {"runOnly": {"type": "tag", "values": RULES}, "preload": False}
-    found = Axe().run(tab, options=options)
+    results = Axe().run(tab, options=options)
 
-    assert found.response["violations"] == [], found.generate_report()
-    assert len(found.response["passes"]) > rules
+    assert results.response["violations"] == [], results.generate_report()
+    assert len(results.response["passes"]) > rules

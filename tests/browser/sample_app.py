@@ -52,28 +52,28 @@ MANIFEST: dict[str, Any] = {
 
 def settle(slack: Playground) -> None:
     """Add the people and channels."""
-    space = slack.workspace
-    space.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
-    space.add_user(
+    workspace = slack.workspace
+    workspace.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
+    workspace.add_user(
         id="UESTONIA", name="estonia", real_name="Cluster Estonia", tz="Europe/Tallinn"
     )
-    space.add_user(id="UNEW", name="newcomer", real_name="Newcomer")
-    space.add_user(
+    workspace.add_user(id="UNEW", name="newcomer", real_name="Newcomer")
+    workspace.add_user(
         id="UGUEST", name="hospital", real_name="Hospital", is_restricted=True
     )
-    space.add_user(
+    workspace.add_user(
         id="UVISITOR", name="visitor", real_name="Visitor", team_id=OTHER_TEAM
     )
-    everybody = ["UCHAIR", "UESTONIA", "UGUEST", "UVISITOR"]
-    space.add_channel(
+    members = ["UCHAIR", "UESTONIA", "UGUEST", "UVISITOR"]
+    workspace.add_channel(
         id="CSIG",
         name="sig-digitalisation",
-        members=everybody,
+        members=members,
         is_ext_shared=True,
         topic="Good practice in digital health",
     )
-    space.add_channel(id="CBOARD", name="board", members=["UCHAIR"], private=True)
-    space.add_channel(id="COPEN", name="open-space", members=["UCHAIR"])
+    workspace.add_channel(id="CBOARD", name="board", members=["UCHAIR"], private=True)
+    workspace.add_channel(id="COPEN", name="open-space", members=["UCHAIR"])
 
 
 def make(client: WebClient) -> App:
@@ -121,7 +121,7 @@ def _forms(app: App) -> None:
 
 def _fields(app: App) -> None:
     @app.action({"block_id": "kind", "action_id": "static_select"})
-    def chosen(ack, body, client, action):
+    def on_select(ack, body, client, action):
         ack()
         view = short()
         view["blocks"].append(
@@ -147,14 +147,14 @@ def _fields(app: App) -> None:
     @app.options("external_select")
     @app.options("multi_external_select")
     def suggest(ack, payload):
-        known = ["County hospital", "City hospital", "University", "Ministry"]
-        found = [n for n in known if payload["value"].lower() in n.lower()]
-        ack(options=options(*found))
+        names = ["County hospital", "City hospital", "University", "Ministry"]
+        matches = [n for n in names if payload["value"].lower() in n.lower()]
+        ack(options=options(*matches))
 
 
 def _shortcuts(app: App) -> None:
     @app.view_closed("short")
-    def closed(ack, client, body):
+    def on_close(ack, client, body):
         ack()
         client.chat_postMessage(channel=body["user"]["id"], text="You closed the form.")
 
@@ -226,11 +226,11 @@ def _messages(app: App) -> None:
     @app.action("accept")
     def accept(ack, respond, body):
         ack()
-        who = f"<@{body['user']['id']}>"
+        mention = f"<@{body['user']['id']}>"
         respond(
             replace_original=True,
             text="Done",
-            blocks=[section(f":tada: {who} accepted.")],
+            blocks=[section(f":tada: {mention} accepted.")],
         )
 
     @app.action("remove")
@@ -249,14 +249,14 @@ def _messages(app: App) -> None:
         respond(text=f"Menu: {action['selected_option']['value']}")
 
     @app.event("message")
-    def heard(event, client):
+    def on_message(event, client):
         if event.get("text") == "hello":
             client.chat_postMessage(channel=event["channel"], text="Hello to you.")
 
 
 def _home(app: App) -> None:
     @app.event("app_home_opened")
-    def opened(event, client):
+    def on_home_opened(event, client):
         if event["tab"] != "home":
             return
         button = {"type": "button", "action_id": "push", "text": plain("Nothing yet")}

@@ -10,42 +10,42 @@ def plain(text: str) -> dict[str, Any]:
     return {"type": "plain_text", "text": text}
 
 
-def option(text: str, value: str | None = None, **more: Any) -> dict[str, Any]:
-    return {"text": plain(text), "value": value or text.lower(), **more}
+def option(text: str, value: str | None = None, **extra: Any) -> dict[str, Any]:
+    return {"text": plain(text), "value": value or text.lower(), **extra}
 
 
 def options(*texts: str) -> list[dict[str, Any]]:
     return [option(text) for text in texts]
 
 
-def section(text: str, **more: Any) -> dict[str, Any]:
-    return {"type": "section", "text": {"type": "mrkdwn", "text": text}, **more}
+def section(text: str, **extra: Any) -> dict[str, Any]:
+    return {"type": "section", "text": {"type": "mrkdwn", "text": text}, **extra}
 
 
-def field(label: str, kind: str, *, optional: bool = True, **more: Any) -> dict:
+def field(label: str, kind: str, *, optional: bool = True, **extra: Any) -> dict:
     """Return an input block whose ids are the name of the element's type."""
-    block_id = more.pop("block_id", kind)
-    hint, live = more.pop("hint", None), more.pop("live", False)
+    block_id = extra.pop("block_id", kind)
+    hint, live = extra.pop("hint", None), extra.pop("live", False)
     block = {
         "type": "input",
         "block_id": block_id,
         "label": plain(label),
         "optional": optional,
-        "element": {"type": kind, "action_id": kind, **more},
+        "element": {"type": kind, "action_id": kind, **extra},
     }
     if hint:
         block["hint"] = plain(hint)
     return block | ({"dispatch_action": True} if live else {})
 
 
-def modal(title: str, *blocks: dict, **more: Any) -> dict[str, Any]:
+def modal(title: str, *blocks: dict, **extra: Any) -> dict[str, Any]:
     return {
         "type": "modal",
         "title": plain(title),
         "submit": plain("Send it"),
         "close": plain("Not now"),
         "blocks": list(blocks),
-        **more,
+        **extra,
     }
 
 

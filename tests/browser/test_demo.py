@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from browser.hands import write
 from support.processes import process
 from support.word_editor import WordEditor
 
@@ -12,44 +13,38 @@ TITLE = "Remote heart check in villages"
 
 
 @pytest.fixture(scope="module")
-def kept(tmp_path_factory):
-    """The folder in which the demo keeps its data and its paper."""
+def demo_dir(tmp_path_factory):
+    """The folder where the demo stores its database and white paper."""
     return tmp_path_factory.mktemp("demo") / "kept"
 
 
 @pytest.fixture(scope="module")
-def address(kept):
+def demo_url(demo_dir):
     """Start the demo and return the address it prints."""
-    command = ["-m", "bot", "demo", "--port", "0", "--keep", str(kept)]
-    with process(command, {}, kept.parent) as demo:
-        printed = [demo.stdout.readline() for _ in range(3)]
-        found = re.search(r"http://127\.0\.0\.1:\d+/", printed[-1])
-        assert found, printed
-        assert (kept / "white-paper-0.1.html").exists()
-        yield found[0]
+    command = ["-m", "bot", "demo", "--port", "0", "--keep", str(demo_dir)]
+    with process(command, {}, demo_dir.parent) as demo:
+        lines = [demo.stdout.readline() for _ in range(3)]
+        match = re.search(r"http://127\.0\.0\.1:\d+/", lines[-1])
+        assert match, lines
+        assert (demo_dir / "white-paper-0.1.html").exists()
+        yield match[0]
 
 
 @pytest.fixture
-def become(address, new_tab):
-    """Open the page and choose who one is."""
+def sign_in(demo_url, new_tab):
+    """Open the page and select a user."""
 
     def choose(name, **options):
         tab = new_tab(**options)
-        tab.goto(address)
+        tab.goto(demo_url)
         tab.get_by_role("link", name=re.compile(name)).click()
         return tab
 
     return choose
 
 
-def write(tab, text):
-    field = tab.get_by_role("textbox", name=re.compile("^Message"))
-    field.fill(text)
-    field.press("Enter")
-
-
-def said(tab, words):
-    return tab.get_by_role("log").get_by_role("article").filter(has_text=words)
+def said(tab, text):
+    return tab.get_by_role("log").get_by_role("article").filter(has_text=text)
 
 
 def fill_first_step(form):
@@ -63,8 +58,8 @@ def fill_first_step(form):
     form.get_by_label(re.compile("^Telehealth")).check()
 
 
-def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
-    member, chair = become("Cluster manager Estonia"), become("Chair")
+def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
+    member, chair = sign_in("Cluster manager Estonia"), sign_in("Chair")
 
     write(member, "/practice")
     form = member.get_by_role("dialog")
@@ -74,8 +69,8 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
     form.get_by_role("button", name="Share").click()
     expect(form).to_be_hidden()
     expect(said(chair, "has been shared as an idea")).to_be_visible()
-    mine = said(member, "has been saved as an idea")
-    mine.get_by_role("button", name="More questions").click()
+    confirmation = said(member, "has been saved as an idea")
+    confirmation.get_by_role("button", name="More questions").click()
     fill_first_step(form)
     form.get_by_label("Start").fill("last year")
     form.get_by_role("button", name="Next").click()
@@ -99,16 +94,16 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
     expect(said(chair, "notified the author")).to_be_visible()
     write(chair, "/whitepaper draft")
     expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
-    with chair.expect_download() as downloading:
+    with chair.expect_download() as download:
         chair.get_by_role("link", name=re.compile(r"white-paper-0\.2\.md")).click()
-    paper = downloading.value.path().read_text("utf-8")
+    paper = download.value.path().read_text("utf-8")
 
     assert re.search(rf"^#+ {TITLE}.*#p-25", paper, re.MULTILINE)
     assert "412 checks in 2025." in paper
 
 
-def test_on_a_phone_a_draft_is_kept_and_found_again(become):
-    member = become("Newcomer", viewport={"width": 390, "height": 844})
+def test_draft_is_saved_and_resumed_on_phone(sign_in):
+    member = sign_in("Newcomer", viewport={"width": 390, "height": 844})
 
     write(member, "/practice")
     form = member.get_by_role("dialog")
@@ -131,8 +126,8 @@ def test_on_a_phone_a_draft_is_kept_and_found_again(become):
     expect(form.get_by_label("Title", exact=True)).to_have_value("Half a thought")
 
 
-def test_formatted_text_is_typed_shown_again_and_read_from_a_file(become, tmp_path):
-    member = become("Cluster manager Denmark")
+def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
+    member = sign_in("Cluster manager Denmark")
     write(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("What do you do?").fill("Come in with this")
@@ -173,19 +168,19 @@ def test_formatted_text_is_typed_shown_again_and_read_from_a_file(become, tmp_pa
     )
 
 
-def test_a_guest_and_a_stranger_get_a_polite_answer(become):
-    guest = become("Hospital")
+def test_guest_and_outsider_are_refused(sign_in):
+    guest = sign_in("Hospital")
     write(guest, "/whitepaper draft")
     guest.get_by_role("dialog").get_by_role("button", name="Continue").click()
     expect(said(guest, "the chair, secretariat or editors")).to_be_visible()
 
-    stranger = become("Visitor from another network")
+    stranger = sign_in("Visitor from another network")
     write(stranger, "/practice")
     expect(stranger.get_by_role("dialog")).to_be_hidden()
 
 
-def test_the_group_is_of_today_and_the_home_tab_shows_what_waits(become):
-    member = become("Cluster manager France")
+def test_home_tab_shows_upcoming_sample_records(sign_in):
+    member = sign_in("Cluster manager France")
 
     member.get_by_role("link", name="Convenor").click()
     member.get_by_role("link", name="Home").click()
@@ -199,9 +194,9 @@ def test_the_group_is_of_today_and_the_home_tab_shows_what_waits(become):
     expect(home.get_by_text("Attending: 3 of 8 clusters").first).to_be_visible()
 
 
-def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
-    secretariat = become("Secretariat")
-    paper = kept / "white-paper-0.1.docx"
+def test_edited_word_file_is_imported(sign_in, demo_dir):
+    secretariat = sign_in("Secretariat")
+    paper = demo_dir / "white-paper-0.1.docx"
     word = WordEditor(paper.read_bytes())
     word.write("for one practice a year.", " This one is mine.")
     paper.write_bytes(word.saved())
@@ -213,12 +208,12 @@ def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
     expect(said(secretariat, "Imported: 1 changed section")).to_be_visible()
 
 
-def test_a_day_passes_and_brings_what_is_due(become):
-    chair = become("Chair")
+def test_skipping_days_sends_due_reminder(sign_in):
+    chair = sign_in("Chair")
     today = chair.locator("#today")
     expect(today).not_to_be_empty()
 
-    # The first call is two days ahead, or three or four across a weekend.
+    # The first meeting is two days ahead, or three or four across a weekend.
     for _ in range(3):
         before = today.inner_text()
         chair.get_by_role("button", name="Skip to next day").click()

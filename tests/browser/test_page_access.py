@@ -11,7 +11,7 @@ from browser.sample_app import DESKTOP, PHONE
 SHOWN_OFF = "document.documentElement.scrollWidth > innerWidth"
 
 
-def test_the_whole_way_by_keyboard_alone(visit):
+def test_form_can_be_completed_by_keyboard(visit):
     tab = visit()
     expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()
     tab_to(tab, "Chair")
@@ -63,7 +63,7 @@ def test_the_whole_way_by_keyboard_alone(visit):
     tab.keyboard.press("Shift+Tab")
     tab_to(tab, "Convenor")
     tab.keyboard.press("Enter")
-    sent = messages(tab).filter(has_text="You sent")
+    summary = messages(tab).filter(has_text="You sent")
     for line in (
         "plain_text_input: taken no more",
         "static_select: finland",
@@ -72,7 +72,7 @@ def test_the_whole_way_by_keyboard_alone(visit):
         "radio_buttons: running",
         "checkboxes: rights",
     ):
-        expect(sent).to_contain_text(line.strip())
+        expect(summary).to_contain_text(line.strip())
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_the_whole_way_by_keyboard_alone(visit):
         ),
     ],
 )
-def test_every_control_has_a_name(visit, options):
+def test_every_control_has_accessible_name(visit, options):
     tab = visit("UCHAIR", "CSIG", **options)
     for line in ("A word", "/ask", "/show", "/file", "/whisper"):
         write(tab, line)
@@ -98,7 +98,7 @@ def test_every_control_has_a_name(visit, options):
     assert unnamed(tab) == []
 
 
-def test_everything_is_reachable_on_a_phone(visit):
+def test_phone_layout_has_no_overflow(visit):
     tab = visit("UCHAIR", "CSIG", viewport=PHONE, has_touch=True, is_mobile=True)
     for line in ("/ask", "/show", "/file", "x" * 300):
         write(tab, line)
@@ -134,24 +134,24 @@ def test_everything_is_reachable_on_a_phone(visit):
     expect(dialog).to_be_hidden()
 
 
-def test_controls_are_large_enough_for_fingers(visit):
+def test_buttons_meet_touch_target_size(visit):
     tab = visit("UCHAIR", "CSIG", viewport=PHONE, has_touch=True, is_mobile=True)
     write(tab, "/ask")
     expect(messages(tab)).to_have_count(1)
 
     boxes = [b.bounding_box() for b in tab.get_by_role("button").all()]
 
-    # WCAG 2.2, success criterion 2.5.8, asks for 24; fingers like 44.
+    # WCAG 2.2, success criterion 2.5.8, requires 24 px; 44 px is more comfortable.
     assert boxes
     assert all(box["height"] >= 43 for box in boxes)
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_page_follows_the_readers_light(visit, scheme):
+def test_page_follows_colour_scheme(visit, scheme):
     tab = visit("UCHAIR", "CSIG", color_scheme=scheme)
     expect(tab.get_by_role("heading", name="#sig-digitalisation")).to_be_visible()
 
-    paper = tab.evaluate("getComputedStyle(document.body).backgroundColor")
+    background = tab.evaluate("getComputedStyle(document.body).backgroundColor")
 
-    light = sum(map(int, re.findall(r"\d+", paper)[:3])) > 3 * 127
-    assert light == (scheme == "light")
+    is_light = sum(map(int, re.findall(r"\d+", background)[:3])) > 3 * 127
+    assert is_light == (scheme == "light")

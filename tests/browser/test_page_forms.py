@@ -8,7 +8,7 @@ from browser import sample_app
 from browser.hands import form, messages
 
 
-def test_an_error_stands_next_to_its_field_and_what_was_typed_stays(visit):
+def test_error_is_shown_at_field_and_input_is_kept(visit):
     tab = visit("UCHAIR", "CSIG")
     dialog = form(tab)
     dialog.get_by_label("Title").fill("taken")
@@ -40,7 +40,7 @@ def test_an_error_stands_next_to_its_field_and_what_was_typed_stays(visit):
     expect(email).to_have_value("somebody@example.org")
 
 
-def test_every_kind_of_field_reaches_the_app(visit, tmp_path):
+def test_every_field_type_reaches_app(visit, tmp_path):
     tab = visit("UESTONIA", "CSIG")
     dialog = form(tab)
     paper = tmp_path / "paper.txt"
@@ -96,18 +96,18 @@ def test_every_kind_of_field_reaches_the_app(visit, tmp_path):
         expect(messages(tab).filter(has_text="You sent")).to_contain_text(line)
 
 
-def test_a_file_chosen_while_the_form_is_redrawn_arrives(visit, tmp_path):
+def test_file_chosen_during_rerender_is_attached(visit, tmp_path):
     tab = visit("UESTONIA", "CSIG")
     dialog = form(tab)
     paper = tmp_path / "paper.txt"
     paper.write_text("words")
 
-    with tab.expect_file_chooser() as choosing:
+    with tab.expect_file_chooser() as chooser:
         dialog.get_by_label("Files").click()
     dialog.get_by_label("Partners").focus()
     dialog.get_by_role("button", name="University").click()
     expect(dialog.get_by_role("button", name="Remove University")).to_be_visible()
-    choosing.value.set_files(paper)
+    chooser.value.set_files(paper)
     dialog.get_by_role("button", name="Remove paper.txt").click()
     expect(dialog.get_by_role("button", name="Remove paper.txt")).to_be_hidden()
 
@@ -115,7 +115,7 @@ def test_a_file_chosen_while_the_form_is_redrawn_arrives(visit, tmp_path):
     expect(dialog.get_by_role("button", name="Remove paper.txt")).to_be_visible()
 
 
-def test_two_clicks_send_once(visit, slack, monkeypatch):
+def test_double_click_submits_once(visit, slack, monkeypatch):
     may_answer = threading.Event()
     monkeypatch.setattr(sample_app, "may_answer", may_answer)
     tab = visit("UCHAIR", "CSIG")
@@ -123,9 +123,9 @@ def test_two_clicks_send_once(visit, slack, monkeypatch):
     dialog.get_by_label("Name").fill("once")
 
     dialog.get_by_role("button", name="Send it").dblclick()
-    waiting = dialog.get_by_role("button", name="Sending…")
+    pending_button = dialog.get_by_role("button", name="Sending…")
 
-    expect(waiting).to_be_disabled()
+    expect(pending_button).to_be_disabled()
     may_answer.set()
     expect(dialog).to_be_hidden()
     expect(messages(tab).filter(has_text="Got once")).to_have_count(1)
@@ -133,7 +133,7 @@ def test_two_clicks_send_once(visit, slack, monkeypatch):
     assert kinds.count("view_submission") == 1
 
 
-def test_what_was_typed_survives_an_update_of_the_form(visit):
+def test_input_survives_view_update(visit):
     tab = visit("UCHAIR", "CSIG")
     dialog = form(tab, "short")
     dialog.get_by_label("Name").fill("kept")
@@ -145,7 +145,7 @@ def test_what_was_typed_survives_an_update_of_the_form(visit):
     expect(dialog.get_by_label("Kind").locator("option:checked")).to_have_text("Large")
 
 
-def test_a_button_in_a_form_carries_what_is_typed(visit):
+def test_modal_button_sends_current_input(visit):
     tab = visit("UCHAIR", "CSIG")
     dialog = form(tab)
     dialog.get_by_label("Title").fill("half done")
@@ -156,7 +156,7 @@ def test_a_button_in_a_form_carries_what_is_typed(visit):
     expect(dialog.get_by_role("button", name="Send it")).to_be_hidden()
 
 
-def test_escape_closes_one_form_and_the_cross_all(visit, slack):
+def test_escape_closes_one_modal_and_cross_closes_all(visit, slack):
     tab = visit("UCHAIR", "CSIG")
     dialog = form(tab, "short")
     dialog.get_by_label("Name").fill("below")
@@ -171,11 +171,13 @@ def test_escape_closes_one_form_and_the_cross_all(visit, slack):
     dialog.get_by_role("button", name="Open another").click()
     dialog.get_by_role("button", name="Close all").click()
     expect(dialog).to_be_hidden()
-    closed = [d for d in slack.deliveries if d.payload.get("type") == "view_closed"]
-    assert [d.payload["is_cleared"] for d in closed] == [False, True, True]
+    close_events = [
+        d for d in slack.deliveries if d.payload.get("type") == "view_closed"
+    ]
+    assert [d.payload["is_cleared"] for d in close_events] == [False, True, True]
 
 
-def test_a_form_stays_when_the_page_is_loaded_again(visit):
+def test_modal_survives_page_reload(visit):
     tab = visit("UCHAIR", "CSIG")
     form(tab, "short")
 

@@ -9,29 +9,29 @@ from browser.hands import form, messages, write
 from browser.sample_blocks import HOSTILE, plain
 
 
-def test_buttons_ask_first_and_change_their_message(visit, slack):
+def test_buttons_confirm_and_update_their_message(visit, slack):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "/ask")
     write(tab, "/ask")
     expect(messages(tab)).to_have_count(2)
-    question = tab.get_by_role("dialog", name="Remove it?")
+    confirm = tab.get_by_role("dialog", name="Remove it?")
 
     messages(tab).last.get_by_role("button", name="Remove").click()
-    expect(question.get_by_text("Nobody can bring it back.")).to_be_visible()
-    question.get_by_role("button", name="Keep").click()
-    expect(question).to_be_hidden()
+    expect(confirm.get_by_text("Nobody can bring it back.")).to_be_visible()
+    confirm.get_by_role("button", name="Keep").click()
+    expect(confirm).to_be_hidden()
     messages(tab).first.get_by_role("button", name="Accept").click()
     expect(messages(tab).first).to_contain_text("🎉 @Chair accepted.")
     expect(messages(tab).first).to_contain_text("(edited)")
     messages(tab).last.get_by_role("button", name="Remove").click()
-    question.get_by_role("button", name="Remove").click()
+    confirm.get_by_role("button", name="Remove").click()
 
     expect(messages(tab)).to_have_count(1)
-    pressed = [d for d in slack.deliveries if d.payload.get("type") == "block_actions"]
-    assert len(pressed) == 2
+    clicks = [d for d in slack.deliveries if d.payload.get("type") == "block_actions"]
+    assert len(clicks) == 2
 
 
-def test_a_menu_walked_through_by_keyboard_counts_once(visit, slack):
+def test_keyboard_selection_sends_one_action(visit, slack):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "/ask")
     reviewer = messages(tab).get_by_role("combobox", name="Pick a reviewer")
@@ -43,12 +43,14 @@ def test_a_menu_walked_through_by_keyboard_counts_once(visit, slack):
 
     expect(messages(tab).last).to_contain_text("You picked carla.")
     expect(messages(tab).last).to_contain_text("Only visible to you")
-    chosen = [d for d in slack.deliveries if d.payload.get("type") == "block_actions"]
-    assert len(chosen) == 1
+    selections = [
+        d for d in slack.deliveries if d.payload.get("type") == "block_actions"
+    ]
+    assert len(selections) == 1
     expect(reviewer.locator("option:checked")).to_have_text("Carla")
 
 
-def test_a_small_menu_opens_and_closes_by_keyboard(visit):
+def test_overflow_menu_works_by_keyboard(visit):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "/ask")
     dots = messages(tab).get_by_label("More: ")
@@ -67,7 +69,7 @@ def test_a_small_menu_opens_and_closes_by_keyboard(visit):
     expect(messages(tab).last).to_contain_text("Menu: copy")
 
 
-def test_errors_of_slack_are_told(visit, slack):
+def test_command_failures_are_reported(visit, slack):
     tab = visit("UCHAIR", "CSIG")
     slack.courier.timeout = 0.05
 
@@ -80,7 +82,7 @@ def test_errors_of_slack_are_told(visit, slack):
     expect(messages(tab).last).to_contain_text("Slackbot")
 
 
-def test_a_button_that_nobody_answers_says_so(visit, slack):
+def test_unacknowledged_button_shows_alert(visit, slack):
     button = {"type": "button", "action_id": "nobody", "text": plain("Press")}
     blocks = [{"type": "actions", "elements": [button]}]
     channel = slack.workspace.channels["CSIG"]
@@ -94,7 +96,7 @@ def test_a_button_that_nobody_answers_says_so(visit, slack):
     expect(tab.locator("#notice")).to_have_role("alert")
 
 
-def test_hostile_text_is_only_text(visit, slack):
+def test_markup_in_user_text_is_not_rendered(visit, slack):
     channel = slack.workspace.channels["CSIG"]
     channel.topic = HOSTILE
     slack.workspace.users["UESTONIA"].real_name = HOSTILE
@@ -121,19 +123,17 @@ def test_hostile_text_is_only_text(visit, slack):
     assert tab.title() != "1"
 
 
-def test_right_to_left_text_runs_its_own_way(visit):
+def test_right_to_left_text_keeps_its_direction(visit):
     tab = visit("UCHAIR", "CSIG")
 
     write(tab, "שלום לכולם")
 
-    words = messages(tab).get_by_text("שלום לכולם")
-    expect(words).to_be_visible()
-    assert (
-        words.evaluate("n => getComputedStyle(n.closest('[dir]')).direction") == "rtl"
-    )
+    text = messages(tab).get_by_text("שלום לכולם")
+    expect(text).to_be_visible()
+    assert text.evaluate("n => getComputedStyle(n.closest('[dir]')).direction") == "rtl"
 
 
-def test_blocks_of_all_kinds_are_shown_in_the_readers_time(visit):
+def test_all_block_types_render_in_user_time_zone(visit):
     tab = visit("UESTONIA", "CSIG")
 
     write(tab, "/show")
@@ -151,22 +151,22 @@ def test_blocks_of_all_kinds_are_shown_in_the_readers_time(visit):
     expect(message.get_by_text("This demo can't display “video”")).to_be_visible()
 
 
-def test_a_file_can_be_downloaded_and_shared(visit, tmp_path):
+def test_file_download_and_upload(visit, tmp_path):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "/file")
 
-    with tab.expect_download() as coming:
+    with tab.expect_download() as download:
         messages(tab).get_by_role("link", name=re.compile("draft.txt")).click()
 
-    assert coming.value.suggested_filename == "draft.txt"
-    assert Path(coming.value.path()).read_text() == "The draft.\n"
-    mine = tmp_path / "mine.txt"
-    mine.write_text("mine")
-    tab.get_by_label("Attach files").set_input_files(mine)
+    assert download.value.suggested_filename == "draft.txt"
+    assert Path(download.value.path()).read_text() == "The draft.\n"
+    upload = tmp_path / "mine.txt"
+    upload.write_text("mine")
+    tab.get_by_label("Attach files").set_input_files(upload)
     expect(messages(tab).last).to_contain_text("mine.txt")
 
 
-def test_replies_are_written_in_the_thread(visit):
+def test_reply_is_posted_in_thread(visit):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "A question")
     messages(tab).get_by_label(re.compile("^More actions")).click()
@@ -185,7 +185,7 @@ def test_replies_are_written_in_the_thread(visit):
     expect(messages(tab)).to_have_count(1)
 
 
-def test_shortcuts_of_messages_and_of_the_workspace(visit):
+def test_message_and_global_shortcuts(visit):
     tab = visit("UCHAIR", "CSIG")
     write(tab, "Somebody should do this")
     messages(tab).get_by_label(re.compile("^More actions")).click()
@@ -199,7 +199,7 @@ def test_shortcuts_of_messages_and_of_the_workspace(visit):
     expect(tab.get_by_role("dialog", name="Step 1")).to_be_visible()
 
 
-def test_earlier_messages_are_shown_when_asked_for(visit, slack):
+def test_earlier_messages_load_on_request(visit, slack):
     chair = slack.person("UCHAIR")
     for number in range(130):
         chair.say("CSIG", f"Message {number}.")

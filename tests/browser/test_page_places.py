@@ -12,7 +12,7 @@ from browser import sample_app
 from browser.hands import form, messages, write
 
 
-def test_two_people_in_two_tabs(visit):
+def test_two_users_in_two_tabs(visit):
     chair, estonia = visit("UCHAIR", "CSIG"), visit("UESTONIA", "CSIG")
     write(chair, "Who is there?")
     expect(messages(estonia)).to_contain_text("Who is there?")
@@ -25,18 +25,18 @@ def test_two_people_in_two_tabs(visit):
     expect(chair.get_by_text("just me")).to_have_count(0)
 
 
-def test_somebody_elses_direct_message_is_announced(visit):
+def test_other_users_direct_message_is_flagged(visit):
     tab = visit("UCHAIR", "CSIG")
     other = visit("UESTONIA", "CSIG")
     dialog = form(other)
     dialog.get_by_label("Title").fill("news")
     dialog.get_by_role("button", name="Send it").click()
 
-    who = tab.get_by_label("You are")
-    expect(who.locator("option", has_text="new message")).to_have_text(
+    user_picker = tab.get_by_label("You are")
+    expect(user_picker.locator("option", has_text="new message")).to_have_text(
         "Cluster Estonia – new message"
     )
-    who.select_option("UESTONIA")
+    user_picker.select_option("UESTONIA")
 
     expect(tab).to_have_url(re.compile("#/UESTONIA/CSIG$"))
     tab.get_by_role("link", name=re.compile("Convenor.*new")).click()
@@ -44,7 +44,7 @@ def test_somebody_elses_direct_message_is_announced(visit):
     expect(tab.get_by_role("link", name=re.compile("Convenor.*new"))).to_have_count(0)
 
 
-def test_the_apps_home_is_asked_for_when_it_is_opened(visit):
+def test_opening_home_tab_publishes_it(visit):
     tab = visit("UCHAIR", "CSIG")
     tab.get_by_role("link", name="Convenor").click()
 
@@ -57,20 +57,20 @@ def test_the_apps_home_is_asked_for_when_it_is_opened(visit):
     expect(messages(tab).last).to_contain_text("Hello to you.")
 
 
-def test_a_newcomer_joins_a_channel(visit):
+def test_newcomer_can_join_channel(visit):
     tab = visit("UNEW")
     expect(tab.get_by_role("heading", name="Convenor")).to_be_visible()
 
     tab.get_by_role("button", name="Join #sig-digitalisation").click()
     tab.get_by_role("link", name="sig-digitalisation").click()
-    here = tab.get_by_role("textbox", name="Message #sig-digitalisation")
-    expect(here).to_be_visible()
+    composer = tab.get_by_role("textbox", name="Message #sig-digitalisation")
+    expect(composer).to_be_visible()
     write(tab, "New here")
 
     expect(messages(tab)).to_contain_text("New here")
 
 
-def test_somebody_from_another_workspace_has_no_commands(visit):
+def test_outsider_has_no_commands(visit):
     tab = visit("UVISITOR", "CSIG")
 
     tab.get_by_role("textbox", name=re.compile("^Message")).fill("/")
@@ -81,7 +81,7 @@ def test_somebody_from_another_workspace_has_no_commands(visit):
     expect(tab.get_by_role("link", name="Convenor")).to_have_count(0)
 
 
-def test_what_is_not_sent_waits_where_it_was_typed(visit):
+def test_unsent_text_is_kept_per_channel(visit):
     tab = visit("UCHAIR", "CSIG")
     tab.get_by_role("textbox", name="Message #sig-digitalisation").fill(
         "half a thought"
@@ -96,27 +96,27 @@ def test_what_is_not_sent_waits_where_it_was_typed(visit):
     expect(field).to_have_value("half a thought")
 
 
-def test_nothing_is_loaded_from_elsewhere(visit, slack):
+def test_page_loads_no_external_resources(visit, slack):
     tab = visit()
-    asked = []
-    tab.on("request", lambda request: asked.append(request.url))
+    urls = []
+    tab.on("request", lambda request: urls.append(request.url))
     tab.reload()
     tab.get_by_role("link", name="Chair").click()
     write(tab, "/show")
 
     expect(messages(tab)).to_have_count(1)
 
-    assert asked
-    assert [url for url in asked if not url.startswith(slack.url)] == []
+    assert urls
+    assert [url for url in urls if not url.startswith(slack.url)] == []
     assert tab.context.cookies() == []
 
 
-def test_the_page_says_when_the_demo_has_ended_and_goes_on_with_the_next(new_tab):
+def test_page_reports_outage_and_reconnects(new_tab):
     def demo(port: int = 0) -> Playground:
-        running = Playground(port=port)
-        running.extra_routes += page.routes(running)
-        sample_app.settle(running)
-        return running
+        playground = Playground(port=port)
+        playground.extra_routes += page.routes(playground)
+        sample_app.settle(playground)
+        return playground
 
     tab = new_tab()
     with demo() as first:
@@ -135,7 +135,7 @@ def test_the_page_says_when_the_demo_has_ended_and_goes_on_with_the_next(new_tab
         expect(messages(tab)).to_contain_text("is anybody there?")
 
 
-def test_a_person_of_an_earlier_demo_leads_to_the_start(visit):
+def test_unknown_user_is_sent_to_start_page(visit):
     tab = visit("UFORMER", "CSIG")
 
     expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()

@@ -16,52 +16,52 @@ STICKS_OUT = "document.documentElement.scrollWidth > window.innerWidth"
 
 @pytest.fixture(scope="module")
 def page() -> str:
-    """A small page with everything in it that a page can have."""
+    """A short page that uses every supported element."""
     return render_html(paper(), title="Sample paper", language="en", pictures=[SQUARE])
 
 
 @pytest.fixture(scope="module")
 def long_page() -> str:
-    """The sample's page."""
+    """The sample group's white paper."""
     return documents.build_draft(corpus_snapshot(), as_of=AS_OF).html
 
 
 @pytest.fixture
-def read(new_tab, page):
-    """Open a page as a file, as people do who were sent it."""
+def open_html(new_tab, page):
+    """Open HTML without a server, as a recipient of the file would."""
 
-    def opening(content=page, **options):
+    def open_tab(content=page, **options):
         tab = new_tab(**options)
         tab.set_content(content)
         return tab
 
-    return opening
+    return open_tab
 
 
 @pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
-def test_axe_finds_nothing_that_keeps_people_out(read, viewport):
-    assert_open_to_all(read(viewport=viewport, bypass_csp=True))
+def test_short_paper_has_no_axe_violations(open_html, viewport):
+    assert_open_to_all(open_html(viewport=viewport, bypass_csp=True))
 
 
-def test_axe_finds_nothing_in_the_sample_either(read, long_page):
-    assert_open_to_all(read(long_page, viewport=WIDE, bypass_csp=True))
+def test_sample_paper_has_no_axe_violations(open_html, long_page):
+    assert_open_to_all(open_html(long_page, viewport=WIDE, bypass_csp=True))
 
 
 @pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
-def test_nothing_sticks_out_of_the_window(read, long_page, viewport):
-    tab = read(long_page, viewport=viewport)
+def test_paper_has_no_horizontal_overflow(open_html, long_page, viewport):
+    tab = open_html(long_page, viewport=viewport)
 
     assert tab.evaluate(STICKS_OUT) is False
 
 
-def test_the_picture_is_part_of_the_page_and_is_shown(read):
-    picture = read(viewport=WIDE).get_by_role("img", name="A red square")
+def test_image_is_embedded_and_displayed(open_html):
+    picture = open_html(viewport=WIDE).get_by_role("img", name="A red square")
 
     assert picture.evaluate("node => node.naturalWidth") == 8
 
 
-def test_the_contents_lead_to_every_section_by_key(read, long_page):
-    tab = read(long_page, viewport=WIDE)
+def test_contents_link_works_by_keyboard(open_html, long_page):
+    tab = open_html(long_page, viewport=WIDE)
     contents = tab.get_by_role("navigation", name="Contents")
     last = contents.get_by_role("link").last
     target = last.get_attribute("href").removeprefix("#")
@@ -72,8 +72,8 @@ def test_the_contents_lead_to_every_section_by_key(read, long_page):
     assert heading.evaluate("node => node.getBoundingClientRect().top < innerHeight")
 
 
-def test_the_first_press_of_tab_offers_to_skip_the_contents(read):
-    tab = read(viewport=WIDE)
+def test_first_tab_stop_is_skip_link(open_html):
+    tab = open_html(viewport=WIDE)
 
     tab.keyboard.press("Tab")
 

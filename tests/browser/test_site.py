@@ -18,39 +18,41 @@ STICKS_OUT = "document.documentElement.scrollWidth > innerWidth"
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
-    made, draft = (
+    root, draft = (
         tmp_path_factory.mktemp("site"),
         documents.build_draft(corpus_snapshot(), as_of=AS_OF),
     )
     page = link_pages.data(
         PrivacyChoices(name="", said={Consent.REMINDERS: True}), ["A line"]
     )
-    wrong = replace(page, errors={"name": "Please write it."}, whose="the office")
-    write_all(made, site.files(draft, [], None) | {"linked.html": wrong.html.encode()})
-    return made
+    with_errors = replace(page, errors={"name": "Please write it."}, whose="the office")
+    write_all(
+        root, site.files(draft, [], None) | {"linked.html": with_errors.html.encode()}
+    )
+    return root
 
 
 @pytest.mark.parametrize("name", ["index.html", "p-1.html", "linked.html"])
-def test_a_page_is_open_to_all_and_asks_nobody_else(new_tab, folder, name):
-    tab, asked = new_tab(viewport={"width": 360, "height": 740}), []
-    tab.on("request", lambda request: asked.append(request.url))
+def test_page_is_accessible_and_self_contained(new_tab, folder, name):
+    tab, urls = new_tab(viewport={"width": 360, "height": 740}), []
+    tab.on("request", lambda request: urls.append(request.url))
     tab.goto((folder / name).as_uri())
 
-    assert all(each.startswith(folder.as_uri()) for each in asked)
+    assert all(url.startswith(folder.as_uri()) for url in urls)
     assert tab.evaluate(STICKS_OUT) is False
     assert_open_to_all(tab, rules=15)
 
 
-def test_search_map_and_filters_narrow_the_list(new_tab, folder):
+def test_search_map_and_filters_narrow_list(new_tab, folder):
     tab = new_tab()
     tab.goto((folder / "index.html").as_uri())
-    shown = tab.get_by_role("article")
-    expect(shown).to_have_count(21)
+    articles = tab.get_by_role("article")
+    expect(articles).to_have_count(21)
 
     tab.get_by_label("Search").fill("PRESCRÍPTION portugal")
-    expect(shown).to_have_count(1)
+    expect(articles).to_have_count(1)
     tab.get_by_label("Search").fill("")
     tab.locator("g[data-country=ES]").click()
-    expect(shown).to_contain_text(["Spain"])
+    expect(articles).to_contain_text(["Spain"])
     tab.get_by_label("Theme").select_option(index=1)
     expect(tab.get_by_role("status")).to_have_text("0 of 21 shown")

@@ -1,4 +1,4 @@
-"""A fork server for starting bots quickly: `python tests/crash/nursery.py LEASE`.
+"""A fork server that starts bots quickly; its argument is the lease in seconds.
 
 The application is imported once; each input line then forks a bot and prints its pid.
 The bots are ordinary ones. Forking only skips the import time, during which a kill
@@ -21,14 +21,14 @@ def main() -> None:
     lease = timedelta(seconds=float(sys.argv[1]))
     composition.TICK_SECONDS = 1  # rechecks wait for the next tick
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # reap children automatically
-    born = []
+    children = []
     for _ in sys.stdin:
         child = os.fork()
         if child == 0:
             live(lease)
-        born.append(child)
+        children.append(child)
         print(child, flush=True)  # noqa: T201 - the answer
-    for child in born:
+    for child in children:
         try:
             os.kill(child, signal.SIGKILL)
         except ProcessLookupError:
@@ -38,8 +38,8 @@ def main() -> None:
 def live(lease: timedelta) -> None:
     """Run a bot until it is killed, logging to a file."""
     log = os.open(LOG, os.O_CREAT | os.O_APPEND | os.O_WRONLY)
-    nothing = os.open(os.devnull, os.O_RDONLY)
-    for old, new in ((0, nothing), (1, log), (2, log)):
+    devnull = os.open(os.devnull, os.O_RDONLY)
+    for old, new in ((0, devnull), (1, log), (2, log)):
         os.dup2(new, old)
     try:
         convenor = composition.build(configuration.load(None), lease=lease)

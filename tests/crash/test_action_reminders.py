@@ -41,46 +41,46 @@ def slack():
 
 
 @pytest.mark.timeout(300)
-def test_everybody_is_reminded_once_whoever_dies(
+def test_each_owner_is_reminded_once_despite_kills(
     slack, database, database_url, tmp_path
 ):
     now = system_clock().replace(microsecond=0)
     plan(database, due=now + timedelta(seconds=2), now=now)
     environment = environment_of(slack, database_url)
-    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as bear:
-        for enough in (1, 4, 7):
-            bot = bear()
-            wait_for(lambda: sum(posts(slack).values()) >= enough)  # noqa: B023 - used at once
+    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+        for count in (1, 4, 7):
+            bot = spawn_bot()
+            wait_for(lambda: sum(posts(slack).values()) >= count)  # noqa: B023 - used at once
             os.kill(bot, signal.SIGKILL)
-        bear()
+        spawn_bot()
         slack.wait_until(lambda: set(posts(slack)) == set(PEOPLE))
         wait_for(lambda: is_settled(database))
-        time.sleep(LEASE_SECONDS)  # whatever is under way arrives by then
+        time.sleep(LEASE_SECONDS)  # let in-flight messages arrive
 
     assert posts(slack) == Counter(PEOPLE)
 
 
 def plan(database, *, due, now):
-    """Let everybody be reminded of something today, when the quiet hours end.
+    """Schedule a reminder for every user at ``due``, when the quiet hours end.
 
-    They live where it is noon: the morning is quiet there until then.
+    The users' time zone is chosen so that ``due`` is around noon.
     """
     hours = 12 - due.hour
     zone = f"Etc/GMT{-hours:+d}" if hours else "Etc/GMT"
     local = due.astimezone(ZoneInfo(zone))
     with database.begin() as session:
-        night = {
+        quiet_hours = {
             "quiet_from": local.time().replace(hour=8),
             "quiet_until": local.time(),
         }
-        sig = sigs.add(session, Sig(name="Group", zone=zone, **night))
+        sig = sigs.add(session, Sig(name="Group", zone=zone, **quiet_hours))
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     for user in PEOPLE:
-        # A snooze that ends today brings a reminder on a weekend too.
+        # A snooze that ends today triggers a reminder even at the weekend.
         owner, today = join(database, sig, user, zone=zone), local.date()
         act(database, sig, owner, today, now=now, snoozed_until=today)
-    found = {due_at for *_, due_at, _ in everything(database)}
-    assert found == {due}
+    due_times = {due_at for *_, due_at, _ in everything(database)}
+    assert due_times == {due}
 
 
 def is_settled(database):
@@ -89,7 +89,7 @@ def is_settled(database):
 
 
 def posts(slack):
-    """Count the reminders that each person has."""
+    """Count the reminders that each user received."""
     return Counter(
         user
         for user in PEOPLE

@@ -23,15 +23,15 @@ from support.processes import environment_of, nursery, wait_for
 
 pytestmark = [
     pytest.mark.timeout(900),
-    pytest.mark.parametrize("site", ["sqlite", "postgresql"], indirect=True),
+    pytest.mark.parametrize("deployment", ["sqlite", "postgresql"], indirect=True),
 ]
 LEASE_SECONDS = 6
 ROWS = 200
 
 
 @pytest.fixture
-def chair(site):
-    return site.slack.person("UCHAIR")
+def chair(deployment):
+    return deployment.slack.person("UCHAIR")
 
 
 @pytest.fixture
@@ -40,55 +40,55 @@ def rounds(kills):
 
 
 @pytest.fixture
-def bots(site):
-    """Call it to kill the bots and start new ones; on PostgreSQL two compete."""
-    migrate.upgrade(site.url)
-    exchange.import_file(site.database, system_clock, SAMPLE)
-    place = {"team_id": TEAM, "channel_id": CHANNEL, "zone": "UTC"}
-    setup.set_up(site.database, **place, chairs=["UCHAIR"], name="Group")
-    onboard(site.database, CHANNEL, *WRITERS)
-    environment = environment_of(site.slack, site.url, channel=CHANNEL)
-    with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
-        running = [bear() for _ in range(1 if site.database.is_sqlite else 2)]
+def restart_bots(deployment):
+    """A function that kills and restarts the bots; on PostgreSQL two compete."""
+    migrate.upgrade(deployment.url)
+    exchange.import_file(deployment.database, system_clock, SAMPLE)
+    channel = {"team_id": TEAM, "channel_id": CHANNEL, "zone": "UTC"}
+    setup.set_up(deployment.database, **channel, chairs=["UCHAIR"], name="Group")
+    onboard(deployment.database, CHANNEL, *WRITERS)
+    environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
+    with nursery(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
+        pids = [spawn_bot() for _ in range(1 if deployment.database.is_sqlite else 2)]
 
         def kill():
-            for pid in running:
+            for pid in pids:
                 os.kill(pid, signal.SIGKILL)
-            running[:] = [bear() for _ in running]
+            pids[:] = [spawn_bot() for _ in pids]
 
-        site.slack.wait_for_bot()
+        deployment.slack.wait_for_bot()
         yield kill
 
 
-def kill_at_each_step(site, kill, progress, start):
-    """Start a job, kill it whenever it has got further, and then let it finish."""
-    site.slack.wait_for_bot()
+def kill_at_each_step(deployment, kill, progress, start):
+    """Start a job, kill the bots whenever it makes progress, then let it finish."""
+    deployment.slack.wait_for_bot()
     before, kills = progress(), 0
     start()
-    wait_for(lambda: jobs(site) or progress() != before)
-    while kills < MAX_ATTEMPTS - 1 and jobs(site):
-        wait_for(lambda: progress() != before or not jobs(site))  # noqa: B023
-        if jobs(site):
+    wait_for(lambda: jobs(deployment) or progress() != before)
+    while kills < MAX_ATTEMPTS - 1 and jobs(deployment):
+        wait_for(lambda: progress() != before or not jobs(deployment))  # noqa: B023
+        if jobs(deployment):
             kill()
             kills, before = kills + 1, progress()
-    wait_for(lambda: not jobs(site))
+    wait_for(lambda: not jobs(deployment))
     assert kills
     print(f"{kills} kills")  # noqa: T201
 
 
-def jobs(site):
-    return site.ask("SELECT attempts FROM job")
+def jobs(deployment):
+    return deployment.ask("SELECT attempts FROM job")
 
 
 def contents(messages):
-    """Return the texts and file names that everybody in a conversation can see."""
-    seen = [each for each in messages if not each.ephemeral]
-    files = Counter(file.name for each in seen for file in each.files)
-    return [each.text for each in seen], files
+    """Return the texts and file names of the non-ephemeral messages."""
+    public = [message for message in messages if not message.ephemeral]
+    files = Counter(file.name for message in public for file in message.files)
+    return [message.text for message in public], files
 
 
-def test_a_draft_arrives_once(site, bots, chair, rounds):
-    site.slack.faults.latency(0.2)
+def test_draft_is_posted_once(deployment, restart_bots, chair, rounds):
+    deployment.slack.faults.latency(0.2)
 
     def progress():
         return contents(chair.messages(CHANNEL))
@@ -97,20 +97,20 @@ def test_a_draft_arrives_once(site, bots, chair, rounds):
         chair.command("/whitepaper", "draft", channel=CHANNEL)
 
     for done in rounds:
-        kill_at_each_step(site, bots, progress, start)
+        kill_at_each_step(deployment, restart_bots, progress, start)
 
         texts, files = progress()
-        assert sum("*Edition 0.1* of the white" in each for each in texts) == done + 1
-        assert not [each for each in texts if "Creating a draft" in each]
+        assert sum("*Edition 0.1* of the white" in text for text in texts) == done + 1
+        assert not [text for text in texts if "Creating a draft" in text]
         assert {"pdf", "docx", "md"} <= {name.rpartition(".")[2] for name in files}
         assert set(files.values()) == {done + 1}
-    assert len(site.ask("SELECT id FROM edition")) == 1
+    assert len(deployment.ask("SELECT id FROM edition")) == 1
 
 
-def test_an_export_arrives_once(site, bots, chair, rounds):
+def test_export_is_sent_once(deployment, restart_bots, chair, rounds):
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    wait_for(lambda: site.ask("SELECT id FROM edition") and not jobs(site))
-    site.slack.faults.latency(0.2)
+    wait_for(lambda: deployment.ask("SELECT id FROM edition") and not jobs(deployment))
+    deployment.slack.faults.latency(0.2)
 
     def progress():
         return contents(chair.direct_messages())
@@ -119,91 +119,97 @@ def test_an_export_arrives_once(site, bots, chair, rounds):
         chair.command("/whitepaper", "export pdf", channel=CHANNEL)
 
     for done in rounds:
-        kill_at_each_step(site, bots, progress, start)
+        kill_at_each_step(deployment, restart_bots, progress, start)
 
         texts, files = progress()
-        about_it = [each for each in texts if "0.1" in each]
+        export_texts = [text for text in texts if "0.1" in text]
         assert files == {"white-paper-0.1.pdf": done + 1}
-        assert ["as PDF." in each for each in about_it] == [True] * (done + 1)
+        assert ["as PDF." in text for text in export_texts] == [True] * (done + 1)
 
 
-def preview_table(site, chair, name):
+def preview_table(deployment, chair, name):
     """Send a table of practices, and return the message with its Save button."""
     rows = (f"{name} row {number},Finland,A summary." for number in range(ROWS))
     table = "\n".join(["Title,Country,Summary", *rows]).encode()
     chair.upload(
-        site.slack.workspace.direct_channel(chair.id).id, "practices.csv", table
+        deployment.slack.workspace.direct_channel(chair.id).id, "practices.csv", table
     )
 
     def previews():
-        return [e for e in chair.direct_messages() if SAVE in str(e.blocks)]
+        return [
+            message
+            for message in chair.direct_messages()
+            if SAVE in str(message.blocks)
+        ]
 
-    site.slack.wait_until(previews)
+    deployment.slack.wait_until(previews)
     return previews()[-1]
 
 
-def saved_rows(site, name):
-    titles = site.ask("SELECT title FROM practice_revision")
-    return Counter(each for each in titles if each.startswith(f"{name} row"))
+def saved_rows(deployment, name):
+    titles = deployment.ask("SELECT title FROM practice_revision")
+    return Counter(title for title in titles if title.startswith(f"{name} row"))
 
 
-def assert_imported(site, chair, name):
-    assert list(saved_rows(site, name).values()) == [1] * ROWS
+def assert_imported(deployment, chair, name):
+    assert list(saved_rows(deployment, name).values()) == [1] * ROWS
     texts, _ = contents(chair.direct_messages())
     assert f"Saved: {ROWS} rows." in texts[-1]
 
 
-def test_a_table_is_imported_once(site, bots, chair, rounds):
+def test_table_is_imported_once(deployment, restart_bots, chair, rounds):
     for name in (f"Table {number}" for number in rounds):
-        preview = preview_table(site, chair, name)
+        preview = preview_table(deployment, chair, name)
 
         kill_at_each_step(
-            site,
-            bots,
-            progress=lambda name=name: len(saved_rows(site, name)) // 20,
+            deployment,
+            restart_bots,
+            progress=lambda name=name: len(saved_rows(deployment, name)) // 20,
             start=lambda preview=preview: chair.press(preview, SAVE),
         )
 
-        assert_imported(site, chair, name)
+        assert_imported(deployment, chair, name)
 
 
-def test_after_a_clean_stop_the_next_process_goes_on_at_once(site, chair):
-    bot = site.start()
-    site.slack.faults.latency(9, method="files.getUploadURLExternal")
+def test_job_resumes_immediately_after_clean_shutdown(deployment, chair):
+    bot = deployment.start()
+    deployment.slack.faults.latency(9, method="files.getUploadURLExternal")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    wait_for(lambda: site.ask("SELECT key FROM job WHERE is_uploading"))
+    wait_for(lambda: deployment.ask("SELECT key FROM job WHERE is_uploading"))
 
     bot.terminate()
 
     assert bot.wait() == 0
-    assert site.ask("SELECT claimed_by FROM job") == [None]
-    site.slack.faults.clear()
-    site.start()
-    wait_for(lambda: not jobs(site))
+    assert deployment.ask("SELECT claimed_by FROM job") == [None]
+    deployment.slack.faults.clear()
+    deployment.start()
+    wait_for(lambda: not jobs(deployment))
     texts, files = contents(chair.messages(CHANNEL))
     assert set(files.values()) == {1}
-    assert sum("*Edition 0.1* of the white" in each for each in texts) == 1
+    assert sum("*Edition 0.1* of the white" in text for text in texts) == 1
 
 
-def test_a_killed_backup_leaves_nothing_and_is_made_again(site, rounds):
-    migrate.upgrade(site.url)
-    with site.database.begin() as session:
+def test_killed_backup_leaves_no_files_and_is_retried(deployment, rounds):
+    migrate.upgrade(deployment.url)
+    with deployment.database.begin() as session:
         now = system_clock()
-        rows = [{"key": f"row:{each}", "received_at": now} for each in range(50_000)]
+        rows = [
+            {"key": f"row:{number}", "received_at": now} for number in range(50_000)
+        ]
         insert_all_new(session, InboundRow, rows)
-    folder, seen = site.folder / "backups", set()
-    environment = environment_of(site.slack, site.url, channel=CHANNEL)
-    with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
+    folder, seen = deployment.folder / "backups", set()
+    environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
+    with nursery(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
         for _ in [*rounds, *rounds]:
-            pid = bear()
+            pid = spawn_bot()
             wait_for(lambda: {*folder.glob(".*")} - seen)  # noqa: B023
             os.kill(pid, signal.SIGKILL)
             seen |= {*folder.glob(".*")}
             assert not [*folder.glob("*.zip")]
 
-        bear()
+        spawn_bot()
         wait_for(lambda: [*folder.glob("*.zip")])
 
     (backup,) = folder.iterdir()
-    archives.load(f"sqlite:///{site.folder}/restored.db", backup)
+    archives.load(f"sqlite:///{deployment.folder}/restored.db", backup)
     assert archives.read_manifest(backup).rows["inbound"] >= len(rows)

@@ -1,4 +1,4 @@
-"""Two bots, killed again and again: no reminder is posted twice, none is lost."""
+"""Each meeting reminder is posted exactly once while two bots are killed repeatedly."""
 
 import os
 import random
@@ -28,7 +28,7 @@ from support.groups import TEAM
 from support.processes import environment_of, nursery, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]
-LEASE_SECONDS = 5  # of which a post may take a third, on a busy machine
+LEASE_SECONDS = 5  # a post may take a third of this on a busy machine
 REMINDERS_PER_KILL = 10
 BEFORE = timedelta(minutes=15)
 
@@ -44,41 +44,43 @@ def slack():
         yield playground
 
 
-@pytest.mark.timeout(1800)  # fifty kills take their time on a busy machine
-def test_every_reminder_arrives_once(slack, database, database_url, tmp_path, kills):
+@pytest.mark.timeout(1800)  # fifty kills are slow on a busy machine
+def test_each_reminder_is_posted_once_despite_kills(
+    slack, database, database_url, tmp_path, kills
+):
     total = REMINDERS_PER_KILL * kills
     expected = plan(database, total, seconds=kills * 0.2)
     environment = environment_of(slack, database_url)
-    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as bear:
-        kill_at_random(slack, bear, kills)
-        between = sum(posts(slack).values())
+    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+        kill_at_random(slack, spawn_bot, kills)
+        posted_during_kills = sum(posts(slack).values())
         slack.wait_until(lambda: set(posts(slack)) >= expected)
         wait_for(lambda: is_settled(database))
-        time.sleep(LEASE_SECONDS)  # whatever is under way arrives by then
+        time.sleep(LEASE_SECONDS)  # let in-flight messages arrive
 
-    found = posts(slack)
-    print(f"{total} due, {between} posted between {kills} kills")  # noqa: T201
-    assert {key: times for key, times in found.items() if times > 1} == {}
-    assert set(found) == expected
+    counts = posts(slack)
+    print(f"{total} due, {posted_during_kills} posted between {kills} kills")  # noqa: T201
+    assert {key: times for key, times in counts.items() if times > 1} == {}
+    assert set(counts) == expected
     assert sorted(titles(slack)) == sorted(f"Meeting {n} of all" for n in range(total))
-    assert between >= 2 * kills
+    assert posted_during_kills >= 2 * kills
 
 
 def plan(database, total, *, seconds):
-    """Let reminders come due one after another; return their keys.
+    """Schedule reminders that fall due in quick succession, and return their keys.
 
-    They are planned the usual way: a quarter of an hour before meetings of as many
-    groups as there are channels.
+    They are planned in the usual way, 15 minutes before the meetings of one group per
+    channel.
     """
     now = system_clock().replace(microsecond=0)
-    began = now + timedelta(seconds=3)
+    start = now + timedelta(seconds=3)
     for number, channel in enumerate(CHANNELS):
         with database.begin() as session:
             sig = sigs.add(session, Sig(name=f"Group {number}"))
             sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
-            for each in range(number, total, len(CHANNELS)):
-                due = began + timedelta(seconds=each / total * seconds)
-                meetings.add(session, sig.id, meeting(due + BEFORE, each))
+            for index in range(number, total, len(CHANNELS)):
+                due = start + timedelta(seconds=index / total * seconds)
+                meetings.add(session, sig.id, meeting(due + BEFORE, index))
             meeting_reminders.replan(UnitOfWork(session=session, sig=sig, now=now))
     with database.read() as session:
         keys = {
@@ -95,24 +97,24 @@ def meeting(starts_at, number):
     return a_meeting(wall, zone="UTC", title=f"Meeting {number} of all")
 
 
-def kill_at_random(slack, bear, kills):
-    """Kill one of two bots as soon as a few more messages arrived.
+def kill_at_random(slack, spawn_bot, kills):
+    """Kill one of two bots whenever a few more messages have arrived.
 
-    Waiting for messages and not for a time: however slow the machine is, the bots are
-    killed in the middle of their work and not while they start. Two live at the end.
+    Waiting for messages rather than for a fixed time ensures that bots die mid-work,
+    not during startup, however slow the machine is. Two bots are left running.
     """
-    chance = random.Random(7)  # noqa: S311 - repeatable, not secret
-    bots = [bear(), bear()]
+    rng = random.Random(7)  # noqa: S311 - repeatable, not secret
+    bots = [spawn_bot(), spawn_bot()]
     for _ in range(kills):
-        enough = sum(posts(slack).values()) + chance.randint(2, 5)
-        wait_for(lambda: sum(posts(slack).values()) >= enough)  # noqa: B023 - used at once
-        time.sleep(chance.uniform(0, 0.05))
-        os.kill(bots.pop(chance.randrange(2)), signal.SIGKILL)
-        bots.append(bear())
+        target = sum(posts(slack).values()) + rng.randint(2, 5)
+        wait_for(lambda: sum(posts(slack).values()) >= target)  # noqa: B023 - used at once
+        time.sleep(rng.uniform(0, 0.05))
+        os.kill(bots.pop(rng.randrange(2)), signal.SIGKILL)
+        bots.append(spawn_bot())
 
 
 def is_settled(database):
-    """Whether there is nothing left that a bot could take."""
+    """Return whether the outbox has nothing left to send."""
     with database.read() as session:
         states = session.exec(select(OutboxRow.state)).all()
     return set(states) == {MessageState.SENT}
@@ -128,15 +130,16 @@ def messages(slack):
 
 
 def posts(slack):
-    """Count the messages of each key that Slack holds."""
+    """Count the posted messages by outbox key."""
     payloads = [
-        (each.metadata or {}).get("event_payload") or {} for each in messages(slack)
+        (message.metadata or {}).get("event_payload") or {}
+        for message in messages(slack)
     ]
     return Counter(payload.get("key") for payload in payloads)
 
 
 def titles(slack):
-    """Return which meetings the messages speak of."""
+    """Return the meeting title in each message."""
     return [
         re.search(r"Meeting \d+ of all", message.text)[0] for message in messages(slack)
     ]

@@ -3,7 +3,7 @@
 from tools.simulation import simulate
 
 
-def test_two_groups_hear_everything_once_for_five_weeks(postgresql_url):
+def test_five_week_simulation_loses_and_duplicates_nothing(postgresql_url):
     outcome = simulate(postgresql_url, groups=2, weeks=5)
 
     assert (outcome["lost"], outcome["doubled"]) == (0, 0)

@@ -16,72 +16,89 @@ from who_may.scene import Scene
 from who_may.series_doings import typed
 
 
-def test_a_rolling_update(site, request):
-    old = [site.start(request.config.getoption("--before") or ROOT) for _ in range(2)]
-    with site.people_write():
+def test_rolling_update(deployment, request):
+    old = [
+        deployment.start(request.config.getoption("--before") or ROOT) for _ in range(2)
+    ]
+    with deployment.people_write():
         for bot in old:
-            site.start()
-            site.wait_for_more()
+            deployment.start()
+            deployment.wait_for_more()
             bot.terminate()
             assert bot.wait() == 0
-        site.wait_for_more()
+        deployment.wait_for_more()
 
-    assert site.outcome() == (0, 0)
+    assert deployment.outcome() == (0, 0)
 
 
-def test_a_database_that_goes_away_and_comes_back(site):
-    bots = site.start(), site.start()
-    with site.people_write():
-        site.wait_for_more()
-        with site.database_away():
+def test_database_outage(deployment):
+    bots = deployment.start(), deployment.start()
+    with deployment.people_write():
+        deployment.wait_for_more()
+        with deployment.database_away():
             wait_for(lambda: not any(map(is_ready, bots)))
-            site.slack.wait_until(lambda: site.refusals or site.slack.said("database"))
+            deployment.slack.wait_until(
+                lambda: deployment.refusals or deployment.slack.said("database")
+            )
         wait_for(lambda: all(map(is_ready, bots)))
-        site.wait_for_more()
+        deployment.wait_for_more()
 
-    assert site.outcome() == (0, 0)
+    assert deployment.outcome() == (0, 0)
 
 
 @pytest.mark.parametrize(
-    "site", ["postgresql", *["sqlite"] * (sys.platform == "linux")], indirect=True
+    "deployment", ["postgresql", *["sqlite"] * (sys.platform == "linux")], indirect=True
 )
-def test_a_full_disk(site):
-    bot = site.start()
-    with site.people_write():
-        site.wait_for_more()
-        with site.disk_full(bot):
-            wait_for(lambda: "disk is full" in str(site.refusals) and not is_ready(bot))
+def test_full_disk(deployment):
+    bot = deployment.start()
+    with deployment.people_write():
+        deployment.wait_for_more()
+        with deployment.disk_full(bot):
+            wait_for(
+                lambda: "disk is full" in str(deployment.refusals) and not is_ready(bot)
+            )
         wait_for(lambda: is_ready(bot))
-        site.wait_for_more()
+        deployment.wait_for_more()
 
-    assert site.outcome() == (0, 0)
+    assert deployment.outcome() == (0, 0)
 
 
-def test_kills_while_slack_is_slow_and_refuses(site, kills):
-    bots = [site.start(), site.start()]
-    site.slack_misbehaves(0.05)
-    with site.people_write(pause=0):
+def test_kills_while_slack_is_slow_and_failing(deployment, kills):
+    bots = [deployment.start(), deployment.start()]
+    deployment.slack_misbehaves(0.05)
+    with deployment.people_write(pause=0):
         for _ in range(kills // 5):
-            site.wait_for_more()
+            deployment.wait_for_more()
             bots.pop(0).kill()
-            bots.append(site.start())
-    site.slack.faults.clear()
+            bots.append(deployment.start())
+    deployment.slack.faults.clear()
 
-    assert site.outcome() == (0, 0)
+    assert deployment.outcome() == (0, 0)
 
 
-def test_stopped_during_an_upload_the_file_comes_once(site):
-    bot, slack = site.start(), site.slack
+def test_shutdown_during_upload_posts_file_once(deployment):
+    bot, slack = deployment.start(), deployment.slack
     slack.faults.latency(4, method="files.completeUploadExternal")
-    chair = members.find(site.database, members.Origin(team_id=TEAM, user_id="UCHAIR"))
+    chair = members.find(
+        deployment.database, members.Origin(team_id=TEAM, user_id="UCHAIR")
+    )
     day = f"{system_clock().date() + timedelta(days=30)}"
     meeting = typed(Scene(None), "", days=0, day=day)
-    creation.schedule(site.database, system_clock, chair, nonce="a", typed=meeting)
-    slack.wait_until(lambda: [e for e in [*slack.site.uploads.values()] if e.received])
+    creation.schedule(
+        deployment.database, system_clock, chair, nonce="a", typed=meeting
+    )
+    slack.wait_until(
+        lambda: [upload for upload in [*slack.site.uploads.values()] if upload.received]
+    )
 
     bot.terminate()
     assert bot.wait() == 0
-    site.start()
+    deployment.start()
 
-    wait_for(lambda: site.ask("SELECT ts FROM outbox WHERE kind = 'meeting_file'")[0])
-    assert sum(len(e.files) for e in slack.person("UCHAIR").messages(CHANNEL)) == 1
+    wait_for(
+        lambda: deployment.ask("SELECT ts FROM outbox WHERE kind = 'meeting_file'")[0]
+    )
+    assert (
+        sum(len(message.files) for message in slack.person("UCHAIR").messages(CHANNEL))
+        == 1
+    )

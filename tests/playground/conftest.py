@@ -1,9 +1,11 @@
 """Fixtures: a running Playground with a few users, and bots connected to it."""
 
 import http.server
+import logging
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from functools import partial
 
 import pytest
 from slack_bolt import App, BoltRequest
@@ -13,15 +15,15 @@ from bot.playground import page
 from bot.playground.server import Playground
 
 from playground.bots import connected
-from playground.kit import MORE_SCOPES, bolt_app, client_of, settle
+from playground.kit import MORE_SCOPES, bolt_app, client_of, open_modal, settle
 from playground.paging import MANIFEST
 
 
 @pytest.fixture
 def slack() -> Iterator[Playground]:
-    with Playground() as running:
-        running.installation.scopes |= MORE_SCOPES
-        yield settle(running)
+    with Playground() as playground:
+        playground.installation.scopes |= MORE_SCOPES
+        yield settle(playground)
 
 
 @pytest.fixture
@@ -47,7 +49,7 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
     """Connect the app over Socket Mode; can be called repeatedly."""
     handlers = []
 
-    def connecting(*, ping_interval: float = 0.1) -> SocketModeHandler:
+    def connect_app(*, ping_interval: float = 0.1) -> SocketModeHandler:
         before = len(slack.sockets.lines)
         handler = SocketModeHandler(app, slack.app_token, ping_interval=ping_interval)
         handler.connect()
@@ -55,7 +57,7 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
         slack.wait_until(lambda: len(slack.sockets.lines) > before)
         return handler
 
-    yield connecting
+    yield connect_app
     for handler in handlers:
         handler.client.auto_reconnect_enabled = False
     slack.sockets.drop()
@@ -65,25 +67,25 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
 
 
 @pytest.fixture
-def paged() -> Iterator[Playground]:
+def web_slack() -> Iterator[Playground]:
     """A local Slack that serves its web UI."""
-    running = Playground()
-    running.extra_routes += page.routes(running, manifest=MANIFEST)
-    with running:
-        yield settle(running)
+    playground = Playground()
+    playground.extra_routes += page.routes(playground, manifest=MANIFEST)
+    with playground:
+        yield settle(playground)
 
 
 @pytest.fixture
-def connect_paged(paged) -> Iterator[Callable]:
+def connect_web_bot(web_slack) -> Iterator[Callable]:
     """Connect a bot whose listeners are set up by `register`."""
-    with ExitStack() as bots:
+    with ExitStack() as stack:
 
-        def connecting(register: Callable) -> None:
-            app = bolt_app(client_of(paged))
+        def connect_app(register: Callable) -> None:
+            app = bolt_app(client_of(web_slack))
             register(app)
-            bots.enter_context(connected(paged, app))
+            stack.enter_context(connected(web_slack, app))
 
-        yield connecting
+        yield connect_app
 
 
 @pytest.fixture
@@ -91,12 +93,12 @@ def serve() -> Iterator[Callable[[App, int], None]]:
     """Serve an app over HTTP on a port, the way any web framework would."""
     servers = []
 
-    def serving(app: App, port: int) -> None:
+    def start_server(app: App, port: int) -> None:
         server = http.server.ThreadingHTTPServer(("127.0.0.1", port), _handler(app))
         threading.Thread(target=server.serve_forever, args=(0.01,)).start()
         servers.append(server)
 
-    yield serving
+    yield start_server
     for server in servers:
         server.shutdown()
         server.server_close()
@@ -118,3 +120,33 @@ def _handler(app: App) -> type[http.server.BaseHTTPRequestHandler]:
             pass
 
     return Handler
+
+
+@pytest.fixture
+def chair(slack):
+    return slack.person("UCHAIR")
+
+
+@pytest.fixture
+def payloads(app):
+    """The body of every request that the app has received."""
+    bodies = []
+
+    @app.use
+    def record(body, next):  # noqa: A002 - Bolt's name
+        bodies.append(body)
+        next()
+
+    return bodies
+
+
+@pytest.fixture
+def show_modal(slack):
+    """Open a modal with the given blocks for the chair."""
+    return partial(open_modal, slack)
+
+
+@pytest.fixture
+def quiet_bolt(caplog):
+    """Silence the errors that the SDK logs for deliberately broken connections."""
+    caplog.set_level(logging.CRITICAL, logger="slack_bolt")

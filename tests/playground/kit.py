@@ -1,4 +1,4 @@
-"""Sample users, and shorthands for clients and Block Kit."""
+"""Sample users, and helpers for clients, Bolt apps and Block Kit."""
 
 import http.client
 from collections.abc import Callable
@@ -22,25 +22,27 @@ MORE_SCOPES = {
 
 def settle(slack: Playground) -> Playground:
     """Add a chair, a member, two guests, an outside user and channels."""
-    space = slack.workspace
-    space.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
-    space.add_user(id="UMEMBER", name="member", tz="Europe/Lisbon")
-    space.add_user(id="UGUEST", name="guest", is_restricted=True)
-    space.add_user(id="UONE", name="one", is_ultra_restricted=True)
-    space.add_user(id="UVISITOR", name="visitor", team_id=OTHER_TEAM)
-    space.add_user(id="UGONE", name="gone", deleted=True)
-    everybody = ["UCHAIR", "UMEMBER", "UGUEST", "UONE", "UVISITOR"]
-    space.add_channel(id="CSIG", name="sig", members=everybody, is_ext_shared=True)
-    space.add_channel(id="COPEN", name="open", members=["UCHAIR"], bot_is_member=False)
-    space.add_channel(id="CBOARD", name="board", members=["UCHAIR"], private=True)
-    space.add_channel(
+    workspace = slack.workspace
+    workspace.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
+    workspace.add_user(id="UMEMBER", name="member", tz="Europe/Lisbon")
+    workspace.add_user(id="UGUEST", name="guest", is_restricted=True)
+    workspace.add_user(id="UONE", name="one", is_ultra_restricted=True)
+    workspace.add_user(id="UVISITOR", name="visitor", team_id=OTHER_TEAM)
+    workspace.add_user(id="UGONE", name="gone", deleted=True)
+    members = ["UCHAIR", "UMEMBER", "UGUEST", "UONE", "UVISITOR"]
+    workspace.add_channel(id="CSIG", name="sig", members=members, is_ext_shared=True)
+    workspace.add_channel(
+        id="COPEN", name="open", members=["UCHAIR"], bot_is_member=False
+    )
+    workspace.add_channel(id="CBOARD", name="board", members=["UCHAIR"], private=True)
+    workspace.add_channel(
         id="CSECRET",
         name="secret",
         members=["UCHAIR"],
         private=True,
         bot_is_member=False,
     )
-    space.add_channel(id="COLD", name="old", members=["UCHAIR"], archived=True)
+    workspace.add_channel(id="COLD", name="old", members=["UCHAIR"], archived=True)
     return slack
 
 
@@ -79,44 +81,57 @@ def fetch(
     connection.request(method, parts.path, body, headers or {})
     with connection.getresponse() as response:
         kind = response.headers.get("content-type", "")
-        found = response.status, kind, response.read()
+        result = response.status, kind, response.read()
     connection.close()
-    return found
+    return result
 
 
 def plain(text: str) -> dict:
     return {"type": "plain_text", "text": text}
 
 
-def section(text: str, **more) -> dict:
-    return {"type": "section", "text": {"type": "mrkdwn", "text": text}, **more}
+def section(text: str, **extra) -> dict:
+    return {"type": "section", "text": {"type": "mrkdwn", "text": text}, **extra}
 
 
-def button(text: str, action_id: str, **more) -> dict:
-    return {"type": "button", "text": plain(text), "action_id": action_id, **more}
+def button(text: str, action_id: str, **extra) -> dict:
+    return {"type": "button", "text": plain(text), "action_id": action_id, **extra}
 
 
-def actions(*elements: dict, **more) -> dict:
-    return {"type": "actions", "elements": list(elements), **more}
+def actions(*elements: dict, **extra) -> dict:
+    return {"type": "actions", "elements": list(elements), **extra}
 
 
 def option(text: str, value: str | None = None) -> dict:
     return {"text": plain(text), "value": value or text.lower()}
 
 
-def text_input(action_id: str = "text", **more) -> dict:
-    return {"type": "plain_text_input", "action_id": action_id, **more}
+def text_input(action_id: str = "text", **extra) -> dict:
+    return {"type": "plain_text_input", "action_id": action_id, **extra}
 
 
-def field(label: str, element: dict, **more) -> dict:
-    return {"type": "input", "label": plain(label), "element": element, **more}
+def field(label: str, element: dict, **extra) -> dict:
+    return {"type": "input", "label": plain(label), "element": element, **extra}
 
 
-def modal(*blocks: dict, **more) -> dict:
+def modal(*blocks: dict, **extra) -> dict:
     default = [section("Nothing to fill in.")]
     view = {"type": "modal", "title": plain("Form"), "submit": plain("Send")}
-    return view | {"callback_id": "form", "blocks": list(blocks) or default} | more
+    return view | {"callback_id": "form", "blocks": list(blocks) or default} | extra
 
 
-def home(*blocks: dict, **more) -> dict:
-    return {"type": "home", "blocks": list(blocks) or [section("Home")]} | more
+def home(*blocks: dict, **extra) -> dict:
+    return {"type": "home", "blocks": list(blocks) or [section("Home")]} | extra
+
+
+def element(kind: str, **extra) -> dict:
+    return {"type": kind, "action_id": "e", **extra}
+
+
+TOOLS = {"options": [option("Tool"), option("Training", "t-2")]}
+
+
+def open_modal(slack, *blocks, **extra) -> None:
+    """Open a modal with these blocks for the chair."""
+    trigger_id = slack.site.triggers.issue("UCHAIR")
+    client_of(slack).views_open(trigger_id=trigger_id, view=modal(*blocks, **extra))

@@ -43,31 +43,34 @@ def ask(
 ) -> Answer:
     """Send a request as the page would, omitting headers that are None."""
     parts = urlsplit(slack.url)
-    sent = {"Sec-Fetch-Site": "same-origin"} | (headers or {})
+    all_headers = {"Sec-Fetch-Site": "same-origin"} | (headers or {})
     data = None
     if body is not None:
         data = body if isinstance(body, bytes) else json.dumps(body).encode()
-        sent = {"Origin": slack.url, "Content-Type": "application/json"} | sent
+        all_headers = {
+            "Origin": slack.url,
+            "Content-Type": "application/json",
+        } | all_headers
     connection = http.client.HTTPConnection(parts.netloc, timeout=Playground.patience)
     target = f"{path}?{urlencode(query)}" if query else path
-    given = {name: value for name, value in sent.items() if value is not None}
-    connection.request("GET" if data is None else "POST", target, data, given)
-    with connection.getresponse() as response:
-        answer = Answer(response)
+    present = {name: value for name, value in all_headers.items() if value is not None}
+    connection.request("GET" if data is None else "POST", target, data, present)
+    with connection.getresponse() as raw:
+        response = Answer(raw)
     connection.close()
-    return answer
+    return response
 
 
-def state(slack: Playground, me: str = "", place: str = "", **more: str | int) -> Any:
-    answer = ask(slack, "/play/state", me=me, place=place, **more)
-    assert answer.status == 200, answer.body
-    return answer.json
+def state(slack: Playground, me: str = "", place: str = "", **query: str | int) -> Any:
+    response = ask(slack, "/play/state", me=me, place=place, **query)
+    assert response.status == 200, response.body
+    return response.json
 
 
 def act(slack: Playground, me: str, place: str, verb: str, **body: Any) -> Any:
-    answer = ask(slack, f"/play/act/{verb}", body, me=me, place=place)
-    assert answer.status == 200, answer.body
-    return answer.json["outcome"]
+    response = ask(slack, f"/play/act/{verb}", body, me=me, place=place)
+    assert response.status == 200, response.body
+    return response.json["outcome"]
 
 
 def shown(trees: list) -> str:

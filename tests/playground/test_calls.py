@@ -23,11 +23,11 @@ from playground.kit import (
         pytest.param("xapp-playground-app", "not_allowed_token_type", id="app-level"),
     ],
 )
-def test_a_bad_token_is_refused(slack, token, error):
+def test_invalid_token_is_rejected(slack, token, error):
     assert refused(client_of(slack, token).auth_test) == error
 
 
-def test_sockets_need_the_app_level_token(slack, client):
+def test_connections_open_requires_app_token(slack, client):
     response = client.apps_connections_open(app_token=slack.app_token)
 
     assert response["url"].startswith("ws://127.0.0.1:")
@@ -36,33 +36,33 @@ def test_sockets_need_the_app_level_token(slack, client):
     )
 
 
-def test_the_token_may_come_in_the_form(slack):
+def test_token_is_accepted_in_form_body(slack):
     form = f"token={slack.bot_token}".encode()
-    answer = json.loads(fetch(f"{slack.api_url}auth.test", form)[2])
+    response = json.loads(fetch(f"{slack.api_url}auth.test", form)[2])
 
-    assert answer["ok"]
-    assert answer["user_id"] == slack.bot_user_id
+    assert response["ok"]
+    assert response["user_id"] == slack.bot_user_id
 
 
-def test_an_uninstalled_app_has_a_dead_token(slack, client):
+def test_uninstall_revokes_token(slack, client):
     slack.admin.uninstall()
 
     assert refused(client.auth_test) == "account_inactive"
 
 
-def test_a_missing_scope_is_named():
+def test_missing_scope_error_names_scopes():
     with Playground(scopes=["commands", "chat:write"]) as slack:
         client = client_of(settle(slack))
         with pytest.raises(SlackApiError) as caught:
             client.users_info(user="UCHAIR")
 
-    answer = caught.value.response
-    assert answer["error"] == "missing_scope"
-    assert answer["needed"] == "users:read"
-    assert answer["provided"] == "chat:write,commands"
+    response = caught.value.response
+    assert response["error"] == "missing_scope"
+    assert response["needed"] == "users:read"
+    assert response["provided"] == "chat:write,commands"
 
 
-def test_successful_answers_tell_the_granted_scopes(client):
+def test_response_header_lists_granted_scopes(client):
     scopes = client.auth_test().headers["x-oauth-scopes"].split(",")
 
     assert "chat:write" in scopes
@@ -90,7 +90,7 @@ def test_successful_answers_tell_the_granted_scopes(client):
         ("conversations.canvases.create", {}, "canvases:write"),
     ],
 )
-def test_each_method_needs_its_scope(method, args, needed):
+def test_each_method_requires_its_scope(method, args, needed):
     with Playground(scopes=["commands"]) as slack:
         client = client_of(settle(slack))
         with pytest.raises(SlackApiError) as caught:
@@ -101,11 +101,11 @@ def test_each_method_needs_its_scope(method, args, needed):
 
 
 @pytest.mark.parametrize("method", ["chat.scheduleMessage", "no.such", "pins.add"])
-def test_methods_it_does_not_know_are_unknown(client, method):
+def test_unsupported_method_is_unknown(client, method):
     assert refused(client.api_call, api_method=method) == "unknown_method"
 
 
-def test_what_a_method_needs_is_named(client):
+def test_missing_argument_is_named(client):
     with pytest.raises(SlackApiError) as caught:
         client.api_call("chat.getPermalink", params={"channel": "CSIG"})
 
@@ -113,7 +113,7 @@ def test_what_a_method_needs_is_named(client):
     assert caught.value.response["errors"] == ["missing required field: message_ts"]
 
 
-def test_any_method_can_be_switched_off(slack, client):
+def test_method_can_be_disabled(slack, client):
     slack.installation.methods_off.add("conversations.history")
 
     assert refused(client.conversations_history, channel="CSIG") == "unknown_method"
@@ -123,8 +123,8 @@ def test_any_method_can_be_switched_off(slack, client):
     ("body", "error"),
     [(b"{", "invalid_json"), (b"[]", "json_not_object")],
 )
-def test_a_body_that_is_no_json_object_is_refused(slack, body, error):
+def test_non_object_json_body_is_rejected(slack, body, error):
     headers = {"Content-Type": "application/json; charset=utf-8"}
-    answer = json.loads(fetch(f"{slack.api_url}auth.test", body, headers)[2])
+    response = json.loads(fetch(f"{slack.api_url}auth.test", body, headers)[2])
 
-    assert answer == {"ok": False, "error": error}
+    assert response == {"ok": False, "error": error}

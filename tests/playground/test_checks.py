@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.playground import validation as playground_validation
+from bot.playground import validation
 from bot.playground.methods import SlackError
 
 from playground.kit import (
@@ -176,23 +176,23 @@ def refusal(check, *args, **kwargs) -> SlackError:
         ),
     ],
 )
-def test_blocks_that_slack_refuses_are_refused_in_its_words(blocks, message):
-    error = refusal(playground_validation.check_blocks, blocks)
+def test_invalid_blocks_give_slack_error_message(blocks, message):
+    error = refusal(validation.check_blocks, blocks)
 
     assert error.error == "invalid_blocks"
     assert error.messages == (message,)
 
 
-def test_many_legal_blocks_can_be_too_long_together():
+def test_total_block_length_is_limited():
     blocks = [section("x" * 2700)] * 5
 
-    error = refusal(playground_validation.check_blocks, blocks)
+    error = refusal(validation.check_blocks, blocks)
 
     assert error.error == "msg_blocks_too_long"
 
 
-def test_the_same_action_id_in_different_blocks_is_allowed():
-    playground_validation.check_blocks(
+def test_action_id_may_repeat_across_blocks():
+    validation.check_blocks(
         [actions(button("Done", "done", value=str(n))) for n in "12"]
     )
 
@@ -245,8 +245,8 @@ def test_the_same_action_id_in_different_blocks_is_allowed():
         ),
     ],
 )
-def test_messages_that_slack_refuses_are_refused_by_name(content, error):
-    assert refusal(playground_validation.check_message, content).error == error
+def test_invalid_message_gives_slack_error_code(content, error):
+    assert refusal(validation.check_message, content).error == error
 
 
 @pytest.mark.parametrize(
@@ -302,20 +302,17 @@ def test_messages_that_slack_refuses_are_refused_by_name(content, error):
         ),
     ],
 )
-def test_modals_that_slack_refuses_are_refused_in_its_words(view, message):
-    error = refusal(playground_validation.check_view, view, kind="modal")
+def test_invalid_modal_gives_slack_error_message(view, message):
+    error = refusal(validation.check_view, view, kind="modal")
 
     assert error.error == "invalid_arguments"
     assert message in error.messages
 
 
-def test_a_view_above_250_kb_is_too_large():
+def test_view_over_250_kb_is_too_large():
     view = modal(*[section("ü" * 1000)] * 50)
 
-    assert (
-        refusal(playground_validation.check_view, view, kind="modal").error
-        == "view_too_large"
-    )
+    assert refusal(validation.check_view, view, kind="modal").error == "view_too_large"
 
 
 @pytest.mark.parametrize(
@@ -328,12 +325,9 @@ def test_a_view_above_250_kb_is_too_large():
         pytest.param({"options": [{"text": "A"}]}, id="no text object"),
     ],
 )
-def test_options_that_slack_would_not_show_are_refused(answer):
-    assert (
-        refusal(playground_validation.check_options, answer).error
-        == "invalid_arguments"
-    )
+def test_invalid_options_response_is_rejected(answer):
+    assert refusal(validation.check_options, answer).error == "invalid_arguments"
 
 
-def test_no_result_is_a_proper_answer_for_options():
-    assert playground_validation.check_options({"options": []}) == []
+def test_empty_options_response_is_valid():
+    assert validation.check_options({"options": []}) == []

@@ -1,40 +1,29 @@
 """WebSocket connections: tickets, refreshes, drops and unresponsive peers."""
 
-import logging
-
 import pytest
+
+pytestmark = pytest.mark.usefixtures("quiet_bolt")
 
 # slack_sdk leaves the socket of a refused handshake to the garbage collector.
 LEAK = "ignore:unclosed <socket:ResourceWarning"
 
 
-@pytest.fixture(autouse=True)
-def _quiet(caplog):
-    # The SDK logs every break of a connection as an error; here they are wanted.
-    caplog.set_level(logging.CRITICAL, logger="slack_bolt")
-
-
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
 @pytest.mark.filterwarnings(LEAK)
-def test_a_ticket_works_once(slack, connect):
+def test_ticket_is_single_use(slack, connect):
     handler = connect()
-    used = handler.client.wss_uri
+    used_url = handler.client.wss_uri
     handler.client.auto_reconnect_enabled = False
     slack.sockets.drop()
     slack.wait_until(lambda: not slack.sockets.lines)
     slack.wait_until(lambda: not handler.client.is_connected())
-    handler.client.wss_uri = used
+    handler.client.wss_uri = used_url
     handler.client.connect()
 
     assert not handler.client.is_connected()
 
 
 @pytest.mark.filterwarnings(LEAK)
-def test_a_refused_ticket_is_followed_by_a_new_one(slack, app, connect, chair):
+def test_bot_requests_new_ticket_after_rejection(slack, app, connect, chair):
     app.command("/practice")(lambda ack: ack())
     connect(ping_interval=0.05)
     slack.faults.refuse_tickets(2)
@@ -46,9 +35,7 @@ def test_a_refused_ticket_is_followed_by_a_new_one(slack, app, connect, chair):
 
 
 @pytest.mark.parametrize("reset", [False, True])
-def test_the_bot_comes_back_after_a_broken_connection(
-    slack, app, connect, chair, reset
-):
+def test_bot_reconnects_after_dropped_connection(slack, app, connect, chair, reset):
     app.command("/practice")(lambda ack: ack())
     connect(ping_interval=0.05)
     slack.sockets.drop(reset=reset)
@@ -57,7 +44,7 @@ def test_the_bot_comes_back_after_a_broken_connection(
     assert chair.command("/practice").ok
 
 
-def test_the_bot_comes_back_when_slack_asks_it_to(slack, app, connect, chair):
+def test_bot_reconnects_after_refresh_request(slack, app, connect, chair):
     app.command("/practice")(lambda ack: ack())
     connect()
     slack.sockets.refresh()
@@ -66,15 +53,13 @@ def test_the_bot_comes_back_when_slack_asks_it_to(slack, app, connect, chair):
     assert chair.command("/practice").ok
 
 
-def test_a_deaf_connection_stays_open_but_nothing_comes_through(
-    slack, app, connect, chair
-):
+def test_unresponsive_connection_stays_open_but_times_out(slack, app, connect, chair):
     slack.courier.timeout = 0.05
     app.command("/practice")(lambda ack: ack())
     handler = connect(ping_interval=0.05)
     session = handler.client.current_session
     slack.wait_until(lambda: session.last_ping_pong_time)
-    session.ping_interval = 3600  # or it is given up after a second of silence
+    session.ping_interval = 3600  # otherwise the SDK drops the silent connection
     slack.sockets.deafen()
     now = slack.workspace.now
     slack.wait_until(lambda: now() - session.last_ping_pong_time > 0.5)
@@ -88,7 +73,7 @@ def test_a_deaf_connection_stays_open_but_nothing_comes_through(
     assert chair.command("/practice").ok
 
 
-def test_several_connections_share_the_payloads(slack, app, connect, chair):
+def test_commands_work_with_several_connections(slack, app, connect, chair):
     app.command("/practice")(lambda ack: ack())
     connect()
     connect()

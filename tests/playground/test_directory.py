@@ -1,9 +1,9 @@
-"""People, channels and the workspace itself through the Web API."""
+"""Users, channels and group direct messages through the Web API."""
 
 from playground.kit import OTHER_TEAM, refused
 
 
-def test_guests_and_strangers_are_flagged(slack, client):
+def test_users_info_flags_guests_and_strangers(slack, client):
     slack.workspace.users["UVISITOR"].is_stranger = True
 
     guest = client.users_info(user="UGUEST")["user"]
@@ -16,7 +16,7 @@ def test_guests_and_strangers_are_flagged(slack, client):
     assert refused(client.users_info, user="UNOBODY") == "user_not_found"
 
 
-def test_addresses_need_their_own_scope(slack, client):
+def test_email_requires_its_scope(slack, client):
     assert "email" not in client.users_info(user="UCHAIR")["user"]["profile"]
     slack.installation.scopes.add("users:read.email")
 
@@ -24,14 +24,14 @@ def test_addresses_need_their_own_scope(slack, client):
     assert "email" not in client.users_info(user="UVISITOR")["user"]["profile"]
 
 
-def test_a_channel_tells_whether_it_is_shared_and_who_is_in_it(client):
+def test_channel_info_reports_sharing_and_membership(client):
     channel = client.conversations_info(channel="CSIG")["channel"]
 
     assert channel["is_ext_shared"]
     assert channel["is_member"]
 
 
-def test_opening_a_direct_message_gives_its_channel(slack, client):
+def test_conversations_open_returns_direct_channel(slack, client):
     channel = client.conversations_open(users="UCHAIR")["channel"]["id"]
 
     assert channel == slack.workspace.direct_channel("UCHAIR").id
@@ -39,7 +39,7 @@ def test_opening_a_direct_message_gives_its_channel(slack, client):
     assert refused(client.conversations_open, users="UNOBODY") == "user_not_found"
 
 
-def test_wrong_bounds_and_unknown_channels_are_refused(client):
+def test_invalid_paging_and_unknown_channel_are_rejected(client):
     assert refused(client.conversations_info, channel="C1") == "channel_not_found"
     history = client.conversations_history
     assert refused(history, channel="CSIG", oldest="today") == "invalid_ts_oldest"

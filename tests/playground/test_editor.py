@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.playground import validation as playground_validation
+from bot.playground import validation
 from bot.playground.people.typing import from_markup, to_markup
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
@@ -24,18 +24,18 @@ See https://example.org/a"""
 
 
 @pytest.fixture
-def space(slack):
+def workspace(slack):
     return slack.workspace
 
 
-def test_what_was_typed_is_shown_again(space):
-    value = from_markup(space, TYPED.replace("@member in #sig", "all"))
+def test_markup_round_trips(workspace):
+    value = from_markup(workspace, TYPED.replace("@member in #sig", "all"))
 
     assert to_markup(value) == TYPED.replace("@member in #sig", "all")
 
 
-def test_signs_become_formatting(space):
-    value = from_markup(space, TYPED)
+def test_markup_becomes_rich_text(workspace):
+    value = from_markup(workspace, TYPED)
 
     kinds = [part["type"].removeprefix("rich_text_") for part in value["elements"]]
     assert kinds == [
@@ -51,18 +51,18 @@ def test_signs_become_formatting(space):
 
 
 @given(st.lists(WORDS, max_size=5))
-def test_slack_takes_whatever_was_typed(lines):
+def test_any_markup_gives_valid_stable_rich_text(lines):
     text = "\n".join(lines)
     value = from_markup(_Nobody(), text)
 
-    playground_validation.check_blocks([value] if value["elements"] else [])
+    validation.check_blocks([value] if value["elements"] else [])
     assert from_markup(_Nobody(), to_markup(value)) == from_markup(
         _Nobody(), to_markup(from_markup(_Nobody(), to_markup(value)))
     )
 
 
 class _Nobody:
-    """A workspace in which no name is known."""
+    """A workspace without users or channels."""
 
     users: ClassVar = {}
 
@@ -73,6 +73,6 @@ class _Nobody:
         return None
 
 
-def test_nothing_is_nothing(space):
+def test_empty_value_gives_empty_markup(workspace):
     assert to_markup(None) == ""
-    assert to_markup(from_markup(space, "")) == ""
+    assert to_markup(from_markup(workspace, "")) == ""

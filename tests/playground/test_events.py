@@ -1,41 +1,16 @@
 """Bolt over a real WebSocket: events and their redelivery."""
 
-import logging
-
 import pytest
 
 from playground.kit import (
     OTHER_TEAM,
-    client_of,
-    modal,
+    open_modal,
 )
 
-
-@pytest.fixture(autouse=True)
-def _quiet(caplog):
-    # The SDK logs every break of a connection as an error; here they are wanted.
-    caplog.set_level(logging.CRITICAL, logger="slack_bolt")
+pytestmark = pytest.mark.usefixtures("quiet_bolt")
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-@pytest.fixture
-def seen(app):
-    """Every body that any listener got, kept by a middleware."""
-    bodies = []
-
-    @app.use
-    def keep(body, next):  # noqa: A002 - Bolt's name
-        bodies.append(body)
-        next()
-
-    return bodies
-
-
-def test_events_come_with_ids_and_authorizations(slack, app, connect, chair, seen):
+def test_events_have_ids_and_authorizations(slack, app, connect, chair, payloads):
     for name in ("app_home_opened", "app_mention", "message", "member_joined_channel"):
         app.event(name)(lambda: None)
     connect()
@@ -45,7 +20,7 @@ def test_events_come_with_ids_and_authorizations(slack, app, connect, chair, see
     chair.say("CSIG", "Hello @convenor & all")
     chair.say(slack.workspace.direct_channel("UCHAIR").id, "Only you")
     slack.person("UMEMBER").join("CBOARD")
-    events = [body["event"] for body in seen]
+    events = [body["event"] for body in payloads]
     assert [event["type"] for event in events] == [
         "app_home_opened",
         "app_home_opened",
@@ -56,14 +31,14 @@ def test_events_come_with_ids_and_authorizations(slack, app, connect, chair, see
     assert [event.get("tab") for event in events[:2]] == ["home", "messages"]
     assert events[2]["text"] == f"Hello <@{slack.bot_user_id}> &amp; all"
     assert events[3]["channel_type"] == "im"
-    assert len({body["event_id"] for body in seen}) == 5
-    assert seen[0]["authorizations"][0]["user_id"] == slack.bot_user_id
-    assert seen[2]["is_ext_shared_channel"]
+    assert len({body["event_id"] for body in payloads}) == 5
+    assert payloads[0]["authorizations"][0]["user_id"] == slack.bot_user_id
+    assert payloads[2]["is_ext_shared_channel"]
 
 
-def test_changes_of_the_workspace_are_told(slack, app, connect, seen):
+def test_admin_changes_emit_events(slack, app, connect, payloads):
     admin = slack.admin
-    happenings = {
+    changes = {
         "channel_archive": lambda: admin.archive("CSIG"),
         "channel_unarchive": lambda: admin.unarchive("CSIG"),
         "channel_rename": lambda: admin.rename("CSIG", "digital"),
@@ -76,41 +51,41 @@ def test_changes_of_the_workspace_are_told(slack, app, connect, seen):
         "user_change": lambda: admin.change_user("UMEMBER", deleted=True),
         "team_join": lambda: admin.add_user(id="UNEW", name="new"),
     }
-    for name in (*happenings, "tokens_revoked", "app_uninstalled"):
+    for name in (*changes, "tokens_revoked", "app_uninstalled"):
         app.event(name)(lambda: None)
     connect()
-    for happen in happenings.values():
-        delivery = happen()
+    for change in changes.values():
+        delivery = change()
         if hasattr(delivery, "wait"):
             assert delivery.wait()
-    slack.wait_until(lambda: len(seen) == len(happenings))
+    slack.wait_until(lambda: len(payloads) == len(changes))
     admin.uninstall()
-    slack.wait_until(lambda: len(seen) == len(happenings) + 2)
+    slack.wait_until(lambda: len(payloads) == len(changes) + 2)
 
-    told = [body["event"]["type"] for body in seen]
-    assert told[: len(happenings)] == list(happenings)
-    assert set(told[len(happenings) :]) == {"tokens_revoked", "app_uninstalled"}
+    types = [body["event"]["type"] for body in payloads]
+    assert types[: len(changes)] == list(changes)
+    assert set(types[len(changes) :]) == {"tokens_revoked", "app_uninstalled"}
 
 
-def test_events_need_a_subscription_and_a_scope(slack, chair):
+def test_events_require_subscription_and_scope(slack, chair):
     slack.installation.events = {"app_home_opened", "app_mention", "message.channels"}
     slack.installation.scopes.remove("app_mentions:read")
     chair.say("CSIG", "@convenor")
     chair.say(slack.workspace.direct_channel("UCHAIR").id, "x")
 
-    told = {delivery.payload["event"]["type"] for delivery in slack.deliveries}
-    assert told == {"message"}
+    types = {delivery.payload["event"]["type"] for delivery in slack.deliveries}
+    assert types == {"message"}
 
 
-def test_any_event_can_be_delivered(slack, app, connect, seen):
+def test_arbitrary_event_can_be_delivered(slack, app, connect, payloads):
     app.event("pin_added")(lambda: None)
     connect()
 
     assert slack.event("pin_added", user="UCHAIR", channel_id="CSIG").wait()
-    assert seen[0]["event"]["channel_id"] == "CSIG"
+    assert payloads[0]["event"]["channel_id"] == "CSIG"
 
 
-def test_an_unacked_event_comes_again_with_its_number(slack, app, connect, seen):
+def test_unacked_event_is_retried_with_retry_headers(slack, app, connect, payloads):
     slack.courier.timeout = 0.05
     slack.courier.retry_delays = (0.0, 0.01, 0.01)
     headers = []
@@ -119,16 +94,17 @@ def test_an_unacked_event_comes_again_with_its_number(slack, app, connect, seen)
 
     slack.event("nobody_listens")
     slack.wait_until(lambda: len(slack.deliveries) == 4)
-    slack.wait_until(lambda: len(seen) == 4)
-    assert len({body["event_id"] for body in seen}) == 1
+    slack.wait_until(lambda: len(payloads) == 4)
+    assert len({body["event_id"] for body in payloads}) == 1
     # Bolt handles them in several threads, so their order may change.
-    told = sorted(
-        (one["x-slack-retry-num"][0], one["x-slack-retry-reason"][0]) for one in headers
+    retries = sorted(
+        (header["x-slack-retry-num"][0], header["x-slack-retry-reason"][0])
+        for header in headers
     )
-    assert told == [("0", "")] + [(str(n), "http_timeout") for n in (1, 2, 3)]
+    assert retries == [("0", "")] + [(str(n), "http_timeout") for n in (1, 2, 3)]
 
 
-def test_the_same_delivery_can_come_twice(slack, app, connect, chair, seen):
+def test_delivery_can_be_duplicated(slack, app, connect, chair, payloads):
     app.event("app_home_opened")(lambda: None)
     app.action("go")(lambda ack: ack())
     app.view("form")(lambda ack: ack())
@@ -136,14 +112,9 @@ def test_the_same_delivery_can_come_twice(slack, app, connect, chair, seen):
 
     chair.open_home()
     slack.redeliver_last()
-    assert seen[0]["event_id"] == seen[1]["event_id"]
+    assert payloads[0]["event_id"] == payloads[1]["event_id"]
     slack.faults.duplicate_next()
     open_modal(slack)
     chair.submit()
-    slack.wait_until(lambda: len(seen) == 4)
-    assert seen[2]["view"]["id"] == seen[3]["view"]["id"]
-
-
-def open_modal(slack, *blocks, **more) -> None:
-    trigger_id = slack.site.triggers.issue("UCHAIR")
-    client_of(slack).views_open(trigger_id=trigger_id, view=modal(*blocks, **more))
+    slack.wait_until(lambda: len(payloads) == 4)
+    assert payloads[2]["view"]["id"] == payloads[3]["view"]["id"]

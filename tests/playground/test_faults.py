@@ -11,7 +11,7 @@ from slack_sdk.errors import SlackApiError
 from playground.kit import modal, refused
 
 
-def test_rate_limits_name_the_seconds_and_end(slack, client):
+def test_rate_limit_sets_retry_after_and_expires(slack, client):
     slack.faults.rate_limit(2, retry_after=7, method="chat.postMessage")
     assert client.auth_test()["ok"]
 
@@ -25,14 +25,14 @@ def test_rate_limits_name_the_seconds_and_end(slack, client):
     assert len(slack.person("UCHAIR").messages("CSIG")) == 1
 
 
-def test_one_channel_can_be_limited_alone(slack, client):
+def test_rate_limit_can_target_one_channel(slack, client):
     slack.faults.rate_limit(method="chat.postMessage", channel="CSIG")
 
     assert client.chat_postMessage(channel="CBOARD", text="x")["ok"]
     assert refused(client.chat_postMessage, channel="CSIG", text="x") == "ratelimited"
 
 
-def test_server_errors_do_nothing_else(slack, client):
+def test_server_error_has_no_side_effects(slack, client):
     slack.faults.server_error(status=500)
     with pytest.raises(SlackApiError) as caught:
         client.chat_postMessage(channel="CSIG", text="x")
@@ -42,7 +42,7 @@ def test_server_errors_do_nothing_else(slack, client):
     assert slack.calls[-1].error == "http_500"
 
 
-def test_any_of_slacks_errors_can_be_asked_for(slack, client):
+def test_any_slack_error_can_be_injected(slack, client):
     slack.faults.refuse("fatal_error", method="chat.postMessage")
     with pytest.raises(SlackApiError) as caught:
         client.chat_postMessage(channel="CSIG", text="x")
@@ -54,17 +54,17 @@ def test_latency_delays_one_method_or_all(slack, client):
     slack.faults.latency(0.05, method="auth.test")
     start = time.monotonic()
     client.auth_test()
-    slowed = time.monotonic() - start
+    elapsed = time.monotonic() - start
     client.users_info(user="UCHAIR")
 
-    assert slowed >= 0.05
+    assert elapsed >= 0.05
     slack.faults.latency(0.05)
     start = time.monotonic()
     client.users_info(user="UCHAIR")
     assert time.monotonic() - start >= 0.05
 
 
-def test_latency_eats_a_trigger_id(slack, client):
+def test_latency_expires_trigger_id(slack, client):
     slack.site.triggers.lifetime = 0.02
     slack.faults.latency(0.05, method="views.open")
     trigger_id = slack.site.triggers.issue("UCHAIR")
@@ -74,7 +74,7 @@ def test_latency_eats_a_trigger_id(slack, client):
     assert caught.value.response["error"] == "expired_trigger_id"
 
 
-def test_a_lost_answer_leaves_the_message_behind(slack, client):
+def test_lost_response_still_posts_message(slack, client):
     slack.faults.lose_answer(method="chat.postMessage")
     with pytest.raises((http.client.RemoteDisconnected, urllib.error.URLError)):
         client.chat_postMessage(channel="CSIG", text="x")
@@ -83,7 +83,7 @@ def test_a_lost_answer_leaves_the_message_behind(slack, client):
     assert [call.answered for call in slack.calls] == [False]
 
 
-def test_the_sdks_own_retry_posts_twice_after_a_lost_answer(slack):
+def test_sdk_default_retry_posts_twice_after_lost_response(slack):
     slack.faults.lose_answer(method="chat.postMessage")
     client = WebClient(token=slack.bot_token, base_url=slack.api_url)
     client.chat_postMessage(channel="CSIG", text="x")
@@ -91,7 +91,7 @@ def test_the_sdks_own_retry_posts_twice_after_a_lost_answer(slack):
     assert len(slack.person("UCHAIR").messages("CSIG")) == 2
 
 
-def test_answers_get_lost_at_random_the_same_way_each_time(slack, client):
+def test_random_response_loss_is_reproducible(slack, client):
     def losses() -> list[bool]:
         slack.faults.lose_answers(0.5, seed=4, method="auth.test")
         return [slack.faults.loses_answer("auth.test") for _ in range(20)]
@@ -103,7 +103,7 @@ def test_answers_get_lost_at_random_the_same_way_each_time(slack, client):
     assert client.auth_test()["ok"]
 
 
-def test_clearing_ends_all_faults(slack, client):
+def test_clear_removes_all_faults(slack, client):
     slack.faults.rate_limit(100)
     slack.faults.server_error(100)
     slack.faults.latency(60)
@@ -112,10 +112,10 @@ def test_clearing_ends_all_faults(slack, client):
     assert client.auth_test()["ok"]
 
 
-def test_stopping_does_not_wait_for_slow_calls(slack, client):
+def test_close_does_not_wait_for_slow_calls(slack, client):
     slack.faults.latency(3600)
     client.timeout = 0.05
     with pytest.raises(TimeoutError):
         client.auth_test()
 
-    slack.close()  # or the test times out
+    slack.close()  # would time out if it waited

@@ -10,7 +10,7 @@ def document(markdown: str) -> dict:
     return {"type": "markdown", "markdown": markdown}
 
 
-def test_the_sdk_uploads_a_file_into_a_channel(slack, client):
+def test_sdk_uploads_file_to_channel(slack, client):
     response = client.files_upload_v2(
         channel="CSIG",
         content="# Paper",
@@ -27,7 +27,7 @@ def test_the_sdk_uploads_a_file_into_a_channel(slack, client):
     assert client.files_info(file=message.files[0].id)["file"]["size"] == 7
 
 
-def test_a_file_goes_into_a_thread_and_to_several_channels(slack, client):
+def test_upload_to_thread_and_several_channels(slack, client):
     ts = client.chat_postMessage(channel="CSIG", text="x")["ts"]
     client.files_upload_v2(channel="CSIG", thread_ts=ts, content="a", filename="a.txt")
     client.files_upload_v2(channels=["CSIG", "CBOARD"], content="b", filename="b.txt")
@@ -37,25 +37,25 @@ def test_a_file_goes_into_a_thread_and_to_several_channels(slack, client):
     assert len(chair.messages("CBOARD")) == 1
 
 
-def test_an_upload_is_completed_once(client):
+def test_upload_can_be_completed_only_once(client):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
     assert fetch(ticket["upload_url"], b"abc")[::2] == (200, b"OK - 3")
-    wanted = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
-    client.files_completeUploadExternal(**wanted)
+    arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
+    client.files_completeUploadExternal(**arguments)
 
-    assert refused(client.files_completeUploadExternal, **wanted) == "file_not_found"
+    assert refused(client.files_completeUploadExternal, **arguments) == "file_not_found"
 
 
-def test_an_upload_without_its_bytes_is_no_file(client):
+def test_upload_without_content_cannot_be_completed(client):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
-    wanted = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
+    arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
 
     assert fetch(ticket["upload_url"], b"too long")[0] == 400
-    assert refused(client.files_completeUploadExternal, **wanted) == "file_not_found"
+    assert refused(client.files_completeUploadExternal, **arguments) == "file_not_found"
     assert refused(client.files_info, file=ticket["file_id"]) == "file_not_found"
 
 
-def test_an_upload_that_is_never_completed_is_seen_by_nobody(slack, client):
+def test_incomplete_upload_is_not_stored(slack, client):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
     fetch(ticket["upload_url"], b"abc")
 
@@ -72,15 +72,15 @@ def test_an_upload_that_is_never_completed_is_seen_by_nobody(slack, client):
         ("COLD", "is_archived"),
     ],
 )
-def test_sharing_a_file_needs_membership(client, channel, error):
+def test_sharing_file_requires_membership(client, channel, error):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
     fetch(ticket["upload_url"], b"abc")
-    wanted = {"files": [{"id": ticket["file_id"]}], "channel_id": channel}
+    arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": channel}
 
-    assert refused(client.files_completeUploadExternal, **wanted) == error
+    assert refused(client.files_completeUploadExternal, **arguments) == error
 
 
-def test_a_file_can_go_to_a_person_with_blocks_for_a_comment(slack, client):
+def test_upload_to_user_with_blocks_as_comment(slack, client):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
     fetch(ticket["upload_url"], b"abc")
     client.api_call(
@@ -97,7 +97,7 @@ def test_a_file_can_go_to_a_person_with_blocks_for_a_comment(slack, client):
     assert message.files[0].title == "a.txt"
 
 
-def test_a_form_with_a_file_is_an_upload_too(client):
+def test_multipart_upload_is_accepted(client):
     ticket = client.files_getUploadURLExternal(filename="a.bin", length=4)
     head = b'--x\r\nContent-Disposition: form-data; name="f"; filename="a"\r\n\r\n'
     body = head + b"\x00\r\n\xff" + b"\r\n--x--\r\n"
@@ -107,22 +107,22 @@ def test_a_form_with_a_file_is_an_upload_too(client):
 
 
 @pytest.mark.parametrize(
-    "wanted",
+    "arguments",
     [
         pytest.param({"files": []}, id="no files"),
         pytest.param({"files": [{}]}, id="no id"),
         pytest.param({"files": "nonsense"}, id="no list"),
     ],
 )
-def test_completing_needs_uploaded_files(client, wanted):
+def test_completion_requires_uploaded_files(client, arguments):
     error = refused(
-        client.api_call, api_method="files.completeUploadExternal", json=wanted
+        client.api_call, api_method="files.completeUploadExternal", json=arguments
     )
 
     assert error in {"invalid_arguments", "file_not_found"}
 
 
-def test_a_thread_needs_its_one_channel(client):
+def test_completion_validates_thread_and_channel_count(client):
     ticket = client.files_getUploadURLExternal(filename="a.txt", length=3)
     fetch(ticket["upload_url"], b"abc")
     files = [{"id": ticket["file_id"]}]
@@ -141,14 +141,14 @@ def test_a_thread_needs_its_one_channel(client):
     )
 
 
-def test_the_length_must_be_given(client):
+def test_upload_requires_length(client):
     assert (
         refused(client.files_getUploadURLExternal, filename="a.txt", length=0)
         == "missing_argument"
     )
 
 
-def test_downloads_need_the_token_else_a_sign_in_page_comes(slack, client):
+def test_download_without_token_gives_sign_in_page(slack, client):
     file = slack.person("UCHAIR").upload("CSIG", "a.txt", b"abc")
     url = client.files_info(file=file.id)["file"]["url_private_download"]
 
@@ -158,7 +158,7 @@ def test_downloads_need_the_token_else_a_sign_in_page_comes(slack, client):
     assert fetch(url, headers=token)[2] == b"abc"
 
 
-def test_a_canvas_is_seen_after_access_is_given(slack, client):
+def test_canvas_is_visible_after_access_is_granted(slack, client):
     canvas = client.canvases_create(title="Notes", document_content=document("# A"))
     chair = slack.person("UCHAIR")
     assert chair.canvases() == []
@@ -166,27 +166,27 @@ def test_a_canvas_is_seen_after_access_is_given(slack, client):
     client.canvases_access_set(
         canvas_id=canvas["canvas_id"], access_level="read", channel_ids=["CSIG"]
     )
-    assert [seen["title"] for seen in chair.canvases()] == ["Notes"]
+    assert [item["title"] for item in chair.canvases()] == ["Notes"]
 
 
-def test_a_free_workspace_has_one_canvas_a_channel(slack, client):
+def test_free_workspace_allows_one_canvas_per_channel(slack, client):
     slack.workspace.is_free = True
     try:
-        alone = refused(client.canvases_create, title="Notes")
-        made = client.conversations_canvases_create(
+        standalone_error = refused(client.canvases_create, title="Notes")
+        canvas_id = client.conversations_canvases_create(
             channel_id="CSIG", document_content=document("# A")
         )["canvas_id"]
-        again = refused(client.canvases_create, channel_id="CSIG")
+        duplicate_error = refused(client.canvases_create, channel_id="CSIG")
     finally:
         slack.workspace.is_free = False
 
-    assert alone == "free_teams_cannot_create_standalone_canvases"
-    assert again == "free_team_canvas_tab_already_exists"
+    assert standalone_error == "free_teams_cannot_create_standalone_canvases"
+    assert duplicate_error == "free_team_canvas_tab_already_exists"
     properties = client.conversations_info(channel="CSIG")["channel"]["properties"]
-    assert properties["tabs"][-1]["data"] == {"file_id": made}
+    assert properties["tabs"][-1]["data"] == {"file_id": canvas_id}
 
 
-def test_a_canvas_is_edited_by_one_operation_a_call(slack, client):
+def test_canvas_edit_takes_one_operation_per_call(slack, client):
     canvas = client.canvases_create(document_content=document("middle"))["canvas_id"]
 
     def edit(operation: str, text: str) -> dict:
@@ -197,9 +197,9 @@ def test_a_canvas_is_edited_by_one_operation_a_call(slack, client):
     client.canvases_edit(canvas_id=canvas, changes=[edit("insert_at_end", "end")])
     client.canvases_edit(canvas_id=canvas, changes=[edit("rename", "Title")])
 
-    kept = slack.workspace.canvases[canvas]
-    assert kept["markdown"] == "start\nmiddle\nend"
-    assert kept["title"] == "Title"
+    stored = slack.workspace.canvases[canvas]
+    assert stored["markdown"] == "start\nmiddle\nend"
+    assert stored["title"] == "Title"
     assert (
         refused(
             client.canvases_edit, canvas_id=canvas, changes=[edit("replace", "x")] * 2
@@ -212,7 +212,7 @@ def test_a_canvas_is_edited_by_one_operation_a_call(slack, client):
     )
 
 
-def test_canvas_operations_it_cannot_do_are_refused(client):
+def test_unsupported_canvas_operations_are_rejected(client):
     canvas = client.canvases_create(channel_id="CSIG")["canvas_id"]
 
     def error(operation: str) -> str:
@@ -221,8 +221,10 @@ def test_canvas_operations_it_cannot_do_are_refused(client):
 
     assert error("insert_after") == "canvas_editing_failed"
     assert error("shuffle") == "invalid_arguments"
-    wanted = {"channel_id": "COPEN", "document_content": document("x")}
-    assert refused(client.conversations_canvases_create, **wanted) == "not_in_channel"
+    arguments = {"channel_id": "COPEN", "document_content": document("x")}
+    assert (
+        refused(client.conversations_canvases_create, **arguments) == "not_in_channel"
+    )
 
 
 @pytest.mark.parametrize(
@@ -233,7 +235,7 @@ def test_canvas_operations_it_cannot_do_are_refused(client):
         pytest.param("|" + "a|" * 301, id="table"),
     ],
 )
-def test_a_canvas_refuses_some_markdown_and_says_where(client, markdown):
+def test_unsupported_canvas_markdown_error_names_line(client, markdown):
     with pytest.raises(SlackApiError) as caught:
         client.canvases_create(document_content=document(f"ok\n{markdown}"))
 
@@ -241,18 +243,18 @@ def test_a_canvas_refuses_some_markdown_and_says_where(client, markdown):
     assert "line 2" in caught.value.response["detail"]
 
 
-def test_a_channel_has_one_canvas(slack, client):
-    wanted = {"channel_id": "CSIG", "document_content": document("# Notes")}
-    client.conversations_canvases_create(**wanted)
+def test_channel_has_at_most_one_canvas(slack, client):
+    arguments = {"channel_id": "CSIG", "document_content": document("# Notes")}
+    client.conversations_canvases_create(**arguments)
 
     assert len(slack.person("UMEMBER").canvases()) == 1
     assert (
-        refused(client.conversations_canvases_create, **wanted)
+        refused(client.conversations_canvases_create, **arguments)
         == "channel_canvas_already_exists"
     )
 
 
-def test_access_is_for_channels_or_people_not_both(client):
+def test_canvas_access_takes_channels_or_users_not_both(client):
     canvas = client.canvases_create()["canvas_id"]
     both = {"channel_ids": ["CSIG"], "user_ids": ["UCHAIR"]}
 

@@ -7,8 +7,9 @@ import pytest
 from bot.playground.people import ClientRefusalError
 
 from playground.kit import (
+    TOOLS,
+    element,
     field,
-    modal,
     option,
     plain,
     section,
@@ -16,31 +17,8 @@ from playground.kit import (
 )
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-@pytest.fixture
-def show(slack, client):
-    """Open a modal of these blocks for the chair."""
-
-    def showing(*blocks, **more) -> None:
-        trigger_id = slack.site.triggers.issue("UCHAIR")
-        client.views_open(trigger_id=trigger_id, view=modal(*blocks, **more))
-
-    return showing
-
-
-def element(kind: str, **more) -> dict:
-    return {"type": kind, "action_id": "e", **more}
-
-
-TOOLS = {"options": [option("Tool"), option("Training", "t-2")]}
-
-
 @pytest.mark.parametrize(
-    ("given", "entered", "state"),
+    ("control", "entered", "state"),
     [
         pytest.param(text_input("e"), "Text", {"value": "Text"}, id="text"),
         pytest.param(text_input("e"), "", {"value": None}, id="empty text"),
@@ -130,26 +108,26 @@ TOOLS = {"options": [option("Tool"), option("Training", "t-2")]}
         ),
     ],
 )
-def test_each_element_keeps_its_value_as_slack_does(show, chair, given, entered, state):
-    show(field("Field", given, block_id="b"))
+def test_element_state_matches_slack_format(show_modal, chair, control, entered, state):
+    show_modal(field("Field", control, block_id="b"))
     chair.fill({"Field": entered})
 
-    kept = chair.view["state"]["values"]["b"]["e"]
-    assert kept.pop("type") == given["type"]
-    assert _values_of_options(kept) == state
+    actual = chair.view["state"]["values"]["b"]["e"]
+    assert actual.pop("type") == control["type"]
+    assert _values_of_options(actual) == state
 
 
 def _values_of_options(state: dict) -> dict:
-    def value(kept):
-        if isinstance(kept, list):
-            return [value(one) for one in kept]
-        return kept["value"] if isinstance(kept, dict) else kept
+    def value(content):
+        if isinstance(content, list):
+            return [value(item) for item in content]
+        return content["value"] if isinstance(content, dict) else content
 
-    return {key: value(kept) for key, kept in state.items()}
+    return {key: value(content) for key, content in state.items()}
 
 
 @pytest.mark.parametrize(
-    ("given", "entered"),
+    ("control", "entered"),
     [
         pytest.param(text_input("e", max_length=3), "four", id="too long"),
         pytest.param(text_input("e"), "x" * 3001, id="longer than Slack takes"),
@@ -168,15 +146,15 @@ def _values_of_options(state: dict) -> dict:
         pytest.param(element("channels_select"), "#nowhere", id="no channel"),
     ],
 )
-def test_what_does_not_fit_cannot_be_entered(show, chair, given, entered):
-    show(field("Field", given))
+def test_invalid_input_is_refused(show_modal, chair, control, entered):
+    show_modal(field("Field", control))
 
     with pytest.raises(ClientRefusalError):
         chair.fill({"Field": entered})
 
 
-def test_fields_are_found_by_label_block_id_or_action_id(show, chair):
-    show(
+def test_fields_are_found_by_label_block_id_or_action_id(show_modal, chair):
+    show_modal(
         field("One", text_input("a1"), block_id="b1"),
         field("Two", text_input("a2"), block_id="b2"),
     )
@@ -190,7 +168,7 @@ def test_fields_are_found_by_label_block_id_or_action_id(show, chair):
 
 
 @pytest.mark.parametrize(
-    ("given", "entered", "complaint"),
+    ("control", "entered", "error"),
     [
         pytest.param(text_input("e"), None, "required", id="required"),
         pytest.param(text_input("e", min_length=3), "ab", "3 characters", id="short"),
@@ -207,19 +185,21 @@ def test_fields_are_found_by_label_block_id_or_action_id(show, chair):
         ),
     ],
 )
-def test_an_unfinished_form_is_not_even_sent(slack, show, given, entered, complaint):
+def test_invalid_form_is_not_submitted(slack, show_modal, control, entered, error):
     chair = slack.person("UCHAIR")
-    show(field("Field", given, block_id="b"))
+    show_modal(field("Field", control, block_id="b"))
     chair.fill({"Field": entered})
     outcome = chair.submit()
 
-    assert complaint in outcome.errors["b"]
+    assert error in outcome.errors["b"]
     assert chair.view_errors == outcome.errors
     assert slack.deliveries == []
 
 
-def test_a_complaint_stays_until_its_field_is_changed(slack, show, chair):
-    show(field("A", text_input(min_length=3), block_id="a"), field("B", text_input()))
+def test_field_error_persists_until_field_changes(slack, show_modal, chair):
+    show_modal(
+        field("A", text_input(min_length=3), block_id="a"), field("B", text_input())
+    )
     chair.fill({"A": "ab", "B": "x"})
     chair.submit()
 
@@ -229,14 +209,16 @@ def test_a_complaint_stays_until_its_field_is_changed(slack, show, chair):
     assert chair.view_errors == {}
 
 
-def test_an_optional_field_may_stay_empty(slack, show, chair):
-    show(field("Field", text_input(), optional=True))
+def test_optional_field_may_be_empty(slack, show_modal, chair):
+    show_modal(field("Field", text_input(), optional=True))
 
-    assert chair.submit().error == "dispatch_failed"  # sent, to nobody
+    assert (
+        chair.submit().error == "dispatch_failed"
+    )  # submitted, but no bot is connected
     assert len(slack.deliveries) == 1
 
 
-def test_a_form_without_submit_cannot_be_submitted(slack, client, chair):
+def test_modal_without_submit_button_cannot_be_submitted(slack, client, chair):
     view = {"type": "modal", "title": plain("x"), "blocks": [section("x")]}
     trigger_id = slack.site.triggers.issue("UCHAIR")
     client.views_open(trigger_id=trigger_id, view=view)
@@ -245,11 +227,11 @@ def test_a_form_without_submit_cannot_be_submitted(slack, client, chair):
         chair.submit()
 
 
-def test_files_can_be_added_to_a_form(show, chair):
-    show(field("Files", element("file_input", filetypes=["pdf"]), block_id="b"))
+def test_file_input_accepts_only_allowed_types(show_modal, chair):
+    show_modal(field("Files", element("file_input", filetypes=["pdf"]), block_id="b"))
     chair.fill({"Files": [chair.new_file("a.pdf", b"abc")]})
 
-    (kept,) = chair.view["state"]["values"]["b"]["e"]["files"]
-    assert (kept["name"], kept["size"]) == ("a.pdf", 3)
+    (file,) = chair.view["state"]["values"]["b"]["e"]["files"]
+    assert (file["name"], file["size"]) == ("a.pdf", 3)
     with pytest.raises(ClientRefusalError):
         chair.fill({"Files": [chair.new_file("a.exe", b"abc")]})

@@ -11,18 +11,18 @@ def opened(client, users="UCHAIR,UMEMBER", **options):
     return client.conversations_open(users=users, **options)["channel"]
 
 
-def test_the_same_people_have_one_conversation_whatever_their_order(slack, client):
+def test_mpim_is_reused_regardless_of_user_order(slack, client):
     first = opened(client)
-    again = opened(client, "UMEMBER,UCHAIR")
+    reordered = opened(client, "UMEMBER,UCHAIR")
     other = opened(client, "UCHAIR,UGUEST")
 
-    assert first == again
+    assert first == reordered
     assert first["id"] != other["id"]
     members = slack.workspace.channels[first["id"]].members
     assert set(members) == {"UCHAIR", "UMEMBER", slack.bot_user_id}
 
 
-def test_it_is_a_conversation_of_its_own_kind(client):
+def test_mpim_has_its_own_conversation_type(client):
     channel = opened(client, return_im=True)
 
     assert (channel["is_mpim"], channel["is_private"], channel["is_im"]) == (
@@ -33,7 +33,7 @@ def test_it_is_a_conversation_of_its_own_kind(client):
     assert channel["name"].startswith("mpdm-")
 
 
-def test_everybody_in_it_reads_what_is_posted_and_nobody_else(slack, client):
+def test_only_mpim_members_see_its_messages(slack, client):
     channel = opened(client)["id"]
 
     client.chat_postMessage(channel=channel, text="Hello, you two")
@@ -57,13 +57,13 @@ def test_everybody_in_it_reads_what_is_posted_and_nobody_else(slack, client):
         pytest.param(",", "users_list_not_supplied", id="nobody named"),
     ],
 )
-def test_who_cannot_be_in_it_is_refused(slack, client, users, error):
+def test_mpim_with_invalid_users_is_rejected(slack, client, users, error):
     slack.workspace.add_user(id="UGONE", deleted=True)
 
     assert refused(client.conversations_open, users=users) == error
 
 
-def test_one_person_named_twice_is_a_direct_message(slack, client):
+def test_duplicate_user_id_opens_direct_message(slack, client):
     slack.installation.scopes.discard("mpim:write")
 
     channel = opened(client, "UCHAIR,UCHAIR")
@@ -71,7 +71,7 @@ def test_one_person_named_twice_is_a_direct_message(slack, client):
     assert channel["id"].startswith("D")
 
 
-def test_it_is_opened_again_by_its_id_but_a_channel_is_not(slack, client):
+def test_mpim_reopens_by_id_but_channel_does_not(slack, client):
     channel = opened(client)
 
     assert client.conversations_open(channel=channel["id"])["channel"] == channel
@@ -95,14 +95,14 @@ def test_it_is_opened_again_by_its_id_but_a_channel_is_not(slack, client):
         ),
     ],
 )
-def test_each_right_has_its_own_scope(slack, client, scope, call):
+def test_mpim_methods_require_their_scopes(slack, client, scope, call):
     channel = opened(client)["id"]
     slack.installation.scopes.discard(scope)
 
     assert refused(lambda: call(client, channel)) == "missing_scope"
 
 
-def test_what_people_say_there_is_told_to_an_app_that_asks_for_it(slack, client):
+def test_mpim_message_event_requires_subscription(slack, client):
     channel = opened(client)["id"]
     member = slack.person("UMEMBER")
 
@@ -115,13 +115,13 @@ def test_what_people_say_there_is_told_to_an_app_that_asks_for_it(slack, client)
     assert (event["channel_type"], event["text"]) == ("mpim", "Now you do")
 
 
-def test_the_page_calls_it_by_the_names_of_the_others(slack, client):
+def test_page_names_mpim_after_other_members(slack, client):
     opened(client)
 
-    shown = UserScreen(slack, None, slack.person("UMEMBER"), "").shown(
+    screen = UserScreen(slack, None, slack.person("UMEMBER"), "").shown(
         thread="", last=1
     )
 
-    (group,) = [each for each in shown["channels"] if each["sign"] == ""]
+    (group,) = [channel for channel in screen["channels"] if channel["sign"] == ""]
     chair = slack.workspace.users["UCHAIR"].real_name
     assert group["name"] == f"{chair}, {slack.workspace.bot.real_name}"

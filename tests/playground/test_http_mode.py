@@ -13,18 +13,18 @@ from playground.kit import bolt_app, client_of, fetch, field, modal, settle, tex
 
 @pytest.fixture
 def port():
-    """A port that nobody else is given before the app listens there."""
-    with socket.socket() as kept:
-        kept.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        kept.bind(("127.0.0.1", 0))
-        yield kept.getsockname()[1]
+    """A free port, reserved until the app listens on it."""
+    with socket.socket() as reservation:
+        reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reservation.bind(("127.0.0.1", 0))
+        yield reservation.getsockname()[1]
 
 
 @pytest.fixture
 def slack(port):
     url = f"http://127.0.0.1:{port}/slack/events"
-    with Playground(events_url=url) as running:
-        yield settle(running)
+    with Playground(events_url=url) as playground:
+        yield settle(playground)
 
 
 @pytest.fixture
@@ -32,13 +32,10 @@ def app(slack):
     return bolt_app(client_of(slack), slack.signing_secret)
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-def test_from_the_command_to_the_submission(slack, app, serve, port, chair):
-    taken = []
+def test_command_opens_modal_and_submission_is_validated(
+    slack, app, serve, port, chair
+):
+    titles = []
 
     @app.command("/practice")
     def command(ack, body, client):
@@ -53,7 +50,7 @@ def test_from_the_command_to_the_submission(slack, app, serve, port, chair):
         value = view["state"]["values"]["b"]["t"]["value"]
         if value == "bad":
             return ack(response_action="errors", errors={"b": "No."})
-        taken.append(value)
+        titles.append(value)
         return ack()
 
     serve(app, port)
@@ -63,39 +60,39 @@ def test_from_the_command_to_the_submission(slack, app, serve, port, chair):
     assert chair.submit().errors == {"b": "No."}
     chair.fill({"Title": "good & <b>"})
     assert chair.submit().ok
-    assert taken == ["good & <b>"]
+    assert titles == ["good & <b>"]
     assert chair.view is None
 
 
-def test_the_text_of_an_answer_is_shown(slack, app, serve, port, chair):
+def test_ack_text_is_displayed(slack, app, serve, port, chair):
     app.command("/help")(lambda ack: ack("Ask away"))
     serve(app, port)
 
     assert chair.command("/help", channel="CSIG").text == "Ask away"
 
 
-def test_a_command_nobody_listens_to_fails_at_once(slack, app, serve, port, chair):
+def test_unhandled_command_fails_immediately(slack, app, serve, port, chair):
     serve(app, port)
 
     assert chair.command("/unknown").error == "dispatch_failed"
 
 
-def test_without_a_server_a_command_fails(chair):
+def test_command_fails_without_server(chair):
     assert chair.command("/practice").error == "dispatch_failed"
 
 
-def test_a_late_answer_is_a_timeout_and_is_recorded(slack, app, serve, port, chair):
+def test_late_ack_times_out_and_is_recorded(slack, app, serve, port, chair):
     slack.courier.timeout = 0.05
-    go = threading.Event()
+    release = threading.Event()
 
     @app.command("/slow")
     def slow(ack):
-        go.wait()
+        release.wait()
         ack("Too late")
 
     serve(app, port)
     outcome = chair.command("/slow")
-    go.set()
+    release.set()
 
     assert outcome.error == "operation_timeout"
     slack.wait_until(lambda: slack.late_acks)
@@ -103,7 +100,7 @@ def test_a_late_answer_is_a_timeout_and_is_recorded(slack, app, serve, port, cha
     assert chair.direct_messages() == []
 
 
-def test_events_come_again_with_retry_headers(slack, app, serve, port):
+def test_events_are_retried_with_retry_headers(slack, app, serve, port):
     slack.courier.retry_delays = (0.0, 0.01, 0.01)
     headers = []
     app.use(lambda req, next_: headers.append(req.headers) or next_())
@@ -111,12 +108,12 @@ def test_events_come_again_with_retry_headers(slack, app, serve, port):
     slack.event("nobody_listens")
 
     slack.wait_until(lambda: len(slack.deliveries) == 4 and len(headers) == 4)
-    numbers = [one.get("x-slack-retry-num", [None])[0] for one in headers]
+    numbers = [header.get("x-slack-retry-num", [None])[0] for header in headers]
     assert numbers == [None, "1", "2", "3"]
     assert headers[1]["x-slack-retry-reason"] == ["http_error"]
 
 
-def test_an_event_is_acknowledged_once(slack, app, serve, port, chair):
+def test_acked_event_is_not_retried(slack, app, serve, port, chair):
     slack.courier.retry_delays = (0.0,)
     app.event("app_home_opened")(lambda: None)
     serve(app, port)
@@ -125,7 +122,7 @@ def test_an_event_is_acknowledged_once(slack, app, serve, port, chair):
     assert [delivery.state for delivery in slack.deliveries] == ["acked"]
 
 
-def test_the_bot_can_ask_for_no_retry(slack, app, serve, port):
+def test_no_retry_header_stops_retries(slack, app, serve, port):
     slack.courier.retry_delays = (0.0, 0.0, 0.0)
 
     @app.middleware
@@ -139,7 +136,7 @@ def test_the_bot_can_ask_for_no_retry(slack, app, serve, port):
     assert len(slack.deliveries) == 1
 
 
-def test_a_wrong_signing_secret_shows(slack, serve, port, chair):
+def test_wrong_signing_secret_fails_delivery(slack, serve, port, chair):
     app = bolt_app(client_of(slack), "another secret")
     app.command("/practice")(lambda ack: ack())
     serve(app, port)
@@ -149,7 +146,7 @@ def test_a_wrong_signing_secret_shows(slack, serve, port, chair):
         slack.wait_for_bot(0.1)
 
 
-def test_an_unsigned_request_is_refused_by_the_bot(slack, app, serve, port):
+def test_bot_rejects_unsigned_request(slack, app, serve, port):
     serve(app, port)
     url = f"http://127.0.0.1:{port}/slack/events"
 

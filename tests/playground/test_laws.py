@@ -13,48 +13,48 @@ from bot.playground.server import Playground
 
 
 @given(st.lists(st.integers(), max_size=30), st.integers(1, 10))
-def test_the_pages_together_are_the_whole(items, limit):
-    seen, cursor, pages = [], "", 0
+def test_pages_concatenate_to_full_list(items, limit):
+    collected, cursor, pages = [], "", 0
     while cursor or not pages:
-        shown, cursor = page(items, Args({"limit": limit, "cursor": cursor}))
-        seen += shown
+        batch, cursor = page(items, Args({"limit": limit, "cursor": cursor}))
+        collected += batch
         pages += 1
 
-    assert seen == items
+    assert collected == items
     assert pages == max(1, -(-len(items) // limit))
 
 
 @given(st.text())
-def test_escaped_text_has_no_live_characters_and_can_be_read_back(text):
+def test_escaping_removes_brackets_and_is_reversible(text):
     safe = escaped(text)
 
     assert not set("<>") & set(safe)
-    back = safe.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
-    assert back == text
+    restored = safe.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+    assert restored == text
 
 
 @given(st.text(st.characters(exclude_characters="@#:")))
-def test_typed_text_without_references_is_only_escaped(text):
-    space = Playground().workspace
+def test_text_without_references_is_only_escaped(text):
+    workspace = Playground().workspace
 
-    assert html.unescape(encoded(space, text)) == html.unescape(escaped(text))
+    assert html.unescape(encoded(workspace, text)) == html.unescape(escaped(text))
 
 
 @given(st.integers(2, 40))
-def test_time_stamps_rise_even_when_the_clock_stands_still(number):
-    space = Playground().workspace
-    stamps = [space.new_ts() for _ in range(number)]
+def test_timestamps_increase_strictly(number):
+    workspace = Playground().workspace
+    stamps = [workspace.new_ts() for _ in range(number)]
 
     assert sorted(set(stamps), key=float) == stamps
 
 
 @given(st.lists(st.sampled_from(["divider", "header", "section"]), max_size=9))
-def test_every_block_gets_an_id_and_completing_again_changes_nothing(kinds):
+def test_block_ids_are_unique_and_assignment_is_idempotent(kinds):
     text = {"type": "plain_text", "text": "x"}
-    space = Playground().workspace
+    workspace = Playground().workspace
     first = with_ids_and_defaults(
-        [{"type": kind, "text": text} for kind in kinds], space.new_block_id
+        [{"type": kind, "text": text} for kind in kinds], workspace.new_block_id
     )
 
     assert len({block["block_id"] for block in first}) == len(kinds)
-    assert with_ids_and_defaults(first, space.new_block_id) == first
+    assert with_ids_and_defaults(first, workspace.new_block_id) == first

@@ -24,11 +24,11 @@ KEY = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
         pytest.param("", "invalid_arguments", id="none"),
     ],
 )
-def test_posting_where_the_bot_cannot_is_refused(client, channel, error):
+def test_post_to_unreachable_channel_is_rejected(client, channel, error):
     assert refused(client.chat_postMessage, channel=channel, text="x") == error
 
 
-def test_a_public_channel_without_membership_needs_its_own_scope(slack, client):
+def test_post_without_membership_requires_public_scope(slack, client):
     assert client.chat_postMessage(channel="COPEN", text="x")["ok"]
     slack.installation.scopes.remove("chat:write.public")
 
@@ -37,18 +37,18 @@ def test_a_public_channel_without_membership_needs_its_own_scope(slack, client):
     )
 
 
-def test_bad_blocks_are_explained(client):
+def test_invalid_blocks_error_has_details(client):
     with pytest.raises(SlackApiError) as caught:
         client.chat_postMessage(channel="CSIG", text="x", blocks=[section("")])
 
-    answer = caught.value.response
-    assert answer["error"] == "invalid_blocks"
-    assert answer["response_metadata"]["messages"] == [
+    response = caught.value.response
+    assert response["error"] == "invalid_blocks"
+    assert response["response_metadata"]["messages"] == [
         "[ERROR] must be more than 0 characters [json-pointer:/blocks/0/text/text]"
     ]
 
 
-def test_blocks_that_are_not_json_are_refused(client):
+def test_malformed_blocks_json_is_rejected(client):
     error = refused(
         client.api_call,
         api_method="chat.postMessage",
@@ -58,7 +58,7 @@ def test_blocks_that_are_not_json_are_refused(client):
     assert error == "invalid_blocks_format"
 
 
-def test_a_message_is_seen_by_the_members_of_its_channel_only(slack, client):
+def test_only_channel_members_see_message(slack, client):
     client.chat_postMessage(channel="CBOARD", text="For the board")
 
     assert [m.text for m in slack.person("UCHAIR").messages("CBOARD")] == [
@@ -67,7 +67,7 @@ def test_a_message_is_seen_by_the_members_of_its_channel_only(slack, client):
     assert slack.person("UMEMBER").messages("CBOARD") == []
 
 
-def test_a_user_id_as_channel_opens_the_direct_message(slack, client):
+def test_post_to_user_id_opens_direct_message(slack, client):
     response = client.chat_postMessage(channel="UMEMBER", text="Hello")
 
     assert response["channel"].startswith("D")
@@ -85,13 +85,13 @@ def test_stored_blocks_have_ids_and_defaults(client):
     assert second["elements"][0]["text"]["emoji"] is True
 
 
-def test_time_stamps_are_unique_and_rise(client):
+def test_timestamps_are_unique_and_increasing(client):
     stamps = [client.chat_postMessage(channel="CSIG", text="x")["ts"] for _ in "12345"]
 
     assert sorted(set(stamps), key=float) == stamps
 
 
-def test_blocks_without_text_draw_a_warning(client):
+def test_blocks_without_text_give_warning(client):
     response = client.api_call(
         "chat.postMessage", json={"channel": "CSIG", "blocks": [section("x")]}
     )
@@ -99,31 +99,31 @@ def test_blocks_without_text_draw_a_warning(client):
     assert response["response_metadata"]["warnings"] == ["missing_text_in_message"]
 
 
-def test_client_msg_id_is_accepted_and_remembered(slack, client):
+def test_client_msg_id_is_stored(slack, client):
     client.chat_postMessage(channel="CSIG", text="x", client_msg_id="abc")
 
     assert slack.person("UCHAIR").messages("CSIG")[0].client_msg_id == "abc"
     assert slack.calls[-1].args["client_msg_id"] == "abc"
 
 
-def test_an_ephemeral_message_is_seen_by_one_person(slack, client):
+def test_only_recipient_sees_ephemeral_message(slack, client):
     client.chat_postEphemeral(channel="CSIG", user="UMEMBER", text="Psst")
 
-    (seen,) = slack.person("UMEMBER").messages("CSIG")
-    assert seen.ephemeral
+    (message,) = slack.person("UMEMBER").messages("CSIG")
+    assert message.ephemeral
     assert slack.person("UCHAIR").messages("CSIG") == []
     assert client.conversations_history(channel="CSIG")["messages"] == []
 
 
-def test_in_a_thread_it_is_seen_once_somebody_has_answered_there(slack, client):
-    head = client.chat_postMessage(channel="CSIG", text="Head")["ts"]
-    said = {"channel": "CSIG", "user": "UMEMBER", "thread_ts": head}
-    client.chat_postEphemeral(text="Lost", **said)
-    client.chat_postMessage(channel="CSIG", text="Reply", thread_ts=head)
-    client.chat_postEphemeral(text="Seen", **said)
+def test_threaded_ephemeral_is_visible_only_after_reply(slack, client):
+    parent = client.chat_postMessage(channel="CSIG", text="Head")["ts"]
+    target = {"channel": "CSIG", "user": "UMEMBER", "thread_ts": parent}
+    client.chat_postEphemeral(text="Lost", **target)
+    client.chat_postMessage(channel="CSIG", text="Reply", thread_ts=parent)
+    client.chat_postEphemeral(text="Seen", **target)
 
-    shown = [each.text for each in slack.person("UMEMBER").messages("CSIG")]
-    assert shown == ["Head", "Reply", "Seen"]
+    texts = [message.text for message in slack.person("UMEMBER").messages("CSIG")]
+    assert texts == ["Head", "Reply", "Seen"]
 
 
 @pytest.mark.parametrize(
@@ -135,13 +135,13 @@ def test_in_a_thread_it_is_seen_once_somebody_has_answered_there(slack, client):
         pytest.param("CSIG", "UNOBODY", "user_not_in_channel", id="unknown person"),
     ],
 )
-def test_ephemeral_messages_need_both_in_the_channel(client, channel, user, error):
+def test_ephemeral_requires_bot_and_user_in_channel(client, channel, user, error):
     assert error == refused(
         client.chat_postEphemeral, channel=channel, user=user, text="x"
     )
 
 
-def test_an_update_changes_what_is_given_and_keeps_the_rest(slack, client):
+def test_update_keeps_omitted_fields(slack, client):
     posted = client.chat_postMessage(channel="CSIG", text="One", blocks=[section("1")])
     client.chat_update(channel="CSIG", ts=posted["ts"], text="Two")
 
@@ -154,11 +154,11 @@ def test_an_update_changes_what_is_given_and_keeps_the_rest(slack, client):
     assert slack.person("UCHAIR").messages("CSIG")[0].blocks == []
 
 
-def test_only_own_messages_can_be_changed(slack, client):
-    said = slack.person("UCHAIR").say("CSIG", "Mine")
+def test_bot_can_update_only_its_own_messages(slack, client):
+    message = slack.person("UCHAIR").say("CSIG", "Mine")
 
     assert (
-        refused(client.chat_update, channel="CSIG", ts=said.ts, text="x")
+        refused(client.chat_update, channel="CSIG", ts=message.ts, text="x")
         == "cant_update_message"
     )
     assert (
@@ -167,18 +167,18 @@ def test_only_own_messages_can_be_changed(slack, client):
     )
 
 
-@pytest.mark.parametrize(("letter", "most"), [("x", 4000), ("ж", 2000), ("🎉", 1000)])
-def test_an_update_has_a_lower_limit_for_text_in_bytes(client, letter, most):
+@pytest.mark.parametrize(("letter", "limit"), [("x", 4000), ("ж", 2000), ("🎉", 1000)])
+def test_update_text_limit_is_in_bytes(client, letter, limit):
     ts = client.chat_postMessage(channel="CSIG", text=letter * 5000)["ts"]
-    client.chat_update(channel="CSIG", ts=ts, text=letter * most)
+    client.chat_update(channel="CSIG", ts=ts, text=letter * limit)
 
     assert (
-        refused(client.chat_update, channel="CSIG", ts=ts, text=letter * (most + 1))
+        refused(client.chat_update, channel="CSIG", ts=ts, text=letter * (limit + 1))
         == "msg_too_long"
     )
 
 
-def test_a_deleted_message_is_gone(slack, client):
+def test_deleted_message_is_not_found(slack, client):
     ts = client.chat_postMessage(channel="CSIG", text="x")["ts"]
     slack.workspace.remove(slack.workspace.find_message("CSIG", ts))
 
@@ -189,7 +189,7 @@ def test_a_deleted_message_is_gone(slack, client):
     )
 
 
-def test_history_shows_the_type_of_metadata_only_unless_asked(client):
+def test_history_omits_metadata_payload_by_default(client):
     client.chat_postMessage(channel="CSIG", text="x", metadata=KEY)
 
     (short,) = client.conversations_history(channel="CSIG")["messages"]
@@ -200,14 +200,14 @@ def test_history_shows_the_type_of_metadata_only_unless_asked(client):
     assert full["metadata"] == KEY
 
 
-def test_history_is_bounded_exclusively_unless_inclusive(client):
+def test_history_bounds_are_exclusive_by_default(client):
     first, second, third = (
         client.chat_postMessage(channel="CSIG", text=text)["ts"] for text in "123"
     )
 
     def texts(**bounds) -> list[str]:
-        found = client.conversations_history(channel="CSIG", **bounds)["messages"]
-        return [message["text"] for message in found]
+        messages = client.conversations_history(channel="CSIG", **bounds)["messages"]
+        return [message["text"] for message in messages]
 
     assert texts() == ["3", "2", "1"]
     assert texts(oldest=first) == ["3", "2"]
@@ -216,7 +216,7 @@ def test_history_is_bounded_exclusively_unless_inclusive(client):
     assert texts(oldest=second, inclusive=True) == ["3", "2"]
 
 
-def test_history_comes_in_pages(client):
+def test_history_is_paginated(client):
     for number in range(7):
         client.chat_postMessage(channel="CSIG", text=str(number))
 
@@ -228,7 +228,7 @@ def test_history_comes_in_pages(client):
     assert pages == [(3, True), (3, True), (1, False)]
 
 
-def test_replies_are_in_their_thread_and_not_in_the_history(client):
+def test_replies_appear_in_thread_not_history(client):
     parent = client.chat_postMessage(channel="CSIG", text="Parent")["ts"]
     reply = client.chat_postMessage(channel="CSIG", text="Reply", thread_ts=parent)
     client.chat_postMessage(channel="CSIG", text="Again", thread_ts=reply["ts"])
@@ -251,16 +251,16 @@ def test_replies_are_in_their_thread_and_not_in_the_history(client):
     ("channel", "error"),
     [("COPEN", "not_in_channel"), ("CSECRET", "channel_not_found")],
 )
-def test_history_is_for_members(client, channel, error):
+def test_history_requires_membership(client, channel, error):
     assert refused(client.conversations_history, channel=channel) == error
 
 
-def test_everything_ever_shown_can_be_searched(slack, client):
+def test_said_searches_everything_displayed(slack, client):
     ts = client.chat_postMessage(channel="CSIG", text="One")["ts"]
     client.chat_update(channel="CSIG", ts=ts, text="Two")
     client.chat_postEphemeral(channel="CSIG", user="UCHAIR", text="Three")
 
-    assert [shown["kind"] for shown in slack.said("One")] == ["message"]
-    assert [shown["kind"] for shown in slack.said("Two")] == ["update"]
-    assert [shown["to"] for shown in slack.said("Three")] == ["UCHAIR"]
+    assert [item["kind"] for item in slack.said("One")] == ["message"]
+    assert [item["kind"] for item in slack.said("Two")] == ["update"]
+    assert [item["to"] for item in slack.said("Three")] == ["UCHAIR"]
     assert slack.said("<!channel>") == []

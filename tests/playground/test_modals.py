@@ -1,54 +1,30 @@
 """Bolt over a real WebSocket: modals, shortcuts and options."""
 
-import logging
-
 import pytest
 
 from bot.playground.people import ClientRefusalError
 
 from playground.kit import (
-    client_of,
     field,
     modal,
+    open_modal,
     option,
     section,
     text_input,
 )
 
-
-@pytest.fixture(autouse=True)
-def _quiet(caplog):
-    # The SDK logs every break of a connection as an error; here they are wanted.
-    caplog.set_level(logging.CRITICAL, logger="slack_bolt")
+pytestmark = pytest.mark.usefixtures("quiet_bolt")
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-@pytest.fixture
-def seen(app):
-    """Every body that any listener got, kept by a middleware."""
-    bodies = []
-
-    @app.use
-    def keep(body, next):  # noqa: A002 - Bolt's name
-        bodies.append(body)
-        next()
-
-    return bodies
-
-
-def test_modals_are_updated_pushed_and_cleared_by_answers(slack, app, connect, chair):
-    answers = iter(
+def test_response_actions_update_push_and_clear(slack, app, connect, chair):
+    responses = iter(
         [
             {"response_action": "update", "view": modal(section("Second"))},
             {"response_action": "push", "view": modal(section("Third"))},
             {"response_action": "clear"},
         ]
     )
-    app.view("form")(lambda ack: ack(**next(answers)))
+    app.view("form")(lambda ack: ack(**next(responses)))
     connect()
     open_modal(slack)
 
@@ -62,7 +38,7 @@ def test_modals_are_updated_pushed_and_cleared_by_answers(slack, app, connect, c
 
 
 @pytest.mark.parametrize(
-    "answer",
+    "response",
     [
         pytest.param({"response_action": "errors", "errors": {}}, id="no errors"),
         pytest.param(
@@ -77,10 +53,8 @@ def test_modals_are_updated_pushed_and_cleared_by_answers(slack, app, connect, c
         pytest.param({"text": "Thanks"}, id="a message"),
     ],
 )
-def test_an_answer_slack_does_not_take_keeps_the_modal_open(
-    slack, app, connect, chair, answer
-):
-    app.view("form")(lambda ack: ack(answer))
+def test_invalid_response_keeps_modal_open(slack, app, connect, chair, response):
+    app.view("form")(lambda ack: ack(response))
     connect()
     open_modal(slack, section("x", block_id="text"))
 
@@ -92,8 +66,8 @@ def test_an_answer_slack_does_not_take_keeps_the_modal_open(
     assert slack.complaints
 
 
-def test_a_submission_carries_state_and_private_metadata(
-    slack, app, connect, chair, seen
+def test_submission_has_state_and_private_metadata(
+    slack, app, connect, chair, payloads
 ):
     app.view("form")(lambda ack: ack())
     connect()
@@ -110,11 +84,11 @@ def test_a_submission_carries_state_and_private_metadata(
     chair.fill({"Kind": "Tool"})
     chair.submit()
 
-    view = seen[0]["view"]
+    view = payloads[0]["view"]
     assert view["private_metadata"] == "nonce"
     assert view["hash"]
     assert view["root_view_id"] == view["id"]
-    assert seen[0]["response_urls"] == []
+    assert payloads[0]["response_urls"] == []
     assert view["state"]["values"]["a"]["t"] == {
         "type": "plain_text_input",
         "value": None,
@@ -122,7 +96,7 @@ def test_a_submission_carries_state_and_private_metadata(
     assert view["state"]["values"]["b"]["k"]["selected_option"]["value"] == "tool"
 
 
-def test_closing_is_told_only_when_asked_for(slack, app, connect, chair, seen):
+def test_view_closed_requires_notify_on_close(slack, app, connect, chair, payloads):
     app.view_closed("form")(lambda ack: ack())
     connect()
     open_modal(slack)
@@ -132,11 +106,11 @@ def test_closing_is_told_only_when_asked_for(slack, app, connect, chair, seen):
     open_modal(slack, notify_on_close=True)
     chair.close_view(everything=True)
 
-    assert [body["type"] for body in seen] == ["view_closed"] * 2
-    assert [body["is_cleared"] for body in seen] == [False, True]
+    assert [body["type"] for body in payloads] == ["view_closed"] * 2
+    assert [body["is_cleared"] for body in payloads] == [False, True]
 
 
-def test_shortcuts_open_modals_and_carry_messages(slack, app, connect, chair, seen):
+def test_shortcuts_open_modals_and_carry_messages(slack, app, connect, chair, payloads):
     app.shortcut("new")(
         lambda ack, shortcut, client: (
             ack(),
@@ -145,33 +119,33 @@ def test_shortcuts_open_modals_and_carry_messages(slack, app, connect, chair, se
     )
     app.shortcut("keep")(lambda ack: ack())
     connect()
-    said = slack.person("UMEMBER").say("CSIG", "A good idea")
+    message = slack.person("UMEMBER").say("CSIG", "A good idea")
 
     chair.shortcut("new")
     slack.wait_until(lambda: chair.view)
-    chair.message_shortcut("keep", "CSIG", said.ts)
-    assert [body["type"] for body in seen] == ["shortcut", "message_action"]
-    assert seen[1]["message"]["text"] == "A good idea"
-    assert seen[1]["message"]["user"] == "UMEMBER"
-    assert seen[1]["channel"]["id"] == "CSIG"
+    chair.message_shortcut("keep", "CSIG", message.ts)
+    assert [body["type"] for body in payloads] == ["shortcut", "message_action"]
+    assert payloads[1]["message"]["text"] == "A good idea"
+    assert payloads[1]["message"]["user"] == "UMEMBER"
+    assert payloads[1]["channel"]["id"] == "CSIG"
 
 
-def test_options_can_be_asked_for_in_a_message(slack, app, connect, client, seen):
+def test_external_select_works_in_message(slack, app, connect, client, payloads):
     app.options("find")(lambda ack: ack(options=[option("Tool")]))
     app.action("find")(lambda ack: ack())
     connect()
     select = {"type": "external_select", "action_id": "find", "min_query_length": 0}
-    where = {"channel": "CSIG", "text": "x"}
-    client.chat_postMessage(**where, blocks=[section("Find", accessory=select)])
+    arguments = {"channel": "CSIG", "text": "x"}
+    client.chat_postMessage(**arguments, blocks=[section("Find", accessory=select)])
     chair = slack.person("UCHAIR")
     (message,) = chair.messages("CSIG")
 
     assert chair.choose(message, "Find", "Tool").ok
-    assert [body["type"] for body in seen] == ["block_suggestion", "block_actions"]
-    assert seen[0]["container"]["message_ts"] == message.ts
+    assert [body["type"] for body in payloads] == ["block_suggestion", "block_actions"]
+    assert payloads[0]["container"]["message_ts"] == message.ts
 
 
-def test_a_bad_answer_gives_no_options(slack, app, connect, chair):
+def test_invalid_suggestions_give_no_options(slack, app, connect, chair):
     app.options("find")(lambda ack: ack(options=[{"text": "A", "value": "a"}]))
     connect()
     select = {"type": "external_select", "action_id": "find", "min_query_length": 0}
@@ -181,7 +155,7 @@ def test_a_bad_answer_gives_no_options(slack, app, connect, chair):
     assert "block_suggestion" in slack.complaints[0]
 
 
-def test_a_form_can_ask_for_an_address_to_answer_to(slack, app, connect, chair, seen):
+def test_submission_includes_response_urls(slack, app, connect, chair, payloads):
     app.view("form")(lambda ack: ack())
     connect()
     select = {"type": "conversations_select", "action_id": "c"}
@@ -190,12 +164,12 @@ def test_a_form_can_ask_for_an_address_to_answer_to(slack, app, connect, chair, 
     chair.fill({"Where": "#sig"})
     chair.submit()
 
-    (answer,) = seen[0]["response_urls"]
-    assert answer["channel_id"] == "CSIG"
-    assert answer["response_url"].startswith(slack.url)
+    (entry,) = payloads[0]["response_urls"]
+    assert entry["channel_id"] == "CSIG"
+    assert entry["response_url"].startswith(slack.url)
 
 
-def test_options_are_asked_for_while_somebody_types(slack, app, connect, chair):
+def test_external_select_requests_options_for_query(slack, app, connect, chair):
     @app.options("find")
     def find(ack, payload):
         ack(options=[option(f"{payload['value']} one"), option("two")])
@@ -210,8 +184,3 @@ def test_options_are_asked_for_while_somebody_types(slack, app, connect, chair):
     assert values["p"]["find"]["selected_option"]["value"] == "two"
     with pytest.raises(ClientRefusalError):
         chair.options("p", "")
-
-
-def open_modal(slack, *blocks, **more) -> None:
-    trigger_id = slack.site.triggers.issue("UCHAIR")
-    client_of(slack).views_open(trigger_id=trigger_id, view=modal(*blocks, **more))

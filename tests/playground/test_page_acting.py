@@ -1,4 +1,4 @@
-"""Actions performed through the demo page, and their error messages."""
+"""The demo page's endpoints: actions, users, messages, files and long polling."""
 
 import base64
 import json
@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from playground.paging import act, ask, messages, shown, state
 
 
-def test_words_that_the_page_never_sends_are_refused(paged):
+def test_malformed_requests_are_rejected(web_slack):
     for verb, body in [
         ("fly", {}),
         ("send", {}),
@@ -17,15 +17,15 @@ def test_words_that_the_page_never_sends_are_refused(paged):
         ("upload", {"files": [{"name": "", "data": ""}]}),
         ("upload", {"files": "x"}),
     ]:
-        answer = ask(paged, f"/play/act/{verb}", body, me="UCHAIR", place="CSIG")
+        response = ask(web_slack, f"/play/act/{verb}", body, me="UCHAIR", place="CSIG")
 
-        assert answer.status == 400, verb
+        assert response.status == 400, verb
     for raw in (b"{", b"[]", b"\xff"):
-        assert ask(paged, "/play/act/send", raw, me="UCHAIR").status == 400
+        assert ask(web_slack, "/play/act/send", raw, me="UCHAIR").status == 400
 
 
-def test_what_slack_forbids_is_said_in_a_sentence(paged):
-    root = paged.person("UCHAIR").say("CSIG", "root")
+def test_client_refusals_are_reported_as_sentences(web_slack):
+    root = web_slack.person("UCHAIR").say("CSIG", "root")
 
     for verb, body, reason in [
         ("send", {"text": "  "}, "There's nothing to send."),
@@ -38,72 +38,72 @@ def test_what_slack_forbids_is_said_in_a_sentence(paged):
         ("submit", {"view": "V1"}, "That form has been closed."),
         ("close", {"view": "V1"}, "That form has been closed."),
     ]:
-        outcome = act(paged, "UCHAIR", "CSIG", verb, **body)
+        outcome = act(web_slack, "UCHAIR", "CSIG", verb, **body)
 
         assert (outcome["ok"], outcome["text"]) == (False, reason)
 
 
-def test_slackbot_tells_of_a_command_that_fails(paged):
-    paged.installation.commands = {"/sig"}
+def test_slackbot_reports_unknown_command(web_slack):
+    web_slack.installation.commands = {"/sig"}
 
-    outcome = act(paged, "UCHAIR", "CSIG", "send", text="/si <b>")
+    outcome = act(web_slack, "UCHAIR", "CSIG", "send", text="/si <b>")
 
     assert outcome["error"] == "unknown_command"
-    told = messages(paged, "UCHAIR", "CSIG")[-1]
-    assert "Only visible to you" in told
-    assert "Slackbot" in told
-    assert "/si is not a valid command." in told
-    assert messages(paged, "UMEMBER", "CSIG") == []
+    notice = messages(web_slack, "UCHAIR", "CSIG")[-1]
+    assert "Only visible to you" in notice
+    assert "Slackbot" in notice
+    assert "/si is not a valid command." in notice
+    assert messages(web_slack, "UMEMBER", "CSIG") == []
 
 
-def test_slackbot_tells_of_an_app_that_does_not_answer(paged):
-    outcome = act(paged, "UCHAIR", "direct", "send", text="/sig help")
+def test_slackbot_reports_failed_dispatch(web_slack):
+    outcome = act(web_slack, "UCHAIR", "direct", "send", text="/sig help")
 
     assert outcome["error"] == "dispatch_failed"
-    assert "dispatch_failed" in messages(paged, "UCHAIR", "direct")[-1]
+    assert "dispatch_failed" in messages(web_slack, "UCHAIR", "direct")[-1]
 
 
-def test_files_are_shared_with_a_channel(paged):
+def test_upload_shares_file_with_channel(web_slack):
     data = base64.b64encode(b"minutes").decode()
     files = [{"name": "../minutes.txt", "data": data}]
 
-    assert act(paged, "UCHAIR", "CSIG", "upload", files=files)["ok"]
+    assert act(web_slack, "UCHAIR", "CSIG", "upload", files=files)["ok"]
 
-    (message,) = paged.person("UMEMBER").messages("CSIG")
+    (message,) = web_slack.person("UMEMBER").messages("CSIG")
     assert message.files[0].name == ".._minutes.txt"
     assert message.files[0].data == b"minutes"
 
 
-def test_a_message_shortcut_reaches_the_app(paged, connect_paged):
-    kept = []
+def test_message_shortcut_reaches_app(web_slack, connect_web_bot):
+    texts = []
 
     def register(app):
         @app.shortcut("keep")
         def keep(ack, body):
             ack()
-            kept.append(body["message"]["text"])
+            texts.append(body["message"]["text"])
 
-    connect_paged(register)
-    message = paged.person("UCHAIR").say("CSIG", "remember this")
+    connect_web_bot(register)
+    message = web_slack.person("UCHAIR").say("CSIG", "remember this")
 
     outcome = act(
-        paged, "UCHAIR", "CSIG", "shortcut", callback_id="keep", ts=message.ts
+        web_slack, "UCHAIR", "CSIG", "shortcut", callback_id="keep", ts=message.ts
     )
 
     assert outcome["ok"]
-    assert kept == ["remember this"]
+    assert texts == ["remember this"]
 
 
-def test_a_global_shortcut_without_a_listener_fails_visibly(paged, connect_paged):
-    paged.courier.timeout = 0.05
-    connect_paged(lambda _app: None)
+def test_unhandled_global_shortcut_fails(web_slack, connect_web_bot):
+    web_slack.courier.timeout = 0.05
+    connect_web_bot(lambda _app: None)
 
-    outcome = act(paged, "UCHAIR", "CSIG", "shortcut", callback_id="ask")
+    outcome = act(web_slack, "UCHAIR", "CSIG", "shortcut", callback_id="ask")
 
     assert not outcome["ok"]
 
 
-def test_files_of_others_cannot_be_put_into_a_form(paged, connect_paged):
+def test_other_users_file_cannot_be_attached(web_slack, connect_web_bot):
     def register(app):
         @app.command("/sig")
         def sig(ack, body, client):
@@ -119,21 +119,23 @@ def test_files_of_others_cannot_be_put_into_a_form(paged, connect_paged):
             }
             client.views_open(trigger_id=body["trigger_id"], view=view)
 
-    connect_paged(register)
-    theirs = paged.person("UMEMBER").new_file("secret.txt", b"secret")
-    assert act(paged, "UCHAIR", "CSIG", "send", text="/sig")["ok"]
-    view = state(paged, "UCHAIR", "CSIG")["modal"]["id"]
+    connect_web_bot(register)
+    other_file = web_slack.person("UMEMBER").new_file("secret.txt", b"secret")
+    assert act(web_slack, "UCHAIR", "CSIG", "send", text="/sig")["ok"]
+    view = state(web_slack, "UCHAIR", "CSIG")["modal"]["id"]
     ids = {"view": view, "block_id": "b", "action_id": "a"}
 
-    outcome = act(paged, "UCHAIR", "CSIG", "attach", **ids, files=[{"id": theirs.id}])
+    outcome = act(
+        web_slack, "UCHAIR", "CSIG", "attach", **ids, files=[{"id": other_file.id}]
+    )
 
     assert outcome["text"] == "That file isn't yours."
-    mine = {"name": "mine.txt", "data": base64.b64encode(b"mine").decode()}
-    assert act(paged, "UCHAIR", "CSIG", "attach", **ids, files=[mine])["ok"]
-    assert "mine.txt" in shown([state(paged, "UCHAIR", "CSIG")["modal"]["tree"]])
+    own_file = {"name": "mine.txt", "data": base64.b64encode(b"mine").decode()}
+    assert act(web_slack, "UCHAIR", "CSIG", "attach", **ids, files=[own_file])["ok"]
+    assert "mine.txt" in shown([state(web_slack, "UCHAIR", "CSIG")["modal"]["tree"]])
 
 
-def test_nothing_of_the_apps_secrets_reaches_the_browser(paged, connect_paged):
+def test_app_secrets_do_not_reach_browser(web_slack, connect_web_bot):
     def register(app):
         @app.command("/sig")
         def sig(ack, body, client):
@@ -148,27 +150,27 @@ def test_nothing_of_the_apps_secrets_reaches_the_browser(paged, connect_paged):
                 metadata={"event_type": "t", "event_payload": {"k": "hush"}},
             )
 
-    connect_paged(register)
-    assert act(paged, "UCHAIR", "CSIG", "send", text="/sig")["ok"]
+    connect_web_bot(register)
+    assert act(web_slack, "UCHAIR", "CSIG", "send", text="/sig")["ok"]
 
-    seen = json.dumps(state(paged, "UCHAIR", "CSIG"))
+    dumped = json.dumps(state(web_slack, "UCHAIR", "CSIG"))
 
-    assert "divider" in seen
-    assert "hush" not in seen
-    assert paged.bot_token not in seen
+    assert "divider" in dumped
+    assert "hush" not in dumped
+    assert web_slack.bot_token not in dumped
 
 
-def test_a_day_can_pass_where_the_clock_can_be_put_forward(paged):
-    assert state(paged, "UCHAIR", "CSIG")["today"] is None
-    refused = act(paged, "UCHAIR", "CSIG", "pass_day")
-    passed = []
-    paged.next_day = lambda: passed.append(True)
+def test_next_day_requires_adjustable_clock(web_slack):
+    assert state(web_slack, "UCHAIR", "CSIG")["today"] is None
+    refusal = act(web_slack, "UCHAIR", "CSIG", "pass_day")
+    calls = []
+    web_slack.next_day = lambda: calls.append(True)
 
-    outcome = act(paged, "UCHAIR", "CSIG", "pass_day")
+    outcome = act(web_slack, "UCHAIR", "CSIG", "pass_day")
 
-    there = datetime.fromtimestamp(paged.workspace.now(), ZoneInfo("Europe/Lisbon"))
-    assert not refused["ok"]
+    local = datetime.fromtimestamp(web_slack.workspace.now(), ZoneInfo("Europe/Lisbon"))
+    assert not refusal["ok"]
     assert outcome["ok"]
-    assert passed == [True]
-    today = state(paged, "UMEMBER", "CSIG")["today"]
-    assert today == f"{there:%A} {there.day} {there:%B %Y}"
+    assert calls == [True]
+    today = state(web_slack, "UMEMBER", "CSIG")["today"]
+    assert today == f"{local:%A} {local.day} {local:%B %Y}"

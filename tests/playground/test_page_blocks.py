@@ -15,37 +15,33 @@ from bot.playground.page.text import DomElement, Tree, text_content
 from bot.playground.people import ClientRefusalError
 from bot.playground.schema import SLOTS, with_ids_and_defaults
 
+from playground.kit import option, plain
+
 BRUSSELS = ZoneInfo("Europe/Brussels")
 NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC
 CONTROLS = {"input", "select", "textarea", "button", "summary"}
 
 
-def plain(text: str) -> dict[str, Any]:
-    return {"type": "plain_text", "text": text}
-
-
-def option(text: str) -> dict[str, Any]:
-    return {"text": plain(text), "value": text.lower()}
-
-
-def in_form(kind: str, **more: Any) -> dict[str, Any]:
-    """Return an input block with an element of a kind, offering two options."""
-    element = {"type": kind, "action_id": "a b", **more.pop("element", {})}
+def in_form(kind: str, **extra: Any) -> dict[str, Any]:
+    """Return an input block with an element of this type; menus get two options."""
+    element = {"type": kind, "action_id": "a b", **extra.pop("element", {})}
     if kind in {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}:
         element.setdefault("options", [option("One"), option("Two")])
     block = {"type": "input", "block_id": "b é", "label": plain("Label")}
-    (kept,) = with_ids_and_defaults([block | {"element": element} | more], lambda: "x1")
-    return kept
+    (stored,) = with_ids_and_defaults(
+        [block | {"element": element} | extra], lambda: "x1"
+    )
+    return stored
 
 
 def drawn(block: dict, **surface: Any) -> DomElement:
-    reader = RenderContext(
+    ctx = RenderContext(
         people={"U1": "Anna", "U2": "Bert"},
         channels={"C1": "one"},
         places={"C1": "#one", "D1": "App"},
         zone=BRUSSELS,
     )
-    (tree,) = blocks.draw([block], Surface(prefix="p", reader=reader, **surface))
+    (tree,) = blocks.draw([block], Surface(prefix="p", reader=ctx, **surface))
     assert isinstance(tree, DomElement)
     return tree
 
@@ -58,8 +54,8 @@ def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
 
 
 def one(tree: DomElement, tag: str) -> DomElement:
-    (found,) = [element for element in elements([tree]) if element.tag == tag]
-    return found
+    (match,) = [element for element in elements([tree]) if element.tag == tag]
+    return match
 
 
 def state(kind: str, value: Any) -> dict[str, Any]:
@@ -67,23 +63,23 @@ def state(kind: str, value: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
-def test_every_control_has_a_name_and_every_id_is_safe_and_used_once(kind):
+def test_controls_are_labelled_and_ids_are_unique_and_safe(kind):
     tree = drawn(in_form(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
 
-    every = list(elements([tree]))
-    ids = [e.attributes["id"] for e in every if "id" in e.attributes]
-    labels = {e.attributes.get("for") for e in every if e.tag == "label"}
+    nodes = list(elements([tree]))
+    ids = [e.attributes["id"] for e in nodes if "id" in e.attributes]
+    labels = {e.attributes.get("for") for e in nodes if e.tag == "label"}
     assert len(set(ids)) == len(ids)
     assert all(" " not in id_ and id_.isascii() for id_ in ids)
-    for control in (e for e in every if e.tag in CONTROLS):
-        in_label = any(control in e.children for e in every if e.tag == "label")
+    for control in (e for e in nodes if e.tag in CONTROLS):
+        in_label = any(control in e.children for e in nodes if e.tag == "label")
         is_named = control.attributes.keys() & {"aria-label"} or text_content([control])
-        in_list = control.tag == "summary"  # named by the page, in its group
+        in_list = control.tag == "summary"  # labelled by the page's script
         assert in_label or is_named or in_list or control.attributes["id"] in labels
 
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
-def test_hint_and_error_are_tied_to_the_control(kind):
+def test_hint_and_error_are_linked_to_control(kind):
     tree = drawn(in_form(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
 
     texts = {
@@ -91,18 +87,18 @@ def test_hint_and_error_are_tied_to_the_control(kind):
         for e in elements([tree])
         if e.tag == "p" and "id" in e.attributes
     }
-    described = [
+    references = [
         e.attributes["aria-describedby"].split()
         for e in elements([tree])
         if "aria-describedby" in e.attributes
     ]
-    assert described
-    for ids in described:
+    assert references
+    for ids in references:
         assert {"Hint", "Wrong"} <= {texts.get(id_) for id_ in ids}
 
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
-def test_outside_a_form_a_control_has_a_name_as_well(kind):
+def test_control_outside_input_block_is_labelled(kind):
     element = in_form(kind)["element"] | {"placeholder": plain("Pick one")}
     block = {"type": "actions", "block_id": "b", "elements": [element]}
 
@@ -113,7 +109,7 @@ def test_outside_a_form_a_control_has_a_name_as_well(kind):
 
 
 @pytest.mark.parametrize(
-    ("kind", "value", "shown"),
+    ("kind", "value", "expected"),
     [
         ("plain_text_input", "typed", "typed"),
         ("number_input", "7", "7"),
@@ -122,13 +118,13 @@ def test_outside_a_form_a_control_has_a_name_as_well(kind):
         ("datetimepicker", NIGHT, "2026-05-31T23:30"),
     ],
 )
-def test_what_was_entered_is_shown_again(kind, value, shown):
+def test_input_shows_current_value(kind, value, expected):
     tree = drawn(in_form(kind), values=state(kind, value))
 
-    assert one(tree, "input").attributes["value"] == shown
+    assert one(tree, "input").attributes["value"] == expected
 
 
-def test_long_text_is_shown_again():
+def test_textarea_shows_current_value_and_counter():
     block = in_form("plain_text_input", element={"multiline": True, "max_length": 9})
 
     tree = drawn(block, values=state("plain_text_input", "a\n<b>"))
@@ -138,7 +134,7 @@ def test_long_text_is_shown_again():
     assert text_content([one(tree, "span")]) == "5/9"
 
 
-def test_rich_text_is_shown_again_as_plain_text():
+def test_rich_text_input_shows_markup():
     value = {
         "type": "rich_text",
         "elements": [
@@ -155,7 +151,7 @@ def test_rich_text_is_shown_again_as_plain_text():
 
 
 @pytest.mark.parametrize(
-    ("kind", "value", "marked"),
+    ("kind", "value", "expected"),
     [
         ("static_select", option("Two"), {"1"}),
         ("radio_buttons", option("Two"), {"1"}),
@@ -166,7 +162,7 @@ def test_rich_text_is_shown_again_as_plain_text():
         ("multi_conversations_select", ["D1"], {"D1"}),
     ],
 )
-def test_what_was_chosen_is_marked(kind, value, marked):
+def test_selected_options_are_marked(kind, value, expected):
     block = in_form(kind)
     if isinstance(value, dict):
         value = block["element"]["options"][1]
@@ -175,15 +171,15 @@ def test_what_was_chosen_is_marked(kind, value, marked):
 
     tree = drawn(block, values=state(kind, value))
 
-    chosen = {
+    selected = {
         e.attributes["value"]
         for e in elements([tree])
         if e.attributes.keys() & {"selected", "checked"}
     }
-    assert chosen == marked
+    assert selected == expected
 
 
-def test_groups_of_options_are_numbered_throughout():
+def test_grouped_options_are_numbered_consecutively():
     groups = [
         {"label": plain("North"), "options": [option("Estonia")]},
         {"label": plain("South"), "options": [option("Malta"), option("Italy")]},
@@ -200,11 +196,11 @@ def test_groups_of_options_are_numbered_throughout():
             if e.tag in {"option", "input"} and e.attributes.get("value")
         ]
         assert values == ["0", "1", "2"]
-        chosen = fields.parse_value(block["element"], "2", zone=UTC)
-        assert chosen["text"]["text"] == "Italy"
+        parsed = fields.parse_value(block["element"], "2", zone=UTC)
+        assert parsed["text"]["text"] == "Italy"
 
 
-def test_long_lists_can_be_searched():
+def test_long_list_has_search_box():
     options = [option(f"Theme {number}") for number in range(9)]
     block = in_form("multi_static_select", element={"options": options})
 
@@ -214,18 +210,18 @@ def test_long_lists_can_be_searched():
     assert [e.attributes["aria-label"] for e in searches] == ["Search in Label"]
 
 
-def test_optional_fields_say_so_and_others_are_required():
-    needed = drawn(in_form("plain_text_input"))
+def test_fields_are_marked_optional_or_required():
+    required = drawn(in_form("plain_text_input"))
     optional = drawn(in_form("plain_text_input", optional=True))
 
-    assert text_content([needed]) == "Label"
-    assert one(needed, "input").attributes["aria-required"] == "true"
+    assert text_content([required]) == "Label"
+    assert one(required, "input").attributes["aria-required"] == "true"
     assert text_content([optional]) == "Label (optional)"
     assert "aria-required" not in one(optional, "input").attributes
 
 
 @pytest.mark.parametrize(
-    ("kind", "raw", "entered"),
+    ("kind", "raw", "expected"),
     [
         ("plain_text_input", "", None),
         ("plain_text_input", "x", "x"),
@@ -236,55 +232,59 @@ def test_optional_fields_say_so_and_others_are_required():
         ("datepicker", "2026-05-31", "2026-05-31"),
     ],
 )
-def test_what_the_browser_sends_is_what_the_person_enters(kind, raw, entered):
+def test_parse_value_converts_browser_input(kind, raw, expected):
     element = in_form(kind)["element"]
 
-    assert fields.parse_value(element, raw, zone=BRUSSELS) == entered
+    assert fields.parse_value(element, raw, zone=BRUSSELS) == expected
 
 
 @pytest.mark.parametrize("raw", ["2", "-1", "x", "²", "9" * 10])
-def test_options_that_are_not_offered_cannot_be_chosen(raw):
+def test_unknown_option_index_is_refused(raw):
     element = in_form("static_select")["element"]
 
     with pytest.raises(ClientRefusalError):
         fields.parse_value(element, raw, zone=UTC)
 
 
-def test_a_moment_that_is_none_cannot_be_entered():
+def test_invalid_datetime_is_refused():
     with pytest.raises(ClientRefusalError):
         fields.parse_value({"type": "datetimepicker"}, "tomorrow", zone=UTC)
 
 
-def test_suggestions_choose_what_they_say():
-    chosen, other = option("One"), option("Two")
+def test_suggestion_button_selects_its_option():
+    current, other = option("One"), option("Two")
     for kind, value in (
         ("external_select", other),
-        ("multi_external_select", [chosen, other]),
+        ("multi_external_select", [current, other]),
     ):
         block = in_form(kind)
-        first = chosen if kind == "external_select" else [chosen]
-        surface = Surface(prefix="", reader=RenderContext(), values=state(kind, first))
-        entry = fields.SurfaceElement(block, block["element"], surface)
+        initial = current if kind == "external_select" else [current]
+        surface = Surface(
+            prefix="", reader=RenderContext(), values=state(kind, initial)
+        )
+        widget = fields.SurfaceElement(block, block["element"], surface)
 
-        (button,) = fields.suggestions(entry, [other])
+        (button,) = fields.suggestions(widget, [other])
 
-        act = json.loads(button.attributes["data-act"])
-        assert (act["verb"], fields.changed(entry, act)) == ("choose", value)
+        action = json.loads(button.attributes["data-act"])
+        assert (action["verb"], fields.changed(widget, action)) == ("choose", value)
         assert text_content([button]) == "Two"
 
 
-def test_two_quick_clicks_are_two_changes():
-    """The second click knows nothing yet of what the first one chose."""
-    kind, one, two = "multi_external_select", option("One"), option("Two")
+def test_add_and_drop_apply_to_current_selection():
+    """The second of two quick clicks comes from a page that has not seen the first."""
+    kind, first, second = "multi_external_select", option("One"), option("Two")
     block = in_form(kind)
-    surface = Surface(prefix="", reader=RenderContext(), values=state(kind, [one, two]))
-    entry = fields.SurfaceElement(block, block["element"], surface)
+    surface = Surface(
+        prefix="", reader=RenderContext(), values=state(kind, [first, second])
+    )
+    widget = fields.SurfaceElement(block, block["element"], surface)
 
-    assert fields.changed(entry, {"drop": one}) == [two]
-    assert fields.changed(entry, {"add": two}) == [one, two]
+    assert fields.changed(widget, {"drop": first}) == [second]
+    assert fields.changed(widget, {"add": second}) == [first, second]
 
 
-def test_pictures_of_strangers_are_not_loaded():
+def test_external_images_are_not_loaded():
     image = {"image_url": "https://evil.example/x.png", "alt_text": "A map"}
     block = {"type": "image", "block_id": "b", "title": plain("Map"), **image}
     small = {
@@ -304,21 +304,21 @@ def test_pictures_of_strangers_are_not_loaded():
     assert all("Image: A map" in text_content([tree]) for tree in trees)
 
 
-def test_what_the_page_does_not_know_is_named():
+def test_unsupported_types_get_placeholder():
     block = {"type": "hologram", "block_id": "b"}
     field = in_form("plain_text_input")
     field["element"]["type"] = "mind_reader"
     actions = {"type": "actions", "block_id": "b"}
-    strange = {"type": "workflow_button", "action_id": "a", "text": plain("Go")}
+    unsupported = {"type": "workflow_button", "action_id": "a", "text": plain("Go")}
 
     assert "“hologram”" in text_content([drawn(block)])
     assert "“mind_reader”" in text_content([drawn(field)])
     assert "“workflow_button”" in text_content(
-        [drawn(actions | {"elements": [strange]})]
+        [drawn(actions | {"elements": [unsupported]})]
     )
 
 
-def test_a_button_with_an_address_opens_it_and_tells_the_app():
+def test_url_button_opens_link_and_notifies_app():
     button = {"type": "button", "action_id": "a", "text": plain("Read")}
     block = {"type": "actions", "block_id": "b"}
 
@@ -332,7 +332,7 @@ def test_a_button_with_an_address_opens_it_and_tells_the_app():
     assert "javascript" not in json.dumps(bad)
 
 
-def test_a_confirmation_asks_with_the_apps_words():
+def test_confirmation_dialog_uses_app_text():
     confirm = {"text": plain("Really?")}
     button = {
         "type": "button",
@@ -343,12 +343,12 @@ def test_a_confirmation_asks_with_the_apps_words():
 
     tree = drawn({"type": "actions", "block_id": "b", "elements": [button]})
 
-    question = json.loads(one(tree, "button").attributes["data-confirm"])
-    assert "Are you sure?" in json.dumps(question)
-    assert "Really?" in json.dumps(question)
+    dialog = json.loads(one(tree, "button").attributes["data-confirm"])
+    assert "Are you sure?" in json.dumps(dialog)
+    assert "Really?" in json.dumps(dialog)
 
 
-def test_tables_have_headings():
+def test_first_table_row_is_header():
     cell = {"type": "raw_text", "text": "x"}
     inline = [{"type": "text", "text": "rich"}]
     rich = {

@@ -9,8 +9,8 @@ from bot.playground import page
 
 CSS = (Path(page.__file__).parent / "static" / "page.css").read_text("utf-8")
 DAY, NIGHT = re.findall(r":root \{(.*?)\n\s*\}", CSS, re.DOTALL)[:2]
-# Text on its background needs 4.5, lines that carry meaning 3
-# (WCAG 2.2, success criteria 1.4.3 and 1.4.11).
+# Text needs a contrast of 4.5:1 and meaningful lines 3:1 (WCAG 2.2, success criteria
+# 1.4.3 and 1.4.11).
 TEXT, LINE = 4.5, 3
 PAIRS = [
     ("ink", "paper", TEXT),
@@ -46,14 +46,14 @@ def luminance(colour: str) -> float:
     return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
 
 
-def contrast(one: str, other: str) -> float:
-    lighter, darker = sorted((luminance(one), luminance(other)), reverse=True)
+def contrast(first: str, second: str) -> float:
+    lighter, darker = sorted((luminance(first), luminance(second)), reverse=True)
     return (lighter + 0.05) / (darker + 0.05)
 
 
 @pytest.mark.parametrize("rules", [DAY, NIGHT], ids=["day", "night"])
-@pytest.mark.parametrize(("front", "back", "least"), PAIRS)
-def test_colours_differ_enough(rules, front, back, least):
+@pytest.mark.parametrize(("foreground", "background", "minimum"), PAIRS)
+def test_contrast_meets_wcag_minimum(rules, foreground, background, minimum):
     colours = dict(re.findall(r"--([\w-]+): #([0-9a-f]+);", rules))
 
-    assert contrast(colours[front], colours[back]) >= least
+    assert contrast(colours[foreground], colours[background]) >= minimum

@@ -21,13 +21,13 @@ from playground.paging import ask
     ],
 )
 @pytest.mark.parametrize("path", ["/play/state", "/play/act/send", "/play/file/F1"])
-def test_other_pages_get_nothing(paged, path, headers):
+def test_foreign_host_or_origin_is_forbidden(web_slack, path, headers):
     body = {"text": "hello"} if "act" in path else None
 
-    answer = ask(paged, path, body, headers=headers, me="UCHAIR", place="CSIG")
+    response = ask(web_slack, path, body, headers=headers, me="UCHAIR", place="CSIG")
 
-    assert answer.status == 403
-    assert paged.person("UCHAIR").messages("CSIG") == []
+    assert response.status == 403
+    assert web_slack.person("UCHAIR").messages("CSIG") == []
 
 
 @pytest.mark.parametrize(
@@ -39,52 +39,52 @@ def test_other_pages_get_nothing(paged, path, headers):
         pytest.param({"Content-Length": "40000000"}, 413, id="too-large"),
     ],
 )
-def test_changes_are_json_from_the_page_itself(paged, headers, status):
+def test_actions_require_same_origin_json(web_slack, headers, status):
     query = {"me": "UCHAIR", "place": "CSIG"}
 
-    answer = ask(paged, "/play/act/send", {"text": "x"}, headers=headers, **query)
+    response = ask(web_slack, "/play/act/send", {"text": "x"}, headers=headers, **query)
 
-    assert answer.status == status
-    assert paged.person("UCHAIR").messages("CSIG") == []
+    assert response.status == status
+    assert web_slack.person("UCHAIR").messages("CSIG") == []
 
 
-def test_only_post_changes_anything(paged):
-    answer = ask(paged, "/play/act/send", me="UCHAIR", place="CSIG")
+def test_actions_require_post(web_slack):
+    response = ask(web_slack, "/play/act/send", me="UCHAIR", place="CSIG")
 
-    assert answer.status == 405
+    assert response.status == 405
 
 
 @pytest.mark.parametrize("name", ["localhost", "127.0.0.1", "[::1]"])
-def test_every_local_name_may_be_used(paged, name):
-    port = urlsplit(paged.url).port
+def test_loopback_host_names_are_accepted(web_slack, name):
+    port = urlsplit(web_slack.url).port
 
-    answer = ask(paged, "/", headers={"Host": f"{name}:{port}"})
+    response = ask(web_slack, "/", headers={"Host": f"{name}:{port}"})
 
-    assert answer.status == 200
-    assert answer.headers["Content-Type"] == "text/html; charset=utf-8"
+    assert response.status == 200
+    assert response.headers["Content-Type"] == "text/html; charset=utf-8"
 
 
-def test_the_page_may_load_nothing_from_elsewhere(paged):
-    answer = ask(paged, "/", headers={"Sec-Fetch-Site": "none"})
+def test_csp_forbids_external_resources(web_slack):
+    response = ask(web_slack, "/", headers={"Sec-Fetch-Site": "none"})
 
-    policy = answer.headers["Content-Security-Policy"]
+    policy = response.headers["Content-Security-Policy"]
     assert "default-src 'none'" in policy
     assert "unsafe" not in policy
-    assert b"http:" not in answer.body
-    assert b"https:" not in answer.body
-    assert answer.headers["X-Content-Type-Options"] == "nosniff"
+    assert b"http:" not in response.body
+    assert b"https:" not in response.body
+    assert response.headers["X-Content-Type-Options"] == "nosniff"
 
 
 @pytest.mark.parametrize("name", ["page.js", "page.css", "icon.svg", "wire.js"])
-def test_the_pages_files_are_served(paged, name):
-    answer = ask(paged, f"/play/{name}")
+def test_static_files_are_served(web_slack, name):
+    response = ask(web_slack, f"/play/{name}")
 
-    assert answer.status == 200
-    assert answer.headers["Content-Type"].startswith(("text/", "image/svg"))
+    assert response.status == 200
+    assert response.headers["Content-Type"].startswith(("text/", "image/svg"))
 
 
 @pytest.mark.parametrize(
     "name", ["nothing.js", "..%2f__init__.py", "%2e%2e", "acts.py"]
 )
-def test_no_other_files_are_served(paged, name):
-    assert ask(paged, f"/play/{name}").status == 404
+def test_other_files_are_not_served(web_slack, name):
+    assert ask(web_slack, f"/play/{name}").status == 404

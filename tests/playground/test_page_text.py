@@ -37,7 +37,7 @@ TAGS = {"a", "bdi", "blockquote", "code", "em", "pre", "s", "span", "strong", "t
 
 
 def html(trees: Iterable[Tree]) -> str:
-    """Write trees down shortly, for comparison only."""
+    """Serialise trees compactly, without attributes, for comparison."""
     return "".join(
         t if isinstance(t, str) else f"<{t.tag}>{html(t.children)}</{t.tag}>"
         for t in trees
@@ -52,7 +52,7 @@ def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
 
 
 @pytest.mark.parametrize(
-    ("source", "shown"),
+    ("source", "expected"),
     [
         pytest.param(
             "*b* _i_ ~s~ `c`",
@@ -96,14 +96,14 @@ def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
         pytest.param(":tada: :nobody: 10:30:00", "🎉 :nobody: 10:30:00", id="emoji"),
     ],
 )
-def test_mrkdwn_is_shown_as_in_slack(source, shown):
-    drawn = mrkdwn(source, READER)
+def test_mrkdwn_renders_as_in_slack(source, expected):
+    trees = mrkdwn(source, READER)
 
-    assert html(drawn) == shown
+    assert html(trees) == expected
 
 
 @pytest.mark.parametrize(
-    ("form", "shown"),
+    ("template", "expected"),
     [
         ("{date} {time}", "1 June 2026 00:30"),
         ("{date_num}", "2026-06-01"),
@@ -115,23 +115,23 @@ def test_mrkdwn_is_shown_as_in_slack(source, shown):
         ("{strange}", "{strange}"),
     ],
 )
-def test_dates_are_those_of_the_readers_zone(form, shown):
+def test_dates_use_user_time_zone(template, expected):
     late = int(datetime(2026, 5, 31, 21, 30, tzinfo=UTC).timestamp())
 
-    drawn = mrkdwn(f"<!date^{late}^{form}|fallback>", READER)
+    trees = mrkdwn(f"<!date^{late}^{template}|fallback>", READER)
 
-    assert text_content(drawn) == shown
+    assert text_content(trees) == expected
 
 
 @pytest.mark.parametrize("stamp", ["", "x", "1e99", "99999999999999"])
-def test_a_date_that_is_none_shows_its_fallback(stamp):
+def test_invalid_date_shows_fallback(stamp):
     assert (
         text_content(mrkdwn(f"<!date^{stamp}^{{date}}|some day>", READER)) == "some day"
     )
 
 
 @pytest.mark.parametrize(
-    ("seconds", "shown"),
+    ("seconds", "expected"),
     [
         (-86_400 * 3, "3 days ago"),
         (-60, "1 minute ago"),
@@ -139,22 +139,22 @@ def test_a_date_that_is_none_shows_its_fallback(stamp):
         (7_200, "in 2 hours"),
     ],
 )
-def test_passed_time_is_told_in_words(seconds, shown):
-    assert READER.date(NOON + seconds, "{ago}") == shown
+def test_ago_token_gives_relative_time(seconds, expected):
+    assert READER.date(NOON + seconds, "{ago}") == expected
 
 
-def test_an_unknown_zone_is_utc():
+def test_unknown_zone_falls_back_to_utc():
     assert zone_named("Nowhere/Atall") is UTC
     assert zone_named("../etc/passwd") is UTC
 
 
-def test_plain_text_knows_emoji_only():
+def test_plain_text_expands_only_emoji():
     assert plain({"text": "*a* &amp; <!here> :tada:"}) == "*a* &amp; <!here> 🎉"
     assert plain({"text": ":tada:", "emoji": False}) == ":tada:"
     assert with_emoji(":-) :nobody:") == ":-) :nobody:"
 
 
-def test_rich_text_is_drawn_piece_by_piece():
+def test_rich_text_renders_each_element_type():
     pieces = [
         {"type": "text", "text": "<b> &amp; ", "style": {"bold": True, "code": False}},
         {"type": "link", "url": "https://a.example"},
@@ -169,50 +169,50 @@ def test_rich_text_is_drawn_piece_by_piece():
     ]
     block = {"elements": [{"type": "rich_text_section", "elements": pieces}]}
 
-    drawn = rich_text(block, READER)
+    trees = rich_text(block, READER)
 
-    assert text_content(drawn) == (
+    assert text_content(trees) == (
         "<b> &amp; https://a.example@Chair#sig@group@here🎉#ff00002026-05-31new"
     )
-    assert html(drawn).startswith("<div><strong><b> &amp; </strong><a>")
+    assert html(trees).startswith("<div><strong><b> &amp; </strong><a>")
 
 
-def test_rich_text_has_lists_quotes_and_code():
-    def part(kind, text, **more):
-        return {"type": kind, "elements": [{"type": "text", "text": text}], **more}
+def test_rich_text_renders_lists_quotes_and_code():
+    def part(kind, text, **extra):
+        return {"type": kind, "elements": [{"type": "text", "text": text}], **extra}
 
     items = [part("rich_text_section", "one"), part("rich_text_section", "two")]
-    numbered = {"type": "rich_text_list", "style": "ordered", "elements": items}
+    ordered = {"type": "rich_text_list", "style": "ordered", "elements": items}
     parts = [
-        numbered | {"offset": 4, "indent": 1},
-        numbered | {"style": "bullet"},
+        ordered | {"offset": 4, "indent": 1},
+        ordered | {"style": "bullet"},
         part("rich_text_quote", "said"),
         part("rich_text_preformatted", "x = 1"),
     ]
 
-    drawn = rich_text({"elements": parts}, READER)
+    trees = rich_text({"elements": parts}, READER)
 
-    assert html(drawn) == (
+    assert html(trees) == (
         "<ol><li>one</li><li>two</li></ol><ul><li>one</li><li>two</li></ul>"
         "<blockquote>said</blockquote><pre>x = 1</pre>"
     )
-    assert drawn[0].attributes == {"class": "indent-1", "start": "5"}
+    assert trees[0].attributes == {"class": "indent-1", "start": "5"}
 
 
-def test_an_element_leaves_out_what_is_not_there():
-    drawn = el("p", None, "a", ["b", el("i")], class_="x", data_y=0, hidden=False)
+def test_el_omits_none_and_false():
+    trees = el("p", None, "a", ["b", el("i")], class_="x", data_y=0, hidden=False)
 
-    assert json.dumps(drawn) == (
+    assert json.dumps(trees) == (
         '["p", {"class": "x", "data-y": "0"}, ["a", "b", ["i", {}, []]]]'
     )
 
 
 @given(st.text())
-def test_any_text_becomes_harmless_elements(source):
-    drawn = mrkdwn(source, READER)
+def test_any_text_renders_to_safe_elements(source):
+    trees = mrkdwn(source, READER)
 
-    json.dumps(drawn)
-    for element in elements(drawn):
+    json.dumps(trees)
+    for element in elements(trees):
         assert element.tag in TAGS
         assert set(element.attributes) <= {"href", "target", "rel", "class", "datetime"}
         href = element.attributes.get("href", "https://").lower()
@@ -220,41 +220,41 @@ def test_any_text_becomes_harmless_elements(source):
 
 
 @given(st.text(alphabet="ab &<>/=\"'!@#\u202e\u05d0;amplgt"))
-def test_escaped_text_is_read_as_it_was_typed(typed):
-    drawn = mrkdwn(escaped(typed), READER)
+def test_escaped_text_renders_unchanged(text):
+    trees = mrkdwn(escaped(text), READER)
 
-    quoted = any(line.startswith(">") for line in typed.split("\n"))
-    assert quoted or text_content(drawn) == typed
+    quoted = any(line.startswith(">") for line in text.split("\n"))
+    assert quoted or text_content(trees) == text
 
 
 @given(st.text(alphabet="*_~ a", max_size=2_000))
-def test_nothing_but_signs_is_read_in_no_time(source):
+def test_style_markers_never_lengthen_text(source):
     assert len(text_content(mrkdwn(source, READER))) <= len(source)
 
 
 @pytest.mark.parametrize("piece", ["*a ", "_*~", "<", "`", "```", ":a", "&gt;", "*_"])
-def test_forty_thousand_hostile_characters_do_not_hold_the_page_up(piece):
-    drawn = mrkdwn(piece * (40_000 // len(piece)), READER)
+def test_pathological_input_renders_without_hanging(piece):
+    trees = mrkdwn(piece * (40_000 // len(piece)), READER)
 
-    assert text_content(drawn)
+    assert text_content(trees)
 
 
-def test_every_emoji_that_the_bot_writes_is_known():
+def test_every_emoji_in_templates_is_known():
     folder = Path(templates.__file__).parent
-    written = {
+    codes = {
         code
         for path in folder.rglob("*.py")
         for code in re.findall(r":([a-z][a-z0-9_]+):", path.read_text("utf-8"))
     }
 
-    assert len(written) > 10
-    assert written - EMOJI.keys() == set()
+    assert len(codes) > 10
+    assert codes - EMOJI.keys() == set()
 
 
-def test_a_date_has_a_capital_only_at_the_start_of_a_line():
+def test_date_is_capitalised_only_at_line_start():
     late = int(datetime(2026, 5, 31, 21, 30, tzinfo=UTC).timestamp())
     day = f"<!date^{late}^{{date_pretty}}|fallback>"
 
-    drawn = mrkdwn(f"Due {day} or *{day}*\n{day}", READER)
+    trees = mrkdwn(f"Due {day} or *{day}*\n{day}", READER)
 
-    assert text_content(drawn) == "Due tomorrow or tomorrow\nTomorrow"
+    assert text_content(trees) == "Due tomorrow or tomorrow\nTomorrow"

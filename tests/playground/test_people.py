@@ -1,4 +1,4 @@
-"""Simulated users: pressing, selecting, typing and reading."""
+"""Simulated users: clicking, typing, reading, and form input with its validation."""
 
 import pytest
 
@@ -6,86 +6,63 @@ from bot.playground.people import ClientRefusalError
 from bot.playground.people.typing import encoded, rich_text
 
 from playground.kit import (
+    TOOLS,
     actions,
     button,
+    element,
     field,
-    modal,
-    option,
     plain,
     section,
     text_input,
 )
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-@pytest.fixture
-def show(slack, client):
-    """Open a modal of these blocks for the chair."""
-
-    def showing(*blocks, **more) -> None:
-        trigger_id = slack.site.triggers.issue("UCHAIR")
-        client.views_open(trigger_id=trigger_id, view=modal(*blocks, **more))
-
-    return showing
-
-
-def element(kind: str, **more) -> dict:
-    return {"type": kind, "action_id": "e", **more}
-
-
-TOOLS = {"options": [option("Tool"), option("Training", "t-2")]}
-
-
-def test_a_choice_outside_an_input_block_is_told_at_once(
-    slack, app, connect, show, chair
+def test_selection_outside_input_block_is_sent_immediately(
+    slack, app, connect, show_modal, chair
 ):
-    seen = []
-    app.action("e")(lambda ack, body: (ack(), seen.append(body)))
+    payloads = []
+    app.action("e")(lambda ack, body: (ack(), payloads.append(body)))
     connect()
-    show(
+    show_modal(
         {"type": "actions", "elements": [element("static_select", **TOOLS)]},
         field("Quiet", text_input("q")),
         field("Loud", element("datepicker") | {"action_id": "d"}, dispatch_action=True),
     )
-    app.action("d")(lambda ack, body: (ack(), seen.append(body)))
+    app.action("d")(lambda ack, body: (ack(), payloads.append(body)))
 
     chair.choose(chair.view, "e", "Tool")
     chair.fill({"Quiet": "x", "Loud": "2026-12-01"})
-    slack.wait_until(lambda: len(seen) == 2)
-    assert seen[0]["actions"][0]["selected_option"]["value"] == "tool"
-    assert seen[0]["view"]["state"]["values"]
-    assert "channel" not in seen[0]
-    assert seen[1]["actions"][0]["selected_date"] == "2026-12-01"
+    slack.wait_until(lambda: len(payloads) == 2)
+    assert payloads[0]["actions"][0]["selected_option"]["value"] == "tool"
+    assert payloads[0]["view"]["state"]["values"]
+    assert "channel" not in payloads[0]
+    assert payloads[1]["actions"][0]["selected_date"] == "2026-12-01"
 
 
-def test_a_choice_in_a_message_keeps_its_state(slack, app, connect, client, chair):
-    seen = []
-    app.action("e")(lambda ack, body: (ack(), seen.append(body)))
-    app.action("go")(lambda ack, body: (ack(), seen.append(body)))
+def test_message_selection_is_included_in_state(slack, app, connect, client, chair):
+    payloads = []
+    app.action("e")(lambda ack, body: (ack(), payloads.append(body)))
+    app.action("go")(lambda ack, body: (ack(), payloads.append(body)))
     connect()
-    chosen = {"type": "actions", "block_id": "b"}
+    block = {"type": "actions", "block_id": "b"}
     menu = element("checkboxes", **TOOLS)
     client.chat_postMessage(
         channel="CSIG",
         text="x",
-        blocks=[chosen | {"elements": [menu]}, actions(button("Go", "go"))],
+        blocks=[block | {"elements": [menu]}, actions(button("Go", "go"))],
     )
     (message,) = chair.messages("CSIG")
 
     chair.choose(message, "e", ["Tool"])
     chair.press(message, "Go")
-    slack.wait_until(lambda: len(seen) == 2)
-    state = seen[1]["state"]["values"]["b"]["e"]
-    assert [one["value"] for one in state["selected_options"]] == ["tool"]
+    slack.wait_until(lambda: len(payloads) == 2)
+    state = payloads[1]["state"]["values"]["b"]["e"]
+    assert [item["value"] for item in state["selected_options"]] == ["tool"]
 
 
-def test_buttons_of_the_same_name_are_told_apart(slack, app, connect, client, chair):
-    seen = []
-    app.action("done")(lambda ack, action: (ack(), seen.append(action["value"])))
+def test_same_label_buttons_need_value_or_block_id(slack, app, connect, client, chair):
+    payloads = []
+    app.action("done")(lambda ack, action: (ack(), payloads.append(action["value"])))
     connect()
     rows = [
         actions(button("Done", "done", value=value), block_id=f"row-{value}")
@@ -98,26 +75,24 @@ def test_buttons_of_the_same_name_are_told_apart(slack, app, connect, client, ch
         chair.press(message, "Done")
     chair.press(message, "Done", value="A-2")
     chair.press(message, "done", block_id="row-A-1")
-    slack.wait_until(lambda: seen == ["A-2", "A-1"])
+    slack.wait_until(lambda: payloads == ["A-2", "A-1"])
     with pytest.raises(ClientRefusalError, match="0 buttons called 'Undo'"):
         chair.press(message, "Undo")
 
 
-def test_a_menu_entry_is_pressed_and_a_question_can_be_denied(
-    slack, app, connect, client, chair
-):
-    seen = []
-    app.action("e")(lambda ack, action: (ack(), seen.append(action)))
-    app.action("drop")(lambda ack, action: (ack(), seen.append(action)))
+def test_overflow_option_and_cancelled_confirmation(slack, app, connect, client, chair):
+    payloads = []
+    app.action("e")(lambda ack, action: (ack(), payloads.append(action)))
+    app.action("drop")(lambda ack, action: (ack(), payloads.append(action)))
     connect()
-    question = {"title": plain("Sure?"), "text": plain("Sure?")}
-    question |= {"confirm": plain("Yes"), "deny": plain("No")}
+    confirm = {"title": plain("Sure?"), "text": plain("Sure?")}
+    confirm |= {"confirm": plain("Yes"), "deny": plain("No")}
     client.chat_postMessage(
         channel="CSIG",
         text="x",
         blocks=[
             section("x", accessory=element("overflow", **TOOLS)),
-            actions(button("Drop", "drop", confirm=question)),
+            actions(button("Drop", "drop", confirm=confirm)),
         ],
     )
     (message,) = chair.messages("CSIG")
@@ -125,12 +100,12 @@ def test_a_menu_entry_is_pressed_and_a_question_can_be_denied(
     chair.press(message, "Training")
     chair.press(message, "Drop", confirm=False)
     chair.press(message, "Drop")
-    slack.wait_until(lambda: len(seen) == 2)
-    assert seen[0]["selected_option"]["value"] == "t-2"
-    assert seen[1]["action_id"] == "drop"
+    slack.wait_until(lambda: len(payloads) == 2)
+    assert payloads[0]["selected_option"]["value"] == "t-2"
+    assert payloads[1]["action_id"] == "drop"
 
 
-def test_what_is_gone_cannot_be_pressed(slack, client, chair):
+def test_deleted_message_cannot_be_clicked(slack, client, chair):
     ts = client.chat_postMessage(
         channel="CSIG", text="x", blocks=[actions(button("Go", "go"))]
     )["ts"]
@@ -141,36 +116,38 @@ def test_what_is_gone_cannot_be_pressed(slack, client, chair):
         chair.press(message, "Go")
 
 
-def test_a_home_tab_has_buttons_too(slack, app, connect, client, chair):
-    seen = []
-    app.action("go")(lambda ack, body: (ack(), seen.append(body)))
+def test_home_tab_button_sends_view_container(slack, app, connect, client, chair):
+    payloads = []
+    app.action("go")(lambda ack, body: (ack(), payloads.append(body)))
     connect()
     view = {"type": "home", "blocks": [actions(button("Go", "go"))]}
     client.views_publish(user_id="UCHAIR", view=view)
 
     chair.press(chair.home, "Go")
-    slack.wait_until(lambda: seen)
-    assert seen[0]["container"] == {"type": "view", "view_id": chair.home["id"]}
-    assert seen[0]["view"]["type"] == "home"
+    slack.wait_until(lambda: payloads)
+    assert payloads[0]["container"] == {"type": "view", "view_id": chair.home["id"]}
+    assert payloads[0]["view"]["type"] == "home"
 
 
-def test_people_are_mentioned_by_the_name_that_others_see(slack):
-    space = slack.workspace
-    space.add_user(id="UHEAD", name="head", real_name="Head of office")
+def test_mention_by_display_name(slack):
+    workspace = slack.workspace
+    workspace.add_user(id="UHEAD", name="head", real_name="Head of office")
 
-    assert encoded(space, "@Head of office, look") == "<@UHEAD>, look"
-    assert encoded(space, f"@{space.bot.real_name}") == f"<@{space.bot.id}>"
+    assert encoded(workspace, "@Head of office, look") == "<@UHEAD>, look"
+    assert encoded(workspace, f"@{workspace.bot.real_name}") == f"<@{workspace.bot.id}>"
 
 
-def test_typed_text_is_stored_with_references_and_entities(slack):
-    space = slack.workspace
+def test_text_is_encoded_with_references_and_entities(slack):
+    workspace = slack.workspace
     text = "@member see #sig <b> & https://a.eu/?x=1&y=2 @here @nobody"
 
-    assert encoded(space, text) == (
+    assert encoded(workspace, text) == (
         "<@UMEMBER> see <#CSIG|sig> &lt;b&gt; &amp; <https://a.eu/?x=1&amp;y=2> "
         "<!here> @nobody"
     )
-    kinds = [one["type"] for one in rich_text(space, text)["elements"][0]["elements"]]
+    kinds = [
+        piece["type"] for piece in rich_text(workspace, text)["elements"][0]["elements"]
+    ]
     assert kinds == [
         "user",
         "text",
@@ -184,7 +161,7 @@ def test_typed_text_is_stored_with_references_and_entities(slack):
     ]
 
 
-def test_people_speak_only_where_they_are(slack):
+def test_user_can_post_only_in_own_active_channels(slack):
     member = slack.person("UMEMBER")
 
     with pytest.raises(ClientRefusalError):
@@ -195,7 +172,7 @@ def test_people_speak_only_where_they_are(slack):
         slack.person("UNOBODY")
 
 
-def test_files_are_for_those_they_are_shared_with(slack, chair):
+def test_download_requires_shared_file(slack, chair):
     file = chair.upload("CBOARD", "minutes.txt", b"secret")
 
     assert chair.download(file) == b"secret"
@@ -203,7 +180,7 @@ def test_files_are_for_those_they_are_shared_with(slack, chair):
         slack.person("UMEMBER").download(file)
 
 
-def test_leaving_a_channel_hides_it(slack, client):
+def test_leaving_channel_hides_its_messages(slack, client):
     client.chat_postMessage(channel="CSIG", text="x")
     member = slack.person("UMEMBER")
     assert len(member.messages("CSIG")) == 1
@@ -212,31 +189,31 @@ def test_leaving_a_channel_hides_it(slack, client):
     assert member.messages("CSIG") == []
 
 
-def test_waiting_in_vain_tells_what_there_was(slack, client):
+def test_wait_timeout_lists_recent_activity(slack, client):
     client.chat_postMessage(channel="CSIG", text="Something else")
 
     with pytest.raises(TimeoutError, match="Something else"):
         slack.wait_until(lambda: False, timeout=0.01)
 
 
-def test_a_shortcut_that_the_app_does_not_have_cannot_be_chosen(slack):
+def test_unregistered_shortcut_is_refused(slack):
     slack.installation.shortcuts = {"keep"}
     chair = slack.person("UCHAIR")
-    said = chair.say("CSIG", "x")
+    message = chair.say("CSIG", "x")
 
     with pytest.raises(ClientRefusalError, match="no shortcut"):
         chair.shortcut("new")
     with pytest.raises(ClientRefusalError, match="no shortcut"):
-        chair.message_shortcut("new", "CSIG", said.ts)
+        chair.message_shortcut("new", "CSIG", message.ts)
 
 
-def test_an_app_may_take_no_messages_in_its_own_tab(slack):
+def test_messages_tab_can_be_read_only(slack):
     slack.installation.takes_messages = False
     chair = slack.person("UCHAIR")
-    own = slack.workspace.direct_channel("UCHAIR").id
+    direct = slack.workspace.direct_channel("UCHAIR").id
 
     with pytest.raises(ClientRefusalError, match="turned off"):
-        chair.say(own, "hello")
+        chair.say(direct, "hello")
     with pytest.raises(ClientRefusalError, match="turned off"):
-        chair.upload(own, "form.md", b"x")
+        chair.upload(direct, "form.md", b"x")
     chair.upload("CSIG", "form.md", b"x")

@@ -19,21 +19,21 @@ from support.processes import wait_for
 
 
 def ticket(slack) -> str:
-    answer = client_of(slack).apps_connections_open(app_token=slack.app_token)
-    return answer["url"]
+    response = client_of(slack).apps_connections_open(app_token=slack.app_token)
+    return response["url"]
 
 
-def test_it_starts_and_stops_at_once():
+def test_server_starts_and_stops_quickly():
     def seconds():
         start = time.monotonic()
         with Playground() as slack:
             assert fetch(f"{slack.api_url}auth.test")[0] == 200
         return time.monotonic() - start
 
-    wait_for(lambda: seconds() < 0.2)  # as soon as the machine has time for it
+    wait_for(lambda: seconds() < 0.2)  # retried, as the machine may be busy
 
 
-def test_it_can_be_started_again_on_the_same_port():
+def test_server_restarts_on_same_port():
     slack = Playground()
     slack.start()
     url = slack.url
@@ -48,7 +48,7 @@ def test_it_can_be_started_again_on_the_same_port():
         settle(slack).person("UCHAIR").command("/practice")
 
 
-def test_web_pages_can_be_mounted():
+def test_extra_routes_are_served():
     def hello(_request):
         return PlainTextResponse("Hello")
 
@@ -56,7 +56,7 @@ def test_web_pages_can_be_mounted():
         assert fetch(f"{slack.url}/hello")[2] == b"Hello"
 
 
-def test_time_stamps_follow_the_given_clock():
+def test_timestamps_follow_injected_clock():
     noon = datetime(2026, 12, 1, 12, tzinfo=UTC)
     with Playground(clock=lambda: noon) as slack:
         client = client_of(settle(slack))
@@ -65,10 +65,10 @@ def test_time_stamps_follow_the_given_clock():
     assert stamps == ["1796126400.000000", "1796126400.000001"]
 
 
-def test_a_response_url_is_dead_after_half_an_hour(slack):
+def test_response_url_expires_after_30_minutes(slack):
     url = slack.site.new_response_url("CSIG", "UCHAIR")
-    for known in slack.site.response_urls.values():
-        known.expires -= 30 * 60 + 1
+    for response_url in slack.site.response_urls.values():
+        response_url.expires -= 30 * 60 + 1
     status, _kind, body = fetch(url, b'{"text": "x"}')
 
     assert (status, json.loads(body)["error"]) == (404, "expired_url")
@@ -76,7 +76,7 @@ def test_a_response_url_is_dead_after_half_an_hour(slack):
     assert slack.complaints
 
 
-def test_a_bad_message_for_a_response_url_is_refused(slack):
+def test_response_url_rejects_invalid_message(slack):
     url = slack.site.new_response_url("CSIG", "UCHAIR")
 
     assert fetch(url, b"{}")[0] == 400
@@ -84,21 +84,21 @@ def test_a_bad_message_for_a_response_url_is_refused(slack):
     assert fetch(url, b"nonsense")[0] == 400
 
 
-def test_a_change_wakes_who_waits_for_it(slack, client):
+def test_change_wakes_waiting_thread(slack, client):
     before = slack.workspace.version
-    woken = []
-    waiting = threading.Thread(
-        target=lambda: woken.append(slack.workspace.wait_for_change(before, 5))
+    versions = []
+    waiter = threading.Thread(
+        target=lambda: versions.append(slack.workspace.wait_for_change(before, 5))
     )
-    waiting.start()
+    waiter.start()
     client.chat_postMessage(channel="CSIG", text="x")
-    waiting.join()
+    waiter.join()
 
-    assert woken[0] > before
+    assert versions[0] > before
     assert slack.workspace.wait_for_change(slack.workspace.version, 0.01) > before
 
 
-def test_what_is_waited_for_may_itself_talk_to_slack(slack, client):
+def test_wait_predicate_may_call_api(slack, client):
     def posts() -> list:
         client.chat_postMessage(channel="CSIG", text="x")
         return slack.person("UCHAIR").messages("CSIG")
@@ -106,12 +106,12 @@ def test_what_is_waited_for_may_itself_talk_to_slack(slack, client):
     assert len(slack.wait_until(posts)) == 1
 
 
-def test_a_connection_begins_with_hello_and_carries_envelopes(slack):
-    with connect(ticket(slack)) as line:
-        hello = json.loads(line.recv())
+def test_connection_sends_hello_then_envelopes(slack):
+    with connect(ticket(slack)) as connection:
+        hello = json.loads(connection.recv())
         delivery = slack.event("anything", user="UCHAIR")
-        envelope = json.loads(line.recv())
-        line.send(json.dumps({"envelope_id": envelope["envelope_id"]}))
+        envelope = json.loads(connection.recv())
+        connection.send(json.dumps({"envelope_id": envelope["envelope_id"]}))
 
         assert hello["type"] == "hello"
         assert hello["connection_info"]["app_id"] == slack.installation.app_id
@@ -122,7 +122,7 @@ def test_a_connection_begins_with_hello_and_carries_envelopes(slack):
     assert envelope["payload"]["event"]["user"] == "UCHAIR"
 
 
-def test_a_used_or_invented_ticket_is_refused(slack):
+def test_used_or_unknown_ticket_is_rejected(slack):
     url = ticket(slack)
     with connect(url):
         pass
@@ -132,12 +132,12 @@ def test_a_used_or_invented_ticket_is_refused(slack):
             connect(bad)
 
 
-def test_an_eleventh_connection_is_turned_away(slack):
-    with ExitStack() as lines:
+def test_eleventh_connection_is_rejected(slack):
+    with ExitStack() as stack:
         for _ in range(10):
-            lines.enter_context(connect(ticket(slack)))
+            stack.enter_context(connect(ticket(slack)))
         slack.wait_until(lambda: len(slack.sockets.lines) == 10)
-        extra = lines.enter_context(connect(ticket(slack)))
+        extra = stack.enter_context(connect(ticket(slack)))
 
         assert json.loads(extra.recv())["reason"] == "too_many_websockets"
         with pytest.raises(ConnectionClosed):
@@ -145,7 +145,7 @@ def test_an_eleventh_connection_is_turned_away(slack):
     slack.wait_until(lambda: not slack.sockets.lines)
 
 
-def test_a_refresh_closes_the_old_connection_when_the_new_one_is_there(slack):
+def test_refresh_closes_old_connection_after_new_one_opens(slack):
     with connect(ticket(slack)) as old:
         old.recv()
         slack.sockets.refresh()
@@ -157,15 +157,15 @@ def test_a_refresh_closes_the_old_connection_when_the_new_one_is_there(slack):
             assert len(slack.sockets.lines) == 1
 
 
-def test_people_cannot_act_from_within_the_server(slack):
-    seen = []
+def test_user_action_on_server_thread_raises(slack):
+    errors = []
 
     def act() -> None:
         try:
             slack.person("UCHAIR").command("/practice")
         except RuntimeError as error:
-            seen.append(error)
+            errors.append(error)
 
     slack._wire.call(act)
-    slack.wait_until(lambda: seen)
-    assert "own thread" in str(seen[0])
+    slack.wait_until(lambda: errors)
+    assert "own thread" in str(errors[0])

@@ -1,6 +1,5 @@
-"""Bolt over a real WebSocket: commands, buttons and answers."""
+"""Bolt over a real WebSocket: commands, buttons and response URLs."""
 
-import logging
 import threading
 
 import pytest
@@ -17,32 +16,10 @@ from playground.kit import (
     text_input,
 )
 
-
-@pytest.fixture(autouse=True)
-def _quiet(caplog):
-    # The SDK logs every break of a connection as an error; here they are wanted.
-    caplog.set_level(logging.CRITICAL, logger="slack_bolt")
+pytestmark = pytest.mark.usefixtures("quiet_bolt")
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-@pytest.fixture
-def seen(app):
-    """Every body that any listener got, kept by a middleware."""
-    bodies = []
-
-    @app.use
-    def keep(body, next):  # noqa: A002 - Bolt's name
-        bodies.append(body)
-        next()
-
-    return bodies
-
-
-def test_from_the_command_to_the_posted_message(slack, app, connect, chair):
+def test_command_opens_modal_and_submission_posts_message(slack, app, connect, chair):
     @app.command("/practice")
     def command(ack, body, client):
         ack()
@@ -64,25 +41,25 @@ def test_from_the_command_to_the_posted_message(slack, app, connect, chair):
     assert chair.command("/practice", "new", channel="CSIG").ok
     slack.wait_until(lambda: chair.view)
     chair.fill({"Title": "bad"})
-    refused = chair.submit()
-    kept = chair.view["state"]["values"]["b"]["t"]["value"]
+    rejected = chair.submit()
+    value = chair.view["state"]["values"]["b"]["t"]["value"]
     chair.fill({"Title": "good"})
     accepted = chair.submit()
 
-    assert (refused.ok, refused.errors) == (False, {"b": "Another one, please."})
-    assert kept == "bad"
+    assert (rejected.ok, rejected.errors) == (False, {"b": "Another one, please."})
+    assert value == "bad"
     assert accepted.ok
     assert chair.view is None
     slack.wait_until(lambda: chair.messages("CSIG"))
     assert [m.text for m in chair.messages("CSIG")] == ["New: good"]
 
 
-def test_a_command_carries_what_slack_sends(slack, app, connect, chair, seen):
+def test_command_payload_matches_slack(slack, app, connect, chair, payloads):
     app.command("/meeting")(lambda ack: ack())
     connect()
 
     chair.command("/meeting", "ask @member in #open & <b> https://a.eu/?x=1&y=2")
-    body = seen[0]
+    body = payloads[0]
     assert body["text"] == (
         "ask <@UMEMBER|member> in <#COPEN|open> &amp; &lt;b&gt; "
         "<https://a.eu/?x=1&amp;y=2>"
@@ -92,10 +69,10 @@ def test_a_command_carries_what_slack_sends(slack, app, connect, chair, seen):
     assert body["team_id"] == slack.team_id
     assert "thread_ts" not in body
     chair.command("/meeting", channel="CBOARD")
-    assert seen[1]["channel_name"] == "privategroup"
+    assert payloads[1]["channel_name"] == "privategroup"
 
 
-def test_the_text_of_an_ack_is_shown_to_the_person_only(app, connect, slack, chair):
+def test_ack_text_is_ephemeral_by_default(app, connect, slack, chair):
     app.command("/help")(lambda ack: ack("Ask away"))
     app.command("/loud")(lambda ack: ack({"response_type": "in_channel", "text": "Hi"}))
     connect()
@@ -106,7 +83,7 @@ def test_the_text_of_an_ack_is_shown_to_the_person_only(app, connect, slack, cha
     assert [m.text for m in slack.person("UMEMBER").messages("CSIG")] == ["Hi"]
 
 
-def test_a_bad_answer_to_a_command_is_noticed(app, connect, slack, chair):
+def test_invalid_command_response_is_recorded(app, connect, slack, chair):
     app.command("/help")(lambda ack: ack(blocks=[section("")], text="x"))
     connect()
 
@@ -116,25 +93,25 @@ def test_a_bad_answer_to_a_command_is_noticed(app, connect, slack, chair):
     assert "must be more than 0 characters" in slack.complaints[0]
 
 
-def test_without_a_connected_bot_a_command_fails(chair):
+def test_command_fails_without_connected_bot(chair):
     outcome = chair.command("/practice", channel="CSIG")
 
     assert outcome.error == "dispatch_failed"
     assert outcome.text == "/practice failed with the error “dispatch_failed”"
 
 
-def test_a_late_ack_is_a_timeout_and_is_recorded(slack, app, connect, chair):
+def test_late_ack_times_out_and_is_recorded(slack, app, connect, chair):
     slack.courier.timeout = 0.05
-    go = threading.Event()
+    release = threading.Event()
 
     @app.command("/slow")
     def slow(ack):
-        go.wait()
+        release.wait()
         ack("Too late")
 
     connect()
     outcome = chair.command("/slow", channel="CSIG")
-    go.set()
+    release.set()
 
     assert outcome.error == "operation_timeout"
     slack.wait_until(lambda: slack.late_acks)
@@ -142,7 +119,7 @@ def test_a_late_ack_is_a_timeout_and_is_recorded(slack, app, connect, chair):
     assert chair.messages("CSIG") == []
 
 
-def test_a_command_nobody_listens_to_is_never_acked(slack, connect, chair):
+def test_unhandled_command_is_never_acked(slack, connect, chair):
     slack.courier.timeout = 0.05
     connect()
 
@@ -166,9 +143,7 @@ def test_outsiders_and_single_channel_guests_have_no_commands(slack, app, connec
         slack.person("UVISITOR").shortcut("new")
 
 
-def test_a_button_in_a_message_works_for_people_of_other_workspaces(
-    slack, app, connect, client, seen
-):
+def test_outsider_can_click_message_button(slack, app, connect, client, payloads):
     app.action("join")(lambda ack: ack())
     connect()
     client.chat_postMessage(
@@ -180,7 +155,7 @@ def test_a_button_in_a_message_works_for_people_of_other_workspaces(
     (message,) = visitor.messages("CSIG")
 
     assert visitor.press(message, "Join").ok
-    body = seen[0]
+    body = payloads[0]
     assert body["user"]["team_id"] == OTHER_TEAM
     assert body["team"]["id"] == slack.team_id
     assert body["container"] == {
@@ -196,19 +171,17 @@ def test_a_button_in_a_message_works_for_people_of_other_workspaces(
     assert body["response_url"].startswith(slack.url)
 
 
-def test_a_response_url_replaces_deletes_and_answers(
-    slack, app, connect, client, chair
-):
+def test_response_url_replaces_deletes_and_replies(slack, app, connect, client, chair):
     @app.action("step")
     def step(ack, action, respond):
         ack()
-        answers = {
+        responses = {
             "replace": {"text": "Replaced", "replace_original": True},
             "delete": {"delete_original": True},
             "answer": {"text": "Only you", "replace_original": False},
             "public": {"text": "All of you", "response_type": "in_channel"},
         }
-        respond(answers[action["value"]])
+        respond(responses[action["value"]])
 
     connect()
     buttons = [
@@ -217,7 +190,7 @@ def test_a_response_url_replaces_deletes_and_answers(
     client.chat_postMessage(
         channel="CSIG",
         text="Choose",
-        blocks=[actions(one) for one in buttons]
+        blocks=[actions(element) for element in buttons]
         + [actions(button("delete", "step", value="delete"))],
     )
     (message,) = chair.messages("CSIG")
@@ -237,28 +210,24 @@ def test_a_response_url_replaces_deletes_and_answers(
     slack.wait_until(lambda: len(chair.messages("CSIG")) == 2)
 
 
-def test_a_response_url_works_five_times_within_half_an_hour(
-    slack, app, connect, chair
-):
-    answers = []
+def test_response_url_works_five_times(slack, app, connect, chair):
+    responses = []
 
     @app.command("/many")
     def many(ack, respond):
         ack()
-        answers.extend(respond(str(number)) for number in range(6))
+        responses.extend(respond(str(number)) for number in range(6))
 
     connect()
     chair.command("/many", channel="CSIG")
 
-    slack.wait_until(lambda: len(answers) == 6)
-    assert [answer.status_code for answer in answers] == [200] * 5 + [404]
-    assert "used_url" in answers[-1].body
+    slack.wait_until(lambda: len(responses) == 6)
+    assert [response.status_code for response in responses] == [200] * 5 + [404]
+    assert "used_url" in responses[-1].body
     assert [m.text for m in chair.messages("CSIG")] == list("01234")
 
 
-def test_an_ephemeral_message_is_acted_on_without_a_copy_of_it(
-    app, connect, client, chair, seen
-):
+def test_ephemeral_action_payload_omits_message(app, connect, client, chair, payloads):
     app.action("go")(lambda ack: ack())
     connect()
     client.chat_postEphemeral(
@@ -267,5 +236,5 @@ def test_an_ephemeral_message_is_acted_on_without_a_copy_of_it(
     (message,) = chair.messages("CSIG")
     chair.press(message, "Go")
 
-    assert seen[0]["container"]["is_ephemeral"]
-    assert "message" not in seen[0]
+    assert payloads[0]["container"]["is_ephemeral"]
+    assert "message" not in payloads[0]

@@ -12,22 +12,17 @@ from playground.kit import field, home, modal, plain, refused, section, text_inp
 
 @pytest.fixture
 def trigger(slack):
-    """A fresh trigger id of the chair, from the modal that is open."""
+    """Issue a trigger id for the chair, from the open modal if there is one."""
 
-    def issuing() -> str:
+    def issue() -> str:
         stack = slack.workspace.stack("UCHAIR")
         root = stack[0].root_view_id if stack else None
         return slack.site.triggers.issue("UCHAIR", root)
 
-    return issuing
+    return issue
 
 
-@pytest.fixture
-def chair(slack):
-    return slack.person("UCHAIR")
-
-
-def test_a_modal_opens_for_the_person_who_acted(slack, client, trigger, chair):
+def test_modal_opens_for_triggering_user(slack, client, trigger, chair):
     response = client.views_open(trigger_id=trigger(), view=modal())
 
     assert chair.view["id"] == response["view"]["id"]
@@ -35,7 +30,7 @@ def test_a_modal_opens_for_the_person_who_acted(slack, client, trigger, chair):
     assert slack.person("UMEMBER").view is None
 
 
-def test_a_trigger_id_works_once(client, trigger):
+def test_trigger_id_is_single_use(client, trigger):
     trigger_id = trigger()
     client.views_open(trigger_id=trigger_id, view=modal())
 
@@ -45,7 +40,7 @@ def test_a_trigger_id_works_once(client, trigger):
     )
 
 
-def test_a_trigger_id_does_not_live_long(slack, client, trigger):
+def test_trigger_id_expires(slack, client, trigger):
     slack.site.triggers.lifetime = 0.01
     trigger_id = trigger()
     time.sleep(0.02)
@@ -56,14 +51,14 @@ def test_a_trigger_id_does_not_live_long(slack, client, trigger):
     )
 
 
-def test_an_invented_trigger_id_is_refused(client):
+def test_unknown_trigger_id_is_rejected(client):
     assert (
         refused(client.views_open, trigger_id="1.2.3", view=modal())
         == "invalid_trigger_id"
     )
 
 
-def test_a_bad_view_is_explained(client, trigger):
+def test_invalid_view_error_has_details(client, trigger):
     with pytest.raises(SlackApiError) as caught:
         client.views_open(trigger_id=trigger(), view=modal(title=plain("x" * 25)))
 
@@ -71,7 +66,7 @@ def test_a_bad_view_is_explained(client, trigger):
     assert "[ERROR] must be less than 25 characters" in str(caught.value.response)
 
 
-def test_modals_stack_three_high(client, trigger, chair):
+def test_modal_stack_is_limited_to_three(client, trigger, chair):
     first = client.views_open(trigger_id=trigger(), view=modal())["view"]
     client.views_push(trigger_id=trigger(), view=modal())
     third = client.views_push(trigger_id=trigger(), view=modal())["view"]
@@ -86,14 +81,14 @@ def test_modals_stack_three_high(client, trigger, chair):
     assert chair.view["id"] == third["previous_view_id"]
 
 
-def test_pushing_needs_a_trigger_from_the_open_modal(slack, client, trigger):
+def test_push_requires_trigger_from_open_modal(slack, client, trigger):
     outside = slack.site.triggers.issue("UCHAIR")
     client.views_open(trigger_id=trigger(), view=modal())
 
     assert refused(client.views_push, trigger_id=outside, view=modal()) == "not_found"
 
 
-def test_a_view_is_updated_by_id_external_id_and_hash(client, trigger, chair):
+def test_update_checks_view_id_external_id_and_hash(client, trigger, chair):
     view = client.views_open(trigger_id=trigger(), view=modal(external_id="e1"))["view"]
     client.views_update(
         view_id=view["id"], hash=view["hash"], view=modal(title=plain("B"))
@@ -114,7 +109,7 @@ def test_a_view_is_updated_by_id_external_id_and_hash(client, trigger, chair):
     )
 
 
-def test_an_external_id_is_taken_once(client, trigger):
+def test_external_id_must_be_unique(client, trigger):
     client.views_open(trigger_id=trigger(), view=modal(external_id="e1"))
 
     assert (
@@ -123,11 +118,11 @@ def test_an_external_id_is_taken_once(client, trigger):
     )
 
 
-def test_what_is_filled_in_survives_an_update_with_the_same_ids(client, trigger, chair):
-    kept = field("Title", text_input("t"), block_id="b")
-    view = client.views_open(trigger_id=trigger(), view=modal(kept))["view"]
+def test_input_survives_update_with_same_ids(client, trigger, chair):
+    title = field("Title", text_input("t"), block_id="b")
+    view = client.views_open(trigger_id=trigger(), view=modal(title))["view"]
     chair.fill({"Title": "Typed"})
-    client.views_update(view_id=view["id"], view=modal(section("More"), kept))
+    client.views_update(view_id=view["id"], view=modal(section("More"), title))
 
     assert chair.view["state"]["values"]["b"]["t"]["value"] == "Typed"
 
@@ -138,7 +133,7 @@ def test_what_is_filled_in_survives_an_update_with_the_same_ids(client, trigger,
     }
 
 
-def test_a_closed_view_cannot_be_updated(client, trigger, chair):
+def test_closed_view_cannot_be_updated(client, trigger, chair):
     view = client.views_open(trigger_id=trigger(), view=modal())["view"]
     chair.close_view()
 
@@ -147,7 +142,7 @@ def test_a_closed_view_cannot_be_updated(client, trigger, chair):
         chair.submit()
 
 
-def test_a_home_tab_is_published_and_guarded_by_its_hash(client, chair):
+def test_home_tab_publish_checks_hash(client, chair):
     first = client.views_publish(user_id="UCHAIR", view=home(section("1")))["view"]
     second = client.views_publish(
         user_id="UCHAIR", view=home(section("2")), hash=first["hash"]
@@ -166,13 +161,13 @@ def test_a_home_tab_is_published_and_guarded_by_its_hash(client, chair):
     )
 
 
-def test_a_home_tab_needs_somebody_and_the_feature(slack, client):
+def test_home_tab_requires_known_user_and_feature(slack, client):
     assert refused(client.views_publish, user_id="U1", view=home()) == "user_not_found"
     slack.installation.home_tab = False
     assert refused(client.views_publish, user_id="UCHAIR", view=home()) == "not_enabled"
 
 
-def test_a_modal_cannot_be_a_home_tab(client):
+def test_modal_cannot_be_published_as_home_tab(client):
     assert (
         refused(client.views_publish, user_id="UCHAIR", view=modal())
         == "invalid_arguments"

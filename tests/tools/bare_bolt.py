@@ -32,7 +32,7 @@ def main() -> None:
     """Run the app, also importing the named libraries."""
     for name in sys.argv[1:]:
         importlib.import_module(name)
-    turn, database = (
+    lock, database = (
         threading.Lock(),
         sqlite3.connect("bare.db", check_same_thread=False),
     )
@@ -53,7 +53,7 @@ def main() -> None:
 
     @app.view("bare")
     def submitted(ack, view):
-        with turn, database:
+        with lock, database:
             database.execute("INSERT INTO form VALUES (?)", [str(view["state"])])
         ack()
 

@@ -1,9 +1,8 @@
-"""Measured speed, beside a bare Bolt app in the same run: `make bench`.
+"""Benchmarks against a bare Bolt app in the same run: `make bench`.
 
-The local Slack and both bots share this machine, so compare the columns, not the
-numbers with those of another machine. Times are from sending an envelope to its
-acknowledgement, as Slack sees them, in milliseconds. One part alone:
-`make bench ARGS="--only search"`.
+The local Slack and both bots share this machine, so compare the columns with each
+other, not with figures from another machine. Times are in milliseconds, from sending an
+envelope to its acknowledgement. To run one part: `make bench ARGS="--only search"`.
 """
 
 import argparse
@@ -76,21 +75,22 @@ def searching(folder: Path, rounds: int) -> None:
                 figures["PostgreSQL"] = found_in(url, rounds)
     print(f"\n{'among 10,000 records, ms (p50 / p99)':<44}", end="")
     print("".join(f"{name:>18}" for name in figures))
-    for what in figures["SQLite"]:
-        shown = (percentiles(times[what]) for times in figures.values())
-        print(f"{what:<44}" + "".join(f"{each:>18}" for each in shown))
+    for label in figures["SQLite"]:
+        cells = (percentiles(times[label]) for times in figures.values())
+        print(f"{label:<44}" + "".join(f"{cell:>18}" for cell in cells))
 
 
 def found_in(url: str, rounds: int) -> dict[str, Times]:
     migrate.upgrade(url)
     database = open_database(url)
     sig = exchange.import_file(database, system_clock, SAMPLE).sig
-    many = list(
+    generated = list(
         more_practices(whitepaper.snapshot_for_operator(database, sig.id).practices)
     )
     with database.begin() as session:
         entries = tuple(
-            ExchangeEntry(value=record_of(PracticeRecord, each)) for each in many
+            ExchangeEntry(value=record_of(PracticeRecord, practice))
+            for practice in generated
         )
         document = ExchangeDocument(lists={"practices": entries})
         exchange_rows.save(session, sig.id, document=document)
@@ -100,21 +100,21 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
     gc.collect()
     gc.freeze()  # a real bot would not hold these practices in memory
     member, external = (a_reader(sig, role) for role in (Role.MEMBER, Role.EXTERNAL))
-    who = {"db": database, "clock": system_clock, "caller": member}
+    given = {"db": database, "clock": system_clock, "caller": member}
     practices.remember(database)  # as the bot does at startup
-    times = {what: [] for what in (*QUERIES, ALL, OUTSIDE, ALIKE)}
+    times = {label: [] for label in (*QUERIES, ALL, OUTSIDE, ALIKE)}
     for number in range(rounds):
-        for what, words in QUERIES.items():
-            took = timed(lambda words=words: search(**who, words=words))
-            times[what].append(took)
-            times[ALL].append(took)
-        other = who | {"caller": external}
-        took = timed(lambda other=other: search(**other, words="health"))
-        times[OUTSIDE].append(took)
-        content = replace(many[number].content, summary="Quite another summary.")
+        for label, query in QUERIES.items():
+            seconds = timed(lambda query=query: search(**given, words=query))
+            times[label].append(seconds)
+            times[ALL].append(seconds)
+        other = given | {"caller": external}
+        seconds = timed(lambda other=other: search(**other, words="health"))
+        times[OUTSIDE].append(seconds)
+        content = replace(generated[number].content, summary="Quite another summary.")
         if number < SLOW_ROUNDS:
-            took = timed(lambda content=content: alike(who, content))
-            times[ALIKE].append(took)
+            seconds = timed(lambda content=content: alike(given, content))
+            times[ALIKE].append(seconds)
     database.close()
     return times
 
@@ -124,40 +124,40 @@ def a_reader(sig, role: Role) -> Caller:
     return Caller(sig=sig, person=Person(), actor=actor)
 
 
-def alike(who, content) -> None:
-    with who["db"].read() as session:
-        work = UserUnitOfWork.for_caller(who["caller"], session, who["clock"]())
+def alike(given, content) -> None:
+    with given["db"].read() as session:
+        work = UserUnitOfWork.for_caller(given["caller"], session, given["clock"]())
         assert practices.possible_duplicates(work, content)
 
 
-def more_practices(known: Sequence[Practice]) -> Iterator[Practice]:
-    """Mix the sentences of the sample's practices, each with rare words of its own."""
-    dice = random.Random(7)  # noqa: S311 - the same practices each time
+def more_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
+    """Generate practices from the sample's sentences, each with its own rare words."""
+    rng = random.Random(7)  # noqa: S311 - the same practices each time
     names = [name for name in LIMITS if name != "submitter_role"]
     pool = {
         name: [
             sentence
-            for practice in known
+            for practice in samples
             for sentence in (getattr(practice.content, name) or "").split(". ")
         ]
         for name in names
     }
-    for number in range(len(known) + 1, 10_001):
+    for number in range(len(samples) + 1, 10_001):
         texts = {}
         for name, limit in LIMITS.items():
             if name in pool:
-                rare = " ".join(f"w{dice.randrange(20_000)}x" for _ in range(2))
-                sentences = dice.choices(pool[name], k=5 if limit > 500 else 2)
+                rare = " ".join(f"w{rng.randrange(20_000)}x" for _ in range(2))
+                sentences = rng.choices(pool[name], k=5 if limit > 500 else 2)
                 texts[name] = f"{rare} {'. '.join(sentences)}"[:limit]
-        model = dice.choice(known)
+        model = rng.choice(samples)
         content = replace(model.content, **texts)
         yield replace(model, id=0, key=None, number=number, content=content)
 
 
 def home_tab(folder: Path, rounds: int) -> None:
     """Time loading and rendering a very busy member's Home tab."""
-    shown = percentiles(bench_home.times(folder, rounds))
-    print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{shown:>18}\n")
+    figures = percentiles(bench_home.times(folder, rounds))
+    print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{figures:>18}\n")
 
 
 PARTS = {

@@ -1,4 +1,4 @@
-"""Benchmarks commands, forms, startup and memory against a bare Bolt app."""
+"""Benchmarks commands, forms, startup and memory, idle and while files are parsed."""
 
 import random
 import statistics
@@ -32,10 +32,12 @@ _DICE = random.Random(7)  # noqa: S311 - the same words each time
 
 
 def acknowledging(folder, rounds):
-    """Send commands and forms; both bots commit a form before they acknowledge it."""
+    """Time commands and forms; both bots commit a form before acknowledging it."""
     with running(folder, BARE) as (slack, _, _):
         commands = command_times(slack, rounds)
-        forms, crowd = form_times(slack, rounds, lambda _, e: e.fill({"title": "x"}))
+        forms, concurrent = form_times(
+            slack, rounds, lambda _, user: user.fill({"title": "x"})
+        )
     head("acknowledged after, ms", "bare Bolt")
     with running(folder, OURS) as (slack, _, _):
         for person in map(slack.person, PEOPLE):
@@ -45,11 +47,11 @@ def acknowledging(folder, rounds):
         for name, fill in (("three answers", idea), ("a whole practice", practice)):
             alone, together = form_times(slack, rounds, fill)
             compare(f"form of {name}, p50", forms, alone, 1.5)
-            compare(f"  {len(PEOPLE)} people at once, p99", crowd, together, 2, 99)
+            compare(f"  {len(PEOPLE)} people at once, p99", concurrent, together, 2, 99)
 
 
-def compare(what, theirs, ours, aim, which=50):
-    row(what, percentile(theirs, which), percentile(ours, which), aim)
+def compare(label, baseline, ours, aim, rank=50):
+    row(label, percentile(baseline, rank), percentile(ours, rank), aim)
 
 
 def starting(folder, _rounds):
@@ -64,9 +66,9 @@ def starting(folder, _rounds):
     row("start to ready, ms", bare, ours, 1.3)
     row("idle memory, MB", bare_memory, memory, 1.25)
     libraries = _python("-c", f"import {', '.join(LIBRARIES)}")
-    for words in (["--help"], ["backup", "--help"]):
-        took = _python("-m", "bot", *words)
-        row(f"convenor {' '.join(words)}, ms", libraries, took, 2)
+    for args in (["--help"], ["backup", "--help"]):
+        elapsed = _python("-m", "bot", *args)
+        row(f"convenor {' '.join(args)}, ms", libraries, elapsed, 2)
 
 
 def _started(folder, script):
@@ -75,8 +77,8 @@ def _started(folder, script):
         return seconds * 1000, resident(bot.pid)
 
 
-def _python(*words):
-    return median(partial(subprocess.check_output, [sys.executable, *words]), 5)
+def _python(*args):
+    return median(partial(subprocess.check_output, [sys.executable, *args]), 5)
 
 
 @contextmanager
@@ -85,13 +87,15 @@ def running(folder, script):
         for user in PEOPLE:
             slack.workspace.add_user(id=user)
         slack.workspace.add_channel(id=CHANNEL, name="sig", members=PEOPLE)
-        known = environment_of(slack, f"sqlite:///{folder}/bench.db", channel=CHANNEL)
-        began = time.perf_counter()
+        environment = environment_of(
+            slack, f"sqlite:///{folder}/bench.db", channel=CHANNEL
+        )
+        start = time.perf_counter()
         with process(
-            script, known | {"LOG_LEVEL": "ERROR", "PORT": "0"}, folder
+            script, environment | {"LOG_LEVEL": "ERROR", "PORT": "0"}, folder
         ) as bot:
             slack.wait_for_bot()
-            yield slack, bot, time.perf_counter() - began
+            yield slack, bot, time.perf_counter() - start
 
 
 def idea(_, person):
@@ -129,8 +133,8 @@ def form_times(slack, rounds, fill):
         return person
 
     alone = [submitted(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]
-    with ThreadPoolExecutor(len(PEOPLE)) as crowd:
-        return alone, [*crowd.map(submitted, [ready(each) for each in PEOPLE])]
+    with ThreadPoolExecutor(len(PEOPLE)) as pool:
+        return alone, [*pool.map(submitted, [ready(user) for user in PEOPLE])]
 
 
 def submitted(person):

@@ -21,26 +21,28 @@ def reading(folder, rounds):
         direct = slack.workspace.direct_channel(sender.id).id
         head("a command while a file is read, p99, ms", "idle")
         for name, make in FILES.items():
-            data, began = make(), time.perf_counter()
-            known = len(answers(sender))
+            data, start = make(), time.perf_counter()
+            reply_count = len(answers(sender))
             sender.upload(direct, name, data)
             times = [command(slack, user), command(slack, user)]
-            while len(answers(sender)) == known:
+            while len(answers(sender)) == reply_count:
                 times.append(command(slack, user))
-            took, aim = time.perf_counter() - began, round(2 + 50 / idle, 1)
+            elapsed, aim = time.perf_counter() - start, round(2 + 50 / idle, 1)
             row(f"{name}, {len(data) // 1000} kB", idle, percentile(times, 99), aim)
-            print(f"  after {took:.1f} s: {answers(sender)[-1].text[:150]!r}")
+            print(f"  after {elapsed:.1f} s: {answers(sender)[-1].text[:150]!r}")
         print(f"memory of the bot: {before:.0f} MB, then {resident(bot.pid):.0f} MB")
 
 
 def answers(sender):
-    return [each for each in sender.direct_messages() if each.user != sender.id]
+    return [
+        message for message in sender.direct_messages() if message.user != sender.id
+    ]
 
 
 def command(slack, person):
     time.sleep(0.05)
     if person.view is not None:
         person.close_view()
-    began = time.perf_counter()
+    start = time.perf_counter()
     opened(slack, person)
-    return time.perf_counter() - began
+    return time.perf_counter() - start

@@ -20,7 +20,7 @@ CHANNEL, CHAIR = "CSIG", "UCHAIR"
 
 
 def times(folder: Path, rounds: int) -> list[float]:
-    """Return the seconds for the Home of a chair with 500 actions, 200 practices."""
+    """Return the render times for a chair with 500 actions and 200 practices."""
     url = f"sqlite:///{folder}/home.db"
     migrate.upgrade(url)
     database = open_database(url)
@@ -32,12 +32,12 @@ def times(folder: Path, rounds: int) -> list[float]:
     with database.begin() as session:
         fill(session, chair, actions=625, practices=200, polls=5)
     origin = Origin(team_id=TEAM, user_id=CHAIR)
-    found = []
+    durations = []
     for _ in range(rounds):
-        began = time.perf_counter()
+        start = time.perf_counter()
         screen = home.screen(database, system_clock, origin=origin)
         page.view(screen).to_dict()
-        found.append(time.perf_counter() - began)
+        durations.append(time.perf_counter() - start)
     assert screen.home.actions.total == 500
     database.close()
-    return found
+    return durations

@@ -29,9 +29,10 @@ OTHERS = (
 
 def with_practices(size):
     sample = corpus_snapshot()
-    known = zip(range(1, size + 1), itertools.cycle(sample.practices[:20]))
+    numbered = zip(range(1, size + 1), itertools.cycle(sample.practices[:20]))
     return replace(
-        sample, practices=tuple(replace(e, id=n, number=n) for n, e in known)
+        sample,
+        practices=tuple(replace(practice, id=n, number=n) for n, practice in numbered),
     )
 
 
@@ -49,18 +50,18 @@ def formats(folder, _rounds):
         median(partial(_markdown, snapshot), 9),
         1,
     )
-    for form, command, aim in OTHERS:
-        ours, words = (
-            median(partial(_anew, export, draft.edition, form), 3),
+    for export_format, command, aim in OTHERS:
+        ours, args = (
+            median(partial(_anew, export, draft.edition, export_format), 3),
             command.split(),
         )
-        if shutil.which(words[0]):
+        if shutil.which(args[0]):
             run = partial(
-                subprocess.run, words, cwd=folder, check=True, capture_output=True
+                subprocess.run, args, cwd=folder, check=True, capture_output=True
             )
-            row(f"{form.name}, beside {words[0]}", median(run, 3), ours, aim)
+            row(f"{export_format.name}, beside {args[0]}", median(run, 3), ours, aim)
         else:
-            print(f"{form.name}: {ours:.0f} ms; install {words[0]} to compare")
+            print(f"{export_format.name}: {ours:.0f} ms; install {args[0]} to compare")
 
 
 def growth(_folder, _rounds):
@@ -87,18 +88,18 @@ def _cost(size, rounds):
     draft = partial(
         _anew, partial(documents.build_draft, as_of=AS_OF), with_practices(size)
     )
-    took = median(draft, rounds)
+    elapsed = median(draft, rounds)
     tracemalloc.start()
     draft()
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
-    return took / size, peak / 1000 / size
+    return elapsed / size, peak / 1000 / size
 
 
 def _markdown(snapshot):
     documents.render_markdown(assemble(snapshot, as_of=AS_OF), BLANK)
 
 
-def _anew(work, *given):
+def _anew(function, *args):
     pages._content.cache_clear()
-    work(*given)
+    function(*args)

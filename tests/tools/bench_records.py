@@ -28,27 +28,29 @@ def printing(_folder, _rounds):
     """Render each publication as a PDF in a new process."""
     print(
         f"{'as PDF: s, MB of bot + typesetter':<36}"
-        + "".join(f"{e:>20}" for e in SIZES)
+        + "".join(f"{size:>20}" for size in SIZES)
     )
-    anew = multiprocessing.get_context("spawn")
-    with ProcessPoolExecutor(1, anew, max_tasks_per_child=1) as pool:
+    spawn = multiprocessing.get_context("spawn")
+    with ProcessPoolExecutor(1, spawn, max_tasks_per_child=1) as pool:
         for kind in (
             PublicationKind.POSITION,
             PublicationKind.BOOKLET,
             PublicationKind.REPORT,
         ):
             cells = pool.map(_printed, [kind] * len(SIZES), SIZES)
-            print(f"{kind.word:<36}" + "".join(f"{each:>20}" for each in cells))
+            print(f"{kind.word:<36}" + "".join(f"{cell:>20}" for cell in cells))
 
 
 def _printed(kind, size):
     snapshot = with_practices(size)
-    began = time.perf_counter()
+    start = time.perf_counter()
     draft = documents.build_draft(snapshot, as_of=AS_OF)
     publications.files(draft, kind, [], forms=[ExportFormat.PDF])
-    both = (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
-    memory = " + ".join(str(resource.getrusage(e).ru_maxrss // 1024) for e in both)
-    return f"{time.perf_counter() - began:.1f}, {memory}"
+    scopes = (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
+    memory = " + ".join(
+        str(resource.getrusage(scope).ru_maxrss // 1024) for scope in scopes
+    )
+    return f"{time.perf_counter() - start:.1f}, {memory}"
 
 
 def erasing(folder, _rounds):
@@ -58,25 +60,25 @@ def erasing(folder, _rounds):
     scene = build(Scene(open_database(url, clock=clock)), "Group")
     with scene.database.begin() as session:
         own, other = (
-            UserUnitOfWork.for_caller(scene.callers[e], session, clock())
-            for e in ("author", "chair")
+            UserUnitOfWork.for_caller(scene.callers[name], session, clock())
+            for name in ("author", "chair")
         )
-        about = sections.list_sections(session, scene.sig.id)[1]
+        section = sections.list_sections(session, scene.sig.id)[1]
         for number in range(2500):
-            store_comment(own, about, said=("A comment.", ""), nonce=f"own{number}")
+            store_comment(own, section, said=("A comment.", ""), nonce=f"own{number}")
             store_comment(
-                other, about, said=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
+                other, section, said=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
             )
             own.send(MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}")
-    who = {"person_id": own.actor_id}
-    for what, work in {
+    subject = {"person_id": own.actor_id}
+    for label, operation in {
         "copy": lambda: scene.do(privacy.copy, "author"),
-        "preview": lambda: scene.do(privacy.preview, "author", **who),
-        "delete": lambda: scene.do(privacy.erase, "author", **who),
+        "preview": lambda: scene.do(privacy.preview, "author", **subject),
+        "delete": lambda: scene.do(privacy.erase, "author", **subject),
         "write the file anew": scene.database.compact,
     }.items():
-        began = time.perf_counter()
-        work()
-        took = (time.perf_counter() - began) * 1000
-        print(f"{'a person with 10,000 traces, ms: ' + what:<62}{took:>18.0f}")
+        start = time.perf_counter()
+        operation()
+        elapsed = (time.perf_counter() - start) * 1000
+        print(f"{'a person with 10,000 traces, ms: ' + label:<62}{elapsed:>18.0f}")
     scene.database.close()

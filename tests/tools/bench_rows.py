@@ -4,19 +4,19 @@ import statistics
 import time
 
 
-def timed(work):
-    began = time.perf_counter()
-    work()
-    return time.perf_counter() - began
+def timed(function):
+    start = time.perf_counter()
+    function()
+    return time.perf_counter() - start
 
 
-def median(work, rounds):
+def median(function, rounds):
     """Return the median in milliseconds."""
-    return statistics.median(timed(work) for _ in range(rounds)) * 1000
+    return statistics.median(timed(function) for _ in range(rounds)) * 1000
 
 
-def percentile(times, which):
-    return statistics.quantiles(times, n=100, method="inclusive")[which - 1] * 1000
+def percentile(times, rank):
+    return statistics.quantiles(times, n=100, method="inclusive")[rank - 1] * 1000
 
 
 def percentiles(times):
@@ -27,7 +27,7 @@ def head(title, other):
     print(f"\n{title:<46}{other:>12}{'Convenor':>10}{'ratio':>8}{'aim':>6}")
 
 
-def row(what, theirs, ours, aim):
-    ratio = ours / theirs
+def row(label, baseline, ours, aim):
+    ratio = ours / baseline
     missed = "  missed" if ratio > aim else ""
-    print(f"{what:<46}{theirs:>12.1f}{ours:>10.1f}{ratio:>8.2f}{aim:>6}{missed}")
+    print(f"{label:<46}{baseline:>12.1f}{ours:>10.1f}{ratio:>8.2f}{aim:>6}{missed}")

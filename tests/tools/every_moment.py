@@ -1,7 +1,6 @@
 """Run the tests at each edge-case date and time, and report which runs failed.
 
-Arguments are passed to pytest: `python tests/tools/every_moment.py tests/meetings -n
-2`.
+Arguments are passed to pytest, for example `tests/meetings -n 2`.
 """
 
 import subprocess
@@ -24,16 +23,16 @@ MOMENTS = {
 
 
 def main() -> None:
-    wrong = []
-    for moment, why in MOMENTS.items():
-        print(f"\n{moment}: {why}", flush=True)
+    failures = []
+    for moment, description in MOMENTS.items():
+        print(f"\n{moment}: {description}", flush=True)
         command = [sys.executable, "-m", "pytest", "--at", moment, *sys.argv[1:]]
         if subprocess.run(command, check=False).returncode:  # noqa: S603 - our tests
-            wrong.append(moment)
-    print("\nTests failed at:" if wrong else "\nAll passed at every moment.")
-    for moment in wrong:
+            failures.append(moment)
+    print("\nTests failed at:" if failures else "\nAll passed at every moment.")
+    for moment in failures:
         print(f'  make test AT="{moment}"')
-    sys.exit(bool(wrong))
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

@@ -6,8 +6,8 @@ from importlinter import Contract, ContractCheck, fields, output
 class FeatureOrder(Contract):
     """Each layer holds only features, and a feature imports only earlier ones.
 
-    The built-in layers contract cannot say this: it orders modules within one package,
-    and it follows imports through infrastructure, which serves every feature.
+    The built-in layers contract cannot express this: it orders modules within one
+    package, and it follows imports through infrastructure, which serves every feature.
     """
 
     layers = fields.ListField(subfield=fields.StringField())

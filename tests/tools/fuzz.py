@@ -21,33 +21,33 @@ DAMAGED_PER_GROWN = 20
 
 def growth(sandbox, name, seed, worst):
     """Yield costs that grow faster than the input; record the highest in ``worst``."""
-    size, took = target(name).usual, 0
-    (usual, what), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
+    size, cost = target(name).usual, 0
+    (usual, change), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
-        if measure is cases.megabytes and took > SLOW:
+        if measure is cases.megabytes and cost > SLOW:
             break
         try:
             costs = [sandbox.run(measure, name, data) for data in (usual, large)]
         except LimitExceededError:
-            yield f"over the sandbox's limit with {what}"
+            yield f"over the sandbox's limit with {change}"
             return
-        took = costs[1]
+        cost = costs[1]
         worst[measure] = max(worst[measure], costs[::-1])
         if costs[1] > max(noise, FACTOR * costs[0]):
-            yield f"{costs[0]:.2f} -> {costs[1]:.2f} {measure.__name__} with {what}"
+            yield f"{costs[0]:.2f} -> {costs[1]:.2f} {measure.__name__} with {change}"
             return
-    if found := sandbox.run(cases.crash, name, large):
-        yield found
+    if finding := sandbox.run(cases.crash, name, large):
+        yield finding
 
 
 def crashes(sandbox, name, seed):
-    for each in range(seed * DAMAGED_PER_GROWN, (seed + 1) * DAMAGED_PER_GROWN):
+    for case_seed in range(seed * DAMAGED_PER_GROWN, (seed + 1) * DAMAGED_PER_GROWN):
         try:
-            found = sandbox.run(cases.crash_of_seed, name, each)
+            finding = sandbox.run(cases.crash_of_seed, name, case_seed)
         except LimitExceededError:
-            found = "over the sandbox's limit"
-        if found:
-            yield found, f"damaged({name!r}, {each})"
+            finding = "over the sandbox's limit"
+        if finding:
+            yield finding, f"damaged({name!r}, {case_seed})"
 
 
 def fuzz(sandbox, name, seeds):
@@ -55,8 +55,10 @@ def fuzz(sandbox, name, seeds):
     sandbox.run(cases.crash, name, cases.encoded(target(name).sample))  # warm-up
     seen, worst = set(), dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
     for seed in seeds:
-        grown = [(e, "grown") for e in growth(sandbox, name, seed, worst)]
-        for finding, case in (*crashes(sandbox, name, seed), *grown):
+        growth_findings = [
+            (problem, "grown") for problem in growth(sandbox, name, seed, worst)
+        ]
+        for finding, case in (*crashes(sandbox, name, seed), *growth_findings):
             if finding not in seen:
                 seen.add(finding)
                 print(f"  FOUND {name} seed {seed}, {case}: {finding}", flush=True)
@@ -67,7 +69,7 @@ def fuzz(sandbox, name, seeds):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(change=__doc__)
     parser.add_argument("--only", nargs="+", choices=TARGETS, default=TARGETS)
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--cases", type=int, default=100, help="seeds for each target")

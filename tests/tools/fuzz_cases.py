@@ -37,8 +37,8 @@ VALUES = (
 )
 # The parts of a sample: a value, a number, an element, a tag, a line, a word.
 PIECES = [
-    re.compile(each)
-    for each in (
+    re.compile(pattern)
+    for pattern in (
         *(r'(?<==")[^"]*|(?<=": )[^,\n]*|(?<=>)[^<>]+', r"\d+"),
         *(r"<([\w:]+)[^<>]*>.{0,600}?</\1>|<[^<>]*/>", r"<[^<>]*>"),
         *(r".*\n", r"\w+\W?"),
@@ -88,7 +88,7 @@ def crash(name, data):
         raise
     except Exception as error:  # noqa: BLE001 - this is what we look for
         frames = traceback.extract_tb(error.__traceback__)
-        last = [each for each in frames if "site-packages" not in each.filename][-1]
+        last = [frame for frame in frames if "site-packages" not in frame.filename][-1]
         return f"{type(error).__name__} at {Path(last.filename).name}:{last.lineno}"
     return None
 

@@ -105,16 +105,16 @@ def as_text(parse):
 
 
 def packed(original, part, parse):
-    """Return a target that puts the damaged part back into its zip file."""
+    """Return a target that puts the corrupted part back into its zip file."""
     with ZipFile(BytesIO(original)) as file:
         parts = {name: file.read(name) for name in file.namelist()}
 
     def repack(data):
-        made = BytesIO()
-        with ZipFile(made, "w", ZIP_DEFLATED, compresslevel=1) as file:
+        buffer = BytesIO()
+        with ZipFile(buffer, "w", ZIP_DEFLATED, compresslevel=1) as file:
             for name, content in (parts | {part: data}).items():
                 file.writestr(name, content)
-        return parse(made.getvalue())
+        return parse(buffer.getvalue())
 
     return Target(parts[part].decode(), repack)
 
@@ -209,7 +209,7 @@ def read_manuscript(data):
 TARGETS = {
     "practice": lambda: Target(PRACTICE, as_text(extract_practice)),
     "markdown": lambda: Target(PRACTICE, as_text(rich_text.from_markdown)),
-    "classify": lambda: Target(PRACTICE + NOTES, lambda e: classify("a.txt", e)),
+    "classify": lambda: Target(PRACTICE + NOTES, lambda data: classify("a.txt", data)),
     "notes": lambda: Target(NOTES, read_notes),
     "transcript": lambda: Target(TRANSCRIPT, read_notes),
     "attendance": lambda: Target(ATTENDANCE, read_notes),
@@ -233,9 +233,9 @@ TARGETS = {
     "draft": lambda: Target(paper("One paragraph."), markers.read),
     "word-return": word_return,
     "manuscript": lambda: packed(word_file(), MAIN, read_manuscript),
-    "docx": lambda: packed(word_file(), MAIN, lambda e: read_text("a", e)),
+    "docx": lambda: packed(word_file(), MAIN, lambda data: read_text("a", data)),
     "pptx": lambda: packed(
-        slides(), "ppt/slides/slide1.xml", lambda e: read_text("a", e)
+        slides(), "ppt/slides/slide1.xml", lambda data: read_text("a", data)
     ),
     "pdf": lambda: Target(PAGE, read_pdf),
     "eml": lambda: Target(MAIL, lambda data: read_text("a", data)),

@@ -38,14 +38,14 @@ def fill(scene, file):
     origin = Origin(team_id=scene.team, user_id=scene.account("chair"))
     home.record_opened(scene.database, clock, origin=origin)
     home.claim_message(scene.database, clock, key="first")
-    stage, missing = walking.Stage(scene, file), empty(scene.database)
+    snapshot, missing = walking.Stage(scene, file), empty(scene.database)
     for name, use_case in walking.use_cases().items():
         for role in ("chair", "member") if "privacy" not in name else ():
             if not isinstance(TABLE[name][0].asks, Helper | Step):
-                walking.outcome(use_case, TABLE[name][0], stage.set(), role)
-            if stage.is_touched() and (left := empty(scene.database)) < missing:
-                stage, missing = walking.Stage(scene, file), left
-    fill_the_rest(stage.set())
+                walking.outcome(use_case, TABLE[name][0], snapshot.set(), role)
+            if snapshot.is_touched() and (remaining := empty(scene.database)) < missing:
+                snapshot, missing = walking.Stage(scene, file), remaining
+    fill_the_rest(snapshot.set())
     return empty(scene.database)
 
 
@@ -60,14 +60,17 @@ def fill_the_rest(scene):
     )
     scene.do(privacy.erase, "chair", person_id=scene.callers["observer"].person.id)
     with scene.database.begin() as session:
-        sig_id, drawn = scene.sig.id, Picture(name="a.png", alt="A", content=b"\x89PNG")
-        call, practice = (
+        sig_id, picture = (
+            scene.sig.id,
+            Picture(name="a.png", alt="A", content=b"\x89PNG"),
+        )
+        survey, practice = (
             surveys.calls(session, sig_id)[0],
             practices.get(session, sig_id, 1),
         )
-        survey_links.link_practice(session, sig_id, call.id, practice.id)
+        survey_links.link_practice(session, sig_id, survey.id, practice.id)
         edition = replace(editions.all_editions(session, sig_id)[0], version="0.99")
-        editions.add(session, sig_id, edition, pictures=[drawn])
+        editions.add(session, sig_id, edition, pictures=[picture])
         bot = {"bot_id": "B1", "bot_user_id": "UBOT", "sealed": "x", "due_at": clock()}
         installations.save(session, Installation(team_id=scene.team, name="A", **bot))
 
@@ -82,8 +85,8 @@ def main():
         (FOLDER / f"{migrate.head()}.db.xz").write_bytes(
             lzma.compress(small.read_bytes())
         )
-    empty_ones = ", ".join(sorted(missing)) or "none"
-    print(f"Schema {migrate.head()} is kept. Empty tables: {empty_ones}")
+    names = ", ".join(sorted(missing)) or "none"
+    print(f"Schema {migrate.head()} is kept. Empty tables: {names}")
 
 
 if __name__ == "__main__":

@@ -46,7 +46,7 @@ VARIATIONS = tomllib.loads(
 
 
 class Example(NamedTuple):
-    """A training sentence, cut at its slot; ``slot`` is None where none is marked."""
+    """A training sentence, split at its slot; ``slot`` is None if none is marked."""
 
     intent: str
     language: str
@@ -68,28 +68,28 @@ def examples():
 def synonyms(language):
     groups = VARIATIONS.get(language, {}).get("synonyms", "").splitlines()
     return {
-        word.lower(): [each.replace("_", " ") for each in group.split()]
+        word.lower(): [synonym.replace("_", " ") for synonym in group.split()]
         for group in groups
         for word in group.split()
     }
 
 
 @cache
-def fillers(language, place):
-    return re.split(r"[|\n]", VARIATIONS.get(language, {}).get(place, "").strip())
+def fillers(language, position):
+    return re.split(r"[|\n]", VARIATIONS.get(language, {}).get(position, "").strip())
 
 
 def reworded(text, language, rng):
     """Return the text with a few synonyms and typing mistakes."""
     words = text.split()
     for index, word in enumerate(words):
-        chance, others = rng.random(), synonyms(language).get(word.lower())
-        if others and chance > 1 - SYNONYM:
-            words[index] = rng.choice(others)
+        chance, alternatives = rng.random(), synonyms(language).get(word.lower())
+        if alternatives and chance > 1 - SYNONYM:
+            words[index] = rng.choice(alternatives)
         elif chance < TYPO and len(word) > 4 and word.isalpha():
             at = rng.randrange(1, len(word) - 1)
-            slip = rng.choice((word[at], word[at + 1], word[at + 1] + word[at]))
-            words[index] = word[:at] + slip + word[at + 2 :]
+            typo = rng.choice((word[at], word[at + 1], word[at + 1] + word[at]))
+            words[index] = word[:at] + typo + word[at + 2 :]
     return " ".join(words)
 
 
@@ -119,8 +119,8 @@ def variations(data, rng):
             is_request = intent in INTENTS or intent in {OFF_TOPIC, UNCLEAR}
             opening, closing = (
                 sometimes(pools[courtesy, language], COURTESY * is_request)
-                or sometimes(fillers(language, place), FILLER * is_request)
-                for courtesy, place in ((GREETING, "openings"), (THANKS, "closings"))
+                or sometimes(fillers(language, position), FILLER * is_request)
+                for courtesy, position in ((GREETING, "openings"), (THANKS, "closings"))
             )
             yield Example(
                 intent,
@@ -198,13 +198,15 @@ def train_tagger(data, frame_words, rng):
     for intent, _, *texts in variations(data, rng):
         before, slot, after = ([t[0] for t in TOKEN.finditer(text)] for text in texts)
         tokens = [*before, *slot, *after]
-        known = {w for w in map(classifier.normalise, tokens) if rng.random() > 0.08}
-        rows = classifier.span_features(tokens, intent, known & frame_words)
-        right = range(len(before), len(before) + len(slot))
+        kept_words = {
+            w for w in map(classifier.normalise, tokens) if rng.random() > 0.08
+        }
+        rows = classifier.span_features(tokens, intent, kept_words & frame_words)
+        expected = range(len(before), len(before) + len(slot))
         is_required = INTENTS[intent].needs_text
         guess = classifier.best_span(rows, weights, is_required=is_required)
         step += 1
-        for span, change in ((right, 1), (guess, -1)) if guess != right else ():
+        for span, change in ((expected, 1), (guess, -1)) if guess != expected else ():
             for name in _span_names(rows, span):
                 weights[name] += change
                 weighted_changes[name] += change * step

@@ -11,7 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("templates", "handlers", "bot", "storage")
-# Read by programs: Slack's own wire format, old schemas, and words matched in input.
+# Machine-readable text: Slack's wire format, old schemas and words matched in input.
 NOT_FOR_PEOPLE = re.compile(r"playground|migrations|vocabulary|country_names|compat")
 PROSE = re.compile(r"[A-Za-z]{2} [A-Za-z{]|^[A-Z][a-z]+[.!?:]?$|\} [a-z]{2}")
 CODE = re.compile(r"\\[bdsw]|\(\?|</?w:|^\s*(SELECT|INSERT|UPDATE|CREATE|DELETE|DROP) ")
@@ -48,8 +48,12 @@ def main():
             continue
         if path.suffix == ".py":
             literals = texts(ast.parse(path.read_text()), with_docstrings=False)
-            lines = [each for each in literals if PROSE.search(each)]
-            lines = [" ".join(each.split()) for each in lines if not CODE.search(each)]
+            lines = [literal for literal in literals if PROSE.search(literal)]
+            lines = [
+                " ".join(literal.split())
+                for literal in lines
+                if not CODE.search(literal)
+            ]
         elif path.suffix in {".md", ".html"}:
             lines = [line for line in path.read_text().splitlines() if line.strip()]
         else:

@@ -28,8 +28,8 @@ BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 def address_of(demo) -> str:
     """Return the address that the demo prints when it is ready."""
     for line in demo.stdout:
-        if found := re.search(r"http://127\.0\.0\.1:\d+/", line):
-            return found[0]
+        if match := re.search(r"http://127\.0\.0\.1:\d+/", line):
+            return match[0]
     raise SystemExit("The demo did not start.")
 
 
@@ -53,10 +53,10 @@ def draw_paper(folder: Path) -> None:
         pages = [pdf[index].render().to_pil() for index in PAGES]
     width, height = pages[0].size
     size = (len(pages) * (width + GAP) + GAP, height + 2 * GAP)
-    sheet = Image.new("RGB", size, "lightgrey")
+    image = Image.new("RGB", size, "lightgrey")
     for column, page in enumerate(pages):
-        sheet.paste(page, (GAP + column * (width + GAP), GAP))
-    sheet.save(PAPER, optimize=True)
+        image.paste(page, (GAP + column * (width + GAP), GAP))
+    image.save(PAPER, optimize=True)
 
 
 def main() -> None:

@@ -39,7 +39,7 @@ from support.groups import TEAM
 from support.refused_scenes import Direct, play
 from who_may.building import build
 from who_may.scene import Scene
-from who_may.scene import clock as still
+from who_may.scene import clock as frozen_clock
 
 CHANNEL = "CSIG"
 UNHEARD = "an_error_that_nobody_has_heard_of"
@@ -57,7 +57,7 @@ def a_group(folder):
     """Build a group that has used every feature, and save it to a file."""
     path = Path(folder) / "group.db"
     upgrade(f"sqlite:///{path}")
-    database = open_database(f"sqlite:///{path}", clock=still)
+    database = open_database(f"sqlite:///{path}", clock=frozen_clock)
     with closing(database):
         scene = build(Scene(database), "Group")
     scene.database = None
@@ -69,8 +69,8 @@ def quietened(path, scene):
     quiet = Path(shutil.copy(path, path.with_name("quiet.db")))
     database = open_database(f"sqlite:///{quiet}")
     with closing(database), database.begin() as session:
-        waiting = select(OutboxRow).where(OutboxRow.state == MessageState.PENDING)
-        for row in session.exec(waiting):
+        pending = select(OutboxRow).where(OutboxRow.state == MessageState.PENDING)
+        for row in session.exec(pending):
             session.delete(row)
     return quiet, scene
 
@@ -92,11 +92,11 @@ class Outcome:
     unanswered: int = 0
 
     def __str__(self):
-        ended = ", ".join(f"{count} {state}" for state, count in self.states.items())
+        states = ", ".join(f"{count} {state}" for state, count in self.states.items())
         return "\n".join(
             (
                 f"{self.calls} calls, {self.refused} of them refused",
-                f"messages: {ended}",
+                f"messages: {states}",
                 f"lost without a word: {self.lost or 'none'}",
                 f"posted twice: {self.doubled or 'none'}",
                 f"failed, and nobody was told: {self.untold or 'none'}",
@@ -124,34 +124,34 @@ class Life:
         for pool in self.convenor._pools:
             pool.submit = partial(self._begin, pool.submit)
 
-    def _begin(self, submit, *work, **about):
-        self.work.append(submit(*work, **about))
+    def _begin(self, submit, *args, **kwargs):
+        self.work.append(submit(*args, **kwargs))
         return self.work[-1]
 
     def pass_time(self, *, step=timedelta(hours=3), plans=True, **time):
         """Run the due work at each step; without ``plans``, schedule nothing new."""
         end = self.clock() + timedelta(**time)
-        work = self.convenor.tick if plans else self.convenor._delivery.deliver_due
+        run_due = self.convenor.tick if plans else self.convenor._delivery.deliver_due
         while self.clock() < end:
             self.clock.moment += step
-            work()
+            run_due()
 
     def type(self, name, line):
         """Run a command as a user and wait until the bot has handled it."""
         command, _, text = line.partition(" ")
-        shown = self.slack.workspace.published
-        before = len(shown)
+        published = self.slack.workspace.published
+        before = len(published)
         person = self.slack.person(self.scene.account(name))
         assert person.command(command, text, channel=CHANNEL).ok
         self.settle()
         self.typed += 1
-        self.unanswered += len(shown) == before
+        self.unanswered += len(published) == before
 
     def see_channel(self):
         """Tell the bot that the channel is available, as an event or restart would."""
-        deps, sighting = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
+        deps, state = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
         setup.record_state(
-            deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, sighting=sighting
+            deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, sighting=state
         )
 
     def open_home(self, name):
@@ -165,15 +165,15 @@ class Life:
 
     def settle(self):
         """Wait until the bot has finished all requests and background work."""
-        known = -1
+        count = -1
         while True:
             self.slack._wire.run(asyncio.sleep(0))  # events are now in flight
-            told = self.slack.deliveries[:]
-            for each in told:
-                each.wait()
-            if len(told) == known and not self.work:
+            deliveries = self.slack.deliveries[:]
+            for delivery in deliveries:
+                delivery.wait()
+            if len(deliveries) == count and not self.work:
                 return
-            known = len(told)
+            count = len(deliveries)
             while self.work:
                 self.work.pop().exception()
 
@@ -184,7 +184,9 @@ class Life:
         sent = [row for row in rows if row.state is MessageState.SENT]
         notices = [row for row in sent if row.kind == MessageKind.DELIVERY_FAILED]
         by_id = {row.id: row for row in rows}
-        told = [(by_id[row.object_id].reason, row.first_tried_at) for row in notices]
+        reported = [
+            (by_id[row.object_id].reason, row.first_tried_at) for row in notices
+        ]
         now = self.clock()
         return Outcome(
             calls=len(self.slack.calls),
@@ -203,7 +205,7 @@ class Life:
                 and row.kind != MessageKind.DELIVERY_FAILED
                 and not any(
                     reason == row.reason and at >= row.lease_until
-                    for reason, at in told
+                    for reason, at in reported
                 )
             ],
             waiting=[
@@ -211,8 +213,8 @@ class Life:
             ],
             leaked=[
                 text
-                for shown in self.slack.workspace.published
-                for text in texts(shown.body)
+                for item in self.slack.workspace.published
+                for text in texts(item.body)
                 if any(word in text for word in _INNARDS)
             ],
             notices=len(notices),
@@ -254,8 +256,8 @@ def life(path, scene):
     with Playground(clock=clock) as slack:
         database = open_database(f"sqlite:///{copy}", clock=clock)
         with database.read() as session:
-            known = [row.user_id for row in session.exec(select(PersonRow))]
-        people = sorted(filter(None, known))
+            user_ids = [row.user_id for row in session.exec(select(PersonRow))]
+        people = sorted(filter(None, user_ids))
         for user in people:
             slack.workspace.add_user(id=user, name=user.lower())
         slack.workspace.add_channel(id=CHANNEL, name="sig", members=people)
@@ -281,60 +283,62 @@ def life(path, scene):
                 old.unlink()
 
 
-def refused_scene(living, scene, *, share, seed):
+def refused_scene(bot, scene, *, share, seed):
     """Run a scenario while Slack fails, then let Slack recover.
 
     When all calls fail, each method returns one fixed error for several days.
     """
-    chance = random.Random(seed)  # noqa: S311 - the same refusals each time
-    one = {method: chance.choice([*errors_of(method), UNHEARD]) for method in METHODS}
+    rng = random.Random(seed)  # noqa: S311 - the same refusals each time
+    fixed_errors = {
+        method: rng.choice([*errors_of(method), UNHEARD]) for method in METHODS
+    }
 
     def errors(method):
-        if method not in one:
+        if method not in fixed_errors:
             return ()
-        return [one[method]] if share == 1 else [*errors_of(method), UNHEARD]
+        return [fixed_errors[method]] if share == 1 else [*errors_of(method), UNHEARD]
 
-    living.slack.faults.refuse_some(share, seed=seed, errors=errors)
-    play(living, scene)
-    living.pass_time(days=2, step=timedelta(hours=8), plans=False)
-    living.slack.faults.clear()
-    living.see_channel()
-    calls = len(living.slack.calls)
-    living.pass_time(days=9, step=timedelta(days=1), plans=False)
-    return calls, living.outcome()
+    bot.slack.faults.refuse_some(share, seed=seed, errors=errors)
+    play(bot, scene)
+    bot.pass_time(days=2, step=timedelta(hours=8), plans=False)
+    bot.slack.faults.clear()
+    bot.see_channel()
+    calls = len(bot.slack.calls)
+    bot.pass_time(days=9, step=timedelta(days=1), plans=False)
+    return calls, bot.outcome()
 
 
-def refused_days(living, *, days, share, seed):
+def refused_days(bot, *, days, share, seed):
     """Simulate days on which a share of calls fail, followed by fault-free days."""
-    chance = random.Random(seed)  # noqa: S311 - the same days each time
+    rng = random.Random(seed)  # noqa: S311 - the same days each time
     names = ("chair", "member", "secretariat", "author")
 
     def errors(method):
         documented = errors_of(method)
         return [*documented, UNHEARD] if documented else ()
 
-    living.slack.faults.refuse_some(share, seed=seed, errors=errors)
+    bot.slack.faults.refuse_some(share, seed=seed, errors=errors)
     for day in range(days):
-        living.see_channel()
-        living.type(chance.choice(names), TYPED[day % len(TYPED)])
-        living.open_home(chance.choice(names))
-        living.pass_time(days=1)
-    living.slack.faults.clear()
-    living.see_channel()
+        bot.see_channel()
+        bot.type(rng.choice(names), TYPED[day % len(TYPED)])
+        bot.open_home(rng.choice(names))
+        bot.pass_time(days=1)
+    bot.slack.faults.clear()
+    bot.see_channel()
     # Transient failures are over after a day; batched notices go out within a week.
-    living.pass_time(days=9, step=timedelta(hours=12))
-    return living.outcome()
+    bot.pass_time(days=9, step=timedelta(hours=12))
+    return bot.outcome()
 
 
 def main(seeds):
     with TemporaryDirectory() as folder:
         path, scene = a_group(folder)
         for seed in seeds:
-            with life(path, scene) as living:
-                found = refused_days(living, days=30, share=0.1, seed=seed)
-                ready = living.convenor.problems()
-            print(f"\nA month, seed {seed}\n{found}\n/readyz: {ready or 'ready'}")
+            with life(path, scene) as bot:
+                report = refused_days(bot, days=30, share=0.1, seed=seed)
+                problems = bot.convenor.problems()
+            print(f"\nA month, seed {seed}\n{report}\n/readyz: {problems or 'ready'}")
 
 
 if __name__ == "__main__":
-    main([int(each) for each in sys.argv[1:]] or [1])
+    main([int(arg) for arg in sys.argv[1:]] or [1])

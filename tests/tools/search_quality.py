@@ -1,7 +1,7 @@
 """Scores the search on the sample group; its argument is a TSV file of queries.
 
-Each line of the file has a query, its language and the right records ("P-3,P-7"),
-separated by tabs. A query counts if a right record is among the first three hits.
+Each line has a query, its language and the relevant records ("P-3,P-7"), separated by
+tabs. A query succeeds if a relevant record is among the first three hits.
 """
 
 import sys
@@ -21,11 +21,11 @@ def misses(database, caller, path, prefix=""):
     """Return the missed queries with their first three hits."""
     missed = {}
     for line in Path(path).read_text(encoding="utf-8").splitlines():
-        words, _language, right, *_ = line.split("\t")
-        page = search(database, lambda: NOW, caller, words=f"{prefix} {words}")
-        first = [hit.record.ref for hit in page.hits[:3]]
-        if not set(first) & set(right.split(",")):
-            missed[words] = first
+        query, _language, relevant, *_ = line.split("\t")
+        page = search(database, lambda: NOW, caller, words=f"{prefix} {query}")
+        top = [hit.record.ref for hit in page.hits[:3]]
+        if not set(top) & set(relevant.split(",")):
+            missed[query] = top
     return missed
 
 
@@ -39,8 +39,8 @@ def main(path):
         for name, prefix in (("everything", ""), ("practices", "in:practices")):
             missed = misses(database, member, path, prefix)
             print(f"Searching {name}: {total - len(missed)} of {total}")
-            for words, first in missed.items():
-                print(f"  {words}: {' '.join(first)}")
+            for query, top in missed.items():
+                print(f"  {query}: {' '.join(top)}")
         database.close()
 
 

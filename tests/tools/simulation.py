@@ -1,11 +1,11 @@
-"""Many groups live through a year, on the real code and PostgreSQL: `make simulate`.
+"""Simulates a year of many groups on the real code and PostgreSQL: `make simulate`.
 
-Each has five clusters with one person, a monthly meeting, an action item every fourth
-week of which one in two is done late, and a practice in a quarter. One group in ten
+Each group has five clusters with one member each, a monthly meeting, an action item
+every four weeks (half of them done late) and a practice every quarter. One group in ten
 never writes minutes, finishes a late item or answers a question, and is reminded all
-year. People call the use cases; messages go over HTTP to the local Slack. The clock
-jumps to what is due next, and groups are planned once a week, which is as far ahead as
-planning looks. There is a process for each core, and all take from the same outbox.
+year. Members call the use cases directly; messages go over HTTP to the local Slack. The
+clock jumps to the next due time, and planning runs weekly, which matches its horizon.
+There is one process per core, and all share one outbox.
 """
 
 import argparse
@@ -68,9 +68,9 @@ class Process:
         gc.freeze()
 
     @classmethod
-    def do(cls, moment, step, *given):
+    def do(cls, moment, step, *args):
         cls.this.clock.moment = moment
-        return step(cls.this, *given)
+        return step(cls.this, *args)
 
     def found(self, number):
         """Create a group with a monthly meeting."""
@@ -89,53 +89,60 @@ class Process:
             self.act(people, week + number)
 
     def planning(self):
-        for work in self.bot._periodic_jobs.works(
-            [e[0].sig for e in self.groups.values()]
+        for job in self.bot._periodic_jobs.works(
+            [members[0].sig for members in self.groups.values()]
         ):
-            work()
+            job()
 
     def delivery(self):
         return self.bot._delivery.deliver_due()
 
     def act(self, people, week):
-        who, nonce = people[week % len(people)], f"{people[0].sig.id}.{week}"
+        caller, nonce = people[week % len(people)], f"{people[0].sig.id}.{week}"
         if week % 4 == 0:
             due = self.clock().date() + timedelta(days=10)
-            owner = who.person.user_id
+            owner = caller.person.user_id
             draft = ActionDraft(title="Send the figures", owner=owner, due_on=due)
-            done = creation.record(*self.given, people[0], draft=draft, source=nonce)
+            saved = creation.record(*self.given, people[0], draft=draft, source=nonce)
             finish = partial(
-                action_commands.done, *self.given, who, number=done.shown.action.number
+                action_commands.done,
+                *self.given,
+                caller,
+                number=saved.shown.action.number,
             )
             if week % 8 == 0:
                 finish()
             else:
-                self.later[who.sig.id, week + 2].append(finish)
+                self.later[caller.sig.id, week + 2].append(finish)
         if week % 13 == 0:
             idea = ShortFormAnswers(
                 what=f"Heart checks {nonce}", where="A clinic", result="412"
             )
-            shared = practices.share(*self.given, who, nonce=nonce, idea=idea)
-            self.later[who.sig.id, week + 2].append(
-                partial(self.answer, who, shared.id)
+            shared = practices.share(*self.given, caller, nonce=nonce, idea=idea)
+            self.later[caller.sig.id, week + 2].append(
+                partial(self.answer, caller, shared.id)
             )
-        if who.sig.id % 10:
+        if caller.sig.id % 10:
             self.write_minutes(people[0])
-            for do in self.later.pop((who.sig.id, week), ()):
-                do()
+            for task in self.later.pop((caller.sig.id, week), ()):
+                task()
 
-    def answer(self, who, practice_id):
-        """Say "I don't know" to each question."""
-        which = {"practice_id": practice_id}
-        asked = follow_ups.leave_open(*self.given, who, field="resources", **which)
-        while asked.name:
-            asked = follow_ups.leave_open(*self.given, who, field=asked.name, **which)
+    def answer(self, caller, practice_id):
+        """Answer "I don't know" to every follow-up question."""
+        target = {"practice_id": practice_id}
+        question = follow_ups.leave_open(
+            *self.given, caller, field="resources", **target
+        )
+        while question.name:
+            question = follow_ups.leave_open(
+                *self.given, caller, field=question.name, **target
+            )
 
     def write_minutes(self, chair):
         last_week = self.clock() - timedelta(weeks=1), self.clock()
         with self.db.read() as session:
-            held = meetings.between(session, chair.sig.id, *last_week)
-        for meeting in held:
+            past_meetings = meetings.between(session, chair.sig.id, *last_week)
+        for meeting in past_meetings:
             live.start(*self.given, chair, text=meeting.ref)
             live.end(*self.given, chair, text=meeting.ref)
             text = {"revision": 0, "body": "# Minutes", "takes_in": MinutesCoverage()}
@@ -167,11 +174,11 @@ class Simulation:
         self.clock.moment = end
         self.count()
 
-    def everywhere(self, step, *given):
-        began, asked = time.perf_counter(), (Process.do, self.clock(), step, *given)
-        running = [each.submit(*asked) for each in self.processes]
-        results = [each.result() for each in running]
-        self.seconds[step.__name__] += time.perf_counter() - began
+    def everywhere(self, step, *args):
+        start, call = time.perf_counter(), (Process.do, self.clock(), step, *args)
+        futures = [process.submit(*call) for process in self.processes]
+        results = [future.result() for future in futures]
+        self.seconds[step.__name__] += time.perf_counter() - start
         return results
 
     def next_moment(self):
@@ -197,22 +204,24 @@ class Simulation:
             size = session.scalar(
                 sa.text("SELECT pg_database_size(current_database())")
             )
-        sent = [each for each in rows if each.state is MessageState.SENT]
-        others = {*CARRIER_KINDS, *UPDATES}
+        sent = [row for row in rows if row.state is MessageState.SENT]
+        non_posts = {*CARRIER_KINDS, *UPDATES}
         return {
-            "messages": dict(Counter(each.state.value for each in rows)),
-            "sent": dict(Counter(each.kind for each in sent).most_common()),
-            "lost": sum(e.kind not in others and not self.posted[e.key] for e in sent),
+            "messages": dict(Counter(row.state.value for row in rows)),
+            "sent": dict(Counter(row.kind for row in sent).most_common()),
+            "lost": sum(
+                row.kind not in non_posts and not self.posted[row.key] for row in sent
+            ),
             "doubled": sum(times > 1 for times in self.posted.values()),
             "calls of Slack": self.calls,
             "most due at one moment": "{}, done in {:.0f} s".format(*self.peak),
-            "seconds": {what: round(took) for what, took in self.seconds.items()},
+            "seconds": {step: round(seconds) for step, seconds in self.seconds.items()},
             "database, MB": size // 10**6,
         }
 
 
 def simulate(url, *, groups, weeks, processes=2, minutes=math.inf):
-    clock, spawning = Clock(), multiprocessing.get_context("spawn")
+    clock, spawn = Clock(), multiprocessing.get_context("spawn")
     migrate.upgrade(url)
     with Playground(clock=clock, events=()) as slack, ExitStack() as stack:
         settings = {
@@ -222,7 +231,7 @@ def simulate(url, *, groups, weeks, processes=2, minutes=math.inf):
             "database_url": url,
         }
         bots = [
-            stack.enter_context(ProcessPoolExecutor(1, spawning, Process, (settings,)))
+            stack.enter_context(ProcessPoolExecutor(1, spawn, Process, (settings,)))
             for _ in range(processes)
         ]
         db = stack.enter_context(closing(open_database(url)))
@@ -242,15 +251,15 @@ def main():
     parser.add_argument("--weeks", type=int, default=52)
     parser.add_argument("--processes", type=int, default=os.cpu_count())
     parser.add_argument("--minutes", type=int, default=math.inf, help="at most")
-    asked = vars(parser.parse_args())
+    options = vars(parser.parse_args())
     gc.set_threshold(100_000, 50, 100)  # the local Slack keeps a year of messages
     with postgres.server() as server:
         if server is None:
             raise SystemExit("This needs PostgreSQL: sudo apt install postgresql")
         with postgres.new_database(server) as url:
-            outcome = simulate(url, **asked)
-    for what, value in outcome.items():
-        print(f"{what}: {value}")
+            outcome = simulate(url, **options)
+    for label, value in outcome.items():
+        print(f"{label}: {value}")
     raise SystemExit(bool(outcome["lost"] or outcome["doubled"]))
 
 

@@ -1,7 +1,7 @@
-"""Twenty commands a second while things go wrong: `make soak`.
+"""Soak test with twenty commands a second under injected faults: `make soak`.
 
-One bot on PostgreSQL. Slack is slow, refuses and loses answers all the time; every two
-minutes the database is away, the disk is full, or the connection is cut.
+One bot runs on PostgreSQL. Slack is slow, rejects calls and loses responses throughout;
+every two minutes the database goes down, the disk fills up or the connection is cut.
 """
 
 import argparse
@@ -26,46 +26,48 @@ RATE, SAMPLE_SECONDS = 20, 10
 SHOWN = {"Memory, MB": ("resident_memory_bytes", 2**20), "Open files": ("open_fds", 1)}
 
 
-def type_commands(site, seconds):
+def type_commands(deployment, seconds):
     """Send commands at a fixed rate regardless of latency; return the latencies."""
 
     def send(user, line):
         name, _, text = line.partition(" ")
-        outcome = site.slack.person(user).command(name, text, channel=CHANNEL)
+        outcome = deployment.slack.person(user).command(name, text, channel=CHANNEL)
         return outcome.seconds if outcome.ok else None
 
-    began, sent = time.monotonic(), []
+    start, futures = time.monotonic(), []
     turns = itertools.cycle(itertools.product(READERS, TYPED))
     with ThreadPoolExecutor(4 * RATE) as pool:
         for number in range(RATE * seconds):
-            time.sleep(max(0, began + number / RATE - time.monotonic()))
-            sent.append(pool.submit(send, *next(turns)))
-    return [each.result() for each in sent]
+            time.sleep(max(0, start + number / RATE - time.monotonic()))
+            futures.append(pool.submit(send, *next(turns)))
+    return [future.result() for future in futures]
 
 
-def make_trouble(site, seconds):
+def make_trouble(deployment, seconds):
     for number in range(seconds // 120):
         time.sleep(100)
         if number % 3 == 2:
-            site.slack.sockets.drop()
-        with (site.database_away, site.disk_full, nullcontext)[number % 3]():
+            deployment.slack.sockets.drop()
+        with (deployment.database_away, deployment.disk_full, nullcontext)[
+            number % 3
+        ]():
             time.sleep(10)
         time.sleep(10)
 
 
-def sample(site, bot):
+def sample(deployment, bot):
     time.sleep(SAMPLE_SECONDS)
-    slack, (_, figures) = site.slack, get(f"{bot.address}/metrics")
+    slack, (_, metrics) = deployment.slack, get(f"{bot.address}/metrics")
     with slack.workspace.look():  # otherwise the local Slack's own memory grows
-        for kept in (
+        for records in (
             slack.calls,
             slack.deliveries,
             slack.workspace.published,
             slack.workspace.ephemerals,
         ):
-            kept.clear()
+            records.clear()
     return [
-        float(re.search(rf"\nprocess_{name} (.+)", figures)[1]) / unit
+        float(re.search(rf"\nprocess_{name} (.+)", metrics)[1]) / unit
         for name, unit in SHOWN.values()
     ]
 
@@ -73,13 +75,16 @@ def sample(site, bot):
 def draw(samples, minutes, file):
     picture = Image.new("RGB", (800, 400), "white")
     pen = ImageDraw.Draw(picture)
-    for floor, title, values in zip(
+    for baseline, title, values in zip(
         (170, 370), SHOWN, zip(*samples, strict=True), strict=True
     ):
         top, step = max(values), 720 / (len(values) - 1)
-        pen.line([(50, floor - 130), (50, floor), (770, floor)], "grey")
+        pen.line([(50, baseline - 130), (50, baseline), (770, baseline)], "grey")
         pen.line(
-            [(50 + n * step, floor - 120 * e / top) for n, e in enumerate(values)],
+            [
+                (50 + n * step, baseline - 120 * value / top)
+                for n, value in enumerate(values)
+            ],
             "navy",
             2,
         )
@@ -89,9 +94,9 @@ def draw(samples, minutes, file):
             (32, -8): "0",
             (700, 5): f"{minutes} minutes",
         }
-        for (x, y), words in labels.items():
-            pen.text((x, floor + y), words, "black", font_size=14)
-        print(title, [round(each) for each in values[:: 120 // SAMPLE_SECONDS]])
+        for (x, y), label in labels.items():
+            pen.text((x, baseline + y), label, "black", font_size=14)
+        print(title, [round(value) for value in values[:: 120 // SAMPLE_SECONDS]])
     picture.save(file, optimize=True)
 
 
@@ -103,24 +108,27 @@ def main():
         tempfile.TemporaryDirectory() as folder,
         postgres.server() as server,
         postgres.new_database(server) as url,
-        a_site(url, Path(folder)) as site,
+        a_site(url, Path(folder)) as deployment,
         ThreadPoolExecutor() as pool,
     ):
-        bot, seconds = site.start(), minutes * 60
-        site.slack_misbehaves(0.02)
-        with site.people_write(pause=20):
-            typing, trouble = (
-                pool.submit(e, site, seconds) for e in (type_commands, make_trouble)
+        bot, seconds = deployment.start(), minutes * 60
+        deployment.slack_misbehaves(0.02)
+        with deployment.people_write(pause=20):
+            commands, faults = (
+                pool.submit(task, deployment, seconds)
+                for task in (type_commands, make_trouble)
             )
-            samples = [sample(site, bot) for _ in range(seconds // SAMPLE_SECONDS)]
-            trouble.result()
-        site.slack.faults.clear()
+            samples = [
+                sample(deployment, bot) for _ in range(seconds // SAMPLE_SECONDS)
+            ]
+            faults.result()
+        deployment.slack.faults.clear()
         draw(samples, minutes, ROOT / "docs" / "soak.png")
-        times = [*filter(None, typing.result())]
+        times = [*filter(None, commands.result())]
         print(f"{len(times)} of {RATE * seconds} acknowledged, {percentiles(times)} ms")
         log = Path(folder, "bots.log").read_text("utf-8")
         print("worked on:", dict(Counter(re.findall(r"outcome=(\w+)", log))))
-        raise SystemExit(any(site.outcome()))
+        raise SystemExit(any(deployment.outcome()))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,8 @@
 """Action item fixtures for the permission tests: unassigned and the caller's own."""
 
 from bot.domain.actions import ActionItem, ActionStatus
-from storage import actions, meetings
+from storage import actions as action_rows
+from storage import meetings
 from storage.group.directory import directory
 
 from support.factories import NOW
@@ -14,11 +15,11 @@ STATES = {
 
 
 def write(scene):
-    """Store one in each state; these need permission to edit others' actions."""
+    """Store an action item in each state; changing these needs `MANAGE_ACTIONS`."""
     for name, values in STATES.items():
-        new = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
+        action = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
         with scene.database.begin() as session:
-            stored = actions.add(session, scene.sig.id, new)
+            stored = action_rows.add(session, scene.sig.id, action)
         setattr(scene.ids, name, stored.number)
         setattr(scene.ids, f"{name}_id", stored.id)
     _one_each(scene)
@@ -26,16 +27,16 @@ def write(scene):
         for number in (scene.ids.circulated_meeting, scene.ids.running):
             meeting = meetings.find(session, scene.sig.id, number)
             left_open = [scene.ids.action_open_id]
-            actions.carry(session, meeting.id, left_open=left_open, read_out=())
+            action_rows.carry(session, meeting.id, left_open=left_open, read_out=())
 
 
 def _one_each(scene):
     """Assign one action item to each member."""
     scene.ids.action_of = {}
     with scene.database.begin() as session:
-        who = directory(session, scene.sig.id)
+        owners = directory(session, scene.sig.id)
         for caller in scene.callers.values():
-            owner = who.people.get(caller.person.id)
-            new = ActionItem(number=0, title=scene.say("Their own"), owner=owner)
-            stored = actions.add(session, scene.sig.id, new)
+            owner = owners.people.get(caller.person.id)
+            action = ActionItem(number=0, title=scene.say("Their own"), owner=owner)
+            stored = action_rows.add(session, scene.sig.id, action)
             scene.ids.action_of[caller.person.user_id] = stored.number

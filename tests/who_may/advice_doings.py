@@ -24,14 +24,16 @@ def until(days=7):
 
 def write(scene):
     """Propose two recommendations as the chair, and start a consultation on one."""
-    made = [
+    proposals = [
         scene.do(
-            recommendations.propose, "chair", nonce=f"advice{place}", typed=typed(scene)
+            recommendations.propose, "chair", nonce=f"advice{index}", typed=typed(scene)
         ).proposed
-        for place in range(2)
+        for index in range(2)
     ]
     ids = scene.ids
-    ids.advice, ids.advice_asked = (each.recommendation.number for each in made)
-    ids.advice_id, ids.advice_asked_id = (each.id for each in made)
-    asked = {"number": ids.advice_asked, "version": 1, "typed": until()}
-    scene.do(rounds.open_round, "chair", **asked)
+    ids.recommendation, ids.consulted = (
+        proposal.recommendation.number for proposal in proposals
+    )
+    ids.recommendation_id, ids.consulted_id = (proposal.id for proposal in proposals)
+    arguments = {"number": ids.consulted, "version": 1, "typed": until()}
+    scene.do(rounds.open_round, "chair", **arguments)

@@ -23,7 +23,7 @@ from support.factories import NOW
 def write(scene):
     """Schedule a meeting and have each member propose an item."""
     starts = NOW + timedelta(days=10)
-    new = Meeting(
+    upcoming = Meeting(
         number=0,
         title=scene.say("Meeting to come"),
         starts_local=starts.replace(tzinfo=None),
@@ -36,23 +36,25 @@ def write(scene):
     )
     ids = scene.ids
     with scene.database.begin() as session:
-        meeting = meetings.add(session, scene.sig.id, new)
-        ids.coming, ids.coming_id = meeting.number, meeting.id
+        meeting = meetings.add(session, scene.sig.id, upcoming)
+        ids.upcoming, ids.coming_id = meeting.number, meeting.id
         meeting_notifications.announce(
             UnitOfWork(session=session, sig=scene.sig, now=NOW), meeting
         )
         _answer(scene, session, meeting)
-        ids.point = _point(scene, session, meeting, "Accepted", AgendaState.ACCEPTED)
-        ids.point_of = {
-            who.person.user_id: _point(
+        ids.agenda_item = _point(
+            scene, session, meeting, "Accepted", AgendaState.ACCEPTED
+        )
+        ids.agenda_item_of = {
+            caller.person.user_id: _point(
                 scene,
                 session,
                 meeting,
                 "Proposed",
                 AgendaState.PROPOSED,
-                proposed_by=who.person.id,
+                proposed_by=caller.person.id,
             )
-            for who in scene.callers.values()
+            for caller in scene.callers.values()
         }
 
 
@@ -66,17 +68,17 @@ def _answer(scene, session, meeting):
         represented_by=scene.say("Our manager"),
     )
     rsvps.answer(session, meeting.id, reply)
-    known = replace(meeting, guests=(scene.say("Ministry"),))
-    meetings.change(session, scene.sig.id, known)
+    updated = replace(meeting, guests=(scene.say("Ministry"),))
+    meetings.change(session, scene.sig.id, updated)
 
 
-def _point(scene, session, meeting, title, state, **more) -> int:
+def _point(scene, session, meeting, title, state, **extra) -> int:
     item = AgendaItem(
         position=1,
         kind="discussion",
         title=scene.say(title),
         minutes=10,
         state=state,
-        **more,
+        **extra,
     )
     return agendas.add(session, scene.sig.id, meeting, item=item).id

@@ -19,16 +19,19 @@ class Asks:
 
     permissions: tuple[Permission, ...]
 
-    def lets(self, who: Caller) -> bool:
-        return any(may(who.actor, each, today=TODAY) for each in self.permissions)
+    def lets(self, caller: Caller) -> bool:
+        return any(
+            may(caller.actor, permission, today=TODAY)
+            for permission in self.permissions
+        )
 
-    def problem(self, who: Caller, result: object) -> str | None:
+    def problem(self, caller: Caller, result: object) -> str | None:
         """Return any problem with the result of an allowed call."""
 
 
 @dataclass(frozen=True)
 class Theirs(Asks):
-    """The use case acts on the caller's own data, which ``words`` describes.
+    """The use case acts on the caller's own data, which ``reason`` describes.
 
     Anyone with access to the group is allowed, subject to the permission if one is
     named. A guest whose access has expired is not.
@@ -37,18 +40,18 @@ class Theirs(Asks):
     words: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, who: Caller) -> bool:
-        return has_access(who) and (not self.permissions or super().lets(who))
+    def lets(self, caller: Caller) -> bool:
+        return has_access(caller) and (not self.permissions or super().lets(caller))
 
 
 @dataclass(frozen=True)
 class Everybody(Asks):
-    """Everyone is allowed, even after their access expires; ``words`` says why."""
+    """Everyone is allowed, even after their access expires; ``reason`` says why."""
 
     words: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, who: Caller) -> bool:  # noqa: ARG002 - the others look
+    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
@@ -56,17 +59,18 @@ class Everybody(Asks):
 class Sifts(Asks):
     """Everyone with access gets a result, filtered to what they may read.
 
-    ``shows`` is text that must appear only for callers with one of the permissions.
+    ``restricted`` is text that must appear only for callers with one of the
+    permissions.
     """
 
     words: str = ""
     shows: str = ""
 
-    def lets(self, who: Caller) -> bool:
-        return has_access(who)
+    def lets(self, caller: Caller) -> bool:
+        return has_access(caller)
 
-    def problem(self, who: Caller, result: object) -> str | None:
-        is_shown, is_allowed = self.shows in repr(result), super().lets(who)
+    def problem(self, caller: Caller, result: object) -> str | None:
+        is_shown, is_allowed = self.shows in repr(result), super().lets(caller)
         if is_shown is is_allowed:
             return None
         return f"shows {self.shows!r}" if is_shown else f"hides {self.shows!r}"
@@ -76,16 +80,16 @@ class Sifts(Asks):
 class Answers(Asks):
     """The use case is a permission check that returns a boolean."""
 
-    def lets(self, who: Caller) -> bool:  # noqa: ARG002 - the others look
+    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
-    def problem(self, who: Caller, result: object) -> str | None:
-        return None if bool(result) is super().lets(who) else f"says {result}"
+    def problem(self, caller: Caller, result: object) -> str | None:
+        return None if bool(result) is super().lets(caller) else f"says {result}"
 
 
 @dataclass(frozen=True)
 class Helper(Asks):
-    """A helper that only inspects loaded values; ``words`` gives its purpose.
+    """A helper that only inspects loaded values; ``reason`` gives its purpose.
 
     It receives neither the database nor a transaction.
     """
@@ -93,13 +97,13 @@ class Helper(Asks):
     words: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, who: Caller) -> bool:  # noqa: ARG002 - the others look
+    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
 @dataclass(frozen=True)
 class Step(Asks):
-    """A step within already authorised use cases, which ``words`` names.
+    """A step within already authorised use cases, which ``reason`` names.
 
     It takes the use case's transaction, so it cannot be called on its own.
     """
@@ -107,21 +111,21 @@ class Step(Asks):
     words: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, who: Caller) -> bool:  # noqa: ARG002 - the others look
+    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
-def has_access(who: Caller) -> bool:
+def has_access(caller: Caller) -> bool:
     """Return whether the caller is anyone but a guest whose access has expired."""
-    last = who.actor.expires_on
-    is_external = who.actor.role is Role.EXTERNAL
-    return not (is_external and last is not None and last < TODAY)
+    expires_on = caller.actor.expires_on
+    is_external = caller.actor.role is Role.EXTERNAL
+    return not (is_external and expires_on is not None and expires_on < TODAY)
 
 
 Arguments = Callable[[Scene, Caller], Mapping[str, object]]
 
 
-def _none(_scene: Scene, _who: Caller) -> Mapping[str, object]:
+def _none(_scene: Scene, _caller: Caller) -> Mapping[str, object]:
     return {}
 
 

@@ -1,4 +1,4 @@
-"""Builds the test group: the demo's sample group plus what each role needs."""
+"""Seeds the test group: the demo's sample group plus the records that roles need."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -81,33 +81,37 @@ def _people(scene, session):
     ids = scene.ids
     for role in Role:
         is_external = role is Role.EXTERNAL
-        place = {"cluster_id": None if is_external else ids.home}
+        membership = {"cluster_id": None if is_external else ids.home}
         if is_external:
-            place |= _terms(scene)
-        scene.callers[role.value] = _seat(scene, session, role.value, role, **place)
+            membership |= _terms(scene)
+        scene.callers[role.value] = _seat(
+            scene, session, role.value, role, **membership
+        )
     for name, terms in (
         (EXPIRED, {"expires_on": TODAY - timedelta(days=1)}),
         (MUTE, {"may_submit": False}),
     ):
-        place = _terms(scene) | terms
-        scene.callers[name] = _seat(scene, session, name, Role.EXTERNAL, **place)
+        membership = _terms(scene) | terms
+        scene.callers[name] = _seat(scene, session, name, Role.EXTERNAL, **membership)
     # A second chair is needed, or the chair could not leave.
     _seat(scene, session, "second", Role.CHAIR)
     for name in ("author", "partner"):
-        seat = _seat(scene, session, name, Role.MEMBER, cluster_id=ids.other)
-        scene.callers[name] = seat
+        member = _seat(scene, session, name, Role.MEMBER, cluster_id=ids.other)
+        scene.callers[name] = member
     guest = _seat(scene, session, "guest", Role.EXTERNAL, **_terms(scene))
     ids.guest = guest.person.id
-    for each in (guest.person.id, scene.callers["external"].person.id):
-        organisation = scene.say(f"Hospital {each}")
-        external_rows.set_organisation(session, scene.sig.id, each, name=organisation)
+    for person_id in (guest.person.id, scene.callers["external"].person.id):
+        organisation = scene.say(f"Hospital {person_id}")
+        external_rows.set_organisation(
+            session, scene.sig.id, person_id, name=organisation
+        )
     ids.someone = _seat(
         scene, session, "someone", Role.MEMBER, cluster_id=ids.home
     ).person.id
     ids.proposal = _proposal(scene, session, "newcomer")
     ids.declined = _proposal(scene, session, "latecomer")
-    gone = _seat(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
-    ids.gone = gone.person.id
+    former = _seat(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
+    ids.gone = former.person.id
     chair = scene.callers["chair"].person.id
     member_rows.end(session, scene.sig.id, ids.gone, by=chair, now=NOW)
 
@@ -128,7 +132,7 @@ def _terms(scene) -> dict:
     }
 
 
-def _seat(scene, session, name, role, **place) -> Caller:
+def _seat(scene, session, name, role, **membership) -> Caller:
     person = member_rows.add_person(
         session,
         Person(
@@ -141,7 +145,7 @@ def _seat(scene, session, name, role, **place) -> Caller:
     )
     member_rows.set_membership(
         session,
-        Membership(sig_id=scene.sig.id, person_id=person.id, role=role, **place),
+        Membership(sig_id=scene.sig.id, person_id=person.id, role=role, **membership),
     )
     actor = member_rows.actor(session, scene.sig.id, person.id)
     return Caller(sig=scene.sig, person=person, actor=actor)

@@ -17,7 +17,7 @@ def typed(scene, email=EMAIL):
         "sponsor": str(scene.ids.home),
         "purpose": scene.say("Advice"),
         "expires_on": (TODAY + timedelta(days=30)).isoformat(),
-        "meetings": f"M-{scene.ids.coming}",
+        "meetings": f"M-{scene.ids.upcoming}",
     }
 
 

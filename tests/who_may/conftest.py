@@ -12,11 +12,11 @@ from who_may.walking import Stage
 
 
 @pytest.fixture(scope="session")
-def stage(migrated_sqlite, tmp_path_factory):
-    """A group that is reset each time ``set`` is called."""
+def snapshot(migrated_sqlite, tmp_path_factory):
+    """The seeded group; ``reset`` restores its initial state."""
     path = tmp_path_factory.mktemp("who_may") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
-    made = Stage(build(Scene(database), "Group"), path)
-    yield made
-    made.close()
+    resettable = Stage(build(Scene(database), "Group"), path)
+    yield resettable
+    resettable.close()

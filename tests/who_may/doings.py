@@ -59,8 +59,8 @@ def _practices(scene):
     ids.waiting = _submitted(scene, "waiting", visibility=Visibility.SIG_ONLY)
     ids.accepted = _submitted(scene, "accepted", visibility=Visibility.SIG_ONLY)
     ids.newer = _submitted(scene, "newer")
-    for each in (ids.accepted, ids.newer):
-        scene.do(practices.accept, "chair", practice_id=each)
+    for practice_id in (ids.accepted, ids.newer):
+        scene.do(practices.accept, "chair", practice_id=practice_id)
     ids.edited = _submitted(scene, "edited", visibility=Visibility.SIG_ONLY)
     _rewrite(scene, ids.edited)
     ids.sent_back = _submitted(scene, "sent back", visibility=Visibility.SIG_ONLY)
@@ -82,15 +82,15 @@ def _practices(scene):
     with scene.database.begin() as session:
         author = scene.callers["author"]
         ids.imported = _stored(scene, session, author, "imported").id
-        for who in scene.callers.values():
-            user = who.person.user_id
+        for caller in scene.callers.values():
+            user = caller.person.user_id
             ids.draft_of[user] = f"draft {user}"
-            _stored(scene, session, who, ids.draft_of[user])
-            own = _stored(scene, session, who, f"own {user}")
+            _stored(scene, session, caller, ids.draft_of[user])
+            own = _stored(scene, session, caller, f"own {user}")
             number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             own = practice_rows.submit(session, own.submit(number, NOW), f"own {user}")
             ids.practice_of[user] = own.id
-            shared = _stored(scene, session, who, f"idea {user}")
+            shared = _stored(scene, session, caller, f"idea {user}")
             number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             shared = shared.share(number, NOW)
             shared = practice_rows.submit(session, shared, f"idea {user}")
@@ -108,8 +108,8 @@ def _states(scene):
     scene.do(practices.withdraw, "author", practice_id=ids.withdrawn)
     ids.replaced = _submitted(scene, "replaced")
     ids.published = _submitted(scene, "published")
-    for each in (ids.replaced, ids.published):
-        scene.do(practices.accept, "chair", practice_id=each)
+    for practice_id in (ids.replaced, ids.published):
+        scene.do(practices.accept, "chair", practice_id=practice_id)
     newer = ids.number_of[ids.newer]
     scene.do(practices.supersede, "chair", practice_id=ids.replaced, newer=newer)
     with scene.database.begin() as session:
@@ -149,11 +149,11 @@ def _rewrite(scene, practice_id):
     )
 
 
-def _stored(scene, session, who, nonce) -> Practice:
+def _stored(scene, session, caller, nonce) -> Practice:
     draft = Practice(
         sig_id=scene.sig.id,
-        author_id=who.person.id,
-        cluster_id=who.actor.cluster_id or scene.ids.home,
+        author_id=caller.person.id,
+        cluster_id=caller.actor.cluster_id or scene.ids.home,
         content=a_text(scene, f"Text {nonce}", visibility=Visibility.PUBLIC),
     )
     return practice_rows.add_draft(session, draft, nonce)
@@ -163,20 +163,20 @@ def _reviews(scene, session):
     """Make everyone a reviewer of one practice, which real use would not allow."""
     ids = scene.ids
     ids.review_of = {}
-    for who in scene.callers.values():
+    for caller in scene.callers.values():
         review = review_rows.add(
             session,
             Review(
                 sig_id=scene.sig.id,
                 practice_id=ids.waiting,
                 revision=1,
-                reviewer_id=who.person.id,
-                cluster_id=who.actor.cluster_id,
+                reviewer_id=caller.person.id,
+                cluster_id=caller.actor.cluster_id,
                 opinion=replace(CHANGES, comment=scene.say("So far")),
                 asked_at=NOW,
             ),
         )
-        ids.review_of[who.person.user_id] = review.id
+        ids.review_of[caller.person.user_id] = review.id
 
 
 def _offers(scene, session):
@@ -188,11 +188,11 @@ def _offers(scene, session):
     offer = OfferKind.OFFER, ids.other, partner.id
     ids.offer = _offer(scene, session, *offer, nonce="theirs")
     ids.offer_asked = _offer(scene, session, *offer, nonce="asked")
-    for who in scene.callers.values():
-        user, person_id = who.person.user_id, who.person.id
+    for caller in scene.callers.values():
+        user, person_id = caller.person.user_id, caller.person.id
         need = OfferKind.NEED, ids.home, person_id
         ids.offer_of[user] = _offer(scene, session, *need, nonce=user)
-        asked, _ = offer_rows.propose(
+        introduction, _ = offer_rows.propose(
             session,
             Introduction(
                 sig_id=scene.sig.id,
@@ -202,7 +202,7 @@ def _offers(scene, session):
                 offer_person_id=partner.id,
             ),
         )
-        ids.introduction_of[user] = asked.id
+        ids.introduction_of[user] = introduction.id
 
 
 def _offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
@@ -238,15 +238,15 @@ def _history(scene):
         predecessors=(ids.stays,),
         new=(scene.say("Cluster renamed"),),
     )
-    seen = scene.do(mergers.preview, "chair", plan=merger)
-    made = scene.do(
-        mergers.commit, "chair", plan=merger, nonce="once", digest=seen.digest
+    preview = scene.do(mergers.preview, "chair", plan=merger)
+    record = scene.do(
+        mergers.commit, "chair", plan=merger, nonce="once", digest=preview.digest
     )
-    ids.succession = made.id
-    agreed = scene.do(
+    ids.succession = record.id
+    proposal = scene.do(
         matching.propose, "member", need_id=ids.need_agreed, offer_id=ids.offer
     )
-    ids.agreed = agreed.introduction.id
+    ids.agreed = proposal.introduction.id
     for name in ("member", "partner"):
         scene.do(matching.answer, name, introduction_id=ids.agreed, yes=True)
     scene.do(members.decline_cluster, "chair", proposal_id=ids.declined, version=1)

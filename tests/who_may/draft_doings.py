@@ -27,24 +27,24 @@ def write(scene):
     markdown = scene.do(whitepaper.save_edition, "chair", edition=edition).markdown
     _write(scene, scene.say("It follows soon."))
     edited = markdown.replace(BODY, "It follows late.").encode()
-    looked = scene.do(
+    preview = scene.do(
         whitepaper_imports.preview_import, "chair", file_name="draft.md", data=edited
     )
-    scene.do(whitepaper_imports.apply_import, "chair", import_id=looked.import_id)
+    scene.do(whitepaper_imports.apply_import, "chair", import_id=preview.import_id)
     (conflict,) = scene.do(whitepaper_imports.list_conflicts, "chair")
-    ids.conflict, ids.draft_taken = conflict.id, looked.import_id
-    looked = scene.do(
+    ids.conflict, ids.applied_import = conflict.id, preview.import_id
+    preview = scene.do(
         whitepaper_imports.preview_import, "chair", file_name="again.md", data=edited
     )
-    ids.draft_looked, ids.edited_draft = looked.import_id, edited
-    _comment(scene, looked.import_id)
+    ids.previewed_import, ids.edited_draft = preview.import_id, edited
+    _comment(scene, preview.import_id)
     ids.edition = _published(scene)
     ids.edition_id = ids.edition.id
 
 
 def _comment(scene, import_id):
     """Add a comment to an edited draft, as a Word file can."""
-    said = GeneratedEdit(
+    edit = GeneratedEdit(
         line=0,
         before="",
         after="",
@@ -54,7 +54,7 @@ def _comment(scene, import_id):
         said=scene.say("Is this so?"),
     )
     with scene.database.begin() as session:
-        session.get_one(PaperImportRow, import_id).notes = [asdict(said)]
+        session.get_one(PaperImportRow, import_id).notes = [asdict(edit)]
 
 
 def _published(scene):
@@ -69,14 +69,14 @@ def _published(scene):
 
 def _write(scene, body):
     with scene.database.begin() as session:
-        listed = sections.list_sections(session, scene.sig.id)
-        kept = next(each for each in listed if each.section.is_protected)
+        records = sections.list_sections(session, scene.sig.id)
+        record = next(item for item in records if item.section.is_protected)
         sections.write(
             session,
-            kept.id,
+            record.id,
             body,
             author_id=None,
             reason="",
-            base_revision=kept.section.revision,
+            base_revision=record.section.revision,
             now=NOW,
         )

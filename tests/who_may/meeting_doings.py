@@ -1,4 +1,4 @@
-"""Meeting fixtures: one in progress, one ended, and decisions."""
+"""Seeds meetings, series, agendas, minutes, decisions, action items and polls."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -24,7 +24,7 @@ ROLES_THAT_NOTE = (
 
 
 def write(scene):
-    """Hold the meetings; the scene's clock stays frozen."""
+    """Create running and past meetings; the scene's clock stays frozen."""
     ids = scene.ids
     ids.circulated_meeting = _meeting(scene, "circulated", days=-20)
     ids.running = _meeting(scene, "running", days=-1)
@@ -52,13 +52,13 @@ def a_draft(scene):
 
 def _draft_notes(scene):
     with scene.database.begin() as session:
-        for each in members.roster(session, scene.sig.id):
-            drafts.save(session, scene.sig.id, each.person.id, a_draft(scene))
+        for member in members.roster(session, scene.sig.id):
+            drafts.save(session, scene.sig.id, member.person.id, a_draft(scene))
 
 
 def _meeting(scene, name, *, days):
     starts = NOW + timedelta(days=days)
-    new = Meeting(
+    meeting = Meeting(
         number=0,
         title=scene.say(f"Meeting {name}"),
         starts_local=starts.replace(tzinfo=None),
@@ -72,18 +72,18 @@ def _meeting(scene, name, *, days):
         guests=(scene.say("A guest"),),
     )
     with scene.database.begin() as session:
-        made = meetings.add(session, scene.sig.id, new)
+        stored = meetings.add(session, scene.sig.id, meeting)
         item = AgendaItem(
             position=1, kind="discussion", title=scene.say("Figures"), minutes=20
         )
-        meetings.save(session, scene.sig.id, [replace(made, agenda=(item,))])
-    return made.number
+        meetings.save(session, scene.sig.id, [replace(stored, agenda=(item,))])
+    return stored.number
 
 
 def _set(scene, number, **changes):
     with scene.database.begin() as session:
-        known = meetings.find(session, scene.sig.id, number)
-        meetings.change(session, scene.sig.id, replace(known, **changes))
+        meeting = meetings.find(session, scene.sig.id, number)
+        meetings.change(session, scene.sig.id, replace(meeting, **changes))
 
 
 def _circulate(scene):
@@ -108,14 +108,14 @@ def _circulate(scene):
         body=f"{body} Again.",
         takes_in=MinutesCoverage(),
     )
-    said = scene.do(
+    correction = scene.do(
         minutes.suggest_correction,
         "member",
         number=number,
         nonce="correction",
         text=scene.say("It was different"),
     )
-    ids.correction = said.answer.id
+    ids.correction = correction.answer.id
 
 
 def _settle(scene):
@@ -134,17 +134,17 @@ def _settle(scene):
 
 def _run(scene):
     ids = scene.ids
-    begun = NOW - timedelta(days=1)
-    _set(scene, ids.running, status=MeetingStatus.IN_PROGRESS, began_at=begun)
+    began_at = NOW - timedelta(days=1)
+    _set(scene, ids.running, status=MeetingStatus.IN_PROGRESS, began_at=began_at)
     ids.minutes_note_of = {}
     for role in ROLES_THAT_NOTE:
-        said = scene.do(
+        saved = scene.do(
             live.note,
             role,
             text=scene.say(f"Note of {role}"),
             source=f"{scene.word}:{role}",
         )
-        ids.minutes_note_of[scene.account(role)] = said.note.id
+        ids.minutes_note_of[scene.account(role)] = saved.note.id
     draft = ActionDraft(title=scene.say("Send the list"))
     recorded = scene.do(actions.record, "member", draft=draft, source="once")
     ids.action = recorded.shown.action_id

@@ -1,4 +1,4 @@
-"""Paper fixtures: a section for each member, comments and a comment window."""
+"""Seeds the white paper's sections, comments, imports, edition and recommendations."""
 
 from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.sections import UnsavedText
@@ -15,13 +15,13 @@ def write(scene) -> None:
     scene.do(outline.outline, "chair")
     ids.section_of = {}
     with scene.database.begin() as session:
-        for who in scene.callers.values():
-            user = who.person.user_id
-            ids.section_of[user] = _section(scene, session, user, who.person.id)
+        for caller in scene.callers.values():
+            user = caller.person.user_id
+            ids.section_of[user] = _section(scene, session, user, caller.person.id)
         for name in ("free", "gone", "stale"):
             setattr(ids, f"section_{name}", _section(scene, session, name, None))
-    for name, who in scene.callers.items():
-        _texts(scene, name, ids.section_of[who.person.user_id])
+    for name, caller in scene.callers.items():
+        _texts(scene, name, ids.section_of[caller.person.user_id])
     scene.do(outline.remove, "chair", section_id=ids.section_gone)
     _comments(scene)
 
@@ -29,15 +29,15 @@ def write(scene) -> None:
 def _section(scene, session, name, owner) -> int:
     paper = papers.paper(session, scene.sig.id)
     key = f"own_{name.lower()}"
-    new = Section(
+    section = Section(
         key=key,
         title=scene.say(f"Section {name}"),
         position=90,
         mode=SectionMode.HANDWRITTEN,
     )
-    section_id = section_rows.add(session, paper.id, new)
-    kept = section_rows.find(session, scene.sig.id, section_id)
-    section_rows.update(session, kept, owner_person_id=owner)
+    section_id = section_rows.add(session, paper.id, section)
+    stored = section_rows.find(session, scene.sig.id, section_id)
+    section_rows.update(session, stored, owner_person_id=owner)
     for base, text in enumerate(("One", "Two"), start=1):
         section_rows.write(
             session,
@@ -53,10 +53,12 @@ def _section(scene, session, name, owner) -> int:
 
 def _texts(scene, name, section_id):
     """Store a pending text that could not be saved."""
-    who = scene.callers[name]
+    caller = scene.callers[name]
     with scene.database.begin() as session:
         unsaved = UnsavedText(body=scene.say("Mine"), base_revision=1)
-        section_rows.keep_unsaved(session, section_id, who.person.id, unsaved=unsaved)
+        section_rows.keep_unsaved(
+            session, section_id, caller.person.id, unsaved=unsaved
+        )
 
 
 def _comments(scene):
@@ -67,15 +69,15 @@ def _comments(scene):
         nonce=f"{scene.prefix}window",
         typed={"until": "2030-01-01", "note": scene.say("Please")},
     )
-    ids.window = window.id
-    said = scene.do(
+    ids.comment_period = window.id
+    comment = scene.do(
         comments.add_comment,
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}comment",
         typed={"text": scene.say("A comment")},
     )
-    ids.comment = said.id
+    ids.comment = comment.id
     answered = scene.do(
         comments.add_comment,
         "author",
@@ -91,5 +93,5 @@ def _comments(scene):
         typed={"state": "accepted", "answer": scene.say("Yes")},
     )
     ids.comment_answered = answered.id
-    kept = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept
-    ids.section_version = kept.version
+    record = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept
+    ids.section_version = record.version

@@ -18,28 +18,28 @@ FORM = {
 
 def write(scene) -> None:
     """Create three polls: one decided, one closed and one open."""
-    ids, asked = scene.ids, {}
+    ids, by_state = scene.ids, {}
     for name in ("decided", "closed", "open"):
-        asked[name] = _asked(scene, name)
-        setattr(ids, f"poll_{name}", asked[name].id)
-        setattr(ids, f"slot_{name}", asked[name].slots[0].id)
+        by_state[name] = _asked(scene, name)
+        setattr(ids, f"poll_{name}", by_state[name].id)
+        setattr(ids, f"slot_{name}", by_state[name].slots[0].id)
         scene.do(
             polls.answer,
             "author",
-            poll_id=asked[name].id,
-            zone=asked[name].zone,
-            answers={asked[name].slots[0].id: "yes"},
+            poll_id=by_state[name].id,
+            zone=by_state[name].zone,
+            answers={by_state[name].slots[0].id: "yes"},
         )
     for name in ("decided", "closed"):
-        scene.do(polls.close, "chair", poll_id=asked[name].id)
+        scene.do(polls.close, "chair", poll_id=by_state[name].id)
     scene.do(polls.decide, "chair", poll_id=ids.poll_decided, slot_id=ids.slot_decided)
 
 
 def _asked(scene, name):
-    typed = {"title": scene.say(f"Poll {name}"), "place": scene.say("Room 1")}
+    values = {"title": scene.say(f"Poll {name}"), "place": scene.say("Room 1")}
     return scene.do(
         polls.open_poll,
         "chair",
         nonce=f"{scene.prefix}{name}",
-        values=FORM | typed,
+        values=FORM | values,
     )

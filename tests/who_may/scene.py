@@ -1,7 +1,7 @@
 """The group that every use case is tested on: its callers, ids and marker word.
 
-Every text written here contains ``word``, so that tests can detect it leaking to
-another group.
+Every seeded text contains the marker, so that tests can detect it leaking to another
+group.
 """
 
 from dataclasses import dataclass, field
@@ -44,16 +44,16 @@ class Scene:
         return f"{self.prefix}{name.upper()}"
 
     def do(self, use_case, name, /, **arguments):
-        who = self.callers[name]
-        return use_case(self.database, clock, caller=who, **arguments)
+        caller = self.callers[name]
+        return use_case(self.database, clock, caller=caller, **arguments)
 
-    def mine(self, kind: str, who: Caller) -> int | str:
+    def mine(self, kind: str, caller: Caller) -> int | str:
         """Return the id of a caller's own record: "draft", "practice", ..."""
-        return getattr(self.ids, f"{kind}_of")[who.person.user_id]
+        return getattr(self.ids, f"{kind}_of")[caller.person.user_id]
 
 
 def a_text(scene, title="A practice", **changes) -> PracticeContent:
-    """Return a submittable text with the marker word in every field."""
+    """Return complete practice content with the marker in every field."""
     values = {
         "title": title,
         "summary": "Doctors prescribe, nobody carries paper.",
@@ -67,5 +67,7 @@ def a_text(scene, title="A practice", **changes) -> PracticeContent:
         "stakeholders": "Pharmacies.",
         "submitter_role": "Project lead.",
     }
-    said = {field: scene.say(text) for field, text in values.items()}
-    return PracticeContent(**(said | {"themes": ("first",), "country": "EE"} | changes))
+    marked = {field: scene.say(text) for field, text in values.items()}
+    return PracticeContent(
+        **(marked | {"themes": ("first",), "country": "EE"} | changes)
+    )

@@ -12,7 +12,7 @@ WHY = {"reason": "Too few can come."}
 
 
 def typed(scene, name, *, days, repeats="once", **changes):
-    """Return a scheduling form for that many days from now."""
+    """Return the form values for a meeting that many days from now."""
     values = {
         "title": scene.say(f"Meeting {name}"),
         "day": f"{NOW.date() + timedelta(days=days)}",
@@ -61,14 +61,14 @@ def write(scene):
 
 
 def _schedule(scene, name, *, days, repeats="once", **changes):
-    done = scene.do(
+    scheduled = scene.do(
         creation.schedule,
         "chair",
         nonce=scene.say(name),
         typed=typed(scene, name, days=days, repeats=repeats, **changes),
     )
-    first = done.meetings[0]
-    return first.number, first.id, done.series.id if done.series else None
+    first = scheduled.meetings[0]
+    return first.number, first.id, scheduled.series.id if scheduled.series else None
 
 
 def _move(scene, number, **changes):

@@ -1,4 +1,4 @@
-"""Access rules for working on action items."""
+"""Access rules for action items."""
 
 from datetime import timedelta
 
@@ -17,22 +17,22 @@ READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
 MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
 
 
-def numbered(name="action_open", **more):
+def numbered(name="action_open", **extra):
     """Return arguments that identify one of the scene's action items."""
-    return lambda s, _: {"number": getattr(s.ids, name)} | more
+    return lambda scene, _: {"number": getattr(scene.ids, name)} | extra
 
 
-def nobodys(name="action_open", **more):
+def nobodys(name="action_open", **extra):
     """Return the cases for an operation on an unassigned action item."""
-    return (asks(MANAGE, arguments=numbered(name, **more)),)
+    return (asks(MANAGE, arguments=numbered(name, **extra)),)
 
 
-def a_message(_scene, _who):
-    said = SourceMessage(line="Go on", whole="Go on", written_at=NOW)
-    return {"said": said, "source": "new"}
+def a_message(_scene, _caller):
+    message = SourceMessage(line="Go on", whole="Go on", written_at=NOW)
+    return {"said": message, "source": "new"}
 
 
-def returned(scene, _who):
+def returned(scene, _caller):
     """Return a spreadsheet row for an unassigned action item."""
     with scene.database.read() as session:
         action = actions.find(session, scene.sig.id, scene.ids.action_open)
@@ -49,7 +49,7 @@ ACTIONS: Table = {
         *nobodys(),
         Case(
             Theirs(words="an action item of their own", permissions=(WORK,)),
-            lambda s, who: {"number": s.mine("action", who)},
+            lambda scene, caller: {"number": scene.mine("action", caller)},
         ),
     ),
     "actions.commands.reopen": nobodys("action_done"),
@@ -63,9 +63,9 @@ ACTIONS: Table = {
     "actions.assignments.assign": (
         asks(
             MANAGE,
-            arguments=lambda s, _: {
-                "number": s.ids.action_open,
-                "user_id": s.account("member"),
+            arguments=lambda scene, _: {
+                "number": scene.ids.action_open,
+                "user_id": scene.account("member"),
             },
         ),
     ),
@@ -74,24 +74,29 @@ ACTIONS: Table = {
     "actions.commands.unlink": nobodys(to="M-1"),
     "actions.commands.relink": nobodys(typed={"meeting": "M-1"}),
     "actions.queries.listed": (
-        asks(READ, arguments=lambda _s, _w: {"chosen": ActionFilter()}),
+        asks(READ, arguments=lambda _scene, _caller: {"chosen": ActionFilter()}),
     ),
     "actions.queries.export": (asks(READ),),
     "actions.queries.show": (
         asks(
             Permission.READ_GROUP,
-            arguments=lambda s, _: {"named": s.ids.action_open},
+            arguments=lambda scene, _: {"named": scene.ids.action_open},
         ),
     ),
     "actions.queries.related_to": (
-        asks(READ, arguments=lambda _s, _w: {"kind": RecordKind.MEETING, "number": 1}),
+        asks(
+            READ,
+            arguments=lambda _scene, _caller: {"kind": RecordKind.MEETING, "number": 1},
+        ),
     ),
     "actions.queries.related_to_section": (
-        asks(READ, arguments=lambda _s, _w: {"key": "introduction"}),
+        asks(READ, arguments=lambda _scene, _caller: {"key": "introduction"}),
     ),
     "actions.queries.editable": nobodys(),
     "imports.actions.parties": (asks(READ),),
-    "imports.actions.owner_keys": (asks(READ, arguments=lambda _s, _w: {"names": {}}),),
+    "imports.actions.owner_keys": (
+        asks(READ, arguments=lambda _scene, _caller: {"names": {}}),
+    ),
     "imports.actions.check": (asks(MANAGE, arguments=returned),),
     "imports.actions.apply_change": (asks(MANAGE, arguments=returned),),
     "actions.creation.draft_from_message": (asks(RECORD, arguments=a_message),),

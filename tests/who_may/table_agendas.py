@@ -5,39 +5,40 @@ from bot.domain.meetings import Rsvp
 from bot.domain.meetings.agendas import MoveDirection
 
 from who_may.asking import Table, asks
+from who_may.table_meetings import READ
 
-READ, PROPOSE = Permission.READ_MEETINGS, Permission.PROPOSE_AGENDA
+PROPOSE = Permission.PROPOSE_AGENDA
 ORDER, ANSWER = Permission.ORDER_AGENDA, Permission.ANSWER_MEETING
 PEOPLE, MARK = Permission.READ_RSVP, Permission.MARK_ATTENDANCE
 TYPED = {"title": "A point", "kind": "discussion", "minutes": "10"}
 
 
-def coming(s, _):
-    return {"text": f"M-{s.ids.coming}"}
+def coming(scene, _):
+    return {"text": f"M-{scene.ids.upcoming}"}
 
 
-def running(s, _):
-    return {"text": f"M-{s.ids.running}"}
+def running(scene, _):
+    return {"text": f"M-{scene.ids.running}"}
 
 
-def invited(**more):
-    return lambda s, _: {"meeting_id": s.ids.coming_id} | more
+def invited(**extra):
+    return lambda scene, _: {"meeting_id": scene.ids.coming_id} | extra
 
 
-def point(**more):
-    return lambda s, _: {"item_id": s.ids.point, "version": 1} | more
+def point(**extra):
+    return lambda scene, _: {"item_id": scene.ids.agenda_item, "version": 1} | extra
 
 
-def own(**more):
-    return lambda s, who: {"item_id": s.mine("point", who)} | more
+def own(**extra):
+    return lambda scene, caller: {"item_id": scene.mine("agenda_item", caller)} | extra
 
 
-def waiting(s, who):
-    return {"item_id": s.mine("point", who), "version": 1}
+def waiting(scene, caller):
+    return {"item_id": scene.mine("agenda_item", caller), "version": 1}
 
 
-def suggested(s, _):
-    return {"text": f"M-{s.ids.coming}", "suggested": False}
+def suggested(scene, _):
+    return {"text": f"M-{scene.ids.upcoming}", "suggested": False}
 
 
 AGENDAS: Table = {
@@ -46,8 +47,8 @@ AGENDAS: Table = {
     "scheduling.agendas.propose": (
         asks(
             PROPOSE,
-            arguments=lambda s, _: {
-                "number": s.ids.coming,
+            arguments=lambda scene, _: {
+                "number": scene.ids.upcoming,
                 "nonce": "new",
                 "typed": TYPED,
             },
@@ -55,7 +56,7 @@ AGENDAS: Table = {
     ),
     "scheduling.agendas.editable": (
         asks(PROPOSE, arguments=own()),
-        asks(ORDER, arguments=lambda s, _: {"item_id": s.ids.point}),
+        asks(ORDER, arguments=lambda scene, _: {"item_id": scene.ids.agenda_item}),
     ),
     "scheduling.agendas.edit": (
         asks(PROPOSE, arguments=own(version=1, typed=TYPED)),
@@ -69,7 +70,7 @@ AGENDAS: Table = {
     "meetings.rsvps.remind": (
         asks(
             Permission.SCHEDULE_MEETINGS,
-            arguments=lambda s, _: {"text": f"M-{s.ids.coming}"},
+            arguments=lambda scene, _: {"text": f"M-{scene.ids.upcoming}"},
         ),
     ),
     "meetings.rsvps.get_replies": (asks(ANSWER, arguments=coming),),
@@ -79,8 +80,8 @@ AGENDAS: Table = {
     "meetings.attendance.record": (
         asks(
             MARK,
-            arguments=lambda s, _: {
-                "number": s.ids.running,
+            arguments=lambda scene, _: {
+                "number": scene.ids.running,
                 "digest": "none",
                 "typed": {"guests": "Somebody"},
             },

@@ -4,27 +4,30 @@ from bot.domain.common.permissions import Permission
 
 from who_may.asking import Table, asks
 from who_may.calendar_doings import typed
+from who_may.table_meetings import READ
 
-READ, INVITE = Permission.READ_MEETINGS, Permission.INVITE_EXTERNAL
-
-
-def a_guest(s, _):
-    return {"person_id": s.ids.mail_guest}
+INVITE = Permission.INVITE_EXTERNAL
 
 
-def a_form(s, _):
-    return {"typed": typed(s, email="other@example.eu")}
+def a_guest(scene, _):
+    return {"person_id": scene.ids.mail_guest}
+
+
+def a_form(scene, _):
+    return {"typed": typed(scene, email="other@example.eu")}
 
 
 CALENDARS: Table = {
     "meetings.feeds.open_feed": (asks(READ),),
-    "meetings.feeds.renew": (asks(READ, arguments=lambda _s, _w: {"mark": ""}),),
+    "meetings.feeds.renew": (
+        asks(READ, arguments=lambda _scene, _caller: {"mark": ""}),
+    ),
     "meetings.feeds.switch_off": (asks(READ),),
     "meetings.calendars.request_file": (
-        asks(READ, arguments=lambda s, _: {"meeting_id": s.ids.coming_id}),
+        asks(READ, arguments=lambda scene, _: {"meeting_id": scene.ids.coming_id}),
     ),
     "meetings.calendars.request_named_file": (
-        asks(READ, arguments=lambda s, _: {"text": f"M-{s.ids.coming}"}),
+        asks(READ, arguments=lambda scene, _: {"text": f"M-{scene.ids.upcoming}"}),
     ),
     "meetings.guests.form": (asks(INVITE),),
     "meetings.guests.listed": (asks(INVITE),),

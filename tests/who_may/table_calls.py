@@ -10,15 +10,17 @@ READ = Permission.READ_STATUS
 FORM = {"text": "What next?", "until": UNTIL}
 
 
-def call(**more):
-    return lambda s, _: {"call_id": s.ids.call_open} | more
+def call(**extra):
+    return lambda scene, _: {"call_id": scene.ids.call_open} | extra
 
 
 CALLS: Table = {
-    "surveys.form_defaults": (asks(ASK, arguments=lambda _s, _w: {"text": "What?"}),),
-    "surveys.draft": (asks(ASK, arguments=lambda _s, _w: {"values": FORM}),),
+    "surveys.form_defaults": (
+        asks(ASK, arguments=lambda _scene, _caller: {"text": "What?"}),
+    ),
+    "surveys.draft": (asks(ASK, arguments=lambda _scene, _caller: {"values": FORM}),),
     "surveys.ask": (
-        asks(ASK, arguments=lambda _s, _w: {"nonce": "new", "values": FORM}),
+        asks(ASK, arguments=lambda _scene, _caller: {"nonce": "new", "values": FORM}),
     ),
     "surveys.list_surveys": (asks(READ),),
     "surveys.get_survey": (asks(READ, arguments=call()),),

@@ -3,23 +3,24 @@
 from bot.domain.common.permissions import Permission
 
 from who_may.asking import Table, asks
+from who_may.table_paper_writing import READ
 
-READ, CREDIT = Permission.READ_WHITEPAPER, Permission.CREDIT_CONTRIBUTORS
-
-
-def own(_, who):
-    return {"person_id": who.person.id, "version": 0, "chosen": ["software"]}
+CREDIT = Permission.CREDIT_CONTRIBUTORS
 
 
-def of_somebody_else(scene, who):
-    ids = sorted(each.person.id for each in scene.callers.values())
-    other = next(number for number in ids if number != who.person.id)
+def own(_, caller):
+    return {"person_id": caller.person.id, "version": 0, "chosen": ["software"]}
+
+
+def of_somebody_else(scene, caller):
+    ids = sorted(member.person.id for member in scene.callers.values())
+    other = next(number for number in ids if number != caller.person.id)
     return {"person_id": other, "version": 0, "chosen": ["software"]}
 
 
-def named(scene, who):
-    accounts = sorted(each.person.user_id for each in scene.callers.values())
-    other = next(each for each in accounts if each != who.person.user_id)
+def named(scene, caller):
+    accounts = sorted(member.person.user_id for member in scene.callers.values())
+    other = next(member for member in accounts if member != caller.person.user_id)
     return {"text": f"<@{other}>"}
 
 

@@ -27,34 +27,34 @@ SHARED = {
 }
 
 
-def a_cluster(s, key):
-    with s.database.read() as session:
-        return cluster_rows.cluster(session, s.sig.id, getattr(s.ids, key))
+def a_cluster(scene, key):
+    with scene.database.read() as session:
+        return cluster_rows.cluster(session, scene.sig.id, getattr(scene.ids, key))
 
 
-def basics(**typed):
-    return {"name": "Another name", "country": "EE", "kind": "network"} | typed
+def basics(**values):
+    return {"name": "Another name", "country": "EE", "kind": "network"} | values
 
 
-def changes(key, **typed):
+def changes(key, **values):
     """Return arguments for saving a cluster form."""
-    return lambda s, _: {
-        "record_id": getattr(s.ids, key),
+    return lambda scene, _: {
+        "record_id": getattr(scene.ids, key),
         "version": 1,
-        "typed": typed,
+        "typed": values,
     }
 
 
-def account(s, name):
-    return SlackAccount(user_id=s.account(name), team_id=s.team)
+def account(scene, name):
+    return SlackAccount(user_id=scene.account(name), team_id=scene.team)
 
 
-def invitation(s, _):
+def invitation(scene, _):
     return {
         "account": SlackAccount(user_id="UELSEWHERE", team_id="TELSEWHERE"),
         "version": 0,
         "typed": {
-            "sponsor": str(s.ids.home),
+            "sponsor": str(scene.ids.home),
             "organisation": "Hospital",
             "purpose": "Advice",
             "expires_on": (TODAY + timedelta(days=30)).isoformat(),
@@ -63,33 +63,33 @@ def invitation(s, _):
     }
 
 
-def settings(s, _):
+def settings(scene, _):
     return {
-        "version": s.sig.version,
+        "version": scene.sig.version,
         "typed": {"objectives": "Share what works."},
         "fields": ["objectives"],
     }
 
 
-def agreed(s, _):
+def agreed(scene, _):
     """Return a plan as previewed and confirmed by the chair."""
-    seen = s.do(mergers.preview, "chair", plan=s.ids.plan)
-    return {"plan": s.ids.plan, "nonce": "new", "digest": seen.digest}
+    preview = scene.do(mergers.preview, "chair", plan=scene.ids.plan)
+    return {"plan": scene.ids.plan, "nonce": "new", "digest": preview.digest}
 
 
-def one(name, key=None, **more):
-    """Return arguments that name a row of the scene by its id."""
-    return lambda s, _: {name: getattr(s.ids, key or name)} | more
+def one(name, key=None, **extra):
+    """Return arguments that identify one of the scene's records by id."""
+    return lambda scene, _: {name: getattr(scene.ids, key or name)} | extra
 
 
-def funding(**more):
-    """Return arguments about the register of funding schemes, or another one."""
-    return lambda _s, _w: {"register": REGISTER} | more
+def funding(**extra):
+    """Return arguments for a register, by default that of funding schemes."""
+    return lambda _scene, _caller: {"register": REGISTER} | extra
 
 
 MEMBERS: Table = {
     "group.callers.require_permission": (
-        asks(READ_GROUP, arguments=lambda _s, _w: {"permission": READ_GROUP}),
+        asks(READ_GROUP, arguments=lambda _scene, _caller: {"permission": READ_GROUP}),
     ),
     "group.callers.require_access": (
         Case(Theirs(words="whether their own access is over")),
@@ -97,7 +97,7 @@ MEMBERS: Table = {
     "group.members.commands.role_form": (
         asks(
             MANAGE_MEMBERS,
-            arguments=lambda s, _: {"user_id": s.account("someone")},
+            arguments=lambda scene, _: {"user_id": scene.account("someone")},
             shared="any account of the workspace may be given a place",
         ),
     ),
@@ -110,11 +110,11 @@ MEMBERS: Table = {
     "group.members.commands.change": (
         asks(
             MANAGE_MEMBERS,
-            arguments=lambda s, _: {
-                "account": account(s, "someone"),
+            arguments=lambda scene, _: {
+                "account": account(scene, "someone"),
                 "version": 1,
                 "role": Role.REVIEWER,
-                "cluster_id": s.ids.other,
+                "cluster_id": scene.ids.other,
             },
         ),
     ),
@@ -152,14 +152,17 @@ MEMBERS: Table = {
         asks(READ_MEMBERS, arguments=one("person_id", "someone")),
     ),
     "group.members.queries.id_of": (
-        asks(READ_MEMBERS, arguments=lambda s, _: {"user_id": s.account("someone")}),
+        asks(
+            READ_MEMBERS,
+            arguments=lambda scene, _: {"user_id": scene.account("someone")},
+        ),
     ),
 }
 
 REGISTERS: Table = {
     "group.clusters.list_clusters": (asks(READ_GROUP),),
     "group.clusters.find": (
-        asks(READ_GROUP, arguments=lambda _s, _w: {"name": "other"}),
+        asks(READ_GROUP, arguments=lambda _scene, _caller: {"name": "other"}),
     ),
     "group.clusters.read": (asks(READ_GROUP, arguments=one("record_id", "other")),),
     "group.clusters.own_cluster": (asks(READ_GROUP),),
@@ -171,7 +174,7 @@ REGISTERS: Table = {
     "group.clusters.add": (
         asks(
             MANAGE_CLUSTERS,
-            arguments=lambda _s, _w: {"nonce": "new", "typed": basics()},
+            arguments=lambda _scene, _caller: {"nonce": "new", "typed": basics()},
         ),
     ),
     "group.clusters.edit_basics": (
@@ -191,21 +194,22 @@ REGISTERS: Table = {
         ),
     ),
     "group.registers.list_records": tuple(
-        asks(READ_GROUP, arguments=funding(register=each)) for each in SHARED.values()
+        asks(READ_GROUP, arguments=funding(register=register))
+        for register in SHARED.values()
     ),
     "group.registers.find": tuple(
-        asks(READ_GROUP, arguments=funding(register=each, name="spare"))
-        for each in SHARED.values()
+        asks(READ_GROUP, arguments=funding(register=register, name="spare"))
+        for register in SHARED.values()
     ),
     "group.registers.read": tuple(
-        asks(READ_GROUP, arguments=one("record_id", key, register=each))
-        for key, each in SHARED.items()
+        asks(READ_GROUP, arguments=one("record_id", key, register=register))
+        for key, register in SHARED.items()
     ),
     "group.registers.add": (
         asks(MANAGE_SCHEMES, arguments=funding(nonce="new", typed={"name": "New one"})),
         asks(
             MANAGE_NETWORKS,
-            arguments=lambda _s, _w: {
+            arguments=lambda _scene, _caller: {
                 "register": networks.REGISTER,
                 "nonce": "new",
                 "typed": {"name": "New one"},
@@ -231,7 +235,10 @@ REGISTERS: Table = {
     "group.themes.add": (
         asks(
             MANAGE_THEMES,
-            arguments=lambda _s, _w: {"nonce": "new", "typed": {"label": "New one"}},
+            arguments=lambda _scene, _caller: {
+                "nonce": "new",
+                "typed": {"label": "New one"},
+            },
         ),
     ),
     "group.themes.edit": (
@@ -260,10 +267,12 @@ GROUP: Table = {
     "group.setup.settings.save": (asks(CHANGE_GROUP, arguments=settings),),
     "overview.status.read": (asks(READ_STATUS),),
     "mergers.choices": (asks(MERGE),),
-    "mergers.preview": (asks(MERGE, arguments=lambda s, _: {"plan": s.ids.plan}),),
+    "mergers.preview": (
+        asks(MERGE, arguments=lambda scene, _: {"plan": scene.ids.plan}),
+    ),
     "mergers.commit": (asks(MERGE, arguments=agreed),),
     "mergers.undo": (asks(MERGE, arguments=one("succession_id", "succession")),),
     "mergers.list_successions": (
-        asks(READ_GROUP, arguments=lambda _s, _w: {"limit": 5}),
+        asks(READ_GROUP, arguments=lambda _scene, _caller: {"limit": 5}),
     ),
 }

@@ -1,4 +1,4 @@
-"""Access rules for the Home tab and for saved forms."""
+"""Access rules for the Home tab, search, digests, the delivery log and saved forms."""
 
 from bot.domain.common.permissions import Permission
 
@@ -11,23 +11,27 @@ _INBOX = Sifts(
 )
 
 HOME: Table = {
-    "group.form_drafts.find": (Case(_TYPED, lambda _scene, _who: {"form": "form:"}),),
-    "group.form_drafts.save_draft": (
-        Case(_TYPED, lambda _scene, _who: {"form": "form:", "view": "V", "typed": {}}),
+    "group.form_drafts.find": (
+        Case(_TYPED, lambda _scene, _caller: {"form": "form:"}),
     ),
-    "group.form_drafts.discard": (Case(_TYPED, lambda _scene, _who: {"view": "V"}),),
+    "group.form_drafts.save_draft": (
+        Case(
+            _TYPED, lambda _scene, _caller: {"form": "form:", "view": "V", "typed": {}}
+        ),
+    ),
+    "group.form_drafts.discard": (Case(_TYPED, lambda _scene, _caller: {"view": "V"}),),
     "group.checklist.read": (asks(Permission.MANAGE_MEMBERS),),
     "group.checklist.invite": (
         asks(Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}),
     ),
     "overview.search.search": (
-        Case(SHOWS, lambda _scene, _who: {"words": "accepted about"}),
+        Case(SHOWS, lambda _scene, _caller: {"words": "accepted about"}),
     ),
     "inbox.read": (Case(_INBOX),),
     "overview.home.read": (
         Case(
             Theirs(words="one's own things of the group"),
-            lambda _scene, _who: {"places": {}},
+            lambda _scene, _caller: {"places": {}},
         ),
     ),
 }

@@ -19,12 +19,15 @@ STATEMENT = OfferInput(
 )
 
 
-def own(kind, **more):
-    return lambda s, who: {f"{kind}_id": s.mine(kind, who)} | more
+def own(kind, **extra):
+    return lambda scene, caller: {f"{kind}_id": scene.mine(kind, caller)} | extra
 
 
-def pair(s, _):
-    return {"need_id": s.ids.offer_of[s.account("member")], "offer_id": s.ids.offer}
+def pair(scene, _):
+    return {
+        "need_id": scene.ids.offer_of[scene.account("member")],
+        "offer_id": scene.ids.offer,
+    }
 
 
 MATCHING: Table = {
@@ -35,10 +38,13 @@ MATCHING: Table = {
     ),
     "matching.offers.choices": (asks(STATE),),
     "matching.offers.practices_to_choose": (
-        asks(STATE, arguments=lambda _s, _w: {"typed": ""}),
+        asks(STATE, arguments=lambda _scene, _caller: {"typed": ""}),
     ),
     "matching.offers.state": (
-        asks(STATE, arguments=lambda _s, _w: {"nonce": "new", "statement": STATEMENT}),
+        asks(
+            STATE,
+            arguments=lambda _scene, _caller: {"nonce": "new", "statement": STATEMENT},
+        ),
     ),
     "matching.offers.editable": (asks(STATE, arguments=own("offer")),),
     "matching.offers.change": (
@@ -50,7 +56,7 @@ MATCHING: Table = {
     ),
     "matching.offers.reopen": (asks(STATE, arguments=own("offer")),),
     "matching.offers.listed": (
-        asks(READ_GROUP, arguments=lambda _s, _w: {"shown": OfferFilter.ALL}),
+        asks(READ_GROUP, arguments=lambda _scene, _caller: {"shown": OfferFilter.ALL}),
     ),
     "matching.offers.of_practice": (
         Case(

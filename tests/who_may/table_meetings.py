@@ -1,4 +1,4 @@
-"""Access rules for scheduling, changing and listing meetings."""
+"""Access rules for meetings, series, agendas, RSVPs, attendance and calendars."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.planning import SeriesScope
@@ -10,32 +10,35 @@ from who_may.series_doings import WHY, typed
 READ, SCHEDULE = Permission.READ_MEETINGS, Permission.SCHEDULE_MEETINGS
 
 
-def form(**more):
-    return lambda s, _: {"typed": typed(s, "new", days=400, repeats="weeks")} | more
-
-
-def named(name):
-    return lambda s, _: {"text": f"M-{getattr(s.ids, name)}"}
-
-
-def numbered(name, **more):
-    return lambda s, _: {"number": getattr(s.ids, name)} | more
-
-
-def changed(name, **more):
-    return lambda s, _: (
-        {"number": getattr(s.ids, name), "typed": typed(s, "changed", days=299)} | more
+def form(**extra):
+    return lambda scene, _: (
+        {"typed": typed(scene, "new", days=400, repeats="weeks")} | extra
     )
 
 
-def reshaped(**more):
-    return lambda s, _: (
+def named(name):
+    return lambda scene, _: {"text": f"M-{getattr(scene.ids, name)}"}
+
+
+def numbered(name, **extra):
+    return lambda scene, _: {"number": getattr(scene.ids, name)} | extra
+
+
+def changed(name, **extra):
+    return lambda scene, _: (
+        {"number": getattr(scene.ids, name), "typed": typed(scene, "changed", days=299)}
+        | extra
+    )
+
+
+def reshaped(**extra):
+    return lambda scene, _: (
         {
-            "number": s.ids.of_series,
+            "number": scene.ids.of_series,
             "scope": SeriesScope.FOLLOWING,
-            "typed": typed(s, "reshaped", days=306, repeats="weekday"),
+            "typed": typed(scene, "reshaped", days=306, repeats="weekday"),
         }
-        | more
+        | extra
     )
 
 
@@ -74,7 +77,7 @@ MEETINGS: Table = {
         asks(SCHEDULE, arguments=numbered("on_holiday", choice=HolidayChoice.SKIP)),
     ),
     "meetings.queries.listed": (
-        asks(READ, arguments=lambda _s, _w: {"which": MeetingFilter.COMING}),
+        asks(READ, arguments=lambda _scene, _caller: {"which": MeetingFilter.COMING}),
     ),
     "meetings.queries.show": (asks(READ, arguments=named("planned")),),
 }

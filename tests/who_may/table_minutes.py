@@ -20,23 +20,25 @@ READ_DECISIONS, RECORD = Permission.READ_DECISIONS, Permission.RECORD_DECISION
 VOTE = Permission.VOTE
 
 
-def named(key, **more):
+def named(key, **extra):
     """Return arguments that identify a record by its number in the group."""
-    return lambda s, _: {"number": getattr(s.ids, key)} | more
+    return lambda scene, _: {"number": getattr(scene.ids, key)} | extra
 
 
-def typed(key, **more):
+def typed(key, **extra):
     """Return arguments that identify a meeting as a user would type it."""
-    return lambda s, _: {"text": f"M-{getattr(s.ids, key)}"} | more
+    return lambda scene, _: {"text": f"M-{getattr(scene.ids, key)}"} | extra
 
 
-def a_note(s, who):
-    known = s.ids.minutes_note_of
-    return {"note_id": known.get(who.person.user_id, known[s.account("chair")])}
+def a_note(scene, caller):
+    note_ids = scene.ids.minutes_note_of
+    return {
+        "note_id": note_ids.get(caller.person.user_id, note_ids[scene.account("chair")])
+    }
 
 
 def a_proposal(kind):
-    def arguments(s, _):
+    def arguments(scene, _):
         proposal = DecisionProposal(
             text="We go on.", kind=kind, ends_on=TODAY + timedelta(days=3)
         )
@@ -45,10 +47,10 @@ def a_proposal(kind):
     return arguments
 
 
-def votes(s, _):
-    with s.database.read() as session:
-        keys = [each.key for each in clusters.active(session, s.sig.id)]
-    return {"number": s.ids.decision_open, "typed": {VoteChoice.FOR: keys}}
+def votes(scene, _):
+    with scene.database.read() as session:
+        keys = [cluster.key for cluster in clusters.active(session, scene.sig.id)]
+    return {"number": scene.ids.decision_open, "typed": {VoteChoice.FOR: keys}}
 
 
 def texts(revision):
@@ -63,11 +65,14 @@ HOLDING: Table = {
     "minutes.live.end": (asks(RUN, arguments=typed("running")),),
     "minutes.live.note_form": (asks(NOTE),),
     "minutes.live.note": (
-        asks(NOTE, arguments=lambda _s, _w: {"text": "Said", "source": "new"}),
+        asks(NOTE, arguments=lambda _scene, _caller: {"text": "Said", "source": "new"}),
     ),
     "minutes.live.note_to_change": (asks(NOTE, arguments=a_note),),
     "minutes.live.change_note": (
-        asks(NOTE, arguments=lambda s, w: a_note(s, w) | {"version": 1, "text": "No"}),
+        asks(
+            NOTE,
+            arguments=lambda scene, w: a_note(scene, w) | {"version": 1, "text": "No"},
+        ),
     ),
 }
 DECIDING: Table = {
@@ -94,9 +99,9 @@ DECIDING: Table = {
     "decisions.supersede": (
         asks(
             RULE,
-            arguments=lambda s, _: {
-                "old": s.ids.decision_first,
-                "new": s.ids.decision_second,
+            arguments=lambda scene, _: {
+                "old": scene.ids.decision_first,
+                "new": scene.ids.decision_second,
             },
         ),
     ),
@@ -118,7 +123,7 @@ WRITING_MINUTES: Table = {
         asks(READ, arguments=named("circulated_meeting", nonce="new", text="No")),
     ),
     "minutes.resolve_correction": (
-        asks(WRITE, arguments=lambda s, _: {"answer_id": s.ids.correction}),
+        asks(WRITE, arguments=lambda scene, _: {"answer_id": scene.ids.correction}),
     ),
     "minutes.approve": (
         asks(APPROVE, arguments=named("approved_meeting", revision=1)),
@@ -126,24 +131,26 @@ WRITING_MINUTES: Table = {
 }
 
 
-def drafted(**more):
+def drafted(**extra):
     """Return arguments that identify the caller's draft notes."""
-    return lambda s, _: {"token": a_draft(s).token} | more
+    return lambda scene, _: {"token": a_draft(scene).token} | extra
 
 
-def other_meeting(s, _):
-    return {"token": a_draft(s).token, "typed": {"day": "2020-01-01"}}
+def other_meeting(scene, _):
+    return {"token": a_draft(scene).token, "typed": {"day": "2020-01-01"}}
 
 
 NOTES: Table = {
     "minutes.waive": (asks(WRITE, arguments=named("circulated_meeting")),),
     "minutes.notes.drafts.read": (
-        asks(READ, arguments=lambda _s, _w: {"text": "Notes", "names": {}}),
+        asks(READ, arguments=lambda _scene, _caller: {"text": "Notes", "names": {}}),
     ),
     "minutes.notes.drafts.keep": (
         asks(
             READ,
-            arguments=lambda _s, _w: {"draft": NotesDraft(token="new", held_on=TODAY)},
+            arguments=lambda _scene, _caller: {
+                "draft": NotesDraft(token="new", held_on=TODAY)
+            },
         ),
     ),
     "minutes.notes.drafts.tick": (asks(WRITE, arguments=drafted(ticks={0: False})),),
@@ -161,12 +168,12 @@ NOTES: Table = {
     ),
     "minutes.notes.drafts.forward": (asks(READ, arguments=drafted()),),
     "minutes.notes.drafts.owner_choices": (
-        asks(WRITE, arguments=lambda _s, _w: {"names": {}}),
+        asks(WRITE, arguments=lambda _scene, _caller: {"names": {}}),
     ),
     "minutes.notes.offline.preview": (
         asks(
             WRITE,
-            arguments=lambda _s, _w: {
+            arguments=lambda _scene, _caller: {
                 "text": "Decision: yes",
                 "names": {},
                 "name": "minutes.notes.md",

@@ -15,34 +15,36 @@ ADDRESS = Theirs(words="their own address")
 
 
 def given(**arguments):
-    return lambda _s, _w: arguments
+    return lambda _scene, _caller: arguments
 
 
 def own_or_other(shared=""):
     return (
-        Case(RIGHT, lambda _, who: {"person_id": who.person.id}, shared),
+        Case(RIGHT, lambda _, caller: {"person_id": caller.person.id}, shared),
         asks(
-            MANAGE, arguments=lambda s, _: {"person_id": s.ids.someone}, shared=shared
+            MANAGE,
+            arguments=lambda scene, _: {"person_id": scene.ids.someone},
+            shared=shared,
         ),
     )
 
 
-def picture(**more):
+def picture(**extra):
     return (
-        asks(DRAFT, arguments=given(number=0, **more)),
-        asks(Permission.ACCEPT_PRACTICE, arguments=given(number=1, **more)),
+        asks(DRAFT, arguments=given(number=0, **extra)),
+        asks(Permission.ACCEPT_PRACTICE, arguments=given(number=1, **extra)),
     )
 
 
 def table(permission, kind, practice=None, **values):
-    def planned(_scene, _who):
+    def planned(_scene, _caller):
         row = PlannedRow(
             number=2, key="row", summary="", values=values, practice=practice
         )
-        one = PlannedTable(
+        planned_table = PlannedTable(
             kind=kind, is_guess=False, sheet="", columns=(), left=(), rows=(row,)
         )
-        return {"plan": ImportPlan(tables=(one,))}
+        return {"plan": ImportPlan(tables=(planned_table,))}
 
     return asks(permission, arguments=planned)
 

@@ -8,17 +8,17 @@ from who_may.asking import Table, asks
 ACT = Permission.IMPORT_WHITEPAPER
 
 
-def looked(s, _):
-    return {"import_id": s.ids.draft_looked}
+def looked(scene, _):
+    return {"import_id": scene.ids.previewed_import}
 
 
-def conflict(s, _):
-    return {"conflict_id": s.ids.conflict}
+def conflict(scene, _):
+    return {"conflict_id": scene.ids.conflict}
 
 
-def chosen(s, _):
+def chosen(scene, _):
     pick = ConflictResolution(
-        conflict_id=s.ids.conflict, pick=ConflictSide.STORED, base_revision=0
+        conflict_id=scene.ids.conflict, pick=ConflictSide.STORED, base_revision=0
     )
     return {"chosen": pick}
 
@@ -27,9 +27,9 @@ PAPER_IMPORTS: Table = {
     "whitepaper.imports.preview_import": (
         asks(
             ACT,
-            arguments=lambda s, _: {
+            arguments=lambda scene, _: {
                 "file_name": "draft.md",
-                "data": s.ids.edited_draft,
+                "data": scene.ids.edited_draft,
             },
         ),
     ),

@@ -1,4 +1,4 @@
-"""Access rules for writing the paper: outline, text and comments."""
+"""Access rules for the white paper: outline, text, comments, editions and imports."""
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import SectionState
@@ -12,45 +12,45 @@ COMMENT = Permission.COMMENT_WHITEPAPER
 COUNT_ONLY = "the number of comments; of a section that is not there it is none"
 
 
-def of(key, **more):
+def of(key, **extra):
     """Return arguments that identify a section."""
-    return lambda s, _: {"section_id": getattr(s.ids, key)} | more
+    return lambda scene, _: {"section_id": getattr(scene.ids, key)} | extra
 
 
-def mine(**more):
+def mine(**extra):
     """Return arguments that identify the caller's own section."""
-    return lambda s, who: {"section_id": s.mine("section", who)} | more
+    return lambda scene, caller: {"section_id": scene.mine("section", caller)} | extra
 
 
 def named(key):
-    return lambda s, _: {"name": getattr(s.ids, key)}
+    return lambda scene, _: {"name": getattr(scene.ids, key)}
 
 
-def my_name(s, who):
-    return {"name": s.mine("section", who)}
+def my_name(scene, caller):
+    return {"name": scene.mine("section", caller)}
 
 
-def written(s, who):
-    about = {"section_id": s.mine("section", who), "base_revision": 3}
-    return about | {"body": "Another text.", "reason": "Because"}
+def written(scene, caller):
+    ids = {"section_id": scene.mine("section", caller), "base_revision": 3}
+    return ids | {"body": "Another text.", "reason": "Because"}
 
 
-def settings(s, _):
-    about = {"section_id": s.ids.section_stale, "version": s.ids.section_version}
-    return about | {"typed": {"title": s.say("Renamed"), "mode": "handwritten"}}
+def settings(scene, _):
+    ids = {"section_id": scene.ids.section_stale, "version": scene.ids.section_version}
+    return ids | {"typed": {"title": scene.say("Renamed"), "mode": "handwritten"}}
 
 
-def position(s, _):
+def position(scene, _):
     return {
-        "section_id": s.ids.section_free,
+        "section_id": scene.ids.section_free,
         "version": 1,
         "typed": {"text": "Our position."},
     }
 
 
-def answered(s, _):
-    typed = {"state": "declined", "answer": "No."}
-    return {"comment_id": s.ids.comment, "version": 1, "typed": typed}
+def answered(scene, _):
+    values = {"state": "declined", "answer": "No."}
+    return {"comment_id": scene.ids.comment, "version": 1, "typed": values}
 
 
 def theirs(arguments):
@@ -66,7 +66,10 @@ PAPER_WRITING: Table = {
         asks(OUTLINE, arguments=lambda *_: {"template": OutlineTemplate.SHORT}),
     ),
     "whitepaper.outline.update_title": (
-        asks(OUTLINE, arguments=lambda s, _: {"typed": {"title": s.say("A title")}}),
+        asks(
+            OUTLINE,
+            arguments=lambda scene, _: {"typed": {"title": scene.say("A title")}},
+        ),
     ),
     "whitepaper.outline.move": (
         asks(OUTLINE, arguments=of("section_free", place=3, step=1)),
@@ -114,7 +117,7 @@ PAPER_WRITING: Table = {
         asks(READ, arguments=of("section_free"), shared=COUNT_ONLY),
     ),
     "whitepaper.comments.reply_form_data": (
-        asks(ANSWER, arguments=lambda s, _: {"comment_id": s.ids.comment}),
+        asks(ANSWER, arguments=lambda scene, _: {"comment_id": scene.ids.comment}),
     ),
     "whitepaper.comments.add_comment": (
         asks(
@@ -130,6 +133,8 @@ PAPER_WRITING: Table = {
         asks(OUTLINE, arguments=lambda *_: WINDOW),
     ),
     "whitepaper.comment_periods.end_period": (
-        asks(OUTLINE, arguments=lambda s, _: {"window_id": s.ids.window}),
+        asks(
+            OUTLINE, arguments=lambda scene, _: {"window_id": scene.ids.comment_period}
+        ),
     ),
 }

@@ -10,25 +10,25 @@ READ = Permission.READ_RSVP
 LATER = {"deadline_day": "2026-12-02", "deadline_time": "12:00"}
 
 
-def poll(name, **more):
-    return lambda s, _: {"poll_id": getattr(s.ids, f"poll_{name}")} | more
+def poll(name, **extra):
+    return lambda scene, _: {"poll_id": getattr(scene.ids, f"poll_{name}")} | extra
 
 
-def draft(_scene, _who):
+def draft(_scene, _caller):
     return {"values": FORM, "shown": 4}
 
 
-def form(_scene, _who):
+def form(_scene, _caller):
     return {"nonce": "new", "values": FORM | {"title": "Kick-off"}}
 
 
-def answers(s, _):
-    said = {s.ids.slot_open: "no"}
-    return {"poll_id": s.ids.poll_open, "zone": FORM["zone"], "answers": said}
+def answers(scene, _):
+    by_slot = {scene.ids.slot_open: "no"}
+    return {"poll_id": scene.ids.poll_open, "zone": FORM["zone"], "answers": by_slot}
 
 
-def choice(s, _):
-    return {"poll_id": s.ids.poll_closed, "slot_id": s.ids.slot_closed}
+def choice(scene, _):
+    return {"poll_id": scene.ids.poll_closed, "slot_id": scene.ids.slot_closed}
 
 
 POLLS: Table = {
@@ -42,7 +42,7 @@ POLLS: Table = {
     "polls.numbered": (
         asks(
             READ,
-            arguments=lambda _s, _w: {"text": "1"},
+            arguments=lambda _scene, _caller: {"text": "1"},
             shared="each group has a poll of this number",
         ),
     ),

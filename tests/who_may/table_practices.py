@@ -24,27 +24,27 @@ OWN = "the caller's own practice"
 MINE = Theirs((Permission.SUBMIT_PRACTICE,), words="the caller's own idea")
 
 
-def about(key, **more):
-    """Return arguments that name a practice of the author."""
-    return lambda s, _: {"practice_id": getattr(s.ids, key)} | more
+def about(key, **extra):
+    """Return arguments that identify one of the author's practices."""
+    return lambda scene, _: {"practice_id": getattr(scene.ids, key)} | extra
 
 
-def own(**more):
-    return lambda s, who: {"practice_id": s.mine("practice", who)} | more
+def own(**extra):
+    return lambda scene, caller: {"practice_id": scene.mine("practice", caller)} | extra
 
 
-def own_idea(**more):
-    return lambda s, who: {"practice_id": s.mine("idea", who)} | more
+def own_idea(**extra):
+    return lambda scene, caller: {"practice_id": scene.mine("idea", caller)} | extra
 
 
-def value(key, **more):
+def value(key, **extra):
     """Return arguments that contain a loaded practice."""
 
-    def arguments(s, _):
-        with s.database.read() as session:
+    def arguments(scene, _):
+        with scene.database.read() as session:
             return {
-                "practice": practice_rows.by_id(session, getattr(s.ids, key))
-            } | more
+                "practice": practice_rows.by_id(session, getattr(scene.ids, key))
+            } | extra
 
     return arguments
 
@@ -53,41 +53,41 @@ def shorter(content):
     return replace(content, summary="Shorter.")
 
 
-def written(s, _):
-    text = a_text(s)
+def written(scene, _):
+    text = a_text(scene)
     return {"nonce": "new", "change": lambda _: text}
 
 
-def read(s):
-    return ParsedForm(digest="new", practices=[ParsedPractice(content=a_text(s))])
+def read(scene):
+    return ParsedForm(digest="new", practices=[ParsedPractice(content=a_text(scene))])
 
 
-def sent(s, who):
-    return written(s, who) | DECLARING | {"needed": 1}
+def sent(scene, caller):
+    return written(scene, caller) | DECLARING | {"needed": 1}
 
 
-def idea(s, _):
-    return {"idea": ShortFormAnswers(what=s.say("We call every patient"))}
+def idea(scene, _):
+    return {"idea": ShortFormAnswers(what=scene.say("We call every patient"))}
 
 
-def draft(s, who, practice_id):
+def draft(scene, caller, practice_id):
     """Return arguments that save the caller's draft as a practice's new text."""
-    nonce = s.mine("draft", who)
+    nonce = scene.mine("draft", caller)
     return {"nonce": nonce, "practice_id": practice_id} | DECLARING
 
 
-def supersession(s, _):
-    newer = s.ids.number_of[s.ids.newer]
-    return {"practice_id": s.ids.accepted, "newer": newer}
+def supersession(scene, _):
+    newer = scene.ids.number_of[scene.ids.newer]
+    return {"practice_id": scene.ids.accepted, "newer": newer}
 
 
-def reviewed(**more):
-    return lambda s, who: (
+def reviewed(**extra):
+    return lambda scene, caller: (
         {
-            "review_id": s.mine("review", who),
+            "review_id": scene.mine("review", caller),
             "change": lambda _: CHANGES,
         }
-        | more
+        | extra
     )
 
 
@@ -104,19 +104,24 @@ WRITTEN_ON = {"revision": 2, "change": shorter}
 
 READING: Table = {
     "exchange.practices_in": (
-        asks(READ, arguments=lambda _s, _w: {"data": b'{"practices": []}'}),
+        asks(READ, arguments=lambda _scene, _caller: {"data": b'{"practices": []}'}),
     ),
     "practices.queries.compare": (asks(READ, arguments=about("edited")),),
     "practices.queries.version": (asks(READ, arguments=about("edited", number=1)),),
     "practices.lists.export": (Case(SHOWS),),
-    "practices.lists.chosen": (Case(SHOWS, lambda _s, _w: {"filters": ""}),),
+    "practices.lists.chosen": (Case(SHOWS, lambda _scene, _caller: {"filters": ""}),),
     "practices.lists.suggested": (asks(READ),),
     "practices.queries.read": (
         asks(READ, arguments=about("accepted")),
         Case(Theirs(words=OWN), own()),
     ),
     "practices.queries.find": (
-        asks(READ, arguments=lambda s, _: {"number": s.ids.number_of[s.ids.accepted]}),
+        asks(
+            READ,
+            arguments=lambda scene, _: {
+                "number": scene.ids.number_of[scene.ids.accepted]
+            },
+        ),
     ),
     "practices.queries.mine": (Case(Theirs(words="what the caller wrote")),),
     "practices.queries.listed": (Case(SHOWS),),
@@ -137,20 +142,27 @@ READING: Table = {
 
 WRITING: Table = {
     "practices.short_form.draft_from_text": (
-        asks(SUBMIT, arguments=lambda s, _: {"text": "new", "content": a_text(s)}),
+        asks(
+            SUBMIT, arguments=lambda scene, _: {"text": "new", "content": a_text(scene)}
+        ),
     ),
     "practices.short_form.complete": (
-        Case(MINE, lambda s, who: own_idea(revision=1)(s, who) | idea(s, who)),
+        Case(
+            MINE,
+            lambda scene, caller: (
+                own_idea(revision=1)(scene, caller) | idea(scene, caller)
+            ),
+        ),
     ),
     "practices.follow_ups.remind_author": (asks(ACCEPT, arguments=about("idea")),),
     "practices.decisions.accept_all": (
-        asks(ACCEPT, arguments=lambda s, _: {"revisions": {s.ids.waiting: 1}}),
+        asks(ACCEPT, arguments=lambda scene, _: {"revisions": {scene.ids.waiting: 1}}),
     ),
     "practices.reviews.has_reviewers": (
         Case(Theirs(words="a fact about one's own group")),
     ),
     "practices.imports.import_form": (
-        asks(SUBMIT, arguments=lambda s, _: {"reading": read(s)}),
+        asks(SUBMIT, arguments=lambda scene, _: {"reading": read(scene)}),
     ),
     "practices.decisions.if_stale": (
         asks(REVIEW, arguments=about("accepted", event=PracticeEvent.TAKE_UP)),
@@ -166,7 +178,7 @@ WRITING: Table = {
     "practices.decisions.discard": (
         Case(
             Theirs(words="the caller's own draft"),
-            lambda s, who: {"nonce": s.mine("draft", who)},
+            lambda scene, caller: {"nonce": scene.mine("draft", caller)},
         ),
     ),
     "practices.decisions.supersede": (asks(SUPERSEDE, arguments=supersession),),
@@ -183,14 +195,19 @@ WRITING: Table = {
         Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
     ),
     "practices.drafts.become_version": (
-        asks(ACCEPT, arguments=lambda s, who: draft(s, who, s.ids.waiting)),
+        asks(
+            ACCEPT,
+            arguments=lambda scene, caller: draft(scene, caller, scene.ids.waiting),
+        ),
         Case(
             Theirs((SUBMIT,), words=OWN),
-            lambda s, who: draft(s, who, s.mine("practice", who)),
+            lambda scene, caller: draft(scene, caller, scene.mine("practice", caller)),
         ),
     ),
     "practices.drafts.submission_warnings": (
-        asks(SUBMIT, arguments=lambda s, who: written(s, who) | DECLARING),
+        asks(
+            SUBMIT, arguments=lambda scene, caller: written(scene, caller) | DECLARING
+        ),
     ),
     "practices.drafts.edit_warnings": (
         asks(ACCEPT, arguments=about("waiting", change=shorter)),
@@ -198,7 +215,10 @@ WRITING: Table = {
     ),
     "practices.drafts.idea_warnings": (asks(SUBMIT, arguments=idea),),
     "practices.short_form.share": (
-        asks(SUBMIT, arguments=lambda s, who: idea(s, who) | {"nonce": "new"}),
+        asks(
+            SUBMIT,
+            arguments=lambda scene, caller: idea(scene, caller) | {"nonce": "new"},
+        ),
     ),
     "practices.follow_ups.answer": (Case(MINE, own_idea(change=shorter)),),
     "practices.follow_ups.leave_open": (Case(MINE, own_idea(field="problem")),),
@@ -226,6 +246,6 @@ REVIEWING: Table = {
     "practices.reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
     "whitepaper.load_snapshot": (asks(DRAFT),),
     "whitepaper.save_edition": (
-        asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),
+        asks(DRAFT, arguments=lambda _scene, _caller: {"edition": EDITION}),
     ),
 }

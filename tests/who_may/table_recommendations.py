@@ -12,23 +12,23 @@ RULE, VOTE = Permission.RULE_RECOMMENDATIONS, Permission.VOTE
 STEP = "part of the steps of a recommendation, which ask before"
 
 
-def named(key, **more):
-    return lambda s, _: {"number": getattr(s.ids, key)} | more
+def named(key, **extra):
+    return lambda scene, _: {"number": getattr(scene.ids, key)} | extra
 
 
-def a_form(s, _):
-    return {"nonce": "new", "typed": advice_doings.typed(s)}
+def a_form(scene, _):
+    return {"nonce": "new", "typed": advice_doings.typed(scene)}
 
 
 RECOMMENDATIONS: Table = {
     "recommendations.list_recommendations": (asks(READ),),
     "recommendations.get_recommendation": (
-        asks(READ, arguments=lambda s, _: {"text": s.ids.advice}),
+        asks(READ, arguments=lambda scene, _: {"text": scene.ids.recommendation}),
     ),
     "recommendations.citing_practice": (
         Case(
             Sifts((READ,), shows="Let vouchers cross", words="nothing for externals"),
-            lambda s, _: {"practice": s.ids.number_of[s.ids.accepted]},
+            lambda scene, _: {"practice": scene.ids.number_of[scene.ids.accepted]},
         ),
     ),
     "recommendations.form_options": (asks(PROPOSE),),
@@ -37,30 +37,31 @@ RECOMMENDATIONS: Table = {
     "recommendations.edit": (
         asks(
             Permission.DRAFT_WHITEPAPER,
-            arguments=lambda s, _: {
-                "number": s.ids.advice,
+            arguments=lambda scene, _: {
+                "number": scene.ids.recommendation,
                 "version": 1,
-                "typed": advice_doings.typed(s),
+                "typed": advice_doings.typed(scene),
             },
         ),
     ),
     "recommendations.rounds.open_round": (
-        asks(RULE, arguments=named("advice", version=1, typed=advice_doings.until())),
+        asks(
+            RULE,
+            arguments=named("recommendation", version=1, typed=advice_doings.until()),
+        ),
     ),
     "recommendations.rounds.record_reply": (
         asks(
             VOTE,
-            arguments=named("advice_asked", answer=RoundReply(stance=Stance.SUPPORT)),
+            arguments=named("consulted", answer=RoundReply(stance=Stance.SUPPORT)),
         ),
     ),
-    "recommendations.rounds.close_round": (
-        asks(RULE, arguments=named("advice_asked")),
-    ),
+    "recommendations.rounds.close_round": (asks(RULE, arguments=named("consulted")),),
     "recommendations.rounds.decide_as_chair": (
         asks(
             RULE,
             arguments=named(
-                "advice",
+                "recommendation",
                 ruling=ChairDecision(
                     status=RecommendationStatus.REJECTED, version=1, reason="So."
                 ),

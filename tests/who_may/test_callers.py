@@ -1,7 +1,7 @@
 """Callers are resolved from the database on every request.
 
-A caller is a value: it says what held when the request began. Whoever has lost their
-place, or was given another one, has it with the next request.
+A caller is an immutable value, so a removed membership or a new role takes effect with
+the next request.
 """
 
 from dataclasses import replace
@@ -20,8 +20,8 @@ from who_may.scene import EXPIRED, clock
 
 
 @pytest.fixture
-def scene(stage):
-    return stage.set()
+def scene(snapshot):
+    return snapshot.set()
 
 
 def origin(scene, name, **changes):
@@ -38,11 +38,11 @@ def find(scene, name, **changes):
 
 
 @pytest.mark.parametrize("role", list(Role))
-def test_a_person_of_the_group_is_found_with_their_role(scene, role):
+def test_member_is_found_with_role(scene, role):
     assert find(scene, role.value) == scene.callers[role.value]
 
 
-def test_whoever_was_taken_out_is_nobody(scene):
+def test_removed_member_is_not_found(scene):
     assert find(scene, "gone") is None
 
     someone = scene.ids.someone
@@ -52,14 +52,14 @@ def test_whoever_was_taken_out_is_nobody(scene):
     assert find(scene, "someone") is None
 
 
-def test_whoever_left_is_nobody(scene):
+def test_member_who_left_is_not_found(scene):
     scene.do(members.leave, "member")
 
     assert find(scene, "member") is None
 
 
 @pytest.mark.parametrize("state", [PersonState.LEFT, PersonState.ERASED])
-def test_a_deactivated_or_erased_person_is_nobody(scene, state):
+def test_deactivated_or_erased_person_is_not_found(scene, state):
     with scene.database.begin() as session:
         chair = scene.callers["chair"].person
         member_rows.save_person(session, replace(chair, state=state))
@@ -67,28 +67,28 @@ def test_a_deactivated_or_erased_person_is_nobody(scene, state):
     assert find(scene, "chair") is None
 
 
-def test_an_account_that_was_deactivated_is_nobody_until_it_is_back(scene):
-    for is_gone in (True, False):
-        news = AccountEvent(
+def test_deactivated_account_is_found_after_reactivation(scene):
+    for is_deactivated in (True, False):
+        event = AccountEvent(
             team_id=scene.team,
             user_id=scene.account("editor"),
-            is_deactivated=is_gone,
+            is_deactivated=is_deactivated,
         )
-        members.account_changed(scene.database, clock, news)
+        members.account_changed(scene.database, clock, event)
 
-        assert (find(scene, "editor") is None) is is_gone
+        assert (find(scene, "editor") is None) is is_deactivated
 
 
-def test_a_new_role_holds_with_the_next_request(scene):
+def test_role_change_applies_to_next_request(scene):
     someone = scene.callers["secretariat"].person.id
     with scene.database.begin() as session:
-        place = member_rows.any_membership(session, scene.sig.id, someone)
-        member_rows.set_membership(session, replace(place, role=Role.OBSERVER))
+        membership = member_rows.any_membership(session, scene.sig.id, someone)
+        member_rows.set_membership(session, replace(membership, role=Role.OBSERVER))
 
     assert find(scene, "secretariat").actor.role is Role.OBSERVER
 
 
-def test_an_account_without_a_place_is_nobody(scene):
+def test_account_without_membership_is_not_found(scene):
     assert find(scene, "unheard_of") is None
     with scene.database.begin() as session:
         guest = Person(team_id=scene.team, user_id=scene.account("visitor"))
@@ -98,35 +98,35 @@ def test_an_account_without_a_place_is_nobody(scene):
 
 
 @pytest.mark.parametrize("role", list(Role))
-def test_the_same_account_id_in_another_workspace_is_somebody_else(scene, role):
+def test_same_user_id_in_other_workspace_is_not_found(scene, role):
     assert find(scene, role.value, user_team_id="TOTHER") is None
     with pytest.raises(SetupNeededError):
         find(scene, role.value, team_id="TOTHER")
 
 
-def test_naming_another_group_lets_nobody_into_it(scene):
+def test_naming_another_group_grants_no_access(scene):
     with scene.database.begin() as session:
         other = sigs.add(session, Sig(name="Other", team_id=scene.team))
-        abroad = sigs.add(session, Sig(name="Abroad", team_id="TOTHER"))
+        foreign = sigs.add(session, Sig(name="Abroad", team_id="TOTHER"))
 
     assert find(scene, "chair", sig_id=other.id) is None
-    for wrong in (abroad.id, 999_999):
+    for sig_id in (foreign.id, 999_999):
         with pytest.raises(SetupNeededError, match="This group no longer exists"):
-            find(scene, "chair", sig_id=wrong)
+            find(scene, "chair", sig_id=sig_id)
 
 
-def test_a_place_in_one_group_is_none_in_another(scene):
+def test_roles_are_separate_per_group(scene):
     with scene.database.begin() as session:
         other = sigs.add(session, Sig(name="Other", team_id=scene.team))
         person = scene.callers["observer"].person.id
-        place = Membership(sig_id=other.id, person_id=person, role=Role.CHAIR)
-        member_rows.set_membership(session, place)
+        membership = Membership(sig_id=other.id, person_id=person, role=Role.CHAIR)
+        member_rows.set_membership(session, membership)
 
     assert find(scene, "observer").actor.role is Role.OBSERVER
     assert find(scene, "observer", sig_id=other.id).actor.role is Role.CHAIR
 
 
-def test_an_external_is_found_after_the_last_day_and_has_no_access(scene):
+def test_expired_guest_is_found_but_has_no_access(scene):
     caller = find(scene, EXPIRED)
 
     with pytest.raises(NotAllowedError, match="Your access to Group ended on"):

@@ -32,7 +32,7 @@ def note(db, clock, caller):
 
 
 def silent(db, clock, *, caller):
-    """Do not ask."""
+    """Write without checking any permission."""
     note(db, clock, caller)
 
 
@@ -52,7 +52,7 @@ def asking_too_much(db, clock, *, caller):
 
 
 def asking_in_passing(db, clock, *, caller):
-    """Find out that it is forbidden by way of something else."""
+    """Refuse with a validation error instead of a permission error."""
     if caller.actor.role is not Role.CHAIR:
         raise InvalidInputError({"name": "This name is taken."})
 
@@ -66,7 +66,7 @@ def ask(clock, caller):
 
 
 @pytest.mark.parametrize(
-    ("function", "case", "said"),
+    ("function", "case", "expected"),
     [
         pytest.param(asking, asks(MERGE), [], id="asking"),
         pytest.param(silent, asks(MERGE), ["member got through"], id="silent"),
@@ -116,29 +116,29 @@ def ask(clock, caller):
         ),
     ],
 )
-def test_it_says_what_is_wrong(stage, function, case, said):
-    assert walking.problems(function, case, stage, ROLES) == said
+def test_problems_are_described(snapshot, function, case, expected):
+    assert walking.problems(function, case, snapshot, ROLES) == expected
 
 
-def test_what_belongs_to_somebody_is_theirs_until_their_last_day(stage):
-    def asking_access(clock, caller):
+def test_own_data_rule_excludes_expired_guest(snapshot):
+    def checks_access(clock, caller):
         require_access(clock, caller)
 
     case, roles = Case(Theirs(words="their own")), (Role.EXTERNAL.value, EXPIRED)
 
-    assert walking.problems(asking_access, case, stage, roles) == []
-    assert walking.problems(silent, case, stage, roles) == [f"{EXPIRED} got through"]
+    assert walking.problems(checks_access, case, snapshot, roles) == []
+    assert walking.problems(silent, case, snapshot, roles) == [f"{EXPIRED} got through"]
 
 
-def test_it_misses_what_the_table_does_not_speak_of():
-    known = {"new.one": silent, "old.one": asking, "third.one": ask}
+def test_missing_stale_and_empty_entries_are_reported():
+    use_cases = {"new.one": silent, "old.one": asking, "third.one": ask}
     table = {
         "old.one": (asks(),),
         "third.one": (Case(Theirs(words=" ")),),
         "gone.one": (asks(MERGE),),
     }
 
-    assert walking.unnamed(known, table) == [
+    assert walking.unnamed(use_cases, table) == [
         "gone.one does not exist any more",
         "new.one is not in the table",
         "old.one names neither a permission nor a reason",
@@ -146,27 +146,27 @@ def test_it_misses_what_the_table_does_not_speak_of():
     ]
 
 
-def test_it_finds_every_use_case_of_the_services():
-    found = walking.use_cases()
+def test_all_use_cases_are_discovered():
+    use_cases = walking.use_cases()
 
-    assert found["group.clusters.add"] is clusters.add
-    assert "practices.drafts.submit" in found  # in a module of a package
-    assert not [name for name in found if "._" in name]
+    assert use_cases["group.clusters.add"] is clusters.add
+    assert "practices.drafts.submit" in use_cases  # in a module of a package
+    assert not [name for name in use_cases if "._" in name]
     for module in walking.modules():
         for name, function in walking.functions_in(module):
             takes_caller = "caller" in inspect.signature(function).parameters
-            assert (name in found) is takes_caller
+            assert (name in use_cases) is takes_caller
 
 
-def test_the_group_is_as_it_was_after_each_call(stage):
-    silent(stage.set().database, walking.clock, caller=_chair(stage))
-    assert stage.changes() == ["audit_event"]
+def test_snapshot_reset_undoes_changes(snapshot):
+    silent(snapshot.set().database, walking.clock, caller=_chair(snapshot))
+    assert snapshot.changes() == ["audit_event"]
 
-    stage.set()
+    snapshot.set()
 
-    assert stage.changes() == []
-    assert walking.dump(stage.scene.database) == stage.rows
+    assert snapshot.changes() == []
+    assert walking.dump(snapshot.scene.database) == snapshot.rows
 
 
-def _chair(stage):
-    return stage.scene.callers[Role.CHAIR.value]
+def _chair(snapshot):
+    return snapshot.scene.callers[Role.CHAIR.value]

@@ -16,37 +16,37 @@ USE_CASES = walking.use_cases()
 CALLERS = (*(role.value for role in Role), EXPIRED, MUTE)
 
 
-def test_the_table_speaks_of_every_use_case():
+def test_table_covers_every_use_case():
     assert walking.unnamed(USE_CASES, TABLE) == []
 
 
-def test_whatever_asks_for_no_caller_says_who_comes_that_way():
+def test_functions_without_caller_are_listed():
     assert walking.other_ways_in() == set(OTHERS)
 
 
-def test_every_permission_is_asked_somewhere():
-    asked = {
+def test_every_permission_is_used():
+    used = {
         permission
         for cases in TABLE.values()
         for case in cases
         for permission in case.asks.permissions
     }
 
-    assert asked == set(Permission)
+    assert used == set(Permission)
 
 
 @pytest.mark.parametrize("name", sorted(USE_CASES.keys() & TABLE.keys()))
-def test_the_table_of_permissions_holds(stage, name):
+def test_use_case_enforces_its_rule(snapshot, name):
     for case in TABLE[name]:
-        assert walking.problems(USE_CASES[name], case, stage, CALLERS) == []
+        assert walking.problems(USE_CASES[name], case, snapshot, CALLERS) == []
 
 
-def test_on_postgresql_refusals_change_nothing_either(postgresql_url):
-    """Those who may least call everything, one after the other, in one database."""
+def test_refusals_change_nothing_on_postgresql(postgresql_url):
+    """The least privileged callers try every use case in one database."""
     database = open_database(postgresql_url, clock=clock)
     scene = build(Scene(database), "Group")
     before = walking.dump(database)
-    got_through = [
+    not_refused = [
         (name, role)
         for name, cases in TABLE.items()
         for case in cases
@@ -56,6 +56,6 @@ def test_on_postgresql_refusals_change_nothing_either(postgresql_url):
         and not walking.is_refused(USE_CASES[name], case, scene, role)
     ]
 
-    assert got_through == []
+    assert not_refused == []
     assert walking.changed(before, walking.dump(database)) == []
     database.close()

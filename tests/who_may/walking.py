@@ -26,8 +26,8 @@ _GIVEN = {"db", "clock", "caller", "session"}
 
 def modules() -> list[ModuleType]:
     """Return every module of the services, packages included."""
-    found = pkgutil.walk_packages(services.__path__, f"{services.__name__}.")
-    return [importlib.import_module(each.name) for each in found]
+    infos = pkgutil.walk_packages(services.__path__, f"{services.__name__}.")
+    return [importlib.import_module(info.name) for info in infos]
 
 
 def functions_in(module: ModuleType) -> Iterator[tuple[str, UseCase]]:
@@ -37,14 +37,18 @@ def functions_in(module: ModuleType) -> Iterator[tuple[str, UseCase]]:
     """
     start = len(f"{services.__name__}.")
     for name, value in vars(module).items():
-        is_its_own = getattr(value, "__module__", None) == module.__name__
-        if inspect.isfunction(value) and is_its_own and not name.startswith("_"):
+        is_defined_here = getattr(value, "__module__", None) == module.__name__
+        if inspect.isfunction(value) and is_defined_here and not name.startswith("_"):
             yield f"{module.__name__[start:]}.{name}", value
 
 
 def functions() -> dict[str, UseCase]:
     """Return all public functions of the services."""
-    return {name: each for module in modules() for name, each in functions_in(module)}
+    return {
+        name: function
+        for module in modules()
+        for name, function in functions_in(module)
+    }
 
 
 def use_cases() -> dict[str, UseCase]:
@@ -61,37 +65,37 @@ def other_ways_in() -> set[str]:
 
     Message renderers are excluded, because their message was chosen earlier.
     """
-    found = set()
+    names = set()
     for name, function in functions().items():
-        given = set(inspect.signature(function).parameters)
-        if "db" in given and not given & {"caller", "message", "notice"}:
-            found.add(name)
-    return found
+        parameters = set(inspect.signature(function).parameters)
+        if "db" in parameters and not parameters & {"caller", "message", "notice"}:
+            names.add(name)
+    return names
 
 
-def unnamed(known: Collection[str], table: Table) -> list[str]:
+def unnamed(names: Collection[str], table: Table) -> list[str]:
     """Return the functions that lack a table entry or an access rule."""
-    missing = [f"{name} is not in the table" for name in known if name not in table]
-    gone = [f"{name} does not exist any more" for name in table if name not in known]
-    silent = [
+    missing = [f"{name} is not in the table" for name in names if name not in table]
+    stale = [f"{name} does not exist any more" for name in table if name not in names]
+    unexplained = [
         f"{name} names neither a permission nor a reason"
         for name, cases in table.items()
         if not cases or any(_is_silent(case) for case in cases)
     ]
-    return sorted(missing + gone + silent)
+    return sorted(missing + stale + unexplained)
 
 
 def _is_silent(case: Case) -> bool:
-    words = getattr(case.asks, "words", "")
-    return not (case.asks.permissions or words.strip())
+    reason = getattr(case.asks, "words", "")
+    return not (case.asks.permissions or reason.strip())
 
 
 def misplaced(function: UseCase, case: Case) -> str | None:
-    """Return the problems with a function declared to need no access check."""
-    given = set(inspect.signature(function).parameters) & {"db", "session"}
-    if isinstance(case.asks, Helper) and given:
+    """Return the problem, if any, with a function declared to need no access check."""
+    parameters = set(inspect.signature(function).parameters) & {"db", "session"}
+    if isinstance(case.asks, Helper) and parameters:
         return "is no helper: it is given the database"
-    if isinstance(case.asks, Step) and given != {"session"}:
+    if isinstance(case.asks, Step) and parameters != {"session"}:
         return "is no step: it does not take the transaction of a use case"
     return None
 
@@ -120,7 +124,7 @@ def changed(before: Dump, after: Dump) -> list[str]:
 
 @dataclass
 class Stage:
-    """A scene in a SQLite file that can be reset on demand.
+    """A scene in a SQLite file that can be reset to its initial state.
 
     The file is overwritten page by page while the database stays open, so SQLAlchemy's
     compiled statements are reused across calls.
@@ -162,25 +166,25 @@ class Stage:
         return self._file.execute("PRAGMA data_version").fetchone()[0]
 
 
-def call(function: UseCase, scene: Scene, who: Caller, arguments: Mapping) -> object:
+def call(function: UseCase, scene: Scene, caller: Caller, arguments: Mapping) -> object:
     """Call a use case as a given caller; a step gets its own transaction."""
-    wanted = set(inspect.signature(function).parameters)
-    given = {"db": scene.database, "clock": clock, "caller": who}
-    known = {name: given[name] for name in given.keys() & wanted}
-    if "session" not in wanted:
-        return function(**known, **arguments)
+    parameters = set(inspect.signature(function).parameters)
+    available = {"db": scene.database, "clock": clock, "caller": caller}
+    injected = {name: available[name] for name in available.keys() & parameters}
+    if "session" not in parameters:
+        return function(**injected, **arguments)
     with scene.database.begin() as session:
-        return function(session=session, **known, **arguments)
+        return function(session=session, **injected, **arguments)
 
 
 def outcome(
     function: UseCase, case: Case, scene: Scene, name: str
 ) -> tuple[object, ConvenorError | None]:
     """Return the caller's result or the refusal."""
-    who = scene.callers[name]
-    arguments = case.arguments(scene, who)
+    caller = scene.callers[name]
+    arguments = case.arguments(scene, caller)
     try:
-        return call(function, scene, who, arguments), None
+        return call(function, scene, caller, arguments), None
     except ConvenorError as error:
         return None, error
 
@@ -191,28 +195,28 @@ def is_refused(function: UseCase, case: Case, scene: Scene, name: str) -> bool:
 
 
 def problems(
-    function: UseCase, case: Case, stage: Stage, names: Iterable[str]
+    function: UseCase, case: Case, snapshot: Stage, names: Iterable[str]
 ) -> list[str]:
     """Return a use case's violations: callers wrongly allowed or denied."""
-    found = [misplaced(function, case)]
+    results = [misplaced(function, case)]
     if not isinstance(case.asks, Helper | Step):
-        found += [_problem(function, case, stage, name) for name in names]
-    return [each for each in found if each]
+        results += [_problem(function, case, snapshot, name) for name in names]
+    return [result for result in results if result]
 
 
-def _problem(function: UseCase, case: Case, stage: Stage, name: str) -> str | None:
-    scene = stage.set()
-    who = scene.callers[name]
-    is_allowed = case.asks.lets(who)
-    result, refused = outcome(function, case, scene, name)
-    if is_allowed and refused:
-        return f"{name} is allowed and was refused: {refused!r}"
+def _problem(function: UseCase, case: Case, snapshot: Stage, name: str) -> str | None:
+    scene = snapshot.set()
+    caller = scene.callers[name]
+    is_allowed = case.asks.lets(caller)
+    result, error = outcome(function, case, scene, name)
+    if is_allowed and error:
+        return f"{name} is allowed and was refused: {error!r}"
     if is_allowed:
-        wrong = case.asks.problem(who, result)
-        return f"{name}: {wrong}" if wrong else None
-    if refused is None:
+        problem = case.asks.problem(caller, result)
+        return f"{name}: {problem}" if problem else None
+    if error is None:
         return f"{name} got through"
-    if not isinstance(refused, NotAllowedError):
-        return f"{name} was refused for another reason: {refused!r}"
-    tables = stage.changes()
+    if not isinstance(error, NotAllowedError):
+        return f"{name} was refused for another reason: {error!r}"
+    tables = snapshot.changes()
     return f"{name} was refused, and yet {tables} changed" if tables else None

@@ -37,32 +37,33 @@ _HANDLERS: Mapping[str, Callable[[SimulatorContext, Args], Json]] = {
 }
 
 
-def call(site: SimulatorContext, name: str, *, token: str | None, args: Args) -> Json:
+def call(sim: SimulatorContext, name: str, *, token: str | None, args: Args) -> Json:
     """Run an API method, checking method, token, scope and arguments as Slack does.
 
     Raises:
         SlackError: With Slack's error code.
     """
-    if name not in METHODS or name in site.installation.methods_off:
+    if name not in METHODS or name in sim.installation.methods_off:
         raise SlackError("unknown_method", req_method=name)
     credentials = token, args.text("code"), args.text("refresh_token")
-    site = next(
-        (e for e in site.neighbours if e.installation.knows(*credentials)), site
+    sim = next(
+        (other for other in sim.neighbours if other.installation.knows(*credentials)),
+        sim,
     )
     if name == "oauth.v2.access":
-        return {"ok": True, **oauth.access(site, token, args)}
-    oauth.check_token(site, token, is_app_level=name == _APP_LEVEL)
+        return {"ok": True, **oauth.access(sim, token, args)}
+    oauth.check_token(sim, token, is_app_level=name == _APP_LEVEL)
     method = METHODS[name]
-    site.require(*_scopes(site, method.scope, args))
+    sim.require(*_scopes(sim, method.scope, args))
     args.require(*method.needs)
-    with site.workspace.look():
-        return {"ok": True, **_HANDLERS[name](site, args)}
+    with sim.workspace.look():
+        return {"ok": True, **_HANDLERS[name](sim, args)}
 
 
-def _scopes(site: SimulatorContext, scope: str, args: Args) -> Sequence[str]:
+def _scopes(sim: SimulatorContext, scope: str, args: Args) -> Sequence[str]:
     """Return the accepted scopes; for an unknown channel, those of any type."""
     if "*" not in scope:
         return [scope] if scope else []
-    channel = site.workspace.channels.get(args.text("channel"))
+    channel = sim.workspace.channels.get(args.text("channel"))
     kinds = [channel.kind] if channel else _KINDS
     return [scope.replace("*", kind) for kind in kinds]

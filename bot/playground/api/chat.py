@@ -1,6 +1,6 @@
 """Web API: the chat.* methods and response URLs."""
 
-from bot.playground import validation as playground_validation
+from bot.playground import validation
 from bot.playground.context import SimulatorContext
 from bot.playground.methods import Args, SlackError
 from bot.playground.models import Channel, Json, SlackMessage
@@ -14,11 +14,11 @@ _STRUCTURES = {
 }
 
 
-def post_message(site: SimulatorContext, args: Args) -> Json:
+def post_message(sim: SimulatorContext, args: Args) -> Json:
     """Post to a channel, or to a user's direct message by user id."""
-    channel = _writable(site, args.text("channel"))
+    channel = _writable(sim, args.text("channel"))
     content = _content(args)
-    message = site.workspace.post(
+    message = sim.workspace.post(
         channel,
         thread_ts=_thread(channel, args),
         client_msg_id=args.get("client_msg_id"),
@@ -27,91 +27,91 @@ def post_message(site: SimulatorContext, args: Args) -> Json:
     return _message_response(message) | _warnings(content)
 
 
-def post_ephemeral(site: SimulatorContext, args: Args) -> Json:
+def post_ephemeral(sim: SimulatorContext, args: Args) -> Json:
     """Post an ephemeral message."""
-    channel = find_channel(site, args.text("channel"))
+    channel = find_channel(sim, args.text("channel"))
     user = args.text("user")
     if channel.archived:
         raise SlackError("is_archived")
-    require_membership(site, channel)
-    if user not in site.workspace.users or user not in channel.members:
+    require_membership(sim, channel)
+    if user not in sim.workspace.users or user not in channel.members:
         raise SlackError("user_not_in_channel")
     content = _content(args)
     thread_ts = args.get("thread_ts")
     if thread_ts and all(m.thread_ts != thread_ts for m in channel.messages.values()):
         # In a thread with no replies, Slack reports success but shows nothing.
-        return {"message_ts": site.workspace.new_ts(), **_warnings(content)}
-    message = site.workspace.post(
+        return {"message_ts": sim.workspace.new_ts(), **_warnings(content)}
+    message = sim.workspace.post(
         channel, ephemeral_to=user, thread_ts=thread_ts, **content
     )
     return {"message_ts": message.ts, **_warnings(content)}
 
 
-def update(site: SimulatorContext, args: Args) -> Json:
+def update(sim: SimulatorContext, args: Args) -> Json:
     """Update one of the bot's own messages."""
-    channel = find_channel(site, args.text("channel"))
+    channel = find_channel(sim, args.text("channel"))
     message = _message(channel, args.text("ts"))
-    if message.user != site.workspace.bot.id:
+    if message.user != sim.workspace.bot.id:
         raise SlackError("cant_update_message")
     if channel.archived:
         raise SlackError("is_inactive")
     content = _content(args, is_change=True)
     # Omitted fields are kept; only an empty list removes blocks.
-    site.workspace.edit(message, **content)
+    sim.workspace.edit(message, **content)
     return _message_response(message) | {"text": message.text}
 
 
-def delete(site: SimulatorContext, args: Args) -> Json:
+def delete(sim: SimulatorContext, args: Args) -> Json:
     """Delete one of the bot's own messages."""
-    channel = find_channel(site, args.text("channel"))
+    channel = find_channel(sim, args.text("channel"))
     message = _message(channel, args.text("ts"))
-    if message.user != site.workspace.bot.id:
+    if message.user != sim.workspace.bot.id:
         raise SlackError("cant_delete_message")
-    site.workspace.remove(message)
+    sim.workspace.remove(message)
     return {"channel": channel.id, "ts": message.ts}
 
 
-def get_permalink(site: SimulatorContext, args: Args) -> Json:
+def get_permalink(sim: SimulatorContext, args: Args) -> Json:
     """Return a message's permalink."""
-    channel = find_channel(site, args.text("channel"))
+    channel = find_channel(sim, args.text("channel"))
     ts = _message(channel, args.text("message_ts")).ts
-    link = f"{site.workspace.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
+    link = f"{sim.workspace.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
     return {"channel": channel.id, "permalink": link}
 
 
-def find_channel(site: SimulatorContext, given: str) -> Channel:
+def find_channel(sim: SimulatorContext, channel_id: str) -> Channel:
     """Return a channel that is visible to the bot.
 
     Raises:
         SlackError: `channel_not_found`, also for private channels it is not in.
     """
-    channel = site.workspace.channels.get(given)
-    hidden = channel and (channel.private or channel.is_im)
-    if channel is None or (hidden and site.workspace.bot.id not in channel.members):
+    channel = sim.workspace.channels.get(channel_id)
+    is_private = channel and (channel.private or channel.is_im)
+    if channel is None or (is_private and sim.workspace.bot.id not in channel.members):
         raise SlackError("channel_not_found")
     return channel
 
 
-def require_membership(site: SimulatorContext, channel: Channel) -> None:
+def require_membership(sim: SimulatorContext, channel: Channel) -> None:
     """Raise `not_in_channel` unless the bot is a member."""
-    if site.workspace.bot.id not in channel.members:
+    if sim.workspace.bot.id not in channel.members:
         raise SlackError("not_in_channel")
 
 
-def _writable(site: SimulatorContext, target: str) -> Channel:
+def _writable(sim: SimulatorContext, target: str) -> Channel:
     """Resolve a channel id, #name or user id to a channel that the bot can post in."""
     if target.startswith(("U", "W")):
-        if not _is_reachable(site, target):
+        if not _is_reachable(sim, target):
             raise SlackError("channel_not_found")
-        return site.workspace.direct_channel(target)
+        return sim.workspace.direct_channel(target)
     if target.startswith("#"):
-        named = site.workspace.channel_named(target[1:])
-        target = named.id if named else target
-    channel = find_channel(site, target)
+        match = sim.workspace.channel_named(target[1:])
+        target = match.id if match else target
+    channel = find_channel(sim, target)
     if channel.archived:
         raise SlackError("is_archived")
-    if "chat:write.public" not in site.installation.scopes:
-        require_membership(site, channel)
+    if "chat:write.public" not in sim.installation.scopes:
+        require_membership(sim, channel)
     return channel
 
 
@@ -121,21 +121,21 @@ def _content(args: Args, *, is_change: bool = False) -> Json:
     for name, error in _STRUCTURES.items():
         if name in args:
             content[name] = args.json(name, error=error)
-    playground_validation.check_message(content, is_change=is_change)
+    validation.check_message(content, is_change=is_change)
     markdown = content.pop("markdown_text", "")
     return content | {"text": markdown} if markdown else content
 
 
-def _is_reachable(site: SimulatorContext, user_id: str) -> bool:
-    user = site.workspace.users.get(user_id)
+def _is_reachable(sim: SimulatorContext, user_id: str) -> bool:
+    user = sim.workspace.users.get(user_id)
     if user is None or user.deleted or user.is_stranger or user.is_bot:
         return False
-    space = site.workspace
-    if user.team_id == space.team_id or direct_id(user_id) in space.channels:
+    workspace = sim.workspace
+    if user.team_id == workspace.team_id or direct_id(user_id) in workspace.channels:
         return True
     # Users of other workspaces are reachable only through a shared channel.
-    both = {user_id, space.bot.id}
-    return any(both <= set(channel.members) for channel in space.channels.values())
+    pair = {user_id, workspace.bot.id}
+    return any(pair <= set(channel.members) for channel in workspace.channels.values())
 
 
 def _thread(channel: Channel, args: Args) -> str | None:
@@ -167,7 +167,7 @@ def _warnings(content: Json) -> Json:
     return {"warning": name, "response_metadata": {"warnings": [name]}}
 
 
-def use_response_url(site: SimulatorContext, key: str, body: Json) -> None:
+def use_response_url(sim: SimulatorContext, key: str, body: Json) -> None:
     """Handle a POST to a response URL.
 
     https://docs.slack.dev/interactivity/handling-user-interaction#message_responses
@@ -175,21 +175,19 @@ def use_response_url(site: SimulatorContext, key: str, body: Json) -> None:
     Raises:
         SlackError: `used_url`, `expired_url`, or a message validation error.
     """
-    url = site.response_urls.get(key)
+    url = sim.response_urls.get(key)
     if url is None:
         raise SlackError("invalid_url")
     if url.uses_left <= 0:
         raise SlackError("used_url")
-    if site.workspace.now() > url.expires:
+    if sim.workspace.now() > url.expires:
         raise SlackError("expired_url")
     url.uses_left -= 1
-    apply_response(
-        site, body, channel=url.channel, user=url.user, original=url.original
-    )
+    apply_response(sim, body, channel=url.channel, user=url.user, original=url.original)
 
 
 def apply_response(
-    site: SimulatorContext,
+    sim: SimulatorContext,
     body: Json,
     *,
     channel: str,
@@ -201,23 +199,25 @@ def apply_response(
     Raises:
         SlackError: The message is invalid.
     """
-    space = site.workspace
-    before = space.find_message(channel, original, reader=user) if original else None
+    workspace = sim.workspace
+    source = (
+        workspace.find_message(channel, original, reader=user) if original else None
+    )
     if body.get("delete_original"):
-        if before is not None:
-            space.remove(before)
+        if source is not None:
+            workspace.remove(source)
         return None
     content = {
         name: body[name] for name in _RESPONSE_FIELDS if body.get(name) is not None
     }
-    playground_validation.check_message(content)
+    validation.check_message(content)
     content.setdefault("text", content.pop("markdown_text", ""))
-    if body.get("replace_original") and before is not None:
-        space.edit(before, **{"blocks": [], "attachments": []} | content)
-        return before
+    if body.get("replace_original") and source is not None:
+        workspace.edit(source, **{"blocks": [], "attachments": []} | content)
+        return source
     public = body.get("response_type") == "in_channel"
-    return space.post(
-        space.channels[channel],
+    return workspace.post(
+        workspace.channels[channel],
         ephemeral_to=None if public else user,
         # Only in-channel responses can be threaded.
         thread_ts=body.get("thread_ts") if public else None,

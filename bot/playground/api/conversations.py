@@ -34,76 +34,74 @@ def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
     return list(items[start:end]), cursor if end < len(items) else ""
 
 
-def info(site: SimulatorContext, args: Args) -> Json:
+def info(sim: SimulatorContext, args: Args) -> Json:
     """Return one channel."""
-    channel = find_channel(site, args.text("channel"))
-    return {"channel": _channel_json(site, channel)}
+    channel = find_channel(sim, args.text("channel"))
+    return {"channel": _channel_json(sim, channel)}
 
 
-def members(site: SimulatorContext, args: Args) -> Json:
+def members(sim: SimulatorContext, args: Args) -> Json:
     """Return the ids of a channel's members."""
-    member_ids, cursor = page(find_channel(site, args.text("channel")).members, args)
+    member_ids, cursor = page(find_channel(sim, args.text("channel")).members, args)
     return {"members": member_ids, "response_metadata": {"next_cursor": cursor}}
 
 
-def history(site: SimulatorContext, args: Args) -> Json:
+def history(sim: SimulatorContext, args: Args) -> Json:
     """Return a channel's messages, newest first, without thread replies."""
-    channel = find_channel(site, args.text("channel"))
-    require_membership(site, channel)
-    own = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
-    return _messages(channel, _between(own[::-1], args), args)
+    channel = find_channel(sim, args.text("channel"))
+    require_membership(sim, channel)
+    top_level = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
+    return _messages(channel, _between(top_level[::-1], args), args)
 
 
-def replies(site: SimulatorContext, args: Args) -> Json:
+def replies(sim: SimulatorContext, args: Args) -> Json:
     """Return a thread, starting with its parent."""
-    channel = find_channel(site, args.text("channel"))
-    require_membership(site, channel)
+    channel = find_channel(sim, args.text("channel"))
+    require_membership(sim, channel)
     parent = channel.messages.get(args.text("ts"))
     if parent is None:
         raise SlackError("thread_not_found")
-    answers = [m for m in channel.messages.values() if m.thread_ts == parent.ts]
-    return _messages(channel, [parent, *_between(answers, args)], args)
+    thread = [m for m in channel.messages.values() if m.thread_ts == parent.ts]
+    return _messages(channel, [parent, *_between(thread, args)], args)
 
 
-def open_direct(site: SimulatorContext, args: Args) -> Json:
+def open_direct(sim: SimulatorContext, args: Args) -> Json:
     """Open a direct or group message, or return the existing one.
 
     https://docs.slack.dev/reference/methods/conversations.open
     """
     if "channel" in args:
-        channel = _opened(site, args.text("channel"))
+        channel = _opened(sim, args.text("channel"))
     else:
-        channel = _opened_for(site, args)
-    body = (
-        _channel_json(site, channel) if args.flag("return_im") else {"id": channel.id}
-    )
+        channel = _opened_for(sim, args)
+    body = _channel_json(sim, channel) if args.flag("return_im") else {"id": channel.id}
     return {"channel": body}
 
 
-def _opened(site: SimulatorContext, channel_id: str) -> Channel:
-    channel = site.workspace.channels.get(channel_id)
+def _opened(sim: SimulatorContext, channel_id: str) -> Channel:
+    channel = sim.workspace.channels.get(channel_id)
     if channel is not None and channel.kind not in {"im", "mpim"}:
         raise SlackError("method_not_supported_for_channel_type")
-    site.require(f"{channel.kind if channel else 'im'}:write")
-    return find_channel(site, channel_id)
+    sim.require(f"{channel.kind if channel else 'im'}:write")
+    return find_channel(sim, channel_id)
 
 
-def _opened_for(site: SimulatorContext, args: Args) -> Channel:
+def _opened_for(sim: SimulatorContext, args: Args) -> Channel:
     users = list(dict.fromkeys(filter(None, args.text("users").split(","))))
-    site.require("mpim:write" if len(users) > 1 else "im:write")
+    sim.require("mpim:write" if len(users) > 1 else "im:write")
     if not users:
         raise SlackError("users_list_not_supplied")
     if len(users) > _MAX_GROUP_SIZE:
         raise SlackError("too_many_users")
     for user_id in users:
-        _require_reachable(site, user_id)
+        _require_reachable(sim, user_id)
     if len(users) == 1:
-        return site.workspace.direct_channel(users[0])
-    return site.workspace.group_channel(users)
+        return sim.workspace.direct_channel(users[0])
+    return sim.workspace.group_channel(users)
 
 
-def _require_reachable(site: SimulatorContext, user_id: str) -> None:
-    user = site.workspace.users.get(user_id)
+def _require_reachable(sim: SimulatorContext, user_id: str) -> None:
+    user = sim.workspace.users.get(user_id)
     if user is None or user.is_stranger:
         raise SlackError("user_not_found")
     if user.is_bot:
@@ -131,27 +129,29 @@ def _messages(channel: Channel, messages: list[SlackMessage], args: Args) -> Jso
     selected, cursor = page(messages, args)
     full_metadata = args.flag("include_all_metadata")
     counts = Counter(m.thread_ts for m in channel.messages.values())
-    bodies = [_with_replies(m, counts[m.ts], whole=full_metadata) for m in selected]
-    more = {"response_metadata": {"next_cursor": cursor}} if cursor else {}
-    return {"messages": bodies, "has_more": bool(cursor), **more}
+    bodies = [
+        _with_replies(m, counts[m.ts], full_metadata=full_metadata) for m in selected
+    ]
+    paging = {"response_metadata": {"next_cursor": cursor}} if cursor else {}
+    return {"messages": bodies, "has_more": bool(cursor), **paging}
 
 
-def _with_replies(message: SlackMessage, count: int, *, whole: bool) -> Json:
-    body = message.to_json(full_metadata=whole)
+def _with_replies(message: SlackMessage, count: int, *, full_metadata: bool) -> Json:
+    body = message.to_json(full_metadata=full_metadata)
     if count and message.thread_ts in (None, message.ts):
         body |= {"thread_ts": message.ts, "reply_count": count}
     return body
 
 
-def _channel_json(site: SimulatorContext, channel: Channel) -> Json:
-    space = site.workspace
-    return channel.to_json(member=space.bot.id, team=space.team_id)
+def _channel_json(sim: SimulatorContext, channel: Channel) -> Json:
+    workspace = sim.workspace
+    return channel.to_json(member=workspace.bot.id, team=workspace.team_id)
 
 
-def user_info(site: SimulatorContext, args: Args) -> Json:
+def user_info(sim: SimulatorContext, args: Args) -> Json:
     """Return one user."""
-    user = site.workspace.users.get(args["user"])
+    user = sim.workspace.users.get(args["user"])
     if user is None:
         raise SlackError("user_not_found")
-    email = "users:read.email" in site.installation.scopes
-    return {"user": user.to_json(home_team=site.workspace.team_id, with_email=email)}
+    email = "users:read.email" in sim.installation.scopes
+    return {"user": user.to_json(home_team=sim.workspace.team_id, with_email=email)}

@@ -7,8 +7,7 @@ https://docs.slack.dev/surfaces/canvases
 import re
 from typing import Any
 
-from bot.playground import schema
-from bot.playground import validation as playground_validation
+from bot.playground import schema, validation
 from bot.playground.api.chat import find_channel, require_membership
 from bot.playground.context import PendingUpload, SimulatorContext
 from bot.playground.methods import Args, SlackError
@@ -17,7 +16,7 @@ from bot.playground.models import Channel, Json, SlackFile
 _MAX_CHANNELS, _MAX_FILES = 100, 10
 
 
-def get_upload_url(site: SimulatorContext, args: Args) -> Json:
+def get_upload_url(sim: SimulatorContext, args: Args) -> Json:
     """Issue an upload URL for one file."""
     name = args.text("filename")
     try:
@@ -26,93 +25,93 @@ def get_upload_url(site: SimulatorContext, args: Args) -> Json:
         length = 0
     if length <= 0:
         raise SlackError("missing_argument")
-    file = site.workspace.new_file(name, site.workspace.bot.id)
-    site.uploads[file.id] = PendingUpload(file=file, length=length)
-    url = f"{site.workspace.base_url}/upload/v1/{file.id}"
+    file = sim.workspace.new_file(name, sim.workspace.bot.id)
+    sim.uploads[file.id] = PendingUpload(file=file, length=length)
+    url = f"{sim.workspace.base_url}/upload/v1/{file.id}"
     return {"upload_url": url, "file_id": file.id}
 
 
-def complete_upload(site: SimulatorContext, args: Args) -> Json:
+def complete_upload(sim: SimulatorContext, args: Args) -> Json:
     """Finalise and share uploaded files; each can be completed only once."""
-    wanted = args.json("files")
-    if not isinstance(wanted, list) or not wanted:
+    items = args.json("files")
+    if not isinstance(items, list) or not items:
         raise SlackError("invalid_arguments", "missing required field: files")
-    if len(wanted) > _MAX_FILES:
+    if len(items) > _MAX_FILES:
         raise SlackError(
             "invalid_arguments", f"no more than {_MAX_FILES} files at once"
         )
-    files = [_uploaded(site, item) for item in wanted]
-    channels = [_shareable(site, target) for target in _targets(args)]
+    files = [_uploaded(sim, item) for item in items]
+    channels = [_shareable(sim, target) for target in _targets(args)]
     thread_ts = args.get("thread_ts")
     if thread_ts is not None and len(channels) != 1:
         raise SlackError("invalid_arguments", "thread_ts needs exactly one channel")
-    with site.workspace.change():
-        for file, item in zip(files, wanted, strict=True):
+    with sim.workspace.change():
+        for file, item in zip(files, items, strict=True):
             file.title = item.get("title") or file.name
-            file.created = int(site.workspace.now())
-            site.workspace.files[file.id] = file
-            del site.uploads[file.id]
+            file.created = int(sim.workspace.now())
+            sim.workspace.files[file.id] = file
+            del sim.uploads[file.id]
     for channel in channels:
-        share(site, files, channel, thread_ts=thread_ts, **_comment(args))
+        share(sim, files, channel, thread_ts=thread_ts, **_comment(args))
     return {"files": [file.to_json() for file in files]}
 
 
-def info(site: SimulatorContext, args: Args) -> Json:
+def info(sim: SimulatorContext, args: Args) -> Json:
     """Return one file."""
-    file = site.workspace.files.get(args.text("file"))
+    file = sim.workspace.files.get(args.text("file"))
     if file is None:
         raise SlackError("file_not_found")
     return {"file": file.to_json(), "comments": [], "response_metadata": {}}
 
 
 def share(
-    site: SimulatorContext, files: list[SlackFile], channel: Channel, **message: Any
+    sim: SimulatorContext, files: list[SlackFile], channel: Channel, **message: Any
 ) -> None:
     """Share files in a channel as one message."""
-    posted = site.workspace.post(channel, files=files, **message)
+    posted = sim.workspace.post(channel, files=files, **message)
     kind = "public" if channel.kind == "channels" else "private"
-    where = {"ts": posted.ts}
-    where |= {"thread_ts": posted.thread_ts} if posted.thread_ts else {}
-    with site.workspace.change():
+    location = {"ts": posted.ts}
+    location |= {"thread_ts": posted.thread_ts} if posted.thread_ts else {}
+    with sim.workspace.change():
         for file in files:
             file.channels.append(channel.id)
-            places = file.shares.setdefault(kind, {})
-            places.setdefault(channel.id, []).append(where)
+            shares = file.shares.setdefault(kind, {})
+            shares.setdefault(channel.id, []).append(location)
     for file in files:
         event = {"type": "file_shared", "file_id": file.id, "user_id": file.user}
-        site.emit(event | {"file": {"id": file.id}, "channel_id": channel.id})
+        sim.emit(event | {"file": {"id": file.id}, "channel_id": channel.id})
 
 
 def _comment(args: Args) -> Json:
     if args.text("initial_comment") or "blocks" not in args:
         return {"text": args.text("initial_comment")}
     blocks = args.json("blocks", error="invalid_blocks_format")
-    playground_validation.check_blocks(blocks)
+    validation.check_blocks(blocks)
     return {"blocks": blocks}
 
 
-def _uploaded(site: SimulatorContext, item: object) -> SlackFile:
+def _uploaded(sim: SimulatorContext, item: object) -> SlackFile:
     file_id = item.get("id") if isinstance(item, dict) else None
-    upload = site.uploads.get(str(file_id))
+    upload = sim.uploads.get(str(file_id))
     if upload is None or not upload.received:
         raise SlackError("file_not_found")
     return upload.file
 
 
 def _targets(args: Args) -> list[str]:
-    listed = args.ids("channels")
+    targets = args.ids("channels")
     if args.get("channel_id"):
-        listed.append(args.text("channel_id"))
-    if len(listed) > _MAX_CHANNELS:
+        targets.append(args.text("channel_id"))
+    if len(targets) > _MAX_CHANNELS:
         raise SlackError("channels_limit_exceeded")
-    return listed
+    return targets
 
 
-def _shareable(site: SimulatorContext, target: str) -> Channel:
-    if target.startswith("U") and target in site.workspace.users:
-        return site.workspace.direct_channel(target)
-    channel = find_channel(site, target)
-    require_membership(site, channel)
+def _shareable(sim: SimulatorContext, target: str) -> Channel:
+    if target.startswith("U") and target in sim.workspace.users:
+        return sim.workspace.direct_channel(target)
+    channel = find_channel(sim, target)
+    require_membership(sim, channel)
     if channel.archived:
         raise SlackError("is_archived")
     return channel
@@ -124,31 +123,31 @@ _AT_SECTION = {"insert_after", "insert_before", "delete"}
 _WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename", "replace"}
 
 
-def create(site: SimulatorContext, args: Args) -> Json:
+def create(sim: SimulatorContext, args: Args) -> Json:
     """Create a canvas owned by the bot, which is private until access is granted."""
     channel = args.get("channel_id")
     if channel is not None:
-        if find_channel(site, channel).canvas and site.workspace.is_free:
+        if find_channel(sim, channel).canvas and sim.workspace.is_free:
             raise SlackError("free_team_canvas_tab_already_exists")
-    elif site.workspace.is_free:
+    elif sim.workspace.is_free:
         raise SlackError("free_teams_cannot_create_standalone_canvases")
-    return {"canvas_id": _create_canvas(site, args, channel)}
+    return {"canvas_id": _create_canvas(sim, args, channel)}
 
 
-def create_in_channel(site: SimulatorContext, args: Args) -> Json:
+def create_in_channel(sim: SimulatorContext, args: Args) -> Json:
     """Create a channel's canvas; each channel can have only one."""
-    channel = find_channel(site, args.text("channel_id"))
+    channel = find_channel(sim, args.text("channel_id"))
     if channel.canvas is not None:
         raise SlackError("channel_canvas_already_exists")
-    require_membership(site, channel)
-    with site.workspace.change():
-        channel.canvas = _create_canvas(site, args, channel.id)
+    require_membership(sim, channel)
+    with sim.workspace.change():
+        channel.canvas = _create_canvas(sim, args, channel.id)
     return {"canvas_id": channel.canvas}
 
 
-def edit(site: SimulatorContext, args: Args) -> Json:
+def edit(sim: SimulatorContext, args: Args) -> Json:
     """Edit a canvas; each call takes exactly one operation."""
-    canvas = _canvas(site, args)
+    canvas = _canvas(sim, args)
     changes = args.json("changes")
     if not isinstance(changes, list) or [type(c) for c in changes] != [dict]:
         raise SlackError("invalid_arguments", "exactly one change a call")
@@ -162,43 +161,43 @@ def edit(site: SimulatorContext, args: Args) -> Json:
     name = "title_content" if operation == "rename" else "document_content"
     text = _markdown(change.get(name), error="canvas_editing_failed")
     before = canvas["markdown"]
-    around = {"insert_at_start": [text, before], "insert_at_end": [before, text]}
-    content = "\n".join(filter(None, around.get(operation, [text])))
-    with site.workspace.change():
+    parts = {"insert_at_start": [text, before], "insert_at_end": [before, text]}
+    content = "\n".join(filter(None, parts.get(operation, [text])))
+    with sim.workspace.change():
         canvas["title" if operation == "rename" else "markdown"] = content
     return {}
 
 
-def set_access(site: SimulatorContext, args: Args) -> Json:
+def set_access(sim: SimulatorContext, args: Args) -> Json:
     """Grant canvas access to channels or to users, but not both."""
-    canvas = _canvas(site, args)
+    canvas = _canvas(sim, args)
     level = args.text("access_level")
     channels, users = args.ids("channel_ids"), args.ids("user_ids")
     if level not in _LEVELS or bool(channels) == bool(users):
         raise SlackError("invalid_arguments", "either channel_ids or user_ids")
     for channel in channels:
-        find_channel(site, channel)
-    if any(user not in site.workspace.users for user in users):
+        find_channel(sim, channel)
+    if any(user not in sim.workspace.users for user in users):
         raise SlackError("user_not_found")
-    with site.workspace.change():
+    with sim.workspace.change():
         canvas["access"] |= dict.fromkeys(channels or users, level)
     return {}
 
 
-def _create_canvas(site: SimulatorContext, args: Args, channel: str | None) -> str:
+def _create_canvas(sim: SimulatorContext, args: Args, channel: str | None) -> str:
     document = args.json("document_content")
     text = ""
     if document is not None:
         text = _markdown(document, error="canvas_creation_failed")
-    id_, access = site.workspace.new_id("F"), {channel: "write"} if channel else {}
+    id_, access = sim.workspace.new_id("F"), {channel: "write"} if channel else {}
     canvas = {"id": id_, "title": args.text("title"), "markdown": text}
-    with site.workspace.change():
-        site.workspace.canvases[id_] = canvas | {"access": access}
+    with sim.workspace.change():
+        sim.workspace.canvases[id_] = canvas | {"access": access}
     return id_
 
 
-def _canvas(site: SimulatorContext, args: Args) -> Json:
-    canvas = site.workspace.canvases.get(args.text("canvas_id"))
+def _canvas(sim: SimulatorContext, args: Args) -> Json:
+    canvas = sim.workspace.canvases.get(args.text("canvas_id"))
     if canvas is None:
         raise SlackError("canvas_not_found")
     return canvas

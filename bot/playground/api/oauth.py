@@ -15,20 +15,20 @@ from bot.playground.models import Json
 _TOKEN_LIFETIME = 12 * 3600
 
 
-def allow(site: SimulatorContext, address: str) -> str:
+def allow(sim: SimulatorContext, url: str) -> str:
     """Simulate clicking Allow on the consent page, and return the redirect URL."""
-    app, query = site.installation, dict(parse_qsl(urlsplit(address).query))
+    app, query = sim.installation, dict(parse_qsl(urlsplit(url).query))
     if query["client_id"] != app.client_id:
         raise SlackError("invalid_client_id")
     code = secrets.token_hex()
     app.scopes, app.grants[code] = set(query["scope"].split(",")), query["redirect_uri"]
-    back = urlencode({"code": code, "state": query["state"]})
-    return f"{query['redirect_uri']}?{back}"
+    params = urlencode({"code": code, "state": query["state"]})
+    return f"{query['redirect_uri']}?{params}"
 
 
-def access(site: SimulatorContext, credentials: str | None, args: Args) -> Json:
+def access(sim: SimulatorContext, credentials: str | None, args: Args) -> Json:
     """Exchange a single-use code or refresh token for tokens."""
-    app, space = site.installation, site.workspace
+    app, workspace = sim.installation, sim.workspace
     client_id, _, secret = base64.b64decode(credentials or "").decode().partition(":")
     if client_id != app.client_id:
         raise SlackError("invalid_client_id")
@@ -40,54 +40,54 @@ def access(site: SimulatorContext, credentials: str | None, args: Args) -> Json:
     if app.grants.pop(args.text(kind)) != args.text("redirect_uri"):
         raise SlackError("bad_redirect_uri")
     app.bot_token, app.revoked = f"xoxb-{secrets.token_hex()}", False
-    answer: Json = {"team": {"id": space.team_id, "name": space.domain}}
+    response: Json = {"team": {"id": workspace.team_id, "name": workspace.domain}}
     if app.rotates:
         app.bot_token, refresh = (
             f"xoxe.{app.bot_token}",
             f"xoxe-1-{secrets.token_hex()}",
         )
         app.expiries[app.bot_token], app.grants[refresh] = (
-            space.now() + _TOKEN_LIFETIME,
+            workspace.now() + _TOKEN_LIFETIME,
             "",
         )
-        answer |= {"refresh_token": refresh, "expires_in": _TOKEN_LIFETIME}
-    return answer | {"access_token": app.bot_token, "bot_user_id": space.bot.id}
+        response |= {"refresh_token": refresh, "expires_in": _TOKEN_LIFETIME}
+    return response | {"access_token": app.bot_token, "bot_user_id": workspace.bot.id}
 
 
 def check_token(
-    site: SimulatorContext, token: str | None, *, is_app_level: bool
+    sim: SimulatorContext, token: str | None, *, is_app_level: bool
 ) -> None:
     """Reject a token that is missing, of the wrong type, revoked or expired."""
     if not token:
         raise SlackError("not_authed")
-    app = site.installation
-    wanted, other = app.bot_token, app.app_token
+    app = sim.installation
+    expected, other = app.bot_token, app.app_token
     if is_app_level:
-        wanted, other = other, wanted
+        expected, other = other, expected
     if token == other:
         raise SlackError("not_allowed_token_type")
-    if token != wanted and (is_app_level or token not in app.expiries):
+    if token != expected and (is_app_level or token not in app.expiries):
         raise SlackError("invalid_auth")
     if app.revoked:
         raise SlackError("account_inactive")
-    if token in app.expiries and app.expiries[token] < site.workspace.now():
+    if token in app.expiries and app.expiries[token] < sim.workspace.now():
         raise SlackError("token_expired")
 
 
-def auth_test(site: SimulatorContext, _args: Args) -> Json:
+def auth_test(sim: SimulatorContext, _args: Args) -> Json:
     """Return the identity behind the token."""
-    space = site.workspace
+    workspace = sim.workspace
     return {
-        "url": f"https://{space.domain}.slack.com/",
-        "team": space.domain.title(),
-        "user": space.bot.name,
-        "team_id": space.team_id,
-        "user_id": space.bot.id,
-        "bot_id": space.bot_id,
+        "url": f"https://{workspace.domain}.slack.com/",
+        "team": workspace.domain.title(),
+        "user": workspace.bot.name,
+        "team_id": workspace.team_id,
+        "user_id": workspace.bot.id,
+        "bot_id": workspace.bot_id,
         "is_enterprise_install": False,
     }
 
 
-def open_connection(site: SimulatorContext, _args: Args) -> Json:
+def open_connection(sim: SimulatorContext, _args: Args) -> Json:
     """Issue a single-use WebSocket URL."""
-    return {"url": site.sockets.open_ticket()}
+    return {"url": sim.sockets.open_ticket()}

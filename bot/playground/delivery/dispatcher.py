@@ -55,22 +55,22 @@ class DeliveryAttempt:
         self.state = "timed_out" if failure == TIMEOUT else "failed"
         self._settled.set()
 
-    async def expect(self, coming: asyncio.Future[Json | str], seconds: float) -> None:
+    async def expect(self, future: asyncio.Future[Json | str], seconds: float) -> None:
         """Wait up to `seconds` for the bot's response or a failure reason."""
         start = time.monotonic()
-        await asyncio.wait({coming}, timeout=seconds)
-        if not coming.done():
+        await asyncio.wait({future}, timeout=seconds)
+        if not future.done():
             self.fail(TIMEOUT)
-            coming.add_done_callback(self._note_late)
-        elif isinstance(answer := coming.result(), str):
-            self.fail(answer)
+            future.add_done_callback(self._note_late)
+        elif isinstance(result := future.result(), str):
+            self.fail(result)
         else:
             self.seconds = time.monotonic() - start
-            self.settle(answer)
+            self.settle(result)
 
     def _note_late(self, future: asyncio.Future[Json | str]) -> None:
-        if not future.cancelled() and isinstance(answer := future.result(), dict):
-            self.answer, self.late = answer, True
+        if not future.cancelled() and isinstance(result := future.result(), dict):
+            self.answer, self.late = result, True
 
     def wait(self, timeout: float | None = None) -> bool:
         """Wait for the attempt to end, and return whether it was acknowledged."""
@@ -104,16 +104,16 @@ class PayloadDispatcher:
 
     def __init__(
         self,
-        carrier: PayloadTransport,
-        wire: LoopbackServer,
+        transport: PayloadTransport,
+        server: LoopbackServer,
         faults: Faults,
-        changed: Callable[[], None],
+        on_change: Callable[[], None],
     ) -> None:
         self.deliveries: list[DeliveryAttempt] = []
-        self._carrier = carrier
-        self._wire = wire
+        self._carrier = transport
+        self._wire = server
         self._faults = faults
-        self._changed = changed
+        self._changed = on_change
 
     def interact(self, kind: str, payload: Json) -> DeliveryAttempt:
         """Deliver a command or interaction and block until it is acknowledged."""
@@ -132,9 +132,9 @@ class PayloadDispatcher:
 
     def redeliver(self, delivery: DeliveryAttempt) -> DeliveryAttempt:
         """Deliver the same payload once more and wait for the ack."""
-        second = delivery.again()
-        self._wire.run(self._attempt(second))
-        return second
+        retry = delivery.again()
+        self._wire.run(self._attempt(retry))
+        return retry
 
     async def _insist(self, delivery: DeliveryAttempt) -> None:
         await self._attempt(delivery)
@@ -147,10 +147,10 @@ class PayloadDispatcher:
 
     async def _attempt(self, delivery: DeliveryAttempt) -> None:
         self.deliveries.append(delivery)
-        work = [self._carrier.carry(delivery, self.timeout)]
+        sends = [self._carrier.carry(delivery, self.timeout)]
         if self._faults.take("duplicate"):
-            twin = DeliveryAttempt(kind=delivery.kind, payload=delivery.payload)
-            self.deliveries.append(twin)
-            work.append(self._carrier.carry(twin, self.timeout))
-        await asyncio.gather(*work)
+            duplicate = DeliveryAttempt(kind=delivery.kind, payload=delivery.payload)
+            self.deliveries.append(duplicate)
+            sends.append(self._carrier.carry(duplicate, self.timeout))
+        await asyncio.gather(*sends)
         self._changed()

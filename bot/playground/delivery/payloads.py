@@ -11,36 +11,36 @@ from bot.playground.schema import SLOTS
 
 
 def command(
-    site: SimulatorContext, user: User, channel: Channel, *, name: str, text: str
+    sim: SimulatorContext, user: User, channel: Channel, *, name: str, text: str
 ) -> Json:
     """Return a slash command's form data."""
-    grid = site.workspace.enterprise_id
+    grid = sim.workspace.enterprise_id
     return ({"enterprise_id": grid} if grid else {}) | {
-        "token": site.installation.verification_token,
-        "team_id": site.workspace.team_id,
-        "team_domain": site.workspace.domain,
+        "token": sim.installation.verification_token,
+        "team_id": sim.workspace.team_id,
+        "team_domain": sim.workspace.domain,
         "channel_id": channel.id,
         "channel_name": _channel_name(channel, in_command=True),
         "user_id": user.id,
         "user_name": user.name,
         "command": name,
         "text": text,
-        "api_app_id": site.installation.app_id,
+        "api_app_id": sim.installation.app_id,
         "is_enterprise_install": "false",
-        "response_url": site.new_response_url(channel.id, user.id),
-        "trigger_id": site.triggers.issue(user.id),
+        "response_url": sim.new_response_url(channel.id, user.id),
+        "trigger_id": sim.triggers.issue(user.id),
     }
 
 
 def message_action(
-    site: SimulatorContext, user: User, message: SlackMessage, action: Json
+    sim: SimulatorContext, user: User, message: SlackMessage, action: Json
 ) -> Json:
     """Return `block_actions` for an element in a message."""
     container = _container(message)
     if message.thread_ts:
         container["thread_ts"] = message.thread_ts
-    payload = _interaction(site, user, "block_actions")
-    payload |= _at_message(site, user, message, original=message.ts)
+    payload = _interaction(sim, user, "block_actions")
+    payload |= _at_message(sim, user, message, original=message.ts)
     payload |= {"container": container, "actions": [action]}
     if not message.ephemeral:  # Slack does not store ephemeral messages
         payload["message"] = message.to_json(full_metadata=True)
@@ -48,72 +48,72 @@ def message_action(
 
 
 def view_action(
-    site: SimulatorContext, user: User, view: SlackView, action: Json
+    sim: SimulatorContext, user: User, view: SlackView, action: Json
 ) -> Json:
     """Return `block_actions` for an element in a modal or Home tab."""
     modal = view.body["type"] == "modal"
     root = view.root_view_id if modal else None
-    return _interaction(site, user, "block_actions") | {
+    return _interaction(sim, user, "block_actions") | {
         "container": {"type": "view", "view_id": view.id},
-        "trigger_id": site.triggers.issue(user.id, root),
-        "view": _view(site, user, view),
+        "trigger_id": sim.triggers.issue(user.id, root),
+        "view": _view(sim, user, view),
         "actions": [action],
     }
 
 
-def view_submission(site: SimulatorContext, user: User, view: SlackView) -> Json:
+def view_submission(sim: SimulatorContext, user: User, view: SlackView) -> Json:
     """Return `view_submission`."""
-    return _interaction(site, user, "view_submission") | {
-        "trigger_id": site.triggers.issue(user.id, view.root_view_id, submitted=True),
-        "view": _view(site, user, view),
-        "response_urls": list(_response_urls(site, user, view)),
+    return _interaction(sim, user, "view_submission") | {
+        "trigger_id": sim.triggers.issue(user.id, view.root_view_id, submitted=True),
+        "view": _view(sim, user, view),
+        "response_urls": list(_response_urls(sim, user, view)),
     }
 
 
 def view_closed(
-    site: SimulatorContext, user: User, view: SlackView, *, is_cleared: bool
+    sim: SimulatorContext, user: User, view: SlackView, *, is_cleared: bool
 ) -> Json:
     """Return `view_closed`."""
-    return _interaction(site, user, "view_closed") | {
-        "view": _view(site, user, view),
+    return _interaction(sim, user, "view_closed") | {
+        "view": _view(sim, user, view),
         "is_cleared": is_cleared,
     }
 
 
 def suggestion(
-    site: SimulatorContext,
+    sim: SimulatorContext,
     user: User,
-    where: SlackView | SlackMessage,
+    target: SlackView | SlackMessage,
     *,
     ids: tuple[str, str],
     value: str,
 ) -> Json:
     """Return `block_suggestion`, the request for a menu's options."""
-    payload = _interaction(site, user, "block_suggestion")
+    payload = _interaction(sim, user, "block_suggestion")
     payload |= {"block_id": ids[0], "action_id": ids[1], "value": value}
-    if isinstance(where, SlackView):
-        container = {"type": "view", "view_id": where.id}
-        return payload | {"container": container, "view": _view(site, user, where)}
-    return payload | {"container": _container(where), "message": where.to_json()}
+    if isinstance(target, SlackView):
+        container = {"type": "view", "view_id": target.id}
+        return payload | {"container": container, "view": _view(sim, user, target)}
+    return payload | {"container": _container(target), "message": target.to_json()}
 
 
-def shortcut(site: SimulatorContext, user: User, callback_id: str) -> Json:
+def shortcut(sim: SimulatorContext, user: User, callback_id: str) -> Json:
     """Return a global shortcut."""
-    return _interaction(site, user, "shortcut") | {
-        "action_ts": site.workspace.new_ts(),
+    return _interaction(sim, user, "shortcut") | {
+        "action_ts": sim.workspace.new_ts(),
         "callback_id": callback_id,
-        "trigger_id": site.triggers.issue(user.id),
+        "trigger_id": sim.triggers.issue(user.id),
     }
 
 
 def message_shortcut(
-    site: SimulatorContext, user: User, message: SlackMessage, callback_id: str
+    sim: SimulatorContext, user: User, message: SlackMessage, callback_id: str
 ) -> Json:
     """Return a message shortcut."""
-    team = {"team": site.workspace.users[message.user].team_id}
-    return _interaction(site, user, "message_action") | {
-        **_at_message(site, user, message),
-        "action_ts": site.workspace.new_ts(),
+    team = {"team": sim.workspace.users[message.user].team_id}
+    return _interaction(sim, user, "message_action") | {
+        **_at_message(sim, user, message),
+        "action_ts": sim.workspace.new_ts(),
         "callback_id": callback_id,
         "message_ts": message.ts,
         "message": message.to_json(full_metadata=True) | team,
@@ -121,17 +121,17 @@ def message_shortcut(
 
 
 def _at_message(
-    site: SimulatorContext,
+    sim: SimulatorContext,
     user: User,
     message: SlackMessage,
     *,
     original: str | None = None,
 ) -> Json:
-    channel = site.workspace.channels[message.channel]
+    channel = sim.workspace.channels[message.channel]
     return {
-        "trigger_id": site.triggers.issue(user.id),
+        "trigger_id": sim.triggers.issue(user.id),
         "channel": {"id": channel.id, "name": _channel_name(channel)},
-        "response_url": site.new_response_url(channel.id, user.id, original=original),
+        "response_url": sim.new_response_url(channel.id, user.id, original=original),
     }
 
 
@@ -144,8 +144,8 @@ def _container(message: SlackMessage) -> Json:
     }
 
 
-def _interaction(site: SimulatorContext, user: User, kind: str) -> Json:
-    grid = site.workspace.enterprise_id
+def _interaction(sim: SimulatorContext, user: User, kind: str) -> Json:
+    grid = sim.workspace.enterprise_id
     return {
         "type": kind,
         "user": {
@@ -154,16 +154,16 @@ def _interaction(site: SimulatorContext, user: User, kind: str) -> Json:
             "name": user.name,
             "team_id": user.team_id,
         },
-        "api_app_id": site.installation.app_id,
-        "token": site.installation.verification_token,
-        "team": {"id": site.workspace.team_id, "domain": site.workspace.domain},
+        "api_app_id": sim.installation.app_id,
+        "token": sim.installation.verification_token,
+        "team": {"id": sim.workspace.team_id, "domain": sim.workspace.domain},
         "enterprise": {"id": grid, "name": "Playground"} if grid else None,
         "is_enterprise_install": False,
     }
 
 
-def _view(site: SimulatorContext, user: User, view: SlackView) -> Json:
-    body = site.workspace.view_json(view)
+def _view(sim: SimulatorContext, user: User, view: SlackView) -> Json:
+    body = sim.workspace.view_json(view)
     # A modal shown to a user of another workspace belongs to that workspace;
     # `app_installed_team_id` remains the app's.
     body["team_id"] = user.team_id
@@ -171,7 +171,7 @@ def _view(site: SimulatorContext, user: User, view: SlackView) -> Json:
 
 
 def _response_urls(
-    site: SimulatorContext, user: User, view: SlackView
+    sim: SimulatorContext, user: User, view: SlackView
 ) -> Iterator[Json]:
     for block in view.body["blocks"]:
         element = block.get("element") or {}
@@ -183,7 +183,7 @@ def _response_urls(
                 "block_id": block["block_id"],
                 "action_id": element["action_id"],
                 "channel_id": channel,
-                "response_url": site.new_response_url(channel, user.id),
+                "response_url": sim.new_response_url(channel, user.id),
             }
 
 

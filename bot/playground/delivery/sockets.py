@@ -25,12 +25,12 @@ class SocketModeTransport:
     """The bot's Socket Mode connections; each payload goes to one of them."""
 
     def __init__(
-        self, wire: LoopbackServer, space: SimulatedWorkspace, faults: Faults
+        self, server: LoopbackServer, workspace: SimulatedWorkspace, faults: Faults
     ) -> None:
         self.lines: list[WebSocket] = []
         self._faults = faults
-        self._wire = wire
-        self._space = space
+        self._wire = server
+        self._space = workspace
         self._tickets: set[str] = set()
         self._waiting: dict[str, asyncio.Future[Json | str]] = {}
         self._turn = itertools.count()
@@ -67,8 +67,8 @@ class SocketModeTransport:
         try:
             async for ack in websocket.iter_json():
                 # An ack is accepted on any connection.
-                if waiting := self._waiting.pop(ack.get("envelope_id", ""), None):
-                    waiting.set_result(ack.get("payload") or {})
+                if future := self._waiting.pop(ack.get("envelope_id", ""), None):
+                    future.set_result(ack.get("payload") or {})
         finally:
             self._forget(websocket)
 
@@ -84,9 +84,9 @@ class SocketModeTransport:
             },
         }
 
-    def _forget(self, line: WebSocket) -> None:
-        if line in self.lines:
-            self.lines.remove(line)
+    def _forget(self, connection: WebSocket) -> None:
+        if connection in self.lines:
+            self.lines.remove(connection)
             self._space.touch()
 
     # Delivering
@@ -96,13 +96,13 @@ class SocketModeTransport:
         if not self.lines:
             delivery.fail(CONNECTION)
             return
-        line = self.lines[next(self._turn) % len(self.lines)]
+        connection = self.lines[next(self._turn) % len(self.lines)]
         response = self._waiting[delivery.id] = asyncio.Future()
         try:
-            if line not in self._deaf:
-                await line.send_text(json.dumps(self._envelope(delivery)))
+            if connection not in self._deaf:
+                await connection.send_text(json.dumps(self._envelope(delivery)))
         except (WebSocketDisconnect, RuntimeError):  # disconnected during the send
-            self._forget(line)
+            self._forget(connection)
             self._waiting.pop(delivery.id).set_result(CONNECTION)
         await delivery.expect(response, timeout)
 
@@ -130,34 +130,34 @@ class SocketModeTransport:
 
     def deafen(self) -> None:
         """Drop all traffic in both directions while TCP stays connected."""
-        for line in self.lines:
-            self._deaf.append(line)
-            self._wire.call(self._wire.deafen, line.client)
+        for connection in self.lines:
+            self._deaf.append(connection)
+            self._wire.call(self._wire.deafen, connection.client)
 
     def mend(self) -> None:
         """Undo `deafen`; traffic sent in the meantime is lost."""
         while self._deaf:
-            if (line := self._deaf.pop()) in self.lines:
-                self._wire.call(self._wire.mend, line.client)
+            if (connection := self._deaf.pop()) in self.lines:
+                self._wire.call(self._wire.mend, connection.client)
 
     async def _drop(self, *, reset: bool) -> None:
-        for line in list(self.lines):
-            self._forget(line)
+        for connection in list(self.lines):
+            self._forget(connection)
             if reset:
-                self._wire.cut(line.client, reset=True)
+                self._wire.cut(connection.client, reset=True)
             else:
-                await line.close(GOING_AWAY)
+                await connection.close(GOING_AWAY)
 
     async def _refresh(self) -> None:
         # A retiring connection gets no more payloads, and is closed once its
         # replacement connects.
         self._retiring += self.lines
-        for line in self._retiring:
-            await self._say_disconnect(line, "refresh_requested")
-            self._forget(line)
+        for connection in self._retiring:
+            await self._say_disconnect(connection, "refresh_requested")
+            self._forget(connection)
 
-    async def _say_disconnect(self, line: WebSocket, reason: str) -> None:
+    async def _say_disconnect(self, connection: WebSocket, reason: str) -> None:
         message = {"type": "disconnect", "reason": reason}
-        await line.send_text(
+        await connection.send_text(
             json.dumps(message | {"debug_info": {"host": "playground"}})
         )

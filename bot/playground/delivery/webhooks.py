@@ -40,14 +40,14 @@ class HttpTransport:
     async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Post a payload and wait for the response."""
         loop = asyncio.get_running_loop()
-        posting = loop.run_in_executor(self.wire.pool, self._post, delivery)
-        await delivery.expect(posting, timeout)
+        future = loop.run_in_executor(self.wire.pool, self._post, delivery)
+        await delivery.expect(future, timeout)
 
     def is_answering(self) -> bool:
         """Send a `url_verification` challenge and check that the bot echoes it."""
         payload = {"type": "url_verification", "challenge": "playground-challenge"}
-        answer = self._post(DeliveryAttempt(kind=EVENT, payload=payload))
-        return payload["challenge"] in str(answer)
+        response = self._post(DeliveryAttempt(kind=EVENT, payload=payload))
+        return payload["challenge"] in str(response)
 
     def _post(self, delivery: DeliveryAttempt) -> Json | str:
         """Return the bot's response, or Slack's failure reason."""

@@ -61,13 +61,13 @@ _MEDIA_TYPES = {
 _FOLDER = Path(__file__).with_name("static")
 
 
-def _guarded(answer: Endpoint) -> Endpoint:
+def _guarded(endpoint: Endpoint) -> Endpoint:
     """Wrap an endpoint with the security checks and headers."""
 
     async def checked(request: Request) -> Response:
         try:
             _check(request)
-            response = await answer(request)
+            response = await endpoint(request)
         except HTTPException as error:
             response = PlainTextResponse(error.detail, error.status_code)
         for name, value in _HEADERS.items():
@@ -109,9 +109,9 @@ def _is_foreign(request: Request, host: str) -> bool:
     origin = request.headers.get("origin")
     if origin is None and request.method not in _SAFE_METHODS:
         return True  # browsers always send Origin with a POST
-    fetched = request.headers.get("sec-fetch-site", "same-origin")
-    is_own = origin in (None, f"http://{host}")
-    return not is_own or fetched not in {"same-origin", "none"}
+    fetch_site = request.headers.get("sec-fetch-site", "same-origin")
+    is_same_origin = origin in (None, f"http://{host}")
+    return not is_same_origin or fetch_site not in {"same-origin", "none"}
 
 
 def routes(slack: Playground, *, manifest: Json | None = None) -> list[Route]:
@@ -154,13 +154,13 @@ class _PageEndpoints:
     async def state(self, request: Request) -> Response:
         """Long-poll until the screen differs from the one that the page has."""
         last_digest = request.query_params.get("since", "")
-        end = time.monotonic() + WAIT_SECONDS
+        deadline = time.monotonic() + WAIT_SECONDS
         screen = await run_in_threadpool(self._look, request)
-        async with anyio.create_task_group() as waiting:
-            waiting.start_soon(_cancel_on_disconnect, request, waiting.cancel_scope)
-            while screen["digest"] == last_digest and time.monotonic() < end:
+        async with anyio.create_task_group() as tasks:
+            tasks.start_soon(_cancel_on_disconnect, request, tasks.cancel_scope)
+            while screen["digest"] == last_digest and time.monotonic() < deadline:
                 screen = await self._nap(request, screen)
-            waiting.cancel_scope.cancel()
+            tasks.cancel_scope.cancel()
         return JSONResponse(screen)
 
     async def act(self, request: Request) -> Response:
@@ -195,14 +195,14 @@ class _PageEndpoints:
 
     async def _nap(self, request: Request, screen: Json) -> Json:
         version = screen["version"]
-        now = await to_thread.run_sync(
+        current = await to_thread.run_sync(
             self._slack.workspace.wait_for_change,
             version,
             _POLL_SECONDS,
             abandon_on_cancel=True,
             limiter=self._waiting,
         )
-        if now == version:
+        if current == version:
             return screen
         return await run_in_threadpool(self._look, request)
 
@@ -224,8 +224,8 @@ class _PageEndpoints:
 
     def _act(self, request: Request, body: Json) -> Json:
         person, place = self._acting(request), request.query_params.get("place", "")
-        act = PageAction(self._slack, self._features, person, place, body)
-        outcome = perform(act, request.path_params["verb"])
+        action = PageAction(self._slack, self._features, person, place, body)
+        outcome = perform(action, request.path_params["verb"])
         return {"outcome": outcome, "state": self._look(request)}
 
     def _acting(self, request: Request) -> SimulatedUser:
@@ -235,12 +235,12 @@ class _PageEndpoints:
         return self._slack.person(user.id)
 
 
-async def _cancel_on_disconnect(request: Request, waiting: anyio.CancelScope) -> None:
+async def _cancel_on_disconnect(request: Request, scope: anyio.CancelScope) -> None:
     """Cancel the wait when the browser disconnects or the server stops."""
     while (await request.receive())["type"] != "http.disconnect":
         pass
-    waiting.cancel()
+    scope.cancel()
 
 
-def _not_found(what: str) -> HTTPException:
-    return HTTPException(HTTPStatus.NOT_FOUND, f"That {what} doesn't exist.")
+def _not_found(noun: str) -> HTTPException:
+    return HTTPException(HTTPStatus.NOT_FOUND, f"That {noun} doesn't exist.")

@@ -96,7 +96,10 @@ class PageAction(UserScreen):
     def enter(self, target: Target) -> dict[str, str]:
         """Apply the page's form values, and return any errors by block id."""
         pairs = elements(blocks_of(target))
-        by_ids = {(b["block_id"], e["action_id"]): e for b, e in pairs}
+        by_ids = {
+            (block["block_id"], element["action_id"]): element
+            for block, element in pairs
+        }
         errors = {}
         for item in self.items("values"):
             ids = (str(item.get("block_id")), str(item.get("action_id")))
@@ -126,7 +129,7 @@ class PageAction(UserScreen):
         return typing.from_markup(self.slack.workspace, text) if text else None
 
 
-def perform(act: PageAction, verb: str) -> Json:
+def perform(action: PageAction, verb: str) -> Json:
     """Perform an action, wait for the app, and return the outcome.
 
     Raises:
@@ -135,7 +138,7 @@ def perform(act: PageAction, verb: str) -> Json:
     if verb not in _VERBS:
         raise MalformedError(f"unknown action: {verb}")
     try:
-        result = _VERBS[verb](act)
+        result = _VERBS[verb](action)
     except ClientRefusalError as error:
         result = ActionOutcome(ok=False, error="cannot", text=_sentence(error))
     outcome = result if isinstance(result, ActionOutcome) else ActionOutcome(ok=True)
@@ -150,113 +153,117 @@ def _sentence(error: ClientRefusalError) -> str:
     return f"{text[:1].upper()}{text[1:].rstrip('.')}."
 
 
-def _send(act: PageAction) -> ActionOutcome:
-    text, thread = act.text("text").strip(), act.optional("thread_ts")
+def _send(action: PageAction) -> ActionOutcome:
+    text, thread = action.text("text").strip(), action.optional("thread_ts")
     if not text:
         raise ClientRefusalError("there's nothing to send")
     if not text.startswith("/"):
-        act.person.say(act.channel(), text, thread_ts=thread)
+        action.person.say(action.channel(), text, thread_ts=thread)
         return ActionOutcome(ok=True)
     name, *rest = text.split(maxsplit=1)
     if thread:
         raise ClientRefusalError(f"{name} doesn't work in threads")
-    place = act.channel()
-    outcome = act.person.command(name, "".join(rest), channel=place)
+    channel_id = action.channel()
+    outcome = action.person.command(name, "".join(rest), channel=channel_id)
     if not outcome.ok:  # Slackbot reports this ephemerally
-        act.slack.workspace.post(
-            act.slack.workspace.channels[place],
+        action.slack.workspace.post(
+            action.slack.workspace.channels[channel_id],
             user=SLACKBOT,
             text=typing.escaped(outcome.text or f"{name} failed: {outcome.error}"),
-            ephemeral_to=act.person.id,
+            ephemeral_to=action.person.id,
         )
     return outcome
 
 
-def _press(act: PageAction) -> ActionOutcome:
-    target = act.entered()
-    block_id, action_id = act.field()
-    value = act.optional("value")
-    return act.person.press(target, action_id, value=value, block_id=block_id)
+def _press(action: PageAction) -> ActionOutcome:
+    target = action.entered()
+    block_id, action_id = action.field()
+    value = action.optional("value")
+    return action.person.press(target, action_id, value=value, block_id=block_id)
 
 
-def _choose(act: PageAction) -> ActionOutcome:
-    target = act.entered()
-    entry = act.entry(target)
-    value = parse_value(entry.element, changed(entry, act.body), zone=act.reader.zone)
-    return act.person.choose(target, act.field(), value)
+def _choose(action: PageAction) -> ActionOutcome:
+    target = action.entered()
+    widget = action.entry(target)
+    value = parse_value(
+        widget.element, changed(widget, action.body), zone=action.reader.zone
+    )
+    return action.person.choose(target, action.field(), value)
 
 
-def _submit(act: PageAction) -> ActionOutcome:
-    view = act.view(act.text("view"))
-    if errors := act.enter(view):
-        open_view = act.slack.workspace.find_view(view_id=view["id"])
+def _submit(action: PageAction) -> ActionOutcome:
+    view = action.view(action.text("view"))
+    if errors := action.enter(view):
+        open_view = action.slack.workspace.find_view(view_id=view["id"])
         if open_view is not None:
-            with act.slack.workspace.change():
+            with action.slack.workspace.change():
                 open_view.errors = errors
         return ActionOutcome(ok=False, error="unfinished_form", errors=errors)
-    return act.person.submit()
+    return action.person.submit()
 
 
-def _close(act: PageAction) -> ActionOutcome:
-    act.view(act.text("view"))
-    return act.person.close_view(everything=act.body.get("all") is True)
+def _close(action: PageAction) -> ActionOutcome:
+    action.view(action.text("view"))
+    return action.person.close_view(everything=action.body.get("all") is True)
 
 
-def _options(act: PageAction) -> list[Tree]:
-    target = act.entered()
-    options = act.person.options(act.field(), act.text("query"), target=target)
-    return suggestions(act.entry(target), options)
+def _options(action: PageAction) -> list[Tree]:
+    target = action.entered()
+    options = action.person.options(action.field(), action.text("query"), target=target)
+    return suggestions(action.entry(target), options)
 
 
-def _attach(act: PageAction) -> ActionOutcome:
-    target = act.entered()
-    files = [_attached_file(act, item) for item in act.items("files")]
-    return act.person.choose(target, act.field(), files)
+def _attach(action: PageAction) -> ActionOutcome:
+    target = action.entered()
+    files = [_attached_file(action, item) for item in action.items("files")]
+    return action.person.choose(target, action.field(), files)
 
 
-def _upload(act: PageAction) -> None:
-    for item in act.items("files"):
-        thread = act.optional("thread_ts")
-        act.person.upload(act.channel(), _name(item), _bytes(item), thread_ts=thread)
+def _upload(action: PageAction) -> None:
+    for item in action.items("files"):
+        thread = action.optional("thread_ts")
+        action.person.upload(
+            action.channel(), _name(item), _bytes(item), thread_ts=thread
+        )
 
 
-def _pass_day(act: PageAction) -> None:
-    if act.slack.next_day is None:
+def _pass_day(action: PageAction) -> None:
+    if action.slack.next_day is None:
         raise ClientRefusalError("this workspace's clock can't be moved forward")
-    act.slack.next_day()
+    action.slack.next_day()
 
 
-def _shortcut(act: PageAction) -> ActionOutcome:
-    callback_id, ts = act.text("callback_id"), act.optional("ts")
+def _shortcut(action: PageAction) -> ActionOutcome:
+    callback_id, ts = action.text("callback_id"), action.optional("ts")
     if ts is None:
-        return act.person.shortcut(callback_id)
-    return act.person.message_shortcut(callback_id, act.channel(), ts)
+        return action.person.shortcut(callback_id)
+    return action.person.message_shortcut(callback_id, action.channel(), ts)
 
 
-def _open(act: PageAction) -> ActionOutcome:
-    if act.text("tab") == HOME:
-        return act.person.open_home()
+def _open(action: PageAction) -> ActionOutcome:
+    if action.text("tab") == HOME:
+        return action.person.open_home()
     # Send this event only to apps that subscribe to it.
-    if "app_home_opened" in (act.slack.installation.events or ()):
-        return act.person.open_messages_tab()
+    if "app_home_opened" in (action.slack.installation.events or ()):
+        return action.person.open_messages_tab()
     return ActionOutcome(ok=True)
 
 
-def _join(act: PageAction) -> None:
-    channel = act.text("channel")
-    if channel not in {place.id for place in act.joinable()}:
+def _join(action: PageAction) -> None:
+    channel = action.text("channel")
+    if channel not in {candidate.id for candidate in action.joinable()}:
         raise ClientRefusalError(
             "only workspace members who aren't in the channel yet can join"
         )
-    act.person.join(channel)
+    action.person.join(channel)
 
 
-def _attached_file(act: PageAction, item: Json) -> SlackFile:
+def _attached_file(action: PageAction, item: Json) -> SlackFile:
     """Return a new file, or one that this user attached earlier."""
     if "id" not in item:
-        return act.person.new_file(_name(item), _bytes(item))
-    file = act.slack.workspace.files.get(str(item["id"]))
-    if file is None or file.user != act.person.id:
+        return action.person.new_file(_name(item), _bytes(item))
+    file = action.slack.workspace.files.get(str(item["id"]))
+    if file is None or file.user != action.person.id:
         raise ClientRefusalError("that file isn't yours")
     return file
 

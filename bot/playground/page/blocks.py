@@ -19,24 +19,24 @@ def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
     return [_block(block, surface) for block in blocks]
 
 
-def home(view: Json, reader: RenderContext) -> Json:
+def home(view: Json, ctx: RenderContext) -> Json:
     """Render a Home tab."""
-    surface = Surface(prefix=view["id"], reader=reader, values=view["state"]["values"])
-    drawn = el("div", draw(view["blocks"], surface), data_target=_target(view))
-    return {"id": view["id"], "tree": drawn}
+    surface = Surface(prefix=view["id"], reader=ctx, values=view["state"]["values"])
+    tree = el("div", draw(view["blocks"], surface), data_target=_target(view))
+    return {"id": view["id"], "tree": tree}
 
 
 def modal(
-    view: Json, reader: RenderContext, *, errors: dict[str, str], depth: int
+    view: Json, ctx: RenderContext, *, errors: dict[str, str], depth: int
 ) -> Json:
     """Render the top modal of a stack that is `depth` deep."""
     surface = Surface(
-        prefix=view["id"], reader=reader, values=view["state"]["values"], errors=errors
+        prefix=view["id"], reader=ctx, values=view["state"]["values"], errors=errors
     )
     title = el("h2", plain(view["title"]), id="modal-title", tabindex=-1, dir="auto")
     close = json.dumps({"verb": "close", "all": True})
     cross = button(icon("✕"), close, aria_label="Close all" if depth > 1 else "Close")
-    drawn = el(
+    tree = el(
         "form",
         el("header", title, cross),
         el("div", draw(view["blocks"], surface), class_="body"),
@@ -45,11 +45,13 @@ def modal(
         novalidate=True,
         data_target=_target(view),
     )
-    entries = (
+    widgets = (
         SurfaceElement(b, b.get("element") or {}, surface) for b in view["blocks"]
     )
-    focus = next((e.id for e in entries if e.element.get("focus_on_load")), "")
-    return {"id": view["id"], "tree": drawn, "focus": focus}
+    focus = next(
+        (widget.id for widget in widgets if widget.element.get("focus_on_load")), ""
+    )
+    return {"id": view["id"], "tree": tree, "focus": focus}
 
 
 def _target(view: Json) -> str:
@@ -58,9 +60,9 @@ def _target(view: Json) -> str:
 
 def _footer(view: Json) -> Tree:
     submit = plain(view["submit"])
-    words = plain(view["close"]) or ("Cancel" if submit else "Close")
-    act = json.dumps({"verb": "close", "all": False})
-    close = button(words, act, class_="button", id="back")
+    label = plain(view["close"]) or ("Cancel" if submit else "Close")
+    action = json.dumps({"verb": "close", "all": False})
+    close = button(label, action, class_="button", id="back")
     style = "button primary"
     send = el("button", type="submit", class_=style, id="submit", data_words=submit)
     return el("footer", close, send if submit else None)
@@ -92,8 +94,8 @@ def _section(block: Json, surface: Surface) -> Child:
     columns = [_text_paragraph(part, surface) for part in block.get("fields") or ()]
     fields_ = el("div", *columns, class_="columns") if columns else None
     text_object = block.get("text")
-    own = _text_paragraph(text_object, surface) if text_object else None
-    parts: list[Tree] = [el("div", own, fields_, class_="words")]
+    body = _text_paragraph(text_object, surface) if text_object else None
+    parts: list[Tree] = [el("div", body, fields_, class_="words")]
     if accessory := block.get("accessory"):
         parts.append(el("div", _control(block, accessory, surface), class_="accessory"))
     return parts
@@ -144,22 +146,22 @@ def _input(block: Json, surface: Surface) -> Child:
     element = block["element"]
     if element["type"] not in SLOTS:
         return _unknown(element["type"])
-    entry = SurfaceElement(block, element, surface)
+    widget = SurfaceElement(block, element, surface)
     optional = el("span", " (optional)", class_="quiet")
     name = plain(block["label"]), optional if block.get("optional") else None
-    hint, error = block.get("hint"), entry.error
+    hint, error = block.get("hint"), widget.error
     parts: list[Child] = [
-        fields.draw(entry),
-        el("p", plain(hint), id=f"{entry.id}:hint", class_="hint") if hint else None,
-        el("p", error, id=f"{entry.id}:error", class_="error") if error else None,
+        fields.draw(widget),
+        el("p", plain(hint), id=f"{widget.id}:hint", class_="hint") if hint else None,
+        el("p", error, id=f"{widget.id}:error", class_="error") if error else None,
     ]
     style = "field wrong" if error else "field"
-    if fields.is_group(entry.kind):
+    if fields.is_group(widget.kind):
         legend = el("legend", *name)
-        described = entry.described
+        described = widget.described
         return el("fieldset", legend, *parts, class_=style, aria_describedby=described)
     return el(
-        "div", el("label", *name, for_=entry.id), *parts, class_=style, dir="auto"
+        "div", el("label", *name, for_=widget.id), *parts, class_=style, dir="auto"
     )
 
 
@@ -167,54 +169,62 @@ def _control(block: Json, element: Json, surface: Surface) -> Tree:
     """Render an element of a section or actions block."""
     if element["type"] == "image":
         return _image_placeholder(element)
-    entry = SurfaceElement(block, element, surface)
-    if pressed := _PRESSED.get(entry.kind):
-        return pressed(entry)
-    if entry.kind not in SLOTS:
-        return _unknown(entry.kind)
-    if fields.is_group(entry.kind):
-        drawn = fields.draw(entry)
-        return el("fieldset", drawn, class_="control", aria_label=entry.name)
-    return el("div", fields.draw(entry), class_="control")
+    widget = SurfaceElement(block, element, surface)
+    if render := _PRESSED.get(widget.kind):
+        return render(widget)
+    if widget.kind not in SLOTS:
+        return _unknown(widget.kind)
+    if fields.is_group(widget.kind):
+        controls = fields.draw(widget)
+        return el("fieldset", controls, class_="control", aria_label=widget.name)
+    return el("div", fields.draw(widget), class_="control")
 
 
-def _button(entry: SurfaceElement) -> Tree:
-    element = entry.element
+def _button(widget: SurfaceElement) -> Tree:
+    element = widget.element
     url = element.get("url")
-    words = plain(element["text"])
-    node = text.link(url, words) if url else el("button", words)
-    more = el(
+    label = plain(element["text"])
+    node = text.link(url, label) if url else el("button", label)
+    extra = el(
         node.tag,
         type=None if url else "button",
-        id=entry.id,
+        id=widget.id,
         class_=f"button {element.get('style', '')}".strip(),
         aria_label=element.get("accessibility_label"),
-        data_act=entry.act("press", value=element.get("value")),
-        data_confirm=fields.confirmation(entry),
+        data_act=widget.act("press", value=element.get("value")),
+        data_confirm=fields.confirmation(widget),
     )
-    return node._replace(attributes=node.attributes | more.attributes)
+    return node._replace(attributes=node.attributes | extra.attributes)
 
 
-def _overflow(entry: SurfaceElement) -> Tree:
-    ask = fields.confirmation(entry)
+def _overflow(widget: SurfaceElement) -> Tree:
+    confirm = fields.confirmation(widget)
     entries = [
-        button(plain(o["text"]), entry.act("press", value=o["value"]), data_confirm=ask)
-        for o in entry.element["options"]
+        button(
+            plain(o["text"]),
+            widget.act("press", value=o["value"]),
+            data_confirm=confirm,
+        )
+        for o in widget.element["options"]
     ]
-    return menu(f"More: {entry.name}", entries, id_=entry.id)
+    return menu(f"More: {widget.name}", entries, id_=widget.id)
 
 
 _PRESSED = {"button": _button, "overflow": _overflow}
 _BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
-    "header": lambda block, _on: el("h3", plain(block["text"]), dir="auto"),
+    "header": lambda block, _surface: el("h3", plain(block["text"]), dir="auto"),
     "section": _section,
     "context": _context,
-    "divider": lambda _block, _on: el("hr"),
-    "actions": lambda block, on: [_control(block, e, on) for e in block["elements"]],
+    "divider": lambda _block, _surface: el("hr"),
+    "actions": lambda block, surface: [
+        _control(block, e, surface) for e in block["elements"]
+    ],
     "input": _input,
-    "rich_text": lambda block, on: paragraph(text.rich_text(block, on.reader)),
+    "rich_text": lambda block, surface: paragraph(
+        text.rich_text(block, surface.reader)
+    ),
     "image": _image,
-    "markdown": lambda block, _on: paragraph(block["text"]),
-    "alert": lambda block, on: _text_paragraph(block["text"], on),
+    "markdown": lambda block, _surface: paragraph(block["text"]),
+    "alert": lambda block, surface: _text_paragraph(block["text"], surface),
     "table": _table,
 }

@@ -36,7 +36,7 @@ class RenderContext:
         except (OverflowError, OSError) as error:
             raise ValueError(str(error)) from None
 
-    def date(self, seconds: float, form: str) -> str:
+    def date(self, seconds: float, template: str) -> str:
         """Expand Slack's date tokens, leaving unknown ones as they are.
 
         https://docs.slack.dev/messaging/formatting-message-text#date-formatting
@@ -46,11 +46,11 @@ class RenderContext:
         """
         local = self.moment(seconds)
 
-        def filled(match: re.Match[str]) -> str:
-            show = _FORMATS.get(match[1])
-            return show(self, local) if show else match[0]
+        def expand(match: re.Match[str]) -> str:
+            formatter = _FORMATS.get(match[1])
+            return formatter(self, local) if formatter else match[0]
 
-        return _TOKEN.sub(filled, form)
+        return _TOKEN.sub(expand, template)
 
 
 def zone_named(name: str) -> tzinfo:
@@ -61,9 +61,9 @@ def zone_named(name: str) -> tzinfo:
         return UTC
 
 
-def day(there: datetime) -> str:
+def day(local: datetime) -> str:
     """Format a date with its weekday."""
-    return f"{there:%A} {_long(there)}"
+    return f"{local:%A} {_long(local)}"
 
 
 def _long(local: datetime) -> str:
@@ -74,34 +74,34 @@ def _short(local: datetime) -> str:
     return f"{local.day} {local:%b} {local.year}"
 
 
-def _relative(show: Callable[[datetime], str]) -> Format:
-    def shown(reader: RenderContext, local: datetime) -> str:
-        today = reader.moment(reader.now).date()
-        return _RELATIVE_DAYS.get((local.date() - today).days) or show(local)
+def _relative(formatter: Callable[[datetime], str]) -> Format:
+    def format_relative(ctx: RenderContext, local: datetime) -> str:
+        today = ctx.moment(ctx.now).date()
+        return _RELATIVE_DAYS.get((local.date() - today).days) or formatter(local)
 
-    return shown
+    return format_relative
 
 
-def _ago(reader: RenderContext, local: datetime) -> str:
-    passed = reader.now - local.timestamp()
+def _ago(ctx: RenderContext, local: datetime) -> str:
+    elapsed = ctx.now - local.timestamp()
     for seconds, unit in _UNITS:
-        if (count := round(abs(passed) / seconds)) >= 1:
+        if (count := round(abs(elapsed) / seconds)) >= 1:
             amount = f"{count} {unit}{'s' if count > 1 else ''}"
-            return f"{amount} ago" if passed > 0 else f"in {amount}"
+            return f"{amount} ago" if elapsed > 0 else f"in {amount}"
     return "now"
 
 
 _FORMATS: dict[str, Format] = {
-    "date": lambda _reader, there: _long(there),
-    "date_num": lambda _reader, there: f"{there:%Y-%m-%d}",
-    "date_slash": lambda _reader, there: f"{there:%d/%m/%Y}",
-    "date_short": lambda _reader, there: _short(there),
-    "date_long": lambda _reader, there: day(there),
+    "date": lambda _ctx, local: _long(local),
+    "date_num": lambda _ctx, local: f"{local:%Y-%m-%d}",
+    "date_slash": lambda _ctx, local: f"{local:%d/%m/%Y}",
+    "date_short": lambda _ctx, local: _short(local),
+    "date_long": lambda _ctx, local: day(local),
     "date_pretty": _relative(_long),
     "date_short_pretty": _relative(_short),
     "date_long_pretty": _relative(day),
     "day_divider_pretty": _relative(day),
-    "time": lambda _reader, there: f"{there:%H:%M}",
-    "time_secs": lambda _reader, there: f"{there:%H:%M:%S}",
+    "time": lambda _ctx, local: f"{local:%H:%M}",
+    "time_secs": lambda _ctx, local: f"{local:%H:%M:%S}",
     "ago": _ago,
 }

@@ -40,16 +40,16 @@ ControlGroups = list[
 ]  # options by heading, which may be empty
 
 
-def draw(entry: SurfaceElement) -> list[Tree]:
+def draw(widget: SurfaceElement) -> list[Tree]:
     """Render a form element's control, without its label."""
-    menu = _checklist if entry.kind.startswith("multi_") else _select
-    return list(_RENDERERS.get(entry.kind, menu)(entry))
+    menu = _checklist if widget.kind.startswith("multi_") else _select
+    return list(_RENDERERS.get(widget.kind, menu)(widget))
 
 
 def is_group(kind: str) -> bool:
     """Return whether an element type renders as several controls."""
-    several = kind.startswith("multi_") and kind != "multi_external_select"
-    return several or kind in {"radio_buttons", "checkboxes"}
+    is_multi = kind.startswith("multi_") and kind != "multi_external_select"
+    return is_multi or kind in {"radio_buttons", "checkboxes"}
 
 
 def parse_value(element: Json, raw: Any, *, zone: tzinfo) -> Any:
@@ -79,144 +79,144 @@ def parse_value(element: Json, raw: Any, *, zone: tzinfo) -> Any:
 # Text
 
 
-def _text_input(entry: SurfaceElement) -> Iterable[Tree]:
-    longest = entry.element.get("max_length")
-    value = entry.value or ""
-    counter = f"{entry.id}:count" if longest else None
-    described = " ".join(filter(None, (entry.described, counter)))
-    common = entry.alone() | {
-        "aria_describedby": described or None,
-        "placeholder": _placeholder(entry),
+def _text_input(widget: SurfaceElement) -> Iterable[Tree]:
+    max_length = widget.element.get("max_length")
+    value = widget.value or ""
+    counter = f"{widget.id}:count" if max_length else None
+    described_by = " ".join(filter(None, (widget.described, counter)))
+    common = widget.alone() | {
+        "aria_describedby": described_by or None,
+        "placeholder": _placeholder(widget),
         "dir": "auto",
-        "maxlength": longest,
-        "data_live": _typing(entry),
+        "maxlength": max_length,
+        "data_live": _typing(widget),
         "data_counter": counter,
-        "data_confirm": confirmation(entry),
+        "data_confirm": confirmation(widget),
     }
-    if entry.kind == "number_input":
-        is_decimal = entry.element.get("is_decimal_allowed")
+    if widget.kind == "number_input":
+        is_decimal = widget.element.get("is_decimal_allowed")
         common["inputmode"] = "decimal" if is_decimal else "numeric"
-    if entry.element.get("multiline"):
+    if widget.element.get("multiline"):
         yield el("textarea", value, rows=3, **common)
     else:
-        yield el("input", type=_INPUTS.get(entry.kind, "text"), value=value, **common)
-    if longest:
+        yield el("input", type=_INPUTS.get(widget.kind, "text"), value=value, **common)
+    if max_length:
         length = len(value.encode("utf-16-le")) // 2  # UTF-16 units, as in browsers
-        yield el("span", f"{length}/{longest}", id=counter, class_="counter")
+        yield el("span", f"{length}/{max_length}", id=counter, class_="counter")
 
 
-def _typing(entry: SurfaceElement) -> str | None:
-    if not entry.live:
+def _typing(widget: SurfaceElement) -> str | None:
+    if not widget.live:
         return None
-    config = entry.element.get("dispatch_action_config") or {}
-    when = config.get("trigger_actions_on") or ()
-    return "character" if "on_character_entered" in when else "enter"
+    config = widget.element.get("dispatch_action_config") or {}
+    triggers = config.get("trigger_actions_on") or ()
+    return "character" if "on_character_entered" in triggers else "enter"
 
 
-def _rich_text(entry: SurfaceElement) -> Iterable[Tree]:
-    text = typing.to_markup(entry.value) or None
-    return [el("textarea", text, rows=4, dir="auto", **entry.alone())]
+def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
+    text = typing.to_markup(widget.value) or None
+    return [el("textarea", text, rows=4, dir="auto", **widget.alone())]
 
 
 # Menus, dates and times
 
 
-def _select(entry: SurfaceElement) -> Iterable[Tree]:
-    parts = [el("option", _placeholder(entry) or "Choose an option", value="")]
-    for label, options in _option_groups(entry):
+def _select(widget: SurfaceElement) -> Iterable[Tree]:
+    parts = [el("option", _placeholder(widget) or "Choose an option", value="")]
+    for label, options in _option_groups(widget):
         nodes = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
         parts += [el("optgroup", nodes, label=label)] if label else nodes
-    yield el("select", parts, **entry.alone(), **_live(entry))
+    yield el("select", parts, **widget.alone(), **_live(widget))
 
 
-def _picker(entry: SurfaceElement) -> Iterable[Tree]:
-    value, kind = entry.value, _PICKERS[entry.kind]
+def _picker(widget: SurfaceElement) -> Iterable[Tree]:
+    value, kind = widget.value, _PICKERS[widget.kind]
     if value is not None and kind == "datetime-local":
-        value = f"{entry.surface.reader.moment(value):%Y-%m-%dT%H:%M}"
-    yield el("input", type=kind, value=value, **entry.alone(), **_live(entry))
+        value = f"{widget.surface.reader.moment(value):%Y-%m-%dT%H:%M}"
+    yield el("input", type=kind, value=value, **widget.alone(), **_live(widget))
 
 
-def _live(entry: SurfaceElement) -> Attributes:
+def _live(widget: SurfaceElement) -> Attributes:
     return {
-        "data_live": "change" if entry.live else None,
-        "data_confirm": confirmation(entry),
+        "data_live": "change" if widget.live else None,
+        "data_confirm": confirmation(widget),
     }
 
 
 # Multi-selects, checkboxes and radio buttons
 
 
-def _checkboxes(entry: SurfaceElement) -> Iterable[Tree]:
-    places = itertools.count()
+def _checkboxes(widget: SurfaceElement) -> Iterable[Tree]:
+    indices = itertools.count()
 
-    def tick(option: ControlOption) -> Tree:
-        box = el(
+    def render_option(option: ControlOption) -> Tree:
+        checkbox = el(
             "input",
-            type="radio" if entry.kind == "radio_buttons" else "checkbox",
-            id=f"{entry.id}:{next(places)}",
-            name=entry.id,
+            type="radio" if widget.kind == "radio_buttons" else "checkbox",
+            id=f"{widget.id}:{next(indices)}",
+            name=widget.id,
             value=option.raw,
             checked=option.chosen,
-            **entry.attributes(),
-            **_live(entry),
+            **widget.attributes(),
+            **_live(widget),
         )
-        more = el("small", option.more) if option.more else None
-        words = el("span", option.shown or option.label, more)
-        return el("label", box, words, class_="tick")
+        description = el("small", option.more) if option.more else None
+        caption = el("span", option.shown or option.label, description)
+        return el("label", checkbox, caption, class_="tick")
 
-    for label, options in _option_groups(entry):
-        rows = [tick(option) for option in options]
+    for label, options in _option_groups(widget):
+        rows = [render_option(option) for option in options]
         if label:
             heading = el("p", label, class_="group")
             rows = [el("div", heading, rows, role="group", aria_label=label)]
         yield from rows
 
 
-def _checklist(entry: SurfaceElement) -> Iterable[Tree]:
+def _checklist(widget: SurfaceElement) -> Iterable[Tree]:
     is_long = (
-        sum(len(options) for _label, options in _option_groups(entry))
+        sum(len(options) for _label, options in _option_groups(widget))
         > _SEARCH_THRESHOLD
     )
-    label = f"Search in {entry.name}"
+    label = f"Search in {widget.name}"
     search = el("input", type="search", aria_label=label, placeholder="Search")
     yield el(
         "details",
-        el("summary", id=entry.id, aria_describedby=entry.described),
-        el("div", search if is_long else None, _checkboxes(entry), class_="ticks"),
+        el("summary", id=widget.id, aria_describedby=widget.described),
+        el("div", search if is_long else None, _checkboxes(widget), class_="ticks"),
         class_="checklist",
-        data_most=entry.element.get("max_selected_items"),
-        data_nothing=_placeholder(entry) or "Choose options",
+        data_most=widget.element.get("max_selected_items"),
+        data_nothing=_placeholder(widget) or "Choose options",
     )
 
 
-def _option_groups(entry: SurfaceElement) -> ControlGroups:
+def _option_groups(widget: SurfaceElement) -> ControlGroups:
     """Return the users, channels or consecutively indexed options on offer."""
-    element, reader = entry.element, entry.surface.reader
-    if entry.kind not in _INDEXED_TYPES:
-        by_type = {"users": reader.people, "channels": reader.channels}
-        names = by_type.get(entry.kind.split("_")[-2], reader.places)
+    element, ctx = widget.element, widget.surface.reader
+    if widget.kind not in _INDEXED_TYPES:
+        by_type = {"users": ctx.people, "channels": ctx.channels}
+        names = by_type.get(widget.kind.split("_")[-2], ctx.places)
         return [
             (
                 "",
                 [
-                    ControlOption(i, name, i in entry.chosen)
+                    ControlOption(i, name, i in widget.chosen)
                     for i, name in names.items()
                 ],
             )
         ]
     indices = itertools.count()
 
-    def option(given: Json) -> ControlOption:
+    def option(source: Json) -> ControlOption:
         return ControlOption(
             raw=str(next(indices)),
-            label=str(given["text"]["text"]),
-            chosen=given in entry.chosen,
-            shown=text(given["text"], reader),
-            more=text(given.get("description"), reader),
+            label=str(source["text"]["text"]),
+            chosen=source in widget.chosen,
+            shown=text(source["text"], ctx),
+            more=text(source.get("description"), ctx),
         )
 
     return [
-        (plain(part.get("label")), [option(given) for given in part["options"]])
+        (plain(part.get("label")), [option(source) for source in part["options"]])
         for part in [element, *element.get("option_groups", ())]
         if part.get("options")
     ]
@@ -225,38 +225,38 @@ def _option_groups(entry: SurfaceElement) -> ControlGroups:
 # External menus and files
 
 
-def _external(entry: SurfaceElement) -> Iterable[Tree]:
-    least = entry.element.get("min_query_length", _QUERY)
-    many = entry.kind.startswith("multi_")
+def _external(widget: SurfaceElement) -> Iterable[Tree]:
+    min_length = widget.element.get("min_query_length", _QUERY)
+    is_multi = widget.kind.startswith("multi_")
     yield _chosen(
-        (plain(o["text"]), entry.act("choose", **({"drop": o} if many else {})))
-        for o in entry.chosen
+        (plain(o["text"]), widget.act("choose", **({"drop": o} if is_multi else {})))
+        for o in widget.chosen
     )
     yield el(
         "input",
         type="search",
         autocomplete="off",
-        data_query=least,
-        data_confirm=confirmation(entry),
-        placeholder=_placeholder(entry),
-        **entry.alone(),
+        data_query=min_length,
+        data_confirm=confirmation(widget),
+        placeholder=_placeholder(widget),
+        **widget.alone(),
     )
-    hint = f"Type at least {least} characters to search." if least else ""
-    yield el("p", hint, id=f"{entry.id}:status", role="status", class_="quiet")
-    yield el("div", id=f"{entry.id}:results", class_="results")
+    hint = f"Type at least {min_length} characters to search." if min_length else ""
+    yield el("p", hint, id=f"{widget.id}:status", role="status", class_="quiet")
+    yield el("div", id=f"{widget.id}:results", class_="results")
 
 
-def suggestions(entry: SurfaceElement, options: list[Json]) -> list[Tree]:
+def suggestions(widget: SurfaceElement, options: list[Json]) -> list[Tree]:
     """Render the bot's suggestions as buttons."""
-    key = "add" if entry.kind.startswith("multi_") else "value"
-    ask = confirmation(entry)
+    key = "add" if widget.kind.startswith("multi_") else "value"
+    confirm = confirmation(widget)
     return [
-        button(plain(o["text"]), entry.act("choose", **{key: o}), data_confirm=ask)
+        button(plain(o["text"]), widget.act("choose", **{key: o}), data_confirm=confirm)
         for o in options
     ]
 
 
-def changed(entry: SurfaceElement, body: Json) -> Any:
+def changed(widget: SurfaceElement, body: Json) -> Any:
     """Apply an add or remove click to the current selection.
 
     Sending only the change makes two quick clicks both count, even from a stale page.
@@ -264,34 +264,38 @@ def changed(entry: SurfaceElement, body: Json) -> Any:
     option = body.get("add") or body.get("drop")
     if option is None:
         return body.get("value")
-    rest = [other for other in entry.chosen if other != option]
+    rest = [other for other in widget.chosen if other != option]
     return [*rest, option] if "add" in body else rest
 
 
-def _files(entry: SurfaceElement) -> Iterable[Tree]:
-    kept = [{"id": file["id"]} for file in entry.chosen]
-    kinds = entry.element.get("filetypes") or ()
+def _files(widget: SurfaceElement) -> Iterable[Tree]:
+    attached = [{"id": file["id"]} for file in widget.chosen]
+    kinds = widget.element.get("filetypes") or ()
     yield el(
         "input",
         type="file",
-        multiple=entry.element.get("max_files", _FILES) > 1,
+        multiple=widget.element.get("max_files", _FILES) > 1,
         accept=",".join(f".{kind}" for kind in kinds) or None,
-        data_attach=json.dumps(kept),
-        **entry.alone(),
+        data_attach=json.dumps(attached),
+        **widget.alone(),
     )
     yield _chosen(
         (
             file["name"],
-            entry.act("attach", files=[k for k in kept if k["id"] != file["id"]]),
+            widget.act("attach", files=[k for k in attached if k["id"] != file["id"]]),
         )
-        for file in entry.chosen
+        for file in widget.chosen
     )
 
 
-def _chosen(things: Iterable[tuple[str, str]]) -> Tree:
+def _chosen(items: Iterable[tuple[str, str]]) -> Tree:
     lines = (
-        el("li", el("bdi", name), button(icon("✕"), act, aria_label=f"Remove {name}"))
-        for name, act in things
+        el(
+            "li",
+            el("bdi", name),
+            button(icon("✕"), action, aria_label=f"Remove {name}"),
+        )
+        for name, action in items
     )
     return el("ul", lines, class_="chosen")
 
@@ -299,9 +303,9 @@ def _chosen(things: Iterable[tuple[str, str]]) -> Tree:
 # Shared helpers
 
 
-def confirmation(entry: SurfaceElement) -> str | None:
+def confirmation(widget: SurfaceElement) -> str | None:
     """Return an element's confirmation dialog as JSON, if it has one."""
-    confirm = entry.element.get("confirm")
+    confirm = widget.element.get("confirm")
     if not confirm:
         return None
     title = plain(confirm.get("title")) or "Are you sure?"
@@ -313,7 +317,7 @@ def confirmation(entry: SurfaceElement) -> str | None:
     form = el(
         "form",
         el("header", el("h2", title, id="confirm-title", dir="auto")),
-        el("div", text(confirm["text"], entry.surface.reader), class_="body text"),
+        el("div", text(confirm["text"], widget.surface.reader), class_="body text"),
         el(
             "footer",
             el("button", no, class_="button", value="no"),
@@ -324,8 +328,8 @@ def confirmation(entry: SurfaceElement) -> str | None:
     return json.dumps(form)
 
 
-def _placeholder(entry: SurfaceElement) -> str | None:
-    return plain(entry.element.get("placeholder")) or None
+def _placeholder(widget: SurfaceElement) -> str | None:
+    return plain(widget.element.get("placeholder")) or None
 
 
 # All other types are rendered as menus.

@@ -37,8 +37,8 @@ class ConversationRenderer:
         roots = [m for m in messages if m.thread_ts not in timestamps]
         replies = Counter(message.thread_ts for message in messages)
         if not roots:
-            nothing = el("p", "No messages yet.", class_="quiet")
-            return [_item("empty", nothing)]
+            placeholder = el("p", "No messages yet.", class_="quiet")
+            return [_item("empty", placeholder)]
         rendered = [_item("earlier", _earlier())] if len(roots) > last else []
         for day, group in itertools.groupby(roots[-last:], self._day):
             rendered.append(_item(day, el("p", el("span", day), class_="day")))
@@ -85,9 +85,9 @@ class ConversationRenderer:
         )
         return _item(message.ts, article)
 
-    def _content(self, message: SlackMessage, letter: str) -> Iterator[Tree]:
+    def _content(self, message: SlackMessage, prefix: str) -> Iterator[Tree]:
         surface = Surface(
-            prefix=letter + message.ts,
+            prefix=prefix + message.ts,
             reader=self.reader,
             values=self.person.chosen(message) if message.blocks else {},
         )
@@ -104,33 +104,33 @@ class ConversationRenderer:
         title = part.get("title")
         headline = link(part.get("title_link", ""), el("strong", title or ""))
         body = mrkdwn(part.get("text") or part.get("fallback") or "", self.reader)
-        words = paragraph(blocks.draw(part.get("blocks") or (), surface) or body)
-        return el("div", headline if title else None, words, class_="attachment")
+        content = paragraph(blocks.draw(part.get("blocks") or (), surface) or body)
+        return el("div", headline if title else None, content, class_="attachment")
 
     def _file(self, file: SlackFile) -> Tree:
         href = f"/play/file/{quote(file.id)}?me={quote(self.person.id)}"
         name = file.title or file.name
-        about = f" {_kind(file.name)}{_size(len(file.data))} · Download"
-        size = el("span", about, class_="quiet")
-        named = el("bdi", name)
-        return el("a", named, size, class_="file", href=href, download=file.name)
+        details = f" {_kind(file.name)}{_size(len(file.data))} · Download"
+        size = el("span", details, class_="quiet")
+        label = el("bdi", name)
+        return el("a", label, size, class_="file", href=href, download=file.name)
 
     def _thread_of(self, message: SlackMessage) -> str:
         thread = message.thread_ts or message.ts
         return f"#/{quote(self.person.id)}/{quote(self.place)}/{quote(thread)}"
 
     def _count(self, message: SlackMessage, replies: int) -> Tree:
-        words = "1 reply" if replies == 1 else f"{replies} replies"
+        label = "1 reply" if replies == 1 else f"{replies} replies"
         href = self._thread_of(message)
-        return el("a", words, class_="replies", id=f"replies:{message.ts}", href=href)
+        return el("a", label, class_="replies", id=f"replies:{message.ts}", href=href)
 
     def _menu(self, message: SlackMessage, label: str) -> Tree | None:
         if message.ephemeral:
             return None
         entries = [el("a", "Reply in thread", href=self._thread_of(message))]
         for shortcut in self.shortcuts:
-            act = {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
-            entries.append(button(shortcut["name"], json.dumps(act)))
+            action = {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
+            entries.append(button(shortcut["name"], json.dumps(action)))
         label = f"More actions for the message from {label}"
         return blocks.menu(label, entries, id_=f"more:{message.ts}")
 
@@ -140,9 +140,9 @@ def _item(key: str, tree: Tree) -> Json:
 
 
 def _earlier() -> Tree:
-    words = "Show earlier messages"
-    more = el("button", words, type="button", class_="button", data_earlier=True)
-    return el("p", more, class_="day")
+    label = "Show earlier messages"
+    control = el("button", label, type="button", class_="button", data_earlier=True)
+    return el("p", control, class_="day")
 
 
 def _avatar(user: str) -> str:

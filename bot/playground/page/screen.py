@@ -33,7 +33,7 @@ class UserScreen:
         person, direct = self.person, _direct(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
-        drawing = ConversationRenderer(
+        renderer = ConversationRenderer(
             person, self.reader, self.place, self._shortcuts("message")
         )
         tab = person.home if self.place == HOME else None
@@ -52,8 +52,8 @@ class UserScreen:
             "home_tab": self._has_home(),
             "commands": self._commands() if person.has_commands else [],
             "shortcuts": self._shortcuts("global"),
-            "items": drawing.items(messages, last=last),
-            "thread": drawing.thread(messages, thread),
+            "items": renderer.items(messages, last=last),
+            "thread": renderer.thread(messages, thread),
             "home": blocks.home(tab, self.reader) if tab else None,
             "modal": self._modal(),
         }
@@ -64,28 +64,28 @@ class UserScreen:
             return []
         with self.slack.workspace.look():
             return [
-                place
-                for place in self.slack.workspace.channels.values()
-                if not (place.private or place.is_im or place.archived)
-                and self.person.id not in place.members
+                channel
+                for channel in self.slack.workspace.channels.values()
+                if not (channel.private or channel.is_im or channel.archived)
+                and self.person.id not in channel.members
             ]
 
     @cached_property
     def reader(self) -> RenderContext:
         """The user's rendering context."""
-        space, users = self.slack.workspace, _users(self.slack)
+        workspace, users = self.slack.workspace, _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
         places = {id_: f"#{name}" for id_, name in channels.items()}
         if direct := _direct(self.slack, self.person.id):
-            places[direct.id] = space.bot.real_name
+            places[direct.id] = workspace.bot.real_name
         return RenderContext(
             names={user.id: _name(user) for user in users} | {SLACKBOT: "Slackbot"},
             people={user.id: _name(user) for user in users if is_selectable(user)},
-            apps=(space.bot.id, SLACKBOT),
+            apps=(workspace.bot.id, SLACKBOT),
             channels=channels,
             places=places,
             zone=zone_named(self.person.user.tz),
-            now=space.now()
+            now=workspace.now()
             // 60
             * 60,  # rounded, or the state would change every second
         )
@@ -128,7 +128,7 @@ class UserScreen:
         return view and blocks.modal(view, self.reader, errors=errors, depth=depth)
 
     def _channel(self, channel: Channel) -> Json:
-        about = [
+        details = [
             "Archived" if channel.archived else "",
             "Private" if channel.private else "",
             f"{len(channel.members)} people and apps",
@@ -142,7 +142,7 @@ class UserScreen:
             "sign": "" if channel.is_mpim else "#",
             "name": ", ".join(others) if channel.is_mpim else channel.name,
             "private": channel.private,
-            "about": " · ".join(filter(None, about)),
+            "about": " · ".join(filter(None, details)),
             "latest": _latest(self.slack, self.person.id, channel),
         }
 

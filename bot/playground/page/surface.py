@@ -90,9 +90,9 @@ class SurfaceElement:
         parts = {"hint": self.block.get("hint"), "error": self.error}
         return " ".join(f"{self.id}:{part}" for part in parts if parts[part]) or None
 
-    def act(self, verb: str, **more: Any) -> str:
+    def act(self, verb: str, **fields: Any) -> str:
         """Return the JSON that the page sends when the element is used."""
-        return json.dumps({"verb": verb} | self.ids | more)
+        return json.dumps({"verb": verb} | self.ids | fields)
 
     @property
     def ids(self) -> Json:
@@ -110,9 +110,9 @@ class SurfaceElement:
 
     def alone(self) -> Attributes:
         """Return the attributes for an element that has a single control."""
-        needed = self.in_form and not self.block.get("optional")
+        is_required = self.in_form and not self.block.get("optional")
         return self.attributes() | {
             "id": self.id,
             "aria_label": None if self.in_form else self.name,
-            "aria_required": "true" if needed else None,
+            "aria_required": "true" if is_required else None,
         }

@@ -120,9 +120,9 @@ def icon(symbol: str) -> DomElement:
     return el("span", symbol, aria_hidden="true")
 
 
-def button(label: Child, act: str, **attributes: str | None) -> DomElement:
-    """Return a button that makes the page send `act`."""
-    return el("button", label, type="button", data_act=act, **attributes)
+def button(label: Child, action: str, **attributes: str | None) -> DomElement:
+    """Return a button that makes the page send `action`."""
+    return el("button", label, type="button", data_act=action, **attributes)
 
 
 def paragraph(child: Child) -> DomElement:
@@ -161,41 +161,41 @@ def plain(text: Json | None) -> str:
     return str(text["text"]) if text.get("emoji") is False else with_emoji(text["text"])
 
 
-def text(json: Json | None, reader: RenderContext) -> list[Tree]:
+def text(json: Json | None, ctx: RenderContext) -> list[Tree]:
     """Render a mrkdwn or plain_text object."""
     if json is None:
         return []
     if json["type"] == "mrkdwn":
-        return mrkdwn(json["text"], reader)
+        return mrkdwn(json["text"], ctx)
     return [plain(json)]
 
 
-def mrkdwn(source: str, reader: RenderContext) -> list[Tree]:
+def mrkdwn(source: str, ctx: RenderContext) -> list[Tree]:
     """Render mrkdwn."""
     nodes: list[Tree] = []
     for index, part in enumerate(_PRE.split(source)):
-        nodes += [el("pre", _decoded(part))] if index % 2 else _lines(part, reader)
+        nodes += [el("pre", _decoded(part))] if index % 2 else _lines(part, ctx)
     return [tree for tree in nodes if tree != ""]
 
 
 def with_emoji(source: str) -> str:
     """Replace known emoji codes with their characters."""
-    return _EMOJI_CODE.sub(lambda found: EMOJI.get(found[1], found[0]), source)
+    return _EMOJI_CODE.sub(lambda match: EMOJI.get(match[1], match[0]), source)
 
 
-def link(url: str, *shown: Tree) -> DomElement:
+def link(url: str, *children: Tree) -> DomElement:
     """Return a link that opens in a new tab, or plain text for an unsafe URL."""
     if not url.lower().startswith(_LINK_SCHEMES):
-        return el("span", *shown)
-    return el("a", *shown, href=url, target="_blank", rel="noopener noreferrer")
+        return el("span", *children)
+    return el("a", *children, href=url, target="_blank", rel="noopener noreferrer")
 
 
-def rich_text(block: Json, reader: RenderContext) -> list[Tree]:
+def rich_text(block: Json, ctx: RenderContext) -> list[Tree]:
     """Render a rich_text block.
 
     https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
     """
-    return [_rich_part(part, reader) for part in block["elements"]]
+    return [_rich_part(part, ctx) for part in block["elements"]]
 
 
 def _decoded(source: str) -> str:
@@ -203,33 +203,33 @@ def _decoded(source: str) -> str:
     return _ENTITY.sub(lambda entity: _CHARACTERS[entity[0]], source)
 
 
-def _lines(source: str, reader: RenderContext) -> Iterable[Tree]:
+def _lines(source: str, ctx: RenderContext) -> Iterable[Tree]:
     lines = source.split("\n")
     for quoted, run in itertools.groupby(lines, lambda line: bool(_QUOTE.match(line))):
         if quoted:
             body = "\n".join(_QUOTE.sub("", line, count=1) for line in run)
-            yield el("blockquote", _inline(body, reader))
+            yield el("blockquote", _inline(body, ctx))
         else:
-            yield from _inline("\n".join(run), reader)
+            yield from _inline("\n".join(run), ctx)
 
 
-def _inline(source: str, reader: RenderContext, depth: int = 0) -> list[Tree]:
+def _inline(source: str, ctx: RenderContext, depth: int = 0) -> list[Tree]:
     nodes: list[Tree] = []
     end = 0
     for match in _INLINE.finditer(source):
-        nodes += [_decoded(source[end : match.start()]), _piece(match, reader, depth)]
+        nodes += [_decoded(source[end : match.start()]), _piece(match, ctx, depth)]
         end = match.end()
     return [tree for tree in [*nodes, _decoded(source[end:])] if tree != ""]
 
 
-def _piece(match: re.Match[str], reader: RenderContext, depth: int) -> Tree:
+def _piece(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
     if match["code"]:
         return el("code", _decoded(match["code"]))
     if match["reference"]:
         is_first = not depth and match.string[: match.start()][-1:] in {"", "\n"}
-        return _reference(match["reference"], reader, starts_line=is_first)
+        return _reference(match["reference"], ctx, starts_line=is_first)
     if match["sign"] and depth < _MAX_STYLE_DEPTH:
-        styled = _inline(match["styled"], reader, depth + 1)
+        styled = _inline(match["styled"], ctx, depth + 1)
         return el(_STYLES[match["sign"]], styled)
     if match["url"]:
         url = _decoded(match["url"])
@@ -237,24 +237,24 @@ def _piece(match: re.Match[str], reader: RenderContext, depth: int) -> Tree:
     return EMOJI.get(match["emoji"] or "", _decoded(match[0]))
 
 
-def _reference(body: str, reader: RenderContext, *, starts_line: bool = False) -> Tree:
+def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> Tree:
     target, _, label = body.partition("|")
     target, label = _decoded(target), _decoded(label)
     if target.startswith("!date^"):
-        stamp, form, url = [*target.split("^")[1:], "", "", ""][:3]
+        stamp, template, url = [*target.split("^")[1:], "", "", ""][:3]
         return _date(
-            stamp, form, url=url, fallback=label, reader=reader, capital=starts_line
+            stamp, template, url=url, fallback=label, ctx=ctx, capitalise=starts_line
         )
     if target.lower().startswith(_LINK_SCHEMES):
         return link(target, label or re.sub("^(mailto|tel):", "", target))
-    return _mentioned(target, label, reader) or f"<{_decoded(body)}>"
+    return _mentioned(target, label, ctx) or f"<{_decoded(body)}>"
 
 
-def _mentioned(target: str, label: str, reader: RenderContext) -> Tree | None:
+def _mentioned(target: str, label: str, ctx: RenderContext) -> Tree | None:
     if target.startswith(("@U", "@W")):
-        return _mention("@", reader.names.get(target[1:]) or label or "somebody")
+        return _mention("@", ctx.names.get(target[1:]) or label or "somebody")
     if target.startswith(("#C", "#G", "#D")):
-        return _mention("#", reader.channels.get(target[1:]) or label or "private")
+        return _mention("#", ctx.channels.get(target[1:]) or label or "private")
     if target in _BROADCASTS:
         return _mention("@", target[1:])
     if target.startswith("!subteam^"):
@@ -268,19 +268,19 @@ def _mention(sign: str, name: str) -> Tree:
 
 def _date(
     stamp: str,
-    form: str,
+    template: str,
     *,
     url: str,
     fallback: str,
-    reader: RenderContext,
-    capital: bool = False,
+    ctx: RenderContext,
+    capitalise: bool = False,
 ) -> Tree:
     try:
-        formatted = reader.date(float(stamp), form)
-        exact = reader.moment(float(stamp)).isoformat()
+        formatted = ctx.date(float(stamp), template)
+        exact = ctx.moment(float(stamp)).isoformat()
     except ValueError:
-        return fallback or form
-    if capital:
+        return fallback or template
+    if capitalise:
         formatted = formatted[:1].upper() + formatted[1:]
     time = el("time", formatted, datetime=exact)
     return link(url, time) if url else time
@@ -294,42 +294,40 @@ _TAGS = {
     "underline": "u",
 }
 _PIECES: dict[str, Callable[[Json, RenderContext], Tree]] = {
-    "text": lambda piece, _reader: piece["text"],
-    "link": lambda piece, _reader: link(
-        piece["url"], piece.get("text") or piece["url"]
-    ),
-    "user": lambda piece, reader: _reference(f"@{piece['user_id']}", reader),
-    "channel": lambda piece, reader: _reference(f"#{piece['channel_id']}", reader),
-    "usergroup": lambda _piece, _reader: _mention("@", "group"),
-    "broadcast": lambda piece, _reader: _mention("@", piece["range"]),
-    "emoji": lambda piece, _reader: with_emoji(f":{piece['name']}:"),
-    "date": lambda piece, reader: _date(
+    "text": lambda piece, _ctx: piece["text"],
+    "link": lambda piece, _ctx: link(piece["url"], piece.get("text") or piece["url"]),
+    "user": lambda piece, ctx: _reference(f"@{piece['user_id']}", ctx),
+    "channel": lambda piece, ctx: _reference(f"#{piece['channel_id']}", ctx),
+    "usergroup": lambda _piece, _ctx: _mention("@", "group"),
+    "broadcast": lambda piece, _ctx: _mention("@", piece["range"]),
+    "emoji": lambda piece, _ctx: with_emoji(f":{piece['name']}:"),
+    "date": lambda piece, ctx: _date(
         str(piece["timestamp"]),
         piece["format"],
         url=piece.get("url", ""),
         fallback=piece.get("fallback", ""),
-        reader=reader,
+        ctx=ctx,
     ),
-    "color": lambda piece, _reader: piece["value"],
+    "color": lambda piece, _ctx: piece["value"],
 }
 
 
-def _rich_part(part: Json, reader: RenderContext) -> Tree:
+def _rich_part(part: Json, ctx: RenderContext) -> Tree:
     kind = part["type"]
     if kind == "rich_text_list":
-        items = [el("li", _rich(item["elements"], reader)) for item in part["elements"]]
+        items = [el("li", _rich(item["elements"], ctx)) for item in part["elements"]]
         tag = "ol" if part["style"] == "ordered" else "ul"
         start = part["offset"] + 1 if part.get("offset") else None
         return el(tag, items, class_=f"indent-{part.get('indent', 0)}", start=start)
     tags = {"rich_text_quote": "blockquote", "rich_text_preformatted": "pre"}
-    return el(tags.get(kind, "div"), _rich(part["elements"], reader))
+    return el(tags.get(kind, "div"), _rich(part["elements"], ctx))
 
 
-def _rich(pieces: list[Json], reader: RenderContext) -> Iterable[Tree]:
+def _rich(pieces: list[Json], ctx: RenderContext) -> Iterable[Tree]:
     for piece in pieces:
-        draw = _PIECES.get(piece["type"])
-        node = draw(piece, reader) if draw else str(piece.get("text", ""))
-        for style, on in (piece.get("style") or {}).items():
-            if on and style in _TAGS:
+        render = _PIECES.get(piece["type"])
+        node = render(piece, ctx) if render else str(piece.get("text", ""))
+        for style, is_set in (piece.get("style") or {}).items():
+            if is_set and style in _TAGS:
                 node = el(_TAGS[style], node)
         yield node

@@ -135,16 +135,16 @@ class SimulatedUser(Interactor):
         self._await(self._site.move(self.id, self._place(channel), is_joining=False))
 
     def _show(self, delivery: DeliveryAttempt, conversation: Channel) -> ActionOutcome:
-        answer = delivery.answer or {}
-        if not answer.keys() & _RESPONSE_FIELDS:
+        response = delivery.answer or {}
+        if not response.keys() & _RESPONSE_FIELDS:
             return outcome(delivery)
         try:
             message = apply_response(
-                self._site, answer, channel=conversation.id, user=self.id
+                self._site, response, channel=conversation.id, user=self.id
             )
         except SlackError as error:
             self._site.complaints.append(f"response to a command: {error}")
-            return ActionOutcome(ok=False, error=error.error, answer=answer)
+            return ActionOutcome(ok=False, error=error.error, answer=response)
         return outcome(delivery, text=message.text if message else None)
 
     def _is_offered(self, name: str, registered: set[str] | None) -> bool:

@@ -26,7 +26,7 @@ def find_field(blocks: list[Json], name: FieldSelector) -> tuple[Json, Json]:
     Action ids repeat across blocks, so only the pair of ids is always unique.
 
     Raises:
-        CannotError: There is no match, or more than one.
+        ClientRefusalError: There is no match, or more than one.
     """
     fields = [(b, e) for b, e in elements(blocks) if e["type"] in SLOTS]
     matches = [(b, e) for b, e in fields if name in (b["block_id"], _label(b))]
@@ -49,35 +49,35 @@ def _label(block: Json) -> str:
 
 
 def state_after_input(
-    space: SimulatedWorkspace, element: Json, given: Any, *, suggest: Suggest
+    workspace: SimulatedWorkspace, element: Json, raw: Any, *, suggest: Suggest
 ) -> Json:
     """Return an element's state after the user enters a value.
 
     Raises:
-        CannotError: The element does not accept the value.
+        ClientRefusalError: The element does not accept the value.
     """
     kind, slot = element["type"], SLOTS[element["type"]]
-    if given is None:
+    if raw is None:
         value = slot.empty
     elif kind in TYPED:
-        value = _typed(element, str(given))
+        value = _typed(element, str(raw))
     elif kind == "rich_text_input":
-        value = given if isinstance(given, dict) else rich_text(space, str(given))
+        value = raw if isinstance(raw, dict) else rich_text(workspace, str(raw))
     elif kind == "file_input":
-        value = _attached(element, given)
+        value = _attached(element, raw)
     elif kind.endswith("picker"):
-        value = _moment(kind, given)
+        value = _moment(kind, raw)
     elif slot.empty == []:
-        wanted = _several(element, given)
-        value = [_picked(space, element, one, suggest=suggest) for one in wanted]
+        items = _several(element, raw)
+        value = [_picked(workspace, element, item, suggest=suggest) for item in items]
     else:
-        value = _picked(space, element, given, suggest=suggest)
+        value = _picked(workspace, element, raw, suggest=suggest)
     return {"type": kind, slot.key: value}
 
 
 def validation_errors(view: SlackView) -> dict[str, str]:
     """Return the errors that Slack's client shows before submitting a modal."""
-    complaints = {}
+    errors = {}
     for block in view.body["blocks"]:
         if block["type"] != "input":
             continue
@@ -85,8 +85,8 @@ def validation_errors(view: SlackView) -> dict[str, str]:
         state = view.values[block["block_id"]][element["action_id"]]
         value = state[SLOTS[element["type"]].key]
         if problem := _validation_error(block, element, value):
-            complaints[block["block_id"]] = problem
-    return complaints
+            errors[block["block_id"]] = problem
+    return errors
 
 
 def _validation_error(block: Json, element: Json, value: Any) -> str | None:
@@ -105,9 +105,11 @@ def _validation_error(block: Json, element: Json, value: Any) -> str | None:
 
 
 def _typed(element: Json, text: str) -> str | None:
-    longest = element.get("max_length", 3000)
-    if len(text) > longest:
-        raise ClientRefusalError(f"the limit is {longest} characters, not {len(text)}")
+    max_length = element.get("max_length", 3000)
+    if len(text) > max_length:
+        raise ClientRefusalError(
+            f"the limit is {max_length} characters, not {len(text)}"
+        )
     if "\n" in text and not element.get("multiline"):
         raise ClientRefusalError("this field only takes one line")
     return text or None
@@ -120,68 +122,73 @@ def _is_number(element: Json, text: str) -> bool:
         return False
     if not element["is_decimal_allowed"] and not number.is_integer():
         return False
-    least, most = element.get("min_value", number), element.get("max_value", number)
-    return float(least) <= number <= float(most)
+    minimum, maximum = (
+        element.get("min_value", number),
+        element.get("max_value", number),
+    )
+    return float(minimum) <= number <= float(maximum)
 
 
 def _picked(
-    space: SimulatedWorkspace, element: Json, given: Any, *, suggest: Suggest
+    workspace: SimulatedWorkspace, element: Json, raw: Any, *, suggest: Suggest
 ) -> Any:
     """Resolve a menu selection to a user id, a channel id or an option."""
     kind = element["type"]
     if kind.endswith("users_select"):
-        return _user_id(space, given)
+        return _user_id(workspace, raw)
     if kind.endswith(("channels_select", "conversations_select")):
-        return _channel_id(space, given)
-    options = suggest(given) if "external" in kind else choices(element)
+        return _channel_id(workspace, raw)
+    options = suggest(raw) if "external" in kind else choices(element)
     for option in options:
-        if given in (option.get("value"), option["text"]["text"], option):
+        if raw in (option.get("value"), option["text"]["text"], option):
             return option
     labels = [option["text"]["text"] for option in options]
-    raise ClientRefusalError(f"there is no option {given!r}, only {labels}")
+    raise ClientRefusalError(f"there is no option {raw!r}, only {labels}")
 
 
-def _several(element: Json, given: Any) -> list[Any]:
-    wanted = [given] if isinstance(given, str | dict) else list(given)
-    most = element.get("max_selected_items") or len(wanted)
-    if len(wanted) > most:
-        raise ClientRefusalError(f"only {most} can be selected, not {len(wanted)}")
-    return wanted
+def _several(element: Json, raw: Any) -> list[Any]:
+    items = [raw] if isinstance(raw, str | dict) else list(raw)
+    limit = element.get("max_selected_items") or len(items)
+    if len(items) > limit:
+        raise ClientRefusalError(f"only {limit} can be selected, not {len(items)}")
+    return items
 
 
-def _user_id(space: SimulatedWorkspace, given: str) -> str:
-    user = space.users.get(given) or space.user_named(given.removeprefix("@"))
+def _user_id(workspace: SimulatedWorkspace, raw: str) -> str:
+    user = workspace.users.get(raw) or workspace.user_named(raw.removeprefix("@"))
     if user is None or user.deleted:
-        raise ClientRefusalError(f"there is no user called {given}")
+        raise ClientRefusalError(f"there is no user called {raw}")
     return user.id
 
 
-def _channel_id(space: SimulatedWorkspace, given: str) -> str:
-    channel = space.channels.get(given) or space.channel_named(given.removeprefix("#"))
+def _channel_id(workspace: SimulatedWorkspace, raw: str) -> str:
+    channel = workspace.channels.get(raw) or workspace.channel_named(
+        raw.removeprefix("#")
+    )
     if channel is None:
-        raise ClientRefusalError(f"there is no channel called {given}")
+        raise ClientRefusalError(f"there is no channel called {raw}")
     return channel.id
 
 
-def _attached(element: Json, given: Iterable[SlackFile]) -> list[Json]:
-    files = list(given)
-    most, kinds = element.get("max_files", 10), element.get("filetypes")
-    if len(files) > most:
-        raise ClientRefusalError(f"only {most} files can be added, not {len(files)}")
+def _attached(element: Json, raw: Iterable[SlackFile]) -> list[Json]:
+    files = list(raw)
+    limit, kinds = element.get("max_files", 10), element.get("filetypes")
+    if len(files) > limit:
+        raise ClientRefusalError(f"only {limit} files can be added, not {len(files)}")
     for file in files:
         if kinds and file.name.rpartition(".")[2].lower() not in kinds:
             raise ClientRefusalError(f"{file.name} is not one of these types: {kinds}")
     return [file.to_json() for file in files]
 
 
-def _moment(kind: str, given: Any) -> Any:
+def _moment(kind: str, raw: Any) -> Any:
     try:
         if kind == "datepicker":
-            day = given if isinstance(given, date) else date.fromisoformat(given)
+            day = raw if isinstance(raw, date) else date.fromisoformat(raw)
             return day.strftime("%Y-%m-%d")
         if kind == "timepicker":
-            hour = given if isinstance(given, time) else time.fromisoformat(given)
+            hour = raw if isinstance(raw, time) else time.fromisoformat(raw)
             return hour.strftime("%H:%M")
-        return int(given.timestamp() if isinstance(given, datetime) else given)
+        return int(raw.timestamp() if isinstance(raw, datetime) else raw)
     except (TypeError, ValueError, AttributeError):
-        raise ClientRefusalError(f"{given!r} is not valid for a {kind}") from None
+        raise ClientRefusalError(f"{raw!r} is not valid for a {kind}") from None

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any
 
-from bot.playground import validation as playground_validation
+from bot.playground import validation
 from bot.playground.api.views import apply_response_action
 from bot.playground.context import SimulatorContext
 from bot.playground.delivery import payloads
@@ -32,11 +32,11 @@ from bot.playground.schema import SLOTS, choices, elements, state_of
 class Viewer:
     """Read access to what one user can see."""
 
-    def __init__(self, user_id: str, site: SimulatorContext) -> None:
+    def __init__(self, user_id: str, sim: SimulatorContext) -> None:
         self.id = user_id
-        self._site = site
-        self._space = site.workspace
-        self._courier = site.courier
+        self._site = sim
+        self._space = sim.workspace
+        self._courier = sim.courier
 
     @property
     def user(self) -> User:
@@ -92,18 +92,18 @@ class Viewer:
         """Return the canvases that the user can access."""
         with self._space.look():
             own_ids = {c.id for c in self.channels()} | {self.id}
-            every = self._space.canvases.values()
-            return [dict(c) for c in every if c["access"].keys() & own_ids]
+            canvases = self._space.canvases.values()
+            return [dict(c) for c in canvases if c["access"].keys() & own_ids]
 
     def download(self, file: SlackFile) -> bytes:
         """Return the content of a file that is shared with the user.
 
         Raises:
-            CannotError: The file is not shared with them.
+            ClientRefusalError: The file is not shared with them.
         """
         with self._space.look():
-            places = [self._space.channels[c] for c in file.channels]
-            if not any(self.id in place.members for place in places):
+            channels = [self._space.channels[c] for c in file.channels]
+            if not any(self.id in channel.members for channel in channels):
                 raise ClientRefusalError(
                     f"{file.name} is not shared with {self.user.name}"
                 )
@@ -112,12 +112,12 @@ class Viewer:
     def _place(self, channel: str | None) -> Channel:
         if channel is None:
             return self._space.direct_channel(self.id)
-        place = self._space.channels.get(channel)
-        if place is None or self.id not in place.members:
+        conversation = self._space.channels.get(channel)
+        if conversation is None or self.id not in conversation.members:
             raise ClientRefusalError(f"{self.user.name} is not in channel {channel}")
-        if place.archived:
+        if conversation.archived:
             raise ClientRefusalError(f"channel {channel} is archived")
-        return place
+        return conversation
 
     def _message(self, channel: str, ts: str) -> SlackMessage:
         message = self._space.find_message(channel, ts, reader=self.id)
@@ -134,11 +134,11 @@ class Interactor(Viewer):
     """A user's interactions with what the bot has displayed.
 
     Each action blocks until the bot acknowledges it or Slack's timeout expires.
-    Anything that Slack's client would not allow raises `CannotError`.
+    Anything that Slack's client would not allow raises `ClientRefusalError`.
     """
 
-    def __init__(self, user_id: str, site: SimulatorContext) -> None:
-        super().__init__(user_id, site)
+    def __init__(self, user_id: str, sim: SimulatorContext) -> None:
+        super().__init__(user_id, sim)
         # Selections in messages; modals and Home tabs store their own.
         self._chosen: dict[str, dict[str, dict[str, Json]]] = {}
         # The bot's suggestions for each menu, by block id and action id.
@@ -211,7 +211,7 @@ class Interactor(Viewer):
         """Enter values by label, block id or action id, in the top modal by default.
 
         Raises:
-            CannotError: A field or option does not exist, or a text is too long.
+            ClientRefusalError: A field or option does not exist, or a text is too long.
         """
         for name, value in values.items():
             # Looked up each time, because the bot may update the modal after a
@@ -222,20 +222,22 @@ class Interactor(Viewer):
         self, block_id: forms.FieldSelector, query: str, *, target: Target | None = None
     ) -> list[Json]:
         """Return the bot's suggestions for a query typed into a menu."""
-        where = self._modal() if target is None else target
-        block, element = forms.find_field(blocks_of(where), block_id)
-        return self._suggest(where, block, element, query)
+        surface = self._modal() if target is None else target
+        block, element = forms.find_field(blocks_of(surface), block_id)
+        return self._suggest(surface, block, element, query)
 
     def submit(self) -> ActionOutcome:
         """Submit the top modal."""
         view = self._top()
         if view.body.get("submit") is None:
             raise ClientRefusalError("this modal has no submit button")
-        missing = forms.validation_errors(view)
+        client_errors = forms.validation_errors(view)
         with self._space.change():
-            view.errors = missing
-        if missing:
-            return ActionOutcome(ok=False, error="unfinished_form", errors=missing)
+            view.errors = client_errors
+        if client_errors:
+            return ActionOutcome(
+                ok=False, error="unfinished_form", errors=client_errors
+            )
         payload = payloads.view_submission(self._site, self.user, view)
         delivery = self._courier.interact(INTERACTIVE, payload)
         if not delivery.acked:
@@ -251,13 +253,13 @@ class Interactor(Viewer):
         """Click Cancel, or the cross that closes all modals."""
         top = self._top()
         everything = everything or bool(top.body.get("clear_on_close"))
-        closing = self._space.stack(self.id)[::-1] if everything else [top]
+        views = self._space.stack(self.id)[::-1] if everything else [top]
         result = ActionOutcome(ok=True)
-        for view in closing:
+        for view in views:
             self._space.close(view)
             if view.body.get("notify_on_close"):
-                closed = partial(payloads.view_closed, self._site, self.user)
-                result = self._interact(closed(view, is_cleared=everything))
+                make_payload = partial(payloads.view_closed, self._site, self.user)
+                result = self._interact(make_payload(view, is_cleared=everything))
         return result
 
     def _interact(self, payload: Json) -> ActionOutcome:
@@ -301,18 +303,18 @@ class Interactor(Viewer):
     ) -> list[Json]:
         if len(query) < element.get("min_query_length", 3):
             raise ClientRefusalError("the query is too short for Slack to ask the app")
-        where = (
+        surface = (
             self._message(target.channel, target.ts)
             if isinstance(target, SlackMessage)
             else self._live(target)
         )
         ids = (block["block_id"], element["action_id"])
         payload = payloads.suggestion(
-            self._site, self.user, where, ids=ids, value=query
+            self._site, self.user, surface, ids=ids, value=query
         )
         delivery = self._courier.interact(INTERACTIVE, payload)
         try:
-            options = playground_validation.check_options(delivery.answer)
+            options = validation.check_options(delivery.answer)
         except SlackError as error:
             self._site.complaints.append(f"block_suggestion: {error}")
             return []
@@ -320,14 +322,14 @@ class Interactor(Viewer):
         return options
 
     def _on_offer(
-        self, target: Target, block: Json, element: Json, wanted: Any
+        self, target: Target, block: Json, element: Json, query: Any
     ) -> list[Json]:
-        if not isinstance(wanted, dict):
-            return self._suggest(target, block, element, str(wanted))
+        if not isinstance(query, dict):
+            return self._suggest(target, block, element, str(query))
         # An option object must come from an earlier suggestion or the initial value.
         suggested = self._suggested.get((block["block_id"], element["action_id"]), [])
-        start = [element.get("initial_option"), *element.get("initial_options", ())]
-        return [*suggested, *filter(None, start)]
+        initial = [element.get("initial_option"), *element.get("initial_options", ())]
+        return [*suggested, *filter(None, initial)]
 
     def _top(self) -> SlackView:
         stack = self._space.stack(self.id)

@@ -35,47 +35,53 @@ def escaped(text: str) -> str:
     return html.escape(text, quote=False)
 
 
-def encoded(space: SimulatedWorkspace, text: str, *, labels: bool = False) -> str:
+def encoded(workspace: SimulatedWorkspace, text: str, *, labels: bool = False) -> str:
     """Encode typed text as Slack stores it, with mentions and links in brackets.
 
     Slash commands include names (`labels`), whereas messages have only ids.
     """
-    return "".join(_code(space, e, labels=labels) for e in _pieces(space, text))
+    return "".join(
+        _code(workspace, piece, labels=labels) for piece in _pieces(workspace, text)
+    )
 
 
-def rich_text(space: SimulatedWorkspace, text: str) -> Json:
+def rich_text(workspace: SimulatedWorkspace, text: str) -> Json:
     """Convert typed text into a `rich_text` block."""
-    inline = _pieces(space, text)
+    inline = _pieces(workspace, text)
     return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
-def with_tables(space: SimulatedWorkspace, text: str) -> tuple[str, list[Json]]:
+def with_tables(workspace: SimulatedWorkspace, text: str) -> tuple[str, list[Json]]:
     """Split pasted cells out of a text into table attachments."""
     attachments = []
     for number, match in enumerate(_CELLS.finditer(text), start=1):
         lines = csv.reader(io.StringIO(match[0]), delimiter="\t")
-        rows = [[_cell(space, each) for each in line] for line in lines]
+        rows = [[_cell(workspace, cell) for cell in line] for line in lines]
         blocks = [{"type": "table", "rows": rows}]
         fallback = "[no preview available]"
         attachments.append({"id": number, "blocks": blocks, "fallback": fallback})
     return (_CELLS.sub("", text).strip() if attachments else text), attachments
 
 
-def _cell(space: SimulatedWorkspace, text: str) -> Json:
-    is_plain = all(each["type"] == "text" for each in _pieces(space, text))
-    return {"type": "raw_text", "text": text} if is_plain else rich_text(space, text)
+def _cell(workspace: SimulatedWorkspace, text: str) -> Json:
+    is_plain = all(piece["type"] == "text" for piece in _pieces(workspace, text))
+    return (
+        {"type": "raw_text", "text": text} if is_plain else rich_text(workspace, text)
+    )
 
 
-def _pieces(space: SimulatedWorkspace, text: str) -> list[Json]:
+def _pieces(workspace: SimulatedWorkspace, text: str) -> list[Json]:
     """Tokenise text; users can also be mentioned by display name."""
     pieces = []
     end = 0
-    display_names = sorted((each.real_name for each in space.users.values()), key=len)
+    display_names = sorted(
+        (user.real_name for user in workspace.users.values()), key=len
+    )
     names = "".join(
         rf"{re.escape(name)}\b|" for name in reversed(display_names) if name
     )
     for match in re.finditer(_REFERENCE.format(names=names), text):
-        pieces += [*_words(text[end : match.start()]), _reference(space, match)]
+        pieces += [*_words(text[end : match.start()]), _reference(workspace, match)]
         end = match.end()
     return pieces + _words(text[end:])
 
@@ -84,7 +90,7 @@ def _words(text: str) -> list[Json]:
     return [{"type": "text", "text": text}] if text else []
 
 
-def _reference(space: SimulatedWorkspace, match: re.Match[str]) -> Json:
+def _reference(workspace: SimulatedWorkspace, match: re.Match[str]) -> Json:
     if match["url"]:
         return {"type": "link", "url": match["url"]}
     for kind, scheme in (
@@ -97,14 +103,14 @@ def _reference(space: SimulatedWorkspace, match: re.Match[str]) -> Json:
             return {"type": "link", "url": url, "text": match[kind]}
     if match["user"] in _BROADCASTS:
         return {"type": "broadcast", "range": match["user"]}
-    if match["user"] and (user := space.user_named(match["user"])):
+    if match["user"] and (user := workspace.user_named(match["user"])):
         return {"type": "user", "user_id": user.id}
-    if match["channel"] and (channel := space.channel_named(match["channel"])):
+    if match["channel"] and (channel := workspace.channel_named(match["channel"])):
         return {"type": "channel", "channel_id": channel.id}
     return {"type": "text", "text": match[0]}
 
 
-def _code(space: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
+def _code(workspace: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
     match piece:
         case {"url": url, "text": label}:
             return f"<{escaped(url)}|{escaped(label)}>"
@@ -113,14 +119,14 @@ def _code(space: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
         case {"range": everybody}:
             return f"<!{everybody}>"
         case {"user_id": user}:
-            return f"<@{user}|{space.users[user].name}>" if labels else f"<@{user}>"
+            return f"<@{user}|{workspace.users[user].name}>" if labels else f"<@{user}>"
         case {"channel_id": channel}:
-            return f"<#{channel}|{space.channels[channel].name}>"
+            return f"<#{channel}|{workspace.channels[channel].name}>"
     return escaped(piece["text"])
 
 
 _MARKERS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
-_STYLES = {sign: style for style, sign in _MARKERS.items()}
+_STYLES = {marker: style for style, marker in _MARKERS.items()}
 _STYLED = re.compile(r"(?<!\w)([*_~`])(?=\S)(.+?)(?<=\S)\1(?!\w)")
 _ITEM = re.compile(r"(?P<indent> *)(?:[-•]|(?P<number>\d{1,9})[.)])\s+(?P<text>.*)")
 _INDENT = 2
@@ -134,7 +140,7 @@ def to_markup(value: Json | None) -> str:
     return "\n".join(line for part in parts for line in _lines(part))
 
 
-def from_markup(space: SimulatedWorkspace, text: str) -> Json:
+def from_markup(workspace: SimulatedWorkspace, text: str) -> Json:
     """Parse typed markup into a rich_text value."""
     parts: list[Json] = []
     lines = iter(text.split("\n"))
@@ -143,11 +149,11 @@ def from_markup(space: SimulatedWorkspace, text: str) -> Json:
         if line.startswith(_FENCE):
             parts.append(_part("rich_text_preformatted", _fenced(lines)))
         elif line.startswith("> "):
-            _append_line(parts, "rich_text_quote", _styled(space, line[2:]))
+            _append_line(parts, "rich_text_quote", _styled(workspace, line[2:]))
         elif item:
-            parts.append(_listed(space, item))
+            parts.append(_listed(workspace, item))
         else:
-            _append_line(parts, "rich_text_section", _styled(space, line))
+            _append_line(parts, "rich_text_section", _styled(workspace, line))
     return _part("rich_text", [part for part in parts if part["elements"]])
 
 
@@ -157,8 +163,8 @@ def _lines(part: Json) -> Iterator[str]:
         margin = " " * (_INDENT * part.get("indent", 0))
         ordered, first = part.get("style") == "ordered", part.get("offset", 0) + 1
         for number, item in enumerate(pieces, start=first):
-            sign = f"{number}." if ordered else "-"
-            yield f"{margin}{sign} {_text(item['elements'])}"
+            marker = f"{number}." if ordered else "-"
+            yield f"{margin}{marker} {_text(item['elements'])}"
     elif kind == "rich_text_preformatted":
         yield f"{_FENCE}\n{_text(pieces)}\n{_FENCE}"
     elif kind == "rich_text_quote":
@@ -173,9 +179,9 @@ def _text(pieces: Iterable[Json]) -> str:
 
 def _piece(piece: Json) -> str:
     text = str(piece.get("text") or piece.get("url") or "")
-    for style, sign in _MARKERS.items():
+    for style, marker in _MARKERS.items():
         if (piece.get("style") or {}).get(style):
-            text = f"{sign}{text}{sign}"
+            text = f"{marker}{text}{marker}"
     return text
 
 
@@ -191,16 +197,16 @@ def _append_line(parts: list[Json], kind: str, pieces: list[Json]) -> None:
         parts.append(_part(kind, pieces))
 
 
-def _listed(space: SimulatedWorkspace, item: re.Match[str]) -> Json:
-    section = _part("rich_text_section", _styled(space, item["text"]))
+def _listed(workspace: SimulatedWorkspace, item: re.Match[str]) -> Json:
+    section = _part("rich_text_section", _styled(workspace, item["text"]))
     number = item["number"]
-    listed: Json = {
+    block: Json = {
         "type": "rich_text_list",
         "style": "ordered" if number else "bullet",
         "indent": min(len(item["indent"]) // _INDENT, _DEEPEST),
         "elements": [section],
     }
-    return listed | ({"offset": int(number) - 1} if number and int(number) > 1 else {})
+    return block | ({"offset": int(number) - 1} if number and int(number) > 1 else {})
 
 
 def _fenced(lines: Iterator[str]) -> list[Json]:
@@ -208,12 +214,12 @@ def _fenced(lines: Iterator[str]) -> list[Json]:
     return [{"type": "text", "text": "\n".join(code)}] if code else []
 
 
-def _styled(space: SimulatedWorkspace, line: str) -> list[Json]:
+def _styled(workspace: SimulatedWorkspace, line: str) -> list[Json]:
     pieces: list[Json] = []
     end = 0
     for match in _STYLED.finditer(line):
-        pieces += _pieces(space, line[end : match.start()])
+        pieces += _pieces(workspace, line[end : match.start()])
         style = {"style": {_STYLES[match[1]]: True}}
-        pieces += [piece | style for piece in _pieces(space, match[2])]
+        pieces += [piece | style for piece in _pieces(workspace, match[2])]
         end = match.end()
-    return pieces + _pieces(space, line[end:])
+    return pieces + _pieces(workspace, line[end:])
