@@ -8,9 +8,9 @@ from bot.domain.common.contact_details import fingerprint
 from bot.domain.matching import OfferInput, OfferKind
 from bot.services import matching
 from bot.slack.router import Request, Router, SelectOptions
-from templates.common import help as helps
+from templates.common import help as help_messages
 from templates.common.messages import Post
-from templates.matching import messages as asking
+from templates.matching import messages as matching_messages
 from templates.matching import offers as offer_views
 from templates.matching.offers import (
     OfferFormValues,
@@ -39,7 +39,7 @@ def register(on: Router) -> None:
     on.action(offer_views.REOPEN, handler=_reopen)
     on.pagination(offer_views.MATCHES, matching.matches, offer_views.matches)
     on.action(offer_views.INTRODUCE, handler=_introduce)
-    on.action(asking.YES, asking.NO, handler=_answer)
+    on.action(matching_messages.YES, matching_messages.NO, handler=_answer)
 
 
 def _offer(request: Request, rest: str) -> None:
@@ -54,83 +54,83 @@ def _offer(request: Request, rest: str) -> None:
         case "list", "":
             request.reply(_list(request, OfferListPosition()))
         case _:
-            request.reply(helps.unknown(COMMAND, f"offer {rest}"))
+            request.reply(help_messages.unknown(COMMAND, f"offer {rest}"))
 
 
 def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> None:
-    choices = request.read(matching.choices)
-    about = OfferModalState(
+    options = request.read(matching.choices)
+    state = OfferModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
-    filled = OfferFormValues(
-        statement=OfferInput(kind=kind, text=text, until=choices.until)
+    form = OfferFormValues(
+        statement=OfferInput(kind=kind, text=text, until=options.until)
     )
-    request.open_modal(offer_views.offer_modal(about, filled, choices.themes))
+    request.open_modal(offer_views.offer_modal(state, form, options.themes))
 
 
 def _edit(request: Request) -> None:
     offer = request.read(
         matching.editable, offer_id=offer_views.read_row(request.value)[0]
     )
-    about = OfferModalState(
+    state = OfferModalState(
         sig_id=request.caller.sig.id, offer_id=offer.id, version=offer.version
     )
     themes = request.read(matching.choices).themes
     request.open_modal(
-        offer_views.offer_modal(about, offer_views.form_values(offer), themes)
+        offer_views.offer_modal(state, offer_views.form_values(offer), themes)
     )
 
 
 def _expanded_form(request: Request) -> View:
-    about, filled = (
+    state, form = (
         OfferModalState.read(request.view),
         offer_views.read_form_values(request.view),
     )
-    if about.offer_id is not None and not filled.practice:
-        offer = request.read(matching.editable, offer_id=about.offer_id)
-        filled = replace(filled, practice=offer_views.form_values(offer).practice)
-    return offer_views.offer_modal(about, filled, request.read(matching.choices).themes)
+    if state.offer_id is not None and not form.practice:
+        offer = request.read(matching.editable, offer_id=state.offer_id)
+        form = replace(form, practice=offer_views.form_values(offer).practice)
+    return offer_views.offer_modal(state, form, request.read(matching.choices).themes)
 
 
 def _submit(request: Request) -> Post | View:
-    about, filled = (
+    state, form = (
         OfferModalState.read(request.view),
         offer_views.read_form_values(request.view),
     )
-    statement, confirmed = filled.statement, about.confirmed
-    if about.offer_id is None:
+    values, confirmed = form.statement, state.confirmed
+    if state.offer_id is None:
         saved = request.save(
-            matching.state, nonce=about.nonce, statement=statement, confirmed=confirmed
+            matching.state, nonce=state.nonce, statement=values, confirmed=confirmed
         )
     else:
         saved = request.save(
             matching.change,
-            offer_id=about.offer_id,
-            version=about.version,
-            statement=statement,
+            offer_id=state.offer_id,
+            version=state.version,
+            statement=values,
             confirmed=confirmed,
         )
     if saved.offer is not None:
         return offer_views.saved(saved.offer)
     if saved.newer is not None:
-        about = replace(about, version=saved.newer.version)
+        state = replace(state, version=saved.newer.version)
     if saved.warned:
-        about = replace(about, confirmed=fingerprint(statement.text))
+        state = replace(state, confirmed=fingerprint(values.text))
     themes = request.read(matching.choices).themes
     return offer_views.offer_modal(
-        about, filled, themes, warned=saved.warned, newer=saved.newer
+        state, form, themes, warned=saved.warned, newer=saved.newer
     )
 
 
-def _search(request: Request, typed: str) -> SelectOptions:
+def _search(request: Request, text: str) -> SelectOptions:
     return offer_views.practice_options(
-        request.read(matching.practices_to_choose, typed=typed)
+        request.read(matching.practices_to_choose, typed=text)
     )
 
 
-def _list(request: Request, place: OfferListPosition, *, said: str = "") -> Post:
+def _list(request: Request, position: OfferListPosition, *, notice: str = "") -> Post:
     return offer_views.listing(
-        request.read(matching.listed, shown=place.shown), place, said=said
+        request.read(matching.listed, shown=position.shown), position, said=notice
     )
 
 
@@ -141,17 +141,17 @@ def _change_page(request: Request) -> None:
 
 
 def _close(request: Request) -> None:
-    offer_id, place = offer_views.read_row(request.value)
+    offer_id, position = offer_views.read_row(request.value)
     confirmation = offer_views.closed(request.save(matching.close, offer_id=offer_id))
-    request.reply(_list(request, place, said=confirmation), instead=True)
+    request.reply(_list(request, position, notice=confirmation), instead=True)
 
 
 def _reopen(request: Request) -> None:
-    offer_id, place = offer_views.read_row(request.value)
+    offer_id, position = offer_views.read_row(request.value)
     confirmation = offer_views.reopened(
         request.save(matching.reopen, offer_id=offer_id)
     )
-    request.reply(_list(request, place, said=confirmation), instead=True)
+    request.reply(_list(request, position, notice=confirmation), instead=True)
 
 
 def _matches(request: Request) -> None:
@@ -170,10 +170,10 @@ def _introduce(request: Request) -> None:
     )
 
 
-def _answer(ask: Request) -> None:
-    introduction_id, sig_id = ask.numbers
-    yes = ask.action_id == asking.YES
-    request = ask.for_group(sig_id).save(
+def _answer(request: Request) -> None:
+    introduction_id, sig_id = request.numbers
+    yes = request.action_id == matching_messages.YES
+    result = request.for_group(sig_id).save(
         matching.answer, introduction_id=introduction_id, yes=yes
     )
-    ask.reply(asking.introduction_request(request), instead=True)
+    request.reply(matching_messages.introduction_request(result), instead=True)

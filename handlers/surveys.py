@@ -36,11 +36,11 @@ def _handle_command(request: Request, text: str) -> None:
     if text.lower() == "list":
         request.reply(cards.listing(request.read(surveys.list_surveys)))
         return
-    about = SurveyModalState(
+    state = SurveyModalState(
         sig_id=request.caller.sig.id, nonce=request.new_modal_state().nonce
     )
     request.open_modal(
-        survey_modals.new(about, request.read(surveys.form_defaults, text=text))
+        survey_modals.new(state, request.read(surveys.form_defaults, text=text))
     )
 
 
@@ -53,65 +53,69 @@ def _submit_survey(request: Request) -> View:
 
 
 def _send(request: Request) -> Post:
-    about = SurveyModalState.read(request.view)
-    return cards.sent(request.save(surveys.ask, nonce=about.nonce, values=about.values))
+    state = SurveyModalState.read(request.view)
+    return cards.sent(request.save(surveys.ask, nonce=state.nonce, values=state.values))
 
 
 def _open_answer(request: Request) -> None:
-    call_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.answerable, call_id=call_id)
+    survey_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).read(surveys.answerable, call_id=survey_id)
     request.open_modal(
-        survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=call_id), survey)
+        survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=survey_id), survey)
     )
 
 
 def _submit_answer(request: Request) -> Post:
-    call_id = SurveyModalState.read(request.view).call_id
+    survey_id = SurveyModalState.read(request.view).call_id
     return cards.answer_saved(
-        request.save(surveys.answer, call_id=call_id, values=request.inputs)
+        request.save(surveys.answer, call_id=survey_id, values=request.inputs)
     )
 
 
 def _say_nothing(request: Request) -> None:
-    call_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).save(surveys.answer, call_id=call_id, values={})
+    survey_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).save(
+        surveys.answer, call_id=survey_id, values={}
+    )
     request.reply(cards.answer_saved(survey), instead=request.is_private)
 
 
 def _show(request: Request) -> None:
-    call_id, sig_id = request.numbers
+    survey_id, sig_id = request.numbers
     request.reply(
-        cards.card(request.for_group(sig_id).read(surveys.get_survey, call_id=call_id))
+        cards.card(
+            request.for_group(sig_id).read(surveys.get_survey, call_id=survey_id)
+        )
     )
 
 
 def _handle_chair_action(request: Request) -> None:
-    call_id, sig_id = request.numbers
+    survey_id, sig_id = request.numbers
     survey = request.for_group(sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], call_id=call_id
+        _CHAIR_ACTIONS[request.action_id], call_id=survey_id
     )
     request.reply(cards.card(survey), instead=request.is_private)
 
 
 def _open_deadline(request: Request) -> None:
-    call_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.get_survey, call_id=call_id)
+    survey_id, sig_id = request.numbers
+    survey = request.for_group(sig_id).read(surveys.get_survey, call_id=survey_id)
     request.open_modal(
         survey_modals.extend_deadline(
-            SurveyModalState(sig_id=sig_id, call_id=call_id), survey
+            SurveyModalState(sig_id=sig_id, call_id=survey_id), survey
         )
     )
 
 
 def _submit_deadline(request: Request) -> Post:
-    call_id = SurveyModalState.read(request.view).call_id
+    survey_id = SurveyModalState.read(request.view).call_id
     return cards.card(
-        request.save(surveys.extend, call_id=call_id, values=request.inputs)
+        request.save(surveys.extend, call_id=survey_id, values=request.inputs)
     )
 
 
 def _start_for_call(request: Request) -> None:
-    call_id, sig_id = request.numbers
+    survey_id, sig_id = request.numbers
     request = request.for_group(sig_id)
-    request.read(surveys.answerable, call_id=call_id)
-    open_new(request, PracticeContent(), call_id=call_id)
+    request.read(surveys.answerable, call_id=survey_id)
+    open_new(request, PracticeContent(), call_id=survey_id)

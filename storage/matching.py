@@ -68,10 +68,10 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
 
 def cluster_holders(session: Session, sig_id: int) -> ClusterSuccessors:
     """Return the current successors of each of the group's clusters."""
-    found = CLUSTERS.rows(session, sig_id=sig_id)
-    statuses = {row.id: OrganisationStatus(row.status) for row in found}
-    done = PARTS.rows(session, sig_id=sig_id, undone_at=None)
-    parts = [(row.predecessor_id, row.successor_id) for row in done]
+    rows = CLUSTERS.rows(session, sig_id=sig_id)
+    statuses = {row.id: OrganisationStatus(row.status) for row in rows}
+    part_rows = PARTS.rows(session, sig_id=sig_id, undone_at=None)
+    parts = [(row.predecessor_id, row.successor_id) for row in part_rows]
     return holders(statuses, [(old, new) for old, new in parts if old and new])
 
 
@@ -82,34 +82,34 @@ def propose(session: Session, new: Introduction) -> tuple[Introduction, bool]:
     """
     values = values_of(new, IntroductionRow)
     is_new = insert_new(session, IntroductionRow, **values)
-    both = {"need_id": new.need_id, "offer_id": new.offer_id}
-    (introduction_id,) = column(session, IntroductionRow.id, **both)
+    pair = {"need_id": new.need_id, "offer_id": new.offer_id}
+    (introduction_id,) = column(session, IntroductionRow.id, **pair)
     return lock_introduction(session, new.sig_id, introduction_id), is_new
 
 
-def save_introduction(session: Session, changed: Introduction) -> Introduction:
-    """Update the contacts and answers; ``changed`` must have been read under a lock."""
+def save_introduction(session: Session, updated: Introduction) -> Introduction:
+    """Update the contacts and answers; ``updated`` must have been read under a lock."""
     immutable = {"sig_id", "need_id", "offer_id", "proposed_by"}
-    values = values_of(changed, IntroductionRow, leave=immutable)
+    values = values_of(updated, IntroductionRow, leave=immutable)
     stale = "This has just been changed by someone else. Please try again."
-    update_versioned(session, IntroductionRow, changed, stale=stale, **values)
-    return replace(changed, version=changed.version + 1)
+    update_versioned(session, IntroductionRow, updated, stale=stale, **values)
+    return replace(updated, version=updated.version + 1)
 
 
 def introductions(
     session: Session, sig_id: int
 ) -> Mapping[tuple[int, int], Introduction]:
     """Return the group's introductions by the ids of need and offer."""
-    found = _INTRODUCTIONS.all(session, sig_id)
-    return {(each.need_id, each.offer_id): each for each in found}
+    records = _INTRODUCTIONS.all(session, sig_id)
+    return {(record.need_id, record.offer_id): record for record in records}
 
 
 def _themes_by_id(session: Session, sig_id: int) -> Mapping[int, Theme]:
     """Return the group's themes by id, resolving merged ones to their successor."""
     themes = theme_rows.all_themes(session, sig_id)
     by_slug = {theme.slug: theme for theme in themes}
-    last = successors(themes)
-    return {theme.id: by_slug[last[theme.slug]] for theme in themes}
+    successor_slugs = successors(themes)
+    return {theme.id: by_slug[successor_slugs[theme.slug]] for theme in themes}
 
 
 def _values(session: Session, offer: Offer) -> dict[str, Any]:

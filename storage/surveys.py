@@ -40,20 +40,20 @@ _ANSWERS = TableQuery(
 )
 
 
-def add(session: Session, sig_id: int, call: Survey) -> Survey:
+def add(session: Session, sig_id: int, survey: Survey) -> Survey:
     """Store a new survey; the caller must hold the group's lock."""
-    return get(session, sig_id, insert_record(session, CallRow, call, sig_id=sig_id))
+    return get(session, sig_id, insert_record(session, CallRow, survey, sig_id=sig_id))
 
 
 def calls(session: Session, sig_id: int, **where: Any) -> tuple[Survey, ...]:
     """Return a group's surveys, optionally filtered, newest first."""
     surveys = _CALLS.all(session, sig_id=sig_id, **where)
-    ids = [each.id for each in surveys]
+    ids = [survey.id for survey in surveys]
     answers = _ANSWERS.by(session, "call_id", call_id=ids)
     shared = _practices(session, ids) if ids else {}
     return tuple(
-        replace(each, answers=answers[each.id], practices=tuple(shared[each.id]))
-        for each in surveys
+        replace(survey, answers=answers[survey.id], practices=tuple(shared[survey.id]))
+        for survey in surveys
     )
 
 
@@ -66,26 +66,28 @@ _RECORDS = Repository(CallRow, calls, _NOT_FOUND)
 get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
 
 
-def save(session: Session, call: Survey) -> Survey:
+def save(session: Session, survey: Survey) -> Survey:
     """Update a survey and return it with its new version.
 
     Raises:
         StaleVersionError: It has been modified since it was read.
     """
-    update_versioned(session, CallRow, call, stale=_STALE, **values_of(call, CallRow))
-    return replace(call, version=call.version + 1)
+    update_versioned(
+        session, CallRow, survey, stale=_STALE, **values_of(survey, CallRow)
+    )
+    return replace(survey, version=survey.version + 1)
 
 
 def save_answer(
-    session: Session, call_id: int, answer: SurveyAnswer, *, cluster_id: int
+    session: Session, survey_id: int, answer: SurveyAnswer, *, cluster_id: int
 ) -> None:
     """Store a cluster's answer, replacing any earlier one."""
-    key = {"call_id": call_id, "cluster_id": cluster_id}
+    key = {"call_id": survey_id, "cluster_id": cluster_id}
     upsert(session, CallAnswerRow, key, values_of(answer, CallAnswerRow))
 
 
 def _practices(
-    session: Session, call_ids: Collection[int]
+    session: Session, survey_ids: Collection[int]
 ) -> defaultdict[int, list[SurveyPractice]]:
     """Return the practices shared for each survey, excluding drafts."""
     is_newest = sa.and_(
@@ -106,15 +108,15 @@ def _practices(
             OrganisationRow, col(OrganisationRow.id) == ClusterRow.organisation_id
         )
         .where(
-            col(CallPracticeRow.call_id).in_(call_ids),
+            col(CallPracticeRow.call_id).in_(survey_ids),
             col(PracticeRow.number).is_not(None),
             col(PracticeRow.status).not_in(_GONE),
         )
         .order_by(col(PracticeRow.number))
     )
     by_survey: defaultdict[int, list[SurveyPractice]] = defaultdict(list)
-    for call_id, row, title, key in session.exec(query):
-        by_survey[call_id].append(
+    for survey_id, row, title, key in session.exec(query):
+        by_survey[survey_id].append(
             SurveyPractice(
                 number=row.number or 0,
                 title=title,

@@ -100,9 +100,9 @@ class Survey:
     def words(self) -> tuple[SurveyAnswer, ...]:
         """All answers, counting a shared practice as an answer."""
         from_practices = (
-            SurveyAnswer(cluster=each.cluster, said_at=each.said_at)
-            for each in self.practices
-            if each.cluster
+            SurveyAnswer(cluster=practice.cluster, said_at=practice.said_at)
+            for practice in self.practices
+            if practice.cluster
         )
         return (*self.answers, *from_practices)
 
@@ -139,10 +139,10 @@ class AnswerGroup:
 class SurveyView:
     """A survey as one reader sees it: one answer per cluster, oldest first.
 
-    ``silent`` lists the clusters that have not answered. ``names`` maps cluster keys to
-    names, and ``named`` maps person ids to the Slack accounts of those who agreed to be
-    named. ``own`` is the answer of the reader's cluster; ``may_answer`` and
-    ``may_lead`` are the reader's permissions.
+    ``unanswered`` lists the clusters that have not answered. ``names`` maps cluster
+    keys to names, and ``accounts`` maps person ids to the Slack accounts of those who
+    agreed to be named. ``own`` is the answer of the reader's cluster; ``may_answer``
+    and ``may_lead`` are the reader's permissions.
     """
 
     sig_id: int
@@ -174,16 +174,16 @@ class SurveyView:
         Case and final punctuation are ignored.
         """
         by_text: dict[str, list[SurveyAnswer]] = {}
-        for each in self.said:
-            plain = " ".join(each.text.casefold().split()).rstrip(" .!")
-            by_text.setdefault(plain, []).append(each)
-        wordings = (
+        for answer in self.said:
+            key = " ".join(answer.text.casefold().split()).rstrip(" .!")
+            by_text.setdefault(key, []).append(answer)
+        groups = (
             AnswerGroup(
-                text=same[0].text, clusters=tuple(each.cluster for each in same)
+                text=same[0].text, clusters=tuple(answer.cluster for answer in same)
             )
             for same in by_text.values()
         )
-        return sorted(wordings, key=lambda each: (not each.text, -len(each.clusters)))
+        return sorted(groups, key=lambda group: (not group.text, -len(group.clusters)))
 
     def percent(self, clusters: int) -> int:
         """Return a number of clusters as a percentage of the respondents."""
@@ -203,8 +203,8 @@ class SurveyDefaults:
 class SurveyDraft:
     """An unsent survey and its recipients.
 
-    ``asked`` maps cluster names to Slack accounts. A cluster without an account cannot
-    be reached unless it is listed in ``by_mail``.
+    ``recipients`` maps cluster names to Slack accounts. A cluster without an account
+    cannot be reached unless it is listed in ``by_mail``.
     """
 
     call: Survey
@@ -217,13 +217,13 @@ def latest_answers(
     answers: Iterable[SurveyAnswer], clusters: Collection[str], lineage: Lineage
 ) -> tuple[tuple[SurveyAnswer, ...], tuple[str, ...]]:
     """Return the latest answer per cluster, and the keys of those without one."""
-    last: dict[str, SurveyAnswer] = {}
-    for each in sorted(answers, key=lambda each: (each.said_at, each.cluster)):
-        voice = lineage.voice(each.cluster) or each.cluster
-        last.pop(voice, None)
-        last[voice] = each
-    silent = lineage.voices(clusters) - last.keys()
-    return tuple(last.values()), tuple(sorted(silent))
+    latest: dict[str, SurveyAnswer] = {}
+    for answer in sorted(answers, key=lambda answer: (answer.said_at, answer.cluster)):
+        key = lineage.voice(answer.cluster) or answer.cluster
+        latest.pop(key, None)
+        latest[key] = answer
+    unanswered = lineage.voices(clusters) - latest.keys()
+    return tuple(latest.values()), tuple(sorted(unanswered))
 
 
 def parse_command(text: str, today: date) -> SurveyDefaults:
@@ -232,39 +232,39 @@ def parse_command(text: str, today: date) -> SurveyDefaults:
     Without a future date, the survey closes in two weeks, avoiding weekends.
     """
     day = next_working_day(today + _DEFAULT_DURATION - timedelta(days=1), ())
-    ends = _UNTIL.fullmatch(text)
-    parsed = dates.read(ends[2], DateContext(day=today)) if ends else None
-    if ends and isinstance(parsed, ExactDate) and parsed.day > today:
-        text, day = ends[1], parsed.day
+    match = _UNTIL.fullmatch(text)
+    parsed = dates.read(match[2], DateContext(day=today)) if match else None
+    if match and isinstance(parsed, ExactDate) and parsed.day > today:
+        text, day = match[1], parsed.day
     theme = _PRACTICES.fullmatch(text)
     return SurveyDefaults(
         text=theme[1] if theme else text, until=day, is_for_practices=bool(theme)
     )
 
 
-def read_day(typed: FormReader, today: date) -> date:
-    """Read the closing date, recording any validation errors in ``typed``."""
-    day = typed.day("until", missing="Please select a closing date.")
+def read_day(form: FormReader, today: date) -> date:
+    """Read the closing date, recording any validation errors in ``form``."""
+    day = form.day("until", missing="Please select a closing date.")
     if day is None:
         return today
     if day <= today:
-        typed.add_error("until", "Please allow at least one day for answers.")
+        form.add_error("until", "Please allow at least one day for answers.")
     if day > today + MAX_DURATION:
-        typed.add_error("until", "Please select a date within the next year.")
+        form.add_error("until", "Please select a date within the next year.")
     return day
 
 
-def require_open(call: Survey, now: datetime) -> None:
+def require_open(survey: Survey, now: datetime) -> None:
     """Check that the survey accepts answers.
 
     Raises:
         InvalidTransitionError: It has closed or been withdrawn.
     """
-    if call.is_withdrawn:
+    if survey.is_withdrawn:
         raise InvalidTransitionError(
             "This survey has been withdrawn, so there's no need to answer."
         )
-    if not call.is_open(now):
+    if not survey.is_open(now):
         raise InvalidTransitionError(
             "This survey has closed. See the results with /sig ask list."
         )

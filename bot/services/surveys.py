@@ -53,21 +53,21 @@ _IN_CHANNEL = (
 )
 
 
-def record_change(work: UnitOfWork, call: Survey, verb: str) -> None:
+def record_change(work: UnitOfWork, survey: Survey, verb: str) -> None:
     """Log a change, replan the survey's messages and refresh its channel post.
 
     Each change gets its own refresh row, because one that is already pending may be
     rendered before this change is committed.
     """
-    work.audit(verb, "call", call.id)
-    replan(work, call)
-    key = f"call:{call.id}:refresh:{uuid.uuid4().hex}"
-    work.notify_channel(MessageKind.CALL_REFRESH, call.id, key=key)
+    work.audit(verb, "call", survey.id)
+    replan(work, survey)
+    key = f"call:{survey.id}:refresh:{uuid.uuid4().hex}"
+    work.notify_channel(MessageKind.CALL_REFRESH, survey.id, key=key)
 
 
-def replan(work: UnitOfWork, call: Survey) -> None:
+def replan(work: UnitOfWork, survey: Survey) -> None:
     """Reschedule a survey's messages; idempotent."""
-    apply_plan(work.session, _plan(work, call))
+    apply_plan(work.session, _plan(work, survey))
 
 
 def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
@@ -78,54 +78,64 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
     now = clock()
     with db.read() as session:
         stale = [
-            (sig, call.id)
+            (sig, survey.id)
             for sig in only or sigs.all_sigs(session)
-            for call in survey_rows.open_calls(session, sig.id, now)
-            if not _plan(UnitOfWork(session=session, sig=sig, now=now), call).is_empty
+            for survey in survey_rows.open_calls(session, sig.id, now)
+            if not _plan(UnitOfWork(session=session, sig=sig, now=now), survey).is_empty
         ]
-    for sig, call_id in stale:
+    for sig, survey_id in stale:
         with db.begin() as session:
             work = UnitOfWork(session=session, sig=sig, now=now)
-            replan(work, survey_rows.lock(session, sig.id, call_id))
+            replan(work, survey_rows.lock(session, sig.id, survey_id))
 
 
 def views_of(
-    work: UnitOfWork, calls: Collection[Survey], actor: Actor | None = None
+    work: UnitOfWork, surveys: Collection[Survey], actor: Actor | None = None
 ) -> tuple[SurveyView, ...]:
     """Return surveys with their answers, as seen by ``actor`` (None for anyone)."""
-    if not calls:
+    if not surveys:
         return ()
     seats = seats_of(work)
     lineage = seats.lineage
-    mine = seats.voting_key_of(actor.cluster_id) if actor else ""
-    can_answer = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
-    people = {m.person.id: m.person for m in work.roster()}
+    own_key = seats.voting_key_of(actor.cluster_id) if actor else ""
+    can_answer = bool(own_key) and _may(work, actor, Permission.ANSWER_CALL)
+    people = {member.person.id: member.person for member in work.roster()}
 
-    def one(call: Survey) -> SurveyView:
-        answers, silent = latest_answers(call.words, seats.active, lineage)
-        own = (e for e in answers if (lineage.voice(e.cluster) or e.cluster) == mine)
-        named = (people.get(e.person_id or 0) for e in answers if e.is_named)
+    def view_of(survey: Survey) -> SurveyView:
+        answers, unanswered = latest_answers(survey.words, seats.active, lineage)
+        own = (
+            answer
+            for answer in answers
+            if (lineage.voice(answer.cluster) or answer.cluster) == own_key
+        )
+        named_people = (
+            people.get(answer.person_id or 0) for answer in answers if answer.is_named
+        )
         return SurveyView(
             sig_id=work.sig.id,
-            call=call,
-            last_day=call.last_day(work.sig.zone),
-            is_open=call.is_open(work.now),
+            call=survey,
+            last_day=survey.last_day(work.sig.zone),
+            is_open=survey.is_open(work.now),
             said=answers,
-            silent=silent,
+            silent=unanswered,
             names=seats.names,
-            named={each.id: each.user_id for each in named if each and each.user_id},
+            named={
+                person.id: person.user_id
+                for person in named_people
+                if person and person.user_id
+            },
             own=next(own, None),
-            may_answer=can_answer and call.is_open(work.now),
+            may_answer=can_answer and survey.is_open(work.now),
             may_lead=_may(work, actor, Permission.ASK_CLUSTERS),
         )
 
-    return tuple(map(one, calls))
+    return tuple(map(view_of, surveys))
 
 
 def open_survey_views(work: UnitOfWork, actor: Actor) -> tuple[SurveyView, ...]:
     """Return the open surveys, soonest closing first."""
     surveys = survey_rows.open_calls(work.session, work.sig.id, work.now)
-    ordered = sorted(surveys, key=lambda each: (each.closes_at, each.id))
+    ordered = sorted(surveys, key=lambda survey: (survey.closes_at, survey.id))
     return views_of(work, ordered, actor)
 
 
@@ -136,26 +146,30 @@ def waiting_for(
     surveys = (
         survey_rows.open_calls(work.session, work.sig.id, work.now) if members else ()
     )
-    me = reader.person.id
-    pending = [e for e in surveys if me in {p.id for p in _to_ask(work, e, members)}]
+    reader_id = reader.person.id
+    pending = [
+        survey
+        for survey in surveys
+        if reader_id in {person.id for person in _to_ask(work, survey, members)}
+    ]
     return views_of(work, pending)
 
 
 def _to_ask(
-    work: UnitOfWork, call: Survey, members: Collection[Member]
+    work: UnitOfWork, survey: Survey, members: Collection[Member]
 ) -> list[Person]:
     """Return the reachable representatives of clusters that have not answered."""
     seats = seats_of(work)
-    _, silent = latest_answers(call.words, seats.active, seats.lineage)
-    return [each.person for each in seats.representatives_of(silent, members)]
+    _, unanswered = latest_answers(survey.words, seats.active, seats.lineage)
+    return [member.person for member in seats.representatives_of(unanswered, members)]
 
 
 @message_loader
 def for_message(work: UnitOfWork, message: OutboxMessage) -> SurveyView | None:
     """Return the survey for a message, or None if the message is obsolete."""
-    call = survey_rows.get(work.session, work.sig.id, message.object_id)
-    is_true = _is_relevant(work, message, call)
-    return views_of(work, [call])[0] if is_true else None
+    survey = survey_rows.get(work.session, work.sig.id, message.object_id)
+    is_relevant = _is_relevant(work, message, survey)
+    return views_of(work, [survey])[0] if is_relevant else None
 
 
 # The survey's post in the channel.
@@ -164,39 +178,42 @@ announcement_of = earlier_message_loader(
 )
 
 
-def _is_relevant(work: UnitOfWork, message: OutboxMessage, call: Survey) -> bool:
+def _is_relevant(work: UnitOfWork, message: OutboxMessage, survey: Survey) -> bool:
     """Return whether a message is still relevant at the time of sending."""
     if message.kind in _IN_PRIVATE:
-        readers = {each.user_id for each in _to_ask(work, call, work.roster())}
-        return call.is_open(work.now) and message.recipient in readers
+        readers = {person.user_id for person in _to_ask(work, survey, work.roster())}
+        return survey.is_open(work.now) and message.recipient in readers
     if message.kind is MessageKind.CALL_OPENED:
-        return call.is_open(work.now)
+        return survey.is_open(work.now)
     is_result = message.kind in {MessageKind.CALL_RESULT, MessageKind.CALL_FILES}
-    return not is_result or not (call.is_withdrawn or call.is_open(work.now))
+    return not is_result or not (survey.is_withdrawn or survey.is_open(work.now))
 
 
-def _plan(work: UnitOfWork, call: Survey) -> OutboxPlan:
-    wanted: list[OutboxMessage] = []
-    if not call.is_withdrawn:
-        wanted += _direct_messages(work, call) if call.is_open(work.now) else ()
-        wanted += _channel_messages(work, call)
+def _plan(work: UnitOfWork, survey: Survey) -> OutboxPlan:
+    messages: list[OutboxMessage] = []
+    if not survey.is_withdrawn:
+        messages += _direct_messages(work, survey) if survey.is_open(work.now) else ()
+        messages += _channel_messages(work, survey)
     kinds = (*_IN_PRIVATE, *_IN_CHANNEL)
-    planned = pending_rows(work.session, work.sig.id, kinds, [call.id])
-    return diff(work.session, wanted, planned, change=changes, now=work.now)
+    planned = pending_rows(work.session, work.sig.id, kinds, [survey.id])
+    return diff(work.session, messages, planned, change=changes, now=work.now)
 
 
-def _direct_messages(work: UnitOfWork, call: Survey) -> Iterator[OutboxMessage]:
+def _direct_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessage]:
     """Yield the question and one reminder for each cluster that has not answered."""
-    (asked, reminded), stamp = _IN_PRIVATE, int(call.closes_at.timestamp())
-    when = (asked, work.now, "asked"), (reminded, call.reminded_at, f"reminder:{stamp}")
-    for each in _to_ask(work, call, work.roster()):
-        for kind, at, word in when:
-            key, to = f"call:{call.id}:{word}:{each.id}", each.user_id
-            due, end = work.sig.when_awake(at, each.zone), call.closes_at
-            yield work.message(kind, call.id, to=to, key=key, due=due, until=end)
+    (question, reminder), stamp = _IN_PRIVATE, int(survey.closes_at.timestamp())
+    schedule = (
+        (question, work.now, "asked"),
+        (reminder, survey.reminded_at, f"reminder:{stamp}"),
+    )
+    for person in _to_ask(work, survey, work.roster()):
+        for kind, at, label in schedule:
+            key, to = f"call:{survey.id}:{label}:{person.id}", person.user_id
+            due, end = work.sig.when_awake(at, person.zone), survey.closes_at
+            yield work.message(kind, survey.id, to=to, key=key, due=due, until=end)
 
 
-def _channel_messages(work: UnitOfWork, call: Survey) -> Iterator[OutboxMessage]:
+def _channel_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessage]:
     """Yield the channel messages: the announcement, then the results and files.
 
     The announcement is posted once and kept up to date. If the survey closes at
@@ -205,23 +222,23 @@ def _channel_messages(work: UnitOfWork, call: Survey) -> Iterator[OutboxMessage]
     channel = sigs.get(work.session, work.sig.id).channel_id
     if channel is None:
         return
-    (opened, _, result, files), stamp = _IN_CHANNEL, int(call.closes_at.timestamp())
-    keys = {each: f"call:{call.id}:{each}:{stamp}" for each in _IN_CHANNEL}
-    keys[opened] = _channel_key(call.id)
-    due = dict.fromkeys(_IN_CHANNEL, call.closes_at) | {opened: work.now}
-    if call.closes_at == work.sig.end_of(call.last_day(work.sig.zone)):
-        morning = work.sig.when_awake(call.closes_at, work.sig.zone)
+    (opened, _, result, files), stamp = _IN_CHANNEL, int(survey.closes_at.timestamp())
+    keys = {kind: f"call:{survey.id}:{kind}:{stamp}" for kind in _IN_CHANNEL}
+    keys[opened] = _channel_key(survey.id)
+    due = dict.fromkeys(_IN_CHANNEL, survey.closes_at) | {opened: work.now}
+    if survey.closes_at == work.sig.end_of(survey.last_day(work.sig.zone)):
+        morning = work.sig.when_awake(survey.closes_at, work.sig.zone)
         due |= {result: morning, files: morning}
-    if not call.is_open(work.now):
+    if not survey.is_open(work.now):
         del keys[opened]
     for kind, key in keys.items():
         yield work.message(
             kind,
-            call.id,
+            survey.id,
             to=f"{FILE}:{channel}" if kind is files else channel,
             key=key,
             due=due[kind],
-            until=call.closes_at if kind is opened else None,
+            until=survey.closes_at if kind is opened else None,
             thread_key=keys[result] if kind is files else None,
         )
 
@@ -230,8 +247,8 @@ def _may(work: UnitOfWork, actor: Actor | None, permission: Permission) -> bool:
     return actor is not None and may(actor, permission, today=work.today)
 
 
-def _channel_key(call_id: int) -> str:
-    return f"call:{call_id}:channel"
+def _channel_key(survey_id: int) -> str:
+    return f"call:{survey_id}:channel"
 
 
 _TEXT_REQUIRED = "Please enter your question or theme."
@@ -249,23 +266,27 @@ def form_defaults(work: UserUnitOfWork, *, text: str) -> SurveyDefaults:
 @query(Permission.ASK_CLUSTERS)
 def draft(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
     """Return a preview of the survey and its recipients, without sending anything."""
-    call = _read(work, "", values)
+    survey = _read(work, "", values)
     representatives, active = (
         reachable_representatives(work.roster()),
         work.active_clusters(),
     )
-    boxes = mailboxes.of_group(work.session, work.sig.id).values()
-    mailed = {each.member.place.cluster_id for each in boxes if each.agreed_at}
+    group_mailboxes = mailboxes.of_group(work.session, work.sig.id).values()
+    mailed = {
+        mailbox.member.place.cluster_id
+        for mailbox in group_mailboxes
+        if mailbox.agreed_at
+    }
     return SurveyDraft(
-        call=call,
-        last_day=call.last_day(work.sig.zone),
+        call=survey,
+        last_day=survey.last_day(work.sig.zone),
         asked={
-            each.name: representatives[each.id].person.user_id
-            if each.id in representatives
+            cluster.name: representatives[cluster.id].person.user_id
+            if cluster.id in representatives
             else None
-            for each in active
+            for cluster in active
         },
-        by_mail=[each.name for each in active if each.id in mailed],
+        by_mail=[cluster.name for cluster in active if cluster.id in mailed],
     )
 
 
@@ -275,10 +296,10 @@ def ask(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> SurveyView:
     sigs.lock(work.session, work.sig.id)  # also serialises the duplicate text check
     if existing := survey_rows.first(work.session, work.sig.id, nonce=nonce):
         return _view(work, existing)
-    call = survey_rows.add(work.session, work.sig.id, _read(work, nonce, values))
-    work.audit("asked", "call", call.id)
-    replan(work, call)
-    return _view(work, call)
+    survey = survey_rows.add(work.session, work.sig.id, _read(work, nonce, values))
+    work.audit("asked", "call", survey.id)
+    replan(work, survey)
+    return _view(work, survey)
 
 
 @query(Permission.READ_STATUS)
@@ -299,9 +320,9 @@ def get_survey(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
 def answerable(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
     """Return a survey that the caller can answer, with their cluster's answer."""
     cluster_of(work)
-    call = survey_rows.get(work.session, work.sig.id, call_id)
-    rules.require_open(call, work.now)
-    return _view(work, call)
+    survey = survey_rows.get(work.session, work.sig.id, call_id)
+    rules.require_open(survey, work.now)
+    return _view(work, survey)
 
 
 @command(Permission.ANSWER_CALL)
@@ -310,49 +331,49 @@ def answer(work: UserUnitOfWork, *, call_id: int, values: FormValues) -> SurveyV
 
     Empty text means "nothing this time".
     """
-    call = survey_rows.lock(work.session, work.sig.id, call_id)
-    rules.require_open(call, work.now)
+    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    rules.require_open(survey, work.now)
     cluster = cluster_of(work)
-    typed = FormReader(values)
+    form = FormReader(values)
     new = SurveyAnswer(
         cluster=cluster.key,
-        text=typed.text("text", rules.ANSWER_LIMIT) or "",
-        is_named=bool(typed.choices("name", (rules.NAMED,))),
+        text=form.text("text", rules.ANSWER_LIMIT) or "",
+        is_named=bool(form.choices("name", (rules.NAMED,))),
         said_at=work.now,
         person_id=work.caller.person.id,
     )
-    typed.raise_errors()
-    before = _view(work, call).own
+    form.raise_errors()
+    before = _view(work, survey).own
     if before is None or replace(before, said_at=new.said_at) != new:
-        survey_rows.save_answer(work.session, call.id, new, cluster_id=cluster.id)
-        call = survey_rows.get(work.session, work.sig.id, call_id)
-        record_change(work, call, "answered")
-    return _view(work, call)
+        survey_rows.save_answer(work.session, survey.id, new, cluster_id=cluster.id)
+        survey = survey_rows.get(work.session, work.sig.id, call_id)
+        record_change(work, survey, "answered")
+    return _view(work, survey)
 
 
 @command(Permission.ASK_CLUSTERS)
 def extend(work: UserUnitOfWork, *, call_id: int, values: FormValues) -> SurveyView:
     """Change the closing date, reopening the survey if it has closed."""
-    typed = FormReader(values)
-    day = rules.read_day(typed, work.today)
-    typed.raise_errors()
-    call = survey_rows.lock(work.session, work.sig.id, call_id)
-    return _save(work, call, replace(call, closes_at=work.sig.end_of(day)), "moved")
+    form = FormReader(values)
+    day = rules.read_day(form, work.today)
+    form.raise_errors()
+    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    return _save(work, survey, replace(survey, closes_at=work.sig.end_of(day)), "moved")
 
 
 @command(Permission.ASK_CLUSTERS)
 def end(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
     """Close a survey now and post the results; idempotent."""
-    call = survey_rows.lock(work.session, work.sig.id, call_id)
-    closes_at = min(work.now, call.closes_at)
-    return _save(work, call, replace(call, closes_at=closes_at), "ended")
+    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    closes_at = min(work.now, survey.closes_at)
+    return _save(work, survey, replace(survey, closes_at=closes_at), "ended")
 
 
 @command(Permission.ASK_CLUSTERS)
 def withdraw(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
     """Withdraw a survey, cancelling its messages but keeping the answers."""
-    call = survey_rows.lock(work.session, work.sig.id, call_id)
-    return _save(work, call, replace(call, is_withdrawn=True), "withdrawn")
+    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    return _save(work, survey, replace(survey, is_withdrawn=True), "withdrawn")
 
 
 def _save(work: UserUnitOfWork, before: Survey, after: Survey, verb: str) -> SurveyView:
@@ -364,14 +385,14 @@ def _save(work: UserUnitOfWork, before: Survey, after: Survey, verb: str) -> Sur
 
 
 def _read(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
-    typed = FormReader(values)
-    kind = typed.choice("kind", (rules.PRACTICES, rules.QUESTION))
-    text = typed.line("text", rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
-    day = rules.read_day(typed, work.today)
+    form = FormReader(values)
+    kind = form.choice("kind", (rules.PRACTICES, rules.QUESTION))
+    text = form.line("text", rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
+    day = rules.read_day(form, work.today)
     open_surveys = survey_rows.open_calls(work.session, work.sig.id, work.now)
-    if text.casefold() in {each.text.casefold() for each in open_surveys}:
-        typed.add_error("text", _DUPLICATE)
-    typed.raise_errors()
+    if text.casefold() in {survey.text.casefold() for survey in open_surveys}:
+        form.add_error("text", _DUPLICATE)
+    form.raise_errors()
     return Survey(
         nonce=nonce,
         text=text,
@@ -382,5 +403,5 @@ def _read(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
     )
 
 
-def _view(work: UserUnitOfWork, call: Survey) -> SurveyView:
-    return views_of(work, [call], work.caller.actor)[0]
+def _view(work: UserUnitOfWork, survey: Survey) -> SurveyView:
+    return views_of(work, [survey], work.caller.actor)[0]

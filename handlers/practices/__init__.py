@@ -8,7 +8,7 @@ from handlers.practices import queries as practice_queries
 
 def register(on: Router) -> None:
     """Register this feature's listeners."""
-    for each in (
+    for module in (
         short_form,
         follow_ups,
         long_form,
@@ -16,4 +16,4 @@ def register(on: Router) -> None:
         practice_queries,
         decisions,
     ):
-        each.register(on)
+        module.register(on)

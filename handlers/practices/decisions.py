@@ -30,8 +30,8 @@ def register(on: Router) -> None:
     on.form(practice_modals.SUPERSEDE_FORM, on_submit=_submit_successor)
 
 
-def _accept_named(request: Request, typed: str) -> None:
-    name, _, label_text = typed.partition(" ")
+def _accept_named(request: Request, text: str) -> None:
+    name, _, label_text = text.partition(" ")
     practice_id, label = find(request, name).id, parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
     request.reply(practice_notifications.accepted_for_actor(practice, asked=label))
@@ -47,9 +47,9 @@ def _accept_pressed(request: Request) -> None:
         request.reply(practice_notifications.accepted_for_actor(practice))
 
 
-def _ask_named(event: PracticeEvent, request: Request, typed: str) -> None:
-    name, _, more = typed.partition(" ")
-    _open_decision_modal(request, find(request, name), event, more)
+def _ask_named(event: PracticeEvent, request: Request, text: str) -> None:
+    name, _, rest = text.partition(" ")
+    _open_decision_modal(request, find(request, name), event, rest)
 
 
 def _ask_pressed(event: PracticeEvent, request: Request) -> None:
@@ -61,14 +61,14 @@ def _ask_pressed(event: PracticeEvent, request: Request) -> None:
 
 
 def _open_decision_modal(
-    request: Request, practice: Practice, event: PracticeEvent, typed: str = ""
+    request: Request, practice: Practice, event: PracticeEvent, text: str = ""
 ) -> None:
     """Open the modal that asks for a rejection's reason, or for the successor."""
     practices.require_possible(request.deps.clock, request.caller, practice, event)
     if event is PracticeEvent.REJECT:
-        request.open_modal(practice_modals.reject_form(practice, reason=typed))
+        request.open_modal(practice_modals.reject_form(practice, reason=text))
     else:
-        newer = typed.removeprefix("by ").strip()
+        newer = text.removeprefix("by ").strip()
         request.open_modal(practice_modals.supersede_form(practice, newer=newer))
 
 

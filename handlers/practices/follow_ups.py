@@ -21,18 +21,18 @@ def _open(request: Request) -> None:
     practice_id, sig_id, name = follow_ups.read_value(request.value)
     request = request.for_group(sig_id)
     practice = request.read(practices.read, practice_id=practice_id)
-    about = PracticeModalState(
+    state = PracticeModalState(
         sig_id=sig_id, practice_id=practice.id, number=practice.number
     )
-    choices = with_options(request, base_context(request, practice, about))
-    request.open_modal(follow_ups.one_question(about, name, practice.content, choices))
+    context = with_options(request, base_context(request, practice, state))
+    request.open_modal(follow_ups.one_question(state, name, practice.content, context))
 
 
 def _submit_answer(request: Request) -> Post:
-    about, answers = read_submission(request)
+    state, answers = read_submission(request)
     question = request.save(
         practices.answer,
-        practice_id=about.practice_id or 0,
+        practice_id=state.practice_id or 0,
         change=answers.onto,
         needed=request.deps.reviews,
     )

@@ -1,4 +1,4 @@
-"""Helpers shared by the practice handlers: lookup, and decoding buttons."""
+"""Resolves a reference or a button to the practice that it refers to."""
 
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.practices.models import Practice, PracticeEvent
@@ -29,14 +29,14 @@ def handle_stale_button(
     The message is refreshed too: the channel's announcement for everyone, or a private
     message for its recipient.
     """
-    moved = request.read(
+    practice = request.read(
         practices.if_stale,
         practice_id=target.practice_id,
         event=event,
         revision=target.revision,
     )
-    if moved is None:
+    if practice is None:
         return False
-    request.save(practices.refresh, practice=moved)
-    request.reply(cards.stale_button(moved), instead=request.is_private)
+    request.save(practices.refresh, practice=practice)
+    request.reply(cards.stale_button(practice), instead=request.is_private)
     return True

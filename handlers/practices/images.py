@@ -33,29 +33,29 @@ def _open(request: Request, number: int) -> None:
 
 
 def _submit(request: Request) -> None:
-    number, typed = request.modal_state.record_id, FormReader(request.inputs)
+    number, form = request.modal_state.record_id, FormReader(request.inputs)
     request.read(images.current, number=number)
     alt = (
-        typed.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")
+        form.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")
         or ""
     )
-    typed.raise_errors()
-    added = uploads.read_file(request.view, image_views.FILE)
-    if added is None:
+    form.raise_errors()
+    upload = uploads.read_file(request.view, image_views.FILE)
+    if upload is None:
         raise InvalidInputError({image_views.FILE: "Please upload an image."})
-    require_size(added.size)
+    require_size(upload.size)
 
-    def keep() -> None:
-        file = slack_files.fetch(request.args.client, added.id, require=require_size)
+    def store() -> None:
+        file = slack_files.fetch(request.args.client, upload.id, require=require_size)
         request.save(
             images.save, number=number, alt=alt, content=shrink_image(file.data)
         )
         request.reply(image_views.saved(number))
 
-    def failed(why: str) -> None:
-        request.reply(image_views.upload_failed(why, alt))
+    def report_failure(reason: str) -> None:
+        request.reply(image_views.upload_failed(reason, alt))
 
-    request.run_job(lambda _: request.run_guarded(keep, failed))
+    request.run_job(lambda _: request.run_guarded(store, report_failure))
 
 
 def _remove(request: Request) -> None:

@@ -19,7 +19,7 @@ from bot.domain.practices.drafts import document_of_message, mentioned, practice
 from bot.domain.practices.offline_form import ParsedForm
 from bot.services import practices
 from bot.slack import files as slack_files
-from bot.slack import shortcuts as chosen
+from bot.slack import shortcuts
 from bot.slack.files import SharedFile
 from bot.slack.replies import in_same_modal
 from bot.slack.router import AfterAck, Request, Router
@@ -44,7 +44,7 @@ def register(on: Router) -> None:
     on.form(imports.IMPORT, on_submit=_submit_file)
     on.action(imports.SEND_FORM, handler=_send_form)
     on.action(imports.CONFIRM_IMPORT, handler=_import)
-    on.action(*(f"{imports.READ_AS}{place}" for place in range(2)), handler=_read_as)
+    on.action(*(f"{imports.READ_AS}{index}" for index in range(2)), handler=_read_as)
     on.content(ContentKind.FORM, handler=_preview)
     on.shortcut(SAVE_SHORTCUT, handler=_save_message)
     on.shortcut(PROPOSE_SHORTCUT, handler=_propose)
@@ -59,17 +59,17 @@ def _open(request: Request, _: str) -> None:
 
 def _submit_file(request: Request) -> AfterAck:
     request.require(Permission.SUBMIT_PRACTICE)
-    added = uploads.read_file(request.view, imports.FILE)
-    if added is None and not _pasted(request):
+    upload = uploads.read_file(request.view, imports.FILE)
+    if upload is None and not _pasted(request):
         raise InvalidInputError(
             {imports.FILE: "Please upload a file or paste a table."}
         )
-    if _pasted(request) and (added or not workbooks.is_table(_pasted(request))):
+    if _pasted(request) and (upload or not workbooks.is_table(_pasted(request))):
         message = "Please either paste a table with its headings or upload a file."
         raise InvalidInputError({imports.PASTED: message})
-    if added:
-        require_size(added.size)
-    return partial(_route_file, request, added.id if added else "")
+    if upload:
+        require_size(upload.size)
+    return partial(_route_file, request, upload.id if upload else "")
 
 
 def _pasted(request: Request) -> bytes:
@@ -88,8 +88,8 @@ def _route_file(request: Request, file_id: str) -> None:
 
 def _preview(request: Request, file: SharedFile, _: str) -> None:
     """Preview a completed offline form."""
-    about = ImportTarget(request.args.body["file_id"], request.caller.sig.id)
-    request.reply(imports.preview(file.name, _read(request, file), about))
+    target = ImportTarget(request.args.body["file_id"], request.caller.sig.id)
+    request.reply(imports.preview(file.name, _read(request, file), target))
 
 
 def _read(request: Request, file: SharedFile, page: str | None = None) -> ParsedForm:
@@ -101,27 +101,27 @@ def _read(request: Request, file: SharedFile, page: str | None = None) -> Parsed
 
 def _read_as(request: Request) -> None:
     """Preview the form again in the chosen code page."""
-    _, file, reading, about = _pressed(request)
-    request.reply(imports.preview(file.name, reading, about), instead=True)
+    _, file, form, target = _pressed(request)
+    request.reply(imports.preview(file.name, form, target), instead=True)
 
 
 def _pressed(request: Request) -> tuple[Request, SharedFile, ParsedForm, ImportTarget]:
-    about = imports.read_file(request.value)
-    request = request.for_group(about.sig_id)
+    target = imports.read_file(request.value)
+    request = request.for_group(target.sig_id)
     request.require(Permission.SUBMIT_PRACTICE)
-    file = slack_files.fetch(request.args.client, about.file_id, require=require_size)
-    return request, file, _read(request, file, about.page), about
+    file = slack_files.fetch(request.args.client, target.file_id, require=require_size)
+    return request, file, _read(request, file, target.page), target
 
 
 def _import(request: Request) -> None:
-    request, file, reading, about = _pressed(request)
-    if not reading.is_valid:  # a theme may have been removed since the preview
-        request.reply(imports.preview(file.name, reading, about), instead=True)
+    request, file, form, target = _pressed(request)
+    if not form.is_valid:  # a theme may have been removed since the preview
+        request.reply(imports.preview(file.name, form, target), instead=True)
         return
-    stored = request.save(practices.import_form, reading=reading)
-    were_there = not any(each.is_new for each in stored)
-    drafts = [each.practice for each in stored]
-    request.reply(imports.imported(drafts, were_there=were_there), instead=True)
+    stored = request.save(practices.import_form, reading=form)
+    is_repeat = not any(draft.is_new for draft in stored)
+    drafts = [draft.practice for draft in stored]
+    request.reply(imports.imported(drafts, were_there=is_repeat), instead=True)
 
 
 def _send_form(request: Request) -> None:
@@ -131,7 +131,7 @@ def _send_form(request: Request) -> None:
 
 
 def _propose(request: Request) -> None:
-    groups = chosen.groups_of(request)
+    groups = shortcuts.groups_of(request)
     if len(groups) > 1:
         request.open_modal(imports.which_group(groups))
     else:
@@ -139,17 +139,17 @@ def _propose(request: Request) -> None:
 
 
 def _save_message(request: Request) -> None:
-    groups = chosen.groups_of(request)
+    groups = shortcuts.groups_of(request)
     if len(groups) == 1:
         # Resolve the caller first: a newcomer's welcome modal needs the unused trigger.
         request = replace(request, found=request.for_group(groups[0].id).caller)
-    work = partial(_save, request, groups)
-    chosen.in_waiting_view(request, work, title=imports.SAVE_AS, said=imports.SAVING)
+    task = partial(_save, request, groups)
+    shortcuts.in_waiting_view(request, task, title=imports.SAVE_AS, said=imports.SAVING)
 
 
 def _save(request: Request, groups: tuple[Sig, ...]) -> None:
     """Save a message as a draft, or ask which of the user's groups it is for."""
-    document, permalink = chosen.read(request, _with_permalink, mentioned)
+    document, permalink = shortcuts.read(request, _with_permalink, mentioned)
     if len(groups) > 1:
         request.open_modal(
             imports.which_group(groups, document=document, permalink=permalink)
@@ -166,15 +166,15 @@ def _with_permalink(
 
 def _open_draft(request: Request, document: RichDocument, permalink: str) -> None:
     content, text = practice_from(document, permalink), to_plain_text(document)
-    kept = request.save(practices.draft_from_text, text=text, content=content)
-    open_draft(request, kept.practice)
+    draft = request.save(practices.draft_from_text, text=text, content=content)
+    open_draft(request, draft.practice)
 
 
 def _submit_group(request: Request) -> View | None:
     choice = imports.read_group_choice(request.view)
-    request = chosen.in_group(request, choice.sig_id)
+    request = shortcuts.in_group(request, choice.sig_id)
     if choice.document:
-        work = partial(_open_draft, request, choice.document, choice.permalink)
+        task = partial(_open_draft, request, choice.document, choice.permalink)
     else:
-        work = partial(request.redispatch, _NEW, channel=request.caller.sig.channel_id)
-    return in_same_modal(request.args, work)
+        task = partial(request.redispatch, _NEW, channel=request.caller.sig.channel_id)
+    return in_same_modal(request.args, task)

@@ -8,8 +8,7 @@ from slack_sdk.models.views import View
 from bot import sandbox
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.practices import Declaration, Practice, PracticeContent
-from bot.domain.practices import validation as practice_validation
+from bot.domain.practices import Declaration, Practice, PracticeContent, validation
 from bot.domain.practices.content import STEP_1_FIELDS
 from bot.domain.practices.drafts import read_text_file, require_text_file
 from bot.services import practices
@@ -46,7 +45,7 @@ def register(on: Router) -> None:
     on.form(
         form.DETAILS,
         on_submit=lambda request: _second_step(
-            _save_current(request, practice_validation.check_details)
+            _save_current(request, validation.check_details)
         ),
     )
     on.form(practice_modals.FROM_FILE, on_submit=_submit_file)
@@ -72,26 +71,26 @@ class SavedForm(NamedTuple):
 def read_submission(request: Request) -> tuple[PracticeModalState, PracticeFormValues]:
     """Return the modal's state and its submitted values."""
     answers = form.read_answers(request.view, MentionResolver(request.args.client))
-    about = form.read_form(request.view)
-    return replace(about, declared=answers.declared or about.declared), answers
+    state = form.read_form(request.view)
+    return replace(state, declared=answers.declared or state.declared), answers
 
 
 def save_step(
     request: Request,
     state: PracticeModalState,
     answers: PracticeFormValues,
-    check: ContentCheck = practice_validation.check_lengths,
+    check: ContentCheck = validation.check_lengths,
 ) -> SavedForm:
     """Save one step's values to the draft, or to the caller's working copy."""
     if state.practice_id:
-        written = request.save(
+        result = request.save(
             practices.keep_edit,
             practice_id=state.practice_id,
             revision=state.revision,
             change=answers.onto,
             strict=check,
         )
-        return _edited(request, state, written)
+        return _edited(request, state, result)
     draft = request.save(
         practices.save_draft,
         nonce=state.nonce,
@@ -110,18 +109,18 @@ def _of_draft(
 
 
 def _edited(
-    request: Request, state: PracticeModalState, written: PracticeEditResult
+    request: Request, state: PracticeModalState, result: PracticeEditResult
 ) -> SavedForm:
     """Return the form's state for an edit, with review remarks and conflicts."""
-    practice = written.practice
-    offered = replace(
+    practice = result.practice
+    context = replace(
         base_context(request, practice, state),
         remarks=request.read(reviews.remarks, practice=practice),
-        others=written.others,
-        since=written.since,
+        others=result.others,
+        since=result.since,
     )
     state = replace(state, revision=practice.revision)
-    return SavedForm(state, written.content, offered, practice)
+    return SavedForm(state, result.content, context, practice)
 
 
 def base_context(
@@ -143,26 +142,26 @@ def base_context(
     )
 
 
-def with_options(request: Request, choices: PracticeFormContext) -> PracticeFormContext:
+def with_options(request: Request, context: PracticeFormContext) -> PracticeFormContext:
     """Add the group's options, which only the first step needs."""
-    offered = request.read(practices.choices)
+    options = request.read(practices.choices)
     return replace(
-        choices,
-        themes=offered.themes,
-        clusters=offered.clusters,
-        drafts=offered.drafts,
-        beginning=offered.beginning,
+        context,
+        themes=options.themes,
+        clusters=options.clusters,
+        drafts=options.drafts,
+        beginning=options.beginning,
     )
 
 
-def first_step(request: Request, saved_form: SavedForm, *, note: str = "") -> View:
+def first_step(request: Request, saved: SavedForm, *, note: str = "") -> View:
     """Return the first step, prefilled with the saved content."""
-    choices = replace(with_options(request, saved_form.choices), note=note)
-    return form.step_1(saved_form.about, saved_form.content, choices)
+    context = replace(with_options(request, saved.choices), note=note)
+    return form.step_1(saved.about, saved.content, context)
 
 
-def _second_step(saved_form: SavedForm) -> View:
-    return form.step_2(saved_form.about, saved_form.content, saved_form.choices)
+def _second_step(saved: SavedForm) -> View:
+    return form.step_2(saved.about, saved.content, saved.choices)
 
 
 def _edit_pressed(request: Request) -> None:
@@ -174,18 +173,20 @@ def _edit_pressed(request: Request) -> None:
 
 def open_long_form(request: Request, practice: Practice) -> None:
     """Open a draft, or the caller's working copy of a shared practice."""
-    about = PracticeModalState(
+    state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
     if not practice.number:
-        about = replace(about, nonce=practice.nonce or about.nonce)
-        request.open_modal(first_step(request, _of_draft(request, about, practice)))
+        state = replace(state, nonce=practice.nonce or state.nonce)
+        request.open_modal(first_step(request, _of_draft(request, state, practice)))
         return
-    written = request.save(practices.resume, practice_id=practice.id)
-    about = replace(about, practice_id=practice.id, number=practice.number)
-    kept = _edited(request, about, written)
+    result = request.save(practices.resume, practice_id=practice.id)
+    state = replace(state, practice_id=practice.id, number=practice.number)
+    saved = _edited(request, state, result)
     request.open_modal(
-        form.initial_step(kept.about, kept.content, with_options(request, kept.choices))
+        form.initial_step(
+            saved.about, saved.content, with_options(request, saved.choices)
+        )
     )
 
 
@@ -194,18 +195,18 @@ def _resume(request: Request) -> None:
 
     The input ids change, so that Slack does not carry typed text over to it.
     """
-    about, answers = read_submission(request)
+    state, answers = read_submission(request)
     defaults = request.read(practices.choices).beginning
-    typed = practice_validation.tidy(answers.onto(defaults))
+    content = validation.tidy(answers.onto(defaults))
     draft = request.read(practices.read, practice_id=int(request.value))
-    if typed != practice_validation.tidy(defaults) and draft.nonce != about.nonce:
-        save_step(request, about, answers)
-    about = replace(about, nonce=draft.nonce or "", turn=about.turn + 1)
-    request.update_modal(first_step(request, _of_draft(request, about, draft)))
+    if content != validation.tidy(defaults) and draft.nonce != state.nonce:
+        save_step(request, state, answers)
+    state = replace(state, nonce=draft.nonce or "", turn=state.turn + 1)
+    request.update_modal(first_step(request, _of_draft(request, state, draft)))
 
 
 def _save_current(
-    request: Request, check: ContentCheck = practice_validation.check_lengths
+    request: Request, check: ContentCheck = validation.check_lengths
 ) -> SavedForm:
     return save_step(request, *read_submission(request), check)
 
@@ -219,8 +220,8 @@ def _ask_for_file(request: Request) -> None:
 
 
 def _details(request: Request) -> None:
-    kept = _save_current(request)
-    request.update_modal(form.details_view(kept.about, kept.content))
+    saved = _save_current(request)
+    request.update_modal(form.details_view(saved.about, saved.content))
 
 
 def _to_first(request: Request) -> None:
@@ -238,29 +239,29 @@ def _submit_file(request: Request) -> View:
 
     This way, errors are shown next to the file input.
     """
-    added = uploads.read_file(request.view, practice_modals.FILE)
-    if added is None:
+    upload = uploads.read_file(request.view, practice_modals.FILE)
+    if upload is None:
         raise InvalidInputError({"file": "Please select a file."})
-    require_text_file(added.name, added.size)
-    file = fetch(request.args.client, added.id, seconds=_SECONDS_FOR_A_FILE)
+    require_text_file(upload.name, upload.size)
+    file = fetch(request.args.client, upload.id, seconds=_SECONDS_FOR_A_FILE)
     if file.user not in {"", request.args.body["user"]["id"]}:
         raise NotAllowedError("This file belongs to someone else.")
     document = sandbox.run(read_text_file, file.name, file.data)
     answers = PracticeFormValues(documents={"description": document})
-    kept = save_step(request, form.read_form(request.view), answers)
+    saved = save_step(request, form.read_form(request.view), answers)
     return first_step(
-        request, kept, note=practice_modals.upload_note(file.name, document)
+        request, saved, note=practice_modals.upload_note(file.name, document)
     )
 
 
 def _save_for_later(request: Request) -> None:
-    kept = _save_current(request)
+    saved = _save_current(request)
     if not request.update_modal(
-        practice_modals.saved(kept.content.title, kept.about.number)
+        practice_modals.saved(saved.content.title, saved.about.number)
     ):
         request.reply(
             practice_notifications.saved_for_author(
-                replace(kept.practice, content=kept.content)
+                replace(saved.practice, content=saved.content)
             )
         )
 
@@ -272,56 +273,56 @@ def _discard(request: Request) -> None:
 
 def _step_1(content: PracticeContent) -> dict[str, str]:
     """Validate only the fields of the first step."""
-    problems = practice_validation.check_submission(content)
+    problems = validation.check_submission(content)
     return {
         name: message for name, message in problems.items() if name in STEP_1_FIELDS
     }
 
 
 def _submit_step_2(request: Request) -> Post | View:
-    about, answers = read_submission(request)
-    if about.practice_id:
+    state, answers = read_submission(request)
+    if state.practice_id:
         warnings = request.read(
             practices.edit_warnings,
-            practice_id=about.practice_id,
+            practice_id=state.practice_id,
             change=answers.onto,
-            confirmed=about.confirmed,
+            confirmed=state.confirmed,
         )
     else:
         warnings = request.read(
             practices.submission_warnings,
-            nonce=about.nonce,
+            nonce=state.nonce,
             change=answers.onto,
-            declaration=about.declared or Declaration(),
-            confirmed=about.confirmed,
+            declaration=state.declared or Declaration(),
+            confirmed=state.confirmed,
         )
     if not warnings:
-        return (_edit if about.practice_id else _submit)(request, about, answers)
+        return (_edit if state.practice_id else _submit)(request, state, answers)
     # Save before warning, so that closing the modal loses nothing.
-    kept = save_step(request, replace(about, confirmed=warnings.confirmed), answers)
+    saved = save_step(request, replace(state, confirmed=warnings.confirmed), answers)
     if warnings.warned:
-        choices = replace(kept.choices, warned=warnings.warned)
-        return form.step_2(kept.about, kept.content, choices)
+        context = replace(saved.choices, warned=warnings.warned)
+        return form.step_2(saved.about, saved.content, context)
     return practice_modals.duplicate_modal(
-        kept.about, warnings.alike, warnings.editable
+        saved.about, warnings.alike, warnings.editable
     )
 
 
 def _submit_duplicate_choice(request: Request) -> Post | View:
-    about, choice = (
+    state, choice = (
         form.read_form(request.view),
         practice_modals.read_choice(request.view),
     )
     if choice.is_discarded:
-        request.save(practices.discard, nonce=about.nonce)
+        request.save(practices.discard, nonce=state.nonce)
         return practice_modals.discarded()
     if choice.version_of is None:
-        return _submit(request, about, PracticeFormValues())
+        return _submit(request, state, PracticeFormValues())
     practice = request.save(
         practices.become_version,
-        nonce=about.nonce,
+        nonce=state.nonce,
         practice_id=choice.version_of,
-        declaration=about.declared or Declaration(),
+        declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
     )
     return practice_notifications.edited_for_author(practice)
@@ -353,7 +354,7 @@ def submitted(request: Request, practice: Practice) -> Post:
 def _edit(
     request: Request, state: PracticeModalState, answers: PracticeFormValues
 ) -> Post | View:
-    written = request.save(
+    result = request.save(
         practices.edit,
         practice_id=state.practice_id or 0,
         revision=state.revision,
@@ -361,8 +362,8 @@ def _edit(
         declaration=answers.declared,
         needed=request.deps.reviews,
     )
-    if written.is_submitted:
-        return submitted(request, written.practice)
-    if written.is_saved:
-        return practice_notifications.edited_for_author(written.practice)
-    return _second_step(_edited(request, state, written))
+    if result.is_submitted:
+        return submitted(request, result.practice)
+    if result.is_saved:
+        return practice_notifications.edited_for_author(result.practice)
+    return _second_step(_edited(request, state, result))

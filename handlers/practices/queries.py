@@ -62,15 +62,15 @@ def _suggest(request: Request, _: str) -> None:
     )
 
 
-def _export(request: Request, asked: str) -> None:
-    typed, _, filters = asked.partition(" ")
-    kind, sig = exports.read_format(typed), request.caller.sig
+def _export(request: Request, text: str) -> None:
+    format_name, _, filters = text.partition(" ")
+    kind, sig = exports.read_format(format_name), request.caller.sig
     if kind is None:
-        request.reply(exports.format_prompt(typed))
+        request.reply(exports.format_prompt(format_name))
         return
     selection = request.run(practices.export, filters=filters)
 
-    def make() -> Iterable[OutgoingFile]:
+    def build_files() -> Iterable[OutgoingFile]:
         yield exports.export_file(
             kind,
             selection.practices,
@@ -80,11 +80,11 @@ def _export(request: Request, asked: str) -> None:
             referred=practices.referred(request.deps.db, sig.id, selection.practices),
         )
 
-    request.send_files(make, exports.sending(kind, len(selection.practices)))
+    request.send_files(build_files, exports.sending(kind, len(selection.practices)))
 
 
-def _compare(request: Request, typed: str) -> None:
-    name, version = comparison_views.parse_arguments(typed)
+def _compare(request: Request, text: str) -> None:
+    name, version = comparison_views.parse_arguments(text)
     request.open_modal(_comparison_view(request, find(request, name).id, version))
 
 
@@ -115,9 +115,11 @@ def _change_comparison_page(request: Request) -> None:
 
 
 def _comparison_view(
-    request: Request, which: int, version: int | None, *, offset: int = 0
+    request: Request, practice_id: int, version: int | None, *, offset: int = 0
 ) -> View:
-    comparison = request.read(practices.compare, practice_id=which, version=version)
+    comparison = request.read(
+        practices.compare, practice_id=practice_id, version=version
+    )
     return comparison_views.compare_view(
         comparison.practice,
         comparison.before,

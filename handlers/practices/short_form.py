@@ -66,8 +66,8 @@ def _start(request: Request, text: str) -> None:
     try:
         if is_description(text):
             content = sandbox.run_on_text(extract_practice, text)
-            kept = request.save(practices.draft_from_text, text=text, content=content)
-            open_draft(request, kept.practice)
+            draft = request.save(practices.draft_from_text, text=text, content=content)
+            open_draft(request, draft.practice)
         else:
             open_new(request, PracticeContent(title=text))
     except NewcomerError as error:
@@ -84,13 +84,13 @@ def _start_with_title(request: Request) -> None:
 def open_new(
     request: Request, content: PracticeContent, *, call_id: int | None = None
 ) -> None:
-    sig, choices = request.caller.sig, request.read(practices.choices)
-    about = PracticeModalState(
+    sig, options = request.caller.sig, request.read(practices.choices)
+    state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
     )
-    idea = ShortFormAnswers.of(with_defaults(content, choices.beginning))
+    idea = ShortFormAnswers.of(with_defaults(content, options.beginning))
     request.open_modal(
-        short_form.view(about, idea, licence=sig.licence, drafts=choices.drafts)
+        short_form.view(state, idea, licence=sig.licence, drafts=options.drafts)
     )
 
 
@@ -120,10 +120,10 @@ def _open(
 
 def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> None:
     """Open the form with the whole text, as nothing can be stored for a newcomer."""
-    if who := members.find(request.deps.db, error.origin):
-        require_permission(request.deps.clock, who, Permission.SUBMIT_PRACTICE)
+    if caller := members.find(request.deps.db, error.origin):
+        require_permission(request.deps.clock, caller, Permission.SUBMIT_PRACTICE)
     arrival = members.arrival(request.deps.db, error.origin)
-    about = PracticeModalState(
+    state = PracticeModalState(
         nonce=request.new_modal_state().nonce,
         sig_id=arrival.sig.id,
         team=error.origin.user_team_id,
@@ -134,10 +134,10 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
         sandbox.run_on_text(extract_practice, text), PracticeContent(country=country)
     )
     idea = ShortFormAnswers.of(content)
-    what = text.removeprefix(idea.title).strip() if "\n" in text else text
+    description = text.removeprefix(idea.title).strip() if "\n" in text else text
     view = short_form.first_view(
-        about,
-        replace(idea, what=what, document=None),
+        state,
+        replace(idea, what=description, document=None),
         licence=arrival.sig.licence,
         group=arrival.sig.name if arrival.is_new else None,
         clusters=arrival.clusters if arrival.asks_cluster else None,
@@ -159,13 +159,13 @@ def _continue(request: Request) -> None:
 
 
 def _open_idea(request: Request, idea: Practice) -> None:
-    about = PracticeModalState(
+    state = PracticeModalState(
         sig_id=idea.sig_id,
         practice_id=idea.id,
         number=idea.number,
         revision=idea.revision,
     )
-    _open(request, about, idea.content)
+    _open(request, state, idea.content)
 
 
 def _allow_printing(request: Request) -> None:
@@ -188,54 +188,56 @@ def _allow_printing(request: Request) -> None:
 
 def _more(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
-    about, answers = long_form.read_submission(request)
+    state, answers = long_form.read_submission(request)
     if answers.idea and answers.idea.may_print:
-        about = replace(
-            about, declared=full_consent(request.caller.person.display_name)
+        state = replace(
+            state, declared=full_consent(request.caller.person.display_name)
         )
-    offered = long_form.with_options(
-        request, long_form.base_context(request, None, about)
+    context = long_form.with_options(
+        request, long_form.base_context(request, None, state)
     )
-    is_stored = about.practice_id or about.nonce in {e.nonce for e in offered.drafts}
-    if is_stored or tidy(answers.onto(offered.beginning)) != tidy(offered.beginning):
+    is_stored = state.practice_id or state.nonce in {
+        draft.nonce for draft in context.drafts
+    }
+    if is_stored or tidy(answers.onto(context.beginning)) != tidy(context.beginning):
         view = long_form.first_step(
-            request, long_form.save_step(request, about, answers)
+            request, long_form.save_step(request, state, answers)
         )
     else:
-        view = form.step_1(about, offered.beginning, offered)
+        view = form.step_1(state, context.beginning, context)
     if not request.update_modal(view):
         request.open_modal(view)
 
 
 def _share(request: Request) -> Practice | View:
     """Share the form's content, warning first if it contains contact details."""
-    about, answers = long_form.read_submission(request)
+    state, answers = long_form.read_submission(request)
     idea, needed = answers.idea or ShortFormAnswers(), request.deps.reviews
     warnings = request.read(
         practices.idea_warnings,
         idea=idea,
-        nonce=about.nonce,
-        confirmed=about.confirmed,
+        nonce=state.nonce,
+        confirmed=state.confirmed,
     )
     if warnings:
-        about, licence = (
-            replace(about, confirmed=warnings.confirmed),
+        state, licence = (
+            replace(state, confirmed=warnings.confirmed),
             request.caller.sig.licence,
         )
-        return short_form.view(about, idea, licence=licence, warned=warnings.warned)
-    if about.practice_id:
+        return short_form.view(state, idea, licence=licence, warned=warnings.warned)
+    if state.practice_id:
         return request.save(
             practices.complete,
-            practice_id=about.practice_id,
-            revision=about.revision,
+            practice_id=state.practice_id,
+            revision=state.revision,
             idea=idea,
             needed=needed,
         )
     return request.save(
         practices.share,
-        nonce=about.nonce,
+        nonce=state.nonce,
         idea=idea,
-        call_id=about.call_id,
+        call_id=state.call_id,
         needed=needed,
     )
 
@@ -264,10 +266,10 @@ def _submit_as_newcomer(request: Request) -> Post | View:
     post = _confirmation(request, outcome)
     if member_forms.read_chosen(request.view).is_unlisted and joined.cluster is None:
         request.run_in_background(partial(request.reply, post))
-        about = member_forms.MemberModalState(
+        state = member_forms.MemberModalState(
             sig_id=outcome.sig_id, team=request.caller.person.team_id
         )
-        return member_forms.not_listed(about)
+        return member_forms.not_listed(state)
     if not joined.has_changed:
         return post
     voter = joined.voice.user_id if joined.voice else None
@@ -277,12 +279,12 @@ def _submit_as_newcomer(request: Request) -> Post | View:
 
 def _join(request: Request) -> Caller:
     """Add a newcomer to the group; the greeting is sent with the confirmation."""
-    about, _ = long_form.read_submission(request)
+    state, _ = long_form.read_submission(request)
     joined = members.join(
         *request.deps.given,
-        newcomer_origin(request.args, request.deps, team=about.team),
+        newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
-        zone=about.zone,
+        zone=state.zone,
         cluster_id=member_forms.read_chosen(request.view).cluster_id,
     )
     request.args.context["joined"] = joined

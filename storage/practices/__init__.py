@@ -55,8 +55,8 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     Raises:
         InvalidInputError: A theme or network is unknown in the group.
     """
-    own = ("sig_id", "number", "key", "cluster_id", "author_id", "revision")
-    values = {name: getattr(practice, name) for name in own} | _workflow(practice)
+    names = ("sig_id", "number", "key", "cluster_id", "author_id", "revision")
+    values = {name: getattr(practice, name) for name in names} | _workflow(practice)
     if practice.status is not PracticeStatus.DRAFT:
         values["submission_nonce"] = nonce
     statement = _ignore_repeated_nonce(insert(session, PracticeRow))
@@ -203,23 +203,23 @@ def set_consent(
 ) -> None:
     """Store the author's consent; an earlier, different one is kept as evidence."""
     newest = None if is_first else _CONSENTS.first(session, practice_id=practice_id)
-    ended = {"withdrawn_on": consent.withdrawn_on}
+    withdrawal = {"withdrawn_on": consent.withdrawn_on}
     if (
         newest
         and newest.person_id == person_id
         and newest.withdrawn_on in {None, consent.withdrawn_on}
-        and record_of(PublicationConsent, newest, **ended) == consent
+        and record_of(PublicationConsent, newest, **withdrawal) == consent
     ):
-        update_rows(session, ConsentRow, ended, id=newest.id)
+        update_rows(session, ConsentRow, withdrawal, id=newest.id)
     else:
         owner = {"practice_id": practice_id, "person_id": person_id}
         insert_record(session, ConsentRow, consent, **owner)
 
 
 def _add_text(session: Session, practice: Practice) -> Practice:
-    which = {"practice_id": practice.id, "revision": practice.revision}
-    text_id = insert_record(session, PracticeRevisionRow, practice.content, **which)
-    return _with_links(session, practice, text_id)
+    key = {"practice_id": practice.id, "revision": practice.revision}
+    revision_id = insert_record(session, PracticeRevisionRow, practice.content, **key)
+    return _with_links(session, practice, revision_id)
 
 
 def _change_draft(
@@ -228,22 +228,22 @@ def _change_draft(
     """Change the row of a draft, and its text in place."""
     changes = {**changes, "cluster_id": practice.cluster_id}
     _advance(session, practice, changes, status=PracticeStatus.DRAFT)
-    which = {"practice_id": practice.id, "revision": practice.revision}
+    key = {"practice_id": practice.id, "revision": practice.revision}
     values = values_of(practice.content, PracticeRevisionRow)
-    update_rows(session, PracticeRevisionRow, values, **which)
+    update_rows(session, PracticeRevisionRow, values, **key)
     stored = by_id(session, practice.id)
-    was, content = stored.content, practice.content
-    if (was.themes, was.networks) != (content.themes, content.networks):
-        (text_id,) = column(session, PracticeRevisionRow.id, **which)
+    previous, content = stored.content, practice.content
+    if (previous.themes, previous.networks) != (content.themes, content.networks):
+        (revision_id,) = column(session, PracticeRevisionRow.id, **key)
         for table in (PracticeThemeRow, PracticeNetworkRow):
-            delete_rows(session, table, revision_id=text_id)
-        return _with_links(session, practice, text_id)
+            delete_rows(session, table, revision_id=revision_id)
+        return _with_links(session, practice, revision_id)
     return stored
 
 
-def _with_links(session: Session, practice: Practice, text_id: int) -> Practice:
+def _with_links(session: Session, practice: Practice, revision_id: int) -> Practice:
     """Link a revision to its themes and networks, and return it reloaded."""
-    owner, content = {"revision_id": text_id}, practice.content
+    owner, content = {"revision_id": revision_id}, practice.content
     themes = theme_ids(session, practice.sig_id, content.themes)
     networks = network_ids(session, practice.sig_id, content.networks)
     add_links(session, PracticeThemeRow, owner, "theme_id", themes)
@@ -253,8 +253,8 @@ def _with_links(session: Session, practice: Practice, text_id: int) -> Practice:
 
 @cache
 def _ignore_repeated_nonce(new: Any) -> Any:
-    once = new.on_conflict_do_nothing(index_elements=["sig_id", "nonce"])
-    return once.returning(PracticeRow.id)
+    statement = new.on_conflict_do_nothing(index_elements=["sig_id", "nonce"])
+    return statement.returning(PracticeRow.id)
 
 
 def _workflow(practice: Practice) -> dict[str, Any]:
@@ -265,10 +265,10 @@ def _workflow(practice: Practice) -> dict[str, Any]:
 
 
 def _advance(
-    session: Session, before: Practice, changes: Mapping[str, Any], **same: Any
+    session: Session, before: Practice, changes: Mapping[str, Any], **conditions: Any
 ) -> None:
-    same |= {"id": before.id, "version": before.version}
-    if not revise_rows(session, PracticeRow, changes, **same):
+    conditions |= {"id": before.id, "version": before.version}
+    if not revise_rows(session, PracticeRow, changes, **conditions):
         name = before.ref if before.number else "this draft"
         raise StaleVersionError(_STALE.format(name=name))
 
@@ -319,8 +319,8 @@ def delete_draft(session: Session, practice: Practice) -> bool:
     Raises:
         StaleVersionError: It has been saved or submitted since it was read.
     """
-    same = {"id": practice.id, "version": practice.version}
-    if delete_rows(session, PracticeRow, status=PracticeStatus.DRAFT, **same):
+    conditions = {"id": practice.id, "version": practice.version}
+    if delete_rows(session, PracticeRow, status=PracticeStatus.DRAFT, **conditions):
         return True
     if not column(session, PracticeRow.id, id=practice.id):
         return False
@@ -331,8 +331,8 @@ def delete_draft(session: Session, practice: Practice) -> bool:
 def _content(stored: dict[str, Any]) -> PracticeContent:
     """Deserialise a working copy; fields added since it was saved are empty."""
     values = {}
-    for name, each in FIELDS.items():
+    for name, spec in FIELDS.items():
         if (value := stored.get(name)) is not None:
-            is_choice = isinstance(each.kind, EnumField)
-            values[name] = each.kind.of(value) if is_choice else read(value, each.kind)
+            is_choice = isinstance(spec.kind, EnumField)
+            values[name] = spec.kind.of(value) if is_choice else read(value, spec.kind)
     return PracticeContent(**values)

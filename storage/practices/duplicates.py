@@ -40,8 +40,10 @@ def _visible_versions_query(
 ) -> Any:
     newest, printable = col(PracticeRow.revision), shown_revision(printable=True)
     is_own = col(PracticeRow.author_id) == sa.bindparam("person_id")
-    printed = [each for status, each in others if status is PracticeStatus.ACCEPTED]
-    is_printed = (printable != newest) & _has_visibility(printable, printed)
+    visibilities = [
+        visibility for status, visibility in others if status is PracticeStatus.ACCEPTED
+    ]
+    is_printed = (printable != newest) & _has_visibility(printable, visibilities)
     revision = sa.case(
         ((is_own & _in_states(own)) | _in_states(others), newest),
         (is_printed, printable),
@@ -60,7 +62,9 @@ def _in_states(states: frozenset[PracticeState]) -> sa.ColumnElement[bool]:
     """Match the newest version; its wide row is read only where visibility matters."""
     conditions = []
     for status in PracticeStatus:
-        allowed = [each for each in Visibility if (status, each) in states]
+        allowed = [
+            visibility for visibility in Visibility if (status, visibility) in states
+        ]
         condition = col(PracticeRow.status) == status
         if len(allowed) < len(Visibility):
             condition &= _has_visibility(PracticeRow.revision, allowed)
@@ -108,6 +112,6 @@ def _read(session: Session, texts: Sequence[str]) -> Iterator[Gist]:
     for start in range(0, len(texts), _CHUNK):
         ids = [int(text.partition(".")[0]) for text in texts[start : start + _CHUNK]]
         for row in columns(session, *names, *compared, text.country, practice_id=ids):
-            gist = Gist._make(each or "" for each in row)
+            gist = Gist._make(value or "" for value in row)
             if (gist.practice_id, gist.revision) in wanted:
                 yield folded(gist)

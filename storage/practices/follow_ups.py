@@ -76,4 +76,4 @@ def unanswered(session: Session, sig_id: int, person_id: int) -> int:
 
 
 def _columns(*tables: Any) -> list[Any]:
-    return [sa.inspect(each).local_table.c for each in tables]
+    return [sa.inspect(table).local_table.c for table in tables]

@@ -36,10 +36,10 @@ _LINKS = {
     "networks": (tables.PracticeNetworkRow.network_id, tables.NetworkRow.slug),
 }
 _JSON = {
-    name: each.kind
-    for name, each in FIELDS.items()
+    name: spec.kind
+    for name, spec in FIELDS.items()
     if name not in _LINKS
-    and (each.default == () or isinstance(each.kind, NestedRecord))
+    and (spec.default == () or isinstance(spec.kind, NestedRecord))
 }
 _TEXT_AT = len(_RECORD)
 _CONSENT_AT = _TEXT_AT + len(FIELDS)
@@ -71,7 +71,7 @@ def load(
 def texts(session: Session, ids: Collection[int]) -> Mapping[tuple[int, int], Practice]:
     """Return the latest and accepted revisions of practices, by id and revision."""
     practices = _load(session, _Revisions.BOTH, {"id": ids}) if ids else ()
-    return {(each.id, each.revision): each for each in practices}
+    return {(practice.id, practice.revision): practice for practice in practices}
 
 
 def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
@@ -101,31 +101,31 @@ SHOWN = shown_revision(printable=False), shown_revision(printable=True)
 
 
 def _load(
-    session: Session, shown: _Revisions, where: dict[str, Any]
+    session: Session, revisions: _Revisions, where: dict[str, Any]
 ) -> tuple[Practice, ...]:
     form = where.pop("form", None)
     shape, values = split_filters(where)
-    statement = _statement(shape, shown, by_form=form is not None)
+    statement = _statement(shape, revisions, by_form=form is not None)
     session.flush()  # as the ORM's autoflush would
     rows = session.connection().execute(statement, values | {"form": form}).all()
     return tuple(map(_practice, rows))
 
 
 @cache
-def _statement(shape: FilterShape, shown: _Revisions, *, by_form: bool) -> Any:
+def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> Any:
     # Building the statement takes longer than running it, and the write lock may be
     # held meanwhile, so statements are cached.
     text, consent = PracticeRevisionRow, aliased(ConsentRow)
     own, revision = sa.inspect(PracticeRow).local_table.c, col(text.revision)
-    wanted = [*conditions({**own, "text": revision}, shape)]
+    filters = [*conditions({**own, "text": revision}, shape)]
     if by_form:
         form: Any = sa.bindparam("form")
-        wanted.append((own.nonce == form) | (own.submission_nonce == form))
+        filters.append((own.nonce == form) | (own.submission_nonce == form))
     is_shown = {
         _Revisions.NEWEST: revision == SHOWN[0],
         _Revisions.PRINTABLE: revision == SHOWN[1],
         _Revisions.BOTH: revision.in_(SHOWN),
-    }.get(shown, sa.true())
+    }.get(revisions, sa.true())
     newest_consent = (
         sa.select(sa.func.max(col(ConsentRow.id)))
         .where(col(ConsentRow.practice_id) == PracticeRow.id)
@@ -136,7 +136,10 @@ def _statement(shape: FilterShape, shown: _Revisions, *, by_form: bool) -> Any:
     # Select plain columns: ORM entities take three times as long.
     columns = chain(
         (own[name] for name in _RECORD),
-        (_linked(*_LINKS[e]) if e in _LINKS else getattr(text, e) for e in FIELDS),
+        (
+            _linked(*_LINKS[name]) if name in _LINKS else getattr(text, name)
+            for name in FIELDS
+        ),
         (getattr(consent, name) for name in _CONSENT),
         (revision, own.revision, own.status),
         (organisation.key, organisation.name),
@@ -150,7 +153,7 @@ def _statement(shape: FilterShape, shown: _Revisions, *, by_form: bool) -> Any:
         .outerjoin(organisation, col(organisation.id) == cluster.organisation_id)
         .outerjoin(PersonRow, col(PersonRow.id) == own.author_id)
         .outerjoin(consent, col(consent.id) == newest_consent)
-        .where(*wanted)
+        .where(*filters)
         .order_by(own.number, own.id)
     )
 
@@ -168,8 +171,8 @@ def _linked(link: Any, slug: Any) -> Any:
 
 
 def _slugs(lines: str) -> tuple[str, ...]:
-    placed = [line.split(" ", 1) for line in lines.split("\n")]
-    return tuple(slug for _, slug in sorted(placed, key=lambda each: int(each[0])))
+    pairs = [line.split(" ", 1) for line in lines.split("\n")]
+    return tuple(slug for _, slug in sorted(pairs, key=lambda pair: int(pair[0])))
 
 
 def _practice(row: Sequence[Any]) -> Practice:

@@ -29,7 +29,11 @@ def add(session: Session, review: Review) -> Review:
     """Insert a review request; an existing one for that reviewer is returned as is."""
     insert_new(session, ReviewRow, **_values(review))
     reviews = of_revision(session, review.practice_id, review.revision)
-    return next(e for e in reversed(reviews) if e.reviewer_id == review.reviewer_id)
+    return next(
+        stored
+        for stored in reversed(reviews)
+        if stored.reviewer_id == review.reviewer_id
+    )
 
 
 def of_revision(
@@ -61,12 +65,17 @@ def queue(
     session: Session, sig_id: int, person_id: int
 ) -> tuple[tuple[Review, Practice], ...]:
     """Return a person's pending reviews, oldest first."""
-    theirs = {"sig_id": sig_id, "reviewer_id": person_id, "state": ReviewState.OPEN}
-    pending = sorted(_REVIEWS.all(session, **theirs), key=lambda each: each.asked_at)
-    ids = [each.practice_id for each in pending]
+    filters = {"sig_id": sig_id, "reviewer_id": person_id, "state": ReviewState.OPEN}
+    pending = sorted(
+        _REVIEWS.all(session, **filters), key=lambda review: review.asked_at
+    )
+    ids = [review.practice_id for review in pending]
     waiting = load(session, id=ids, status=IN_REVIEW) if ids else ()
-    texts = {(each.id, each.revision): each for each in waiting}
-    pairs = ((each, texts.get((each.practice_id, each.revision))) for each in pending)
+    by_revision = {(practice.id, practice.revision): practice for practice in waiting}
+    pairs = (
+        (review, by_revision.get((review.practice_id, review.revision)))
+        for review in pending
+    )
     return tuple((review, practice) for review, practice in pairs if practice)
 
 
@@ -82,7 +91,7 @@ def candidates(
 def _candidates(*roles: Role) -> Any:
     sig_id: Any = sa.bindparam("sig_id")
     is_open = sa.case((col(ReviewRow.state) == ReviewState.OPEN, 1), else_=0)
-    asked = (
+    workload = (
         sa.select(
             col(ReviewRow.reviewer_id).label("person_id"),
             sa.func.sum(is_open).label("open_reviews"),
@@ -100,12 +109,12 @@ def _candidates(*roles: Role) -> Any:
             col(MembershipRow.role),
             col(MembershipRow.cluster_id),
             col(PersonRow.zone),
-            sa.func.coalesce(asked.c.open_reviews, 0).label("open_reviews"),
-            sa.func.coalesce(asked.c.all_reviews, 0).label("all_reviews"),
-            asked.c.last_asked_at,
+            sa.func.coalesce(workload.c.open_reviews, 0).label("open_reviews"),
+            sa.func.coalesce(workload.c.all_reviews, 0).label("all_reviews"),
+            workload.c.last_asked_at,
         )
         .join(MembershipRow, col(MembershipRow.person_id) == PersonRow.id)
-        .outerjoin(asked, asked.c.person_id == col(PersonRow.id))
+        .outerjoin(workload, workload.c.person_id == col(PersonRow.id))
         .where(
             col(MembershipRow.sig_id) == sig_id,
             col(PersonRow.state) == PersonState.ACTIVE,

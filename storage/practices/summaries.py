@@ -47,25 +47,25 @@ def outlines(session: Session, sig_id: int) -> tuple[PracticeSummary, ...]:
     themes = _THEMES.by(session, "revision_id", sig_id=sig_id)
     consents = _CONSENTS.by(session, "practice_id", sig_id=sig_id)
     own, text = (
-        sa.inspect(e).local_table.c for e in (PracticeRow, PracticeRevisionRow)
+        sa.inspect(table).local_table.c for table in (PracticeRow, PracticeRevisionRow)
     )
     is_shown = text.revision == shown_revision(printable=True)
     query = (
         sa.select(text.id, text.revision, own.revision, own.status)
-        .add_columns(*(own[e] for e in _OWN), *(text[e] for e in _COUNTED))
+        .add_columns(*(own[name] for name in _OWN), *(text[name] for name in _COUNTED))
         .where(own.sig_id == sig_id, own.number.is_not(None))
         .where(text.practice_id == own.id, is_shown)
         .order_by(own.number)
     )
     summaries = []
-    for text_id, shown, newest, status, *rest in session.connection().execute(query):
+    for text_id, revision, newest, status, *rest in session.connection().execute(query):
         record = dict(zip(_OWN, rest, strict=False))
         content = dict(zip(_COUNTED, rest[len(_OWN) :], strict=True))
         history = consents[record["id"]] or (None,)
         practice = Practice(
             **record,
-            status=status if shown == newest else PracticeStatus.ACCEPTED,
-            revision=shown,
+            status=status if revision == newest else PracticeStatus.ACCEPTED,
+            revision=revision,
             content=PracticeContent(**content, themes=themes[text_id]),
             consent=history[-1],
         )
@@ -75,10 +75,12 @@ def outlines(session: Session, sig_id: int) -> tuple[PracticeSummary, ...]:
 
 def presented(session: Session, sig_id: int) -> frozenset[int]:
     """Return the ids of the practices presented at past meetings."""
-    held = column(session, MeetingRow.id, sig_id=sig_id, status=MeetingStatus.HELD)
+    meeting_ids = column(
+        session, MeetingRow.id, sig_id=sig_id, status=MeetingStatus.HELD
+    )
     # Postponed and withdrawn agenda items do not count as presented.
     states = AgendaState.ACCEPTED, AgendaState.DONE
     practice_ids = column(
-        session, AgendaItemRow.practice_id, meeting_id=held, state=states
+        session, AgendaItemRow.practice_id, meeting_id=meeting_ids, state=states
     )
     return frozenset(filter(None, practice_ids))

@@ -17,11 +17,11 @@ def open_for_practices(session: Session, sig_id: int, now: datetime) -> list[int
 
 
 def link_practice(
-    session: Session, sig_id: int, call_id: int | None, practice_id: int
+    session: Session, sig_id: int, survey_id: int | None, practice_id: int
 ) -> None:
-    """Link a practice to a survey, if ``call_id`` is one of the group's."""
-    if call_id and column(session, CallRow.id, sig_id=sig_id, id=call_id):
-        insert_new(session, CallPracticeRow, call_id=call_id, practice_id=practice_id)
+    """Link a practice to a survey, if ``survey_id`` is one of the group's."""
+    if survey_id and column(session, CallRow.id, sig_id=sig_id, id=survey_id):
+        insert_new(session, CallPracticeRow, call_id=survey_id, practice_id=practice_id)
 
 
 def of_practice(session: Session, practice_id: int) -> list[int]:

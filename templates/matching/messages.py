@@ -84,7 +84,7 @@ def details_line(offer: Offer) -> str:
         if offer.practice_number
         else "",
     ]
-    return truncate(" · ".join(each for each in parts if each), _NAME)
+    return truncate(" · ".join(part for part in parts if part), _NAME)
 
 
 def on_practice(offers: Sequence[Offer]) -> str:
@@ -109,21 +109,22 @@ def offer_text(offer: Offer) -> str:
 def introduction_request(request: IntroductionRequest) -> Post:
     """Ask one side whether they want an introduction, or show its current status."""
     other = request.other
-    own_words = f"{OUR_VERBS[request.side]}:\n{quoted(request.own)}"
-    their_words = f"{cluster_name(other)} {VERBS[other.kind]}"
-    theirs = f"*{their_words}* ({details_line(other)}):\n{quoted(other)}"
+    ours = f"{OUR_VERBS[request.side]}:\n{quoted(request.own)}"
+    their_heading = f"{cluster_name(other)} {VERBS[other.kind]}"
+    theirs = f"*{their_heading}* ({details_line(other)}):\n{quoted(other)}"
     status = _ANSWERS[request.standing]
-    text = f"{status} {their_words}:\n{quoted(other)}"
-    return Post.of(f"{own_words}\n{theirs}", status, _buttons(request), text=text)
+    text = f"{status} {their_heading}:\n{quoted(other)}"
+    return Post.of(f"{ours}\n{theirs}", status, _buttons(request), text=text)
 
 
-def introduction(both: AgreedIntroduction) -> Post:
+def introduction(agreed: AgreedIntroduction) -> Post:
     """Introduce two people in a group direct message."""
-    need, offer = both.need, both.offer
+    need, offer = agreed.need, agreed.offer
+    requester, provider = f"<@{agreed.need_user}>", f"<@{agreed.offer_user}>"
     text = (
-        f"Hello <@{both.need_user}> and <@{both.offer_user}>, you both agreed to be "
-        f"introduced.\n<@{both.need_user}>, {offer_text(need)}\n<@{both.offer_user}>, "
-        f"{offer_text(offer)}\nOver to you. I won't take part in this conversation."
+        f"Hello {requester} and {provider}, you both agreed to be introduced.\n"
+        f"{requester}, {offer_text(need)}\n{provider}, {offer_text(offer)}\n"
+        "Over to you. I won't take part in this conversation."
     )
     short = (
         f"You both agreed to be introduced: {cluster_name(need)} and "
@@ -132,37 +133,37 @@ def introduction(both: AgreedIntroduction) -> Post:
     return Post.of(text, text=short)
 
 
-def direct_introduction(told: DirectIntroduction) -> Post:
+def direct_introduction(intro: DirectIntroduction) -> Post:
     """Tell one side of an agreed introduction how to contact the other."""
-    what = f"{OUR_VERBS[told.own.kind]}:\n{quoted(told.own)}"
-    theirs = offer_text(told.other)
-    if told.other_user is None:
+    ours = f"{OUR_VERBS[intro.own.kind]}:\n{quoted(intro.own)}"
+    theirs = offer_text(intro.other)
+    if intro.other_user is None:
         headline = (
             "*You both agreed, but the other person has since left*, so I can't "
             "introduce you. Ask in the group's channel who now represents "
-            f"{cluster_name(told.other)}."
+            f"{cluster_name(intro.other)}."
         )
     else:
         headline = (
-            f"*You both agreed.* Your contact at {cluster_name(told.other)} is "
-            f"<@{told.other_user}>. Click their name and select *Message*. I've given "
+            f"*You both agreed.* Your contact at {cluster_name(intro.other)} is "
+            f"<@{intro.other_user}>. Click their name and select *Message*. I've given "
             "them your name too."
         )
-        if told.is_doubtful:
+        if intro.is_doubtful:
             headline += (
                 " Slack says one of the two accounts can't be reached. If you don't "
                 "hear back, ask in the group's channel."
             )
-    return Post.of(headline, f"{what}\n{theirs}")
+    return Post.of(headline, f"{ours}\n{theirs}")
 
 
 def _buttons(request: IntroductionRequest) -> list[ButtonElement]:
     value = f"{request.introduction.id}:{request.introduction.sig_id}"
     yes = button("Yes, introduce us", YES, value, style="primary")
     no = button("No, thanks", NO, value)
-    by_standing = {
+    by_status = {
         IntroductionStatus.ASKED: [yes, no],
         IntroductionStatus.WAITING: [no],
         IntroductionStatus.DECLINED: [yes],
     }
-    return by_standing.get(request.standing, [])
+    return by_status.get(request.standing, [])

@@ -51,7 +51,7 @@ EDIT = "offer_edit"
 CLOSE = "offer_close"
 REOPEN = "offer_reopen"
 SHOW: Mapping[OfferFilter, str] = {
-    shown: f"offer_show_{shown}" for shown in OfferFilter
+    offer_filter: f"offer_show_{offer_filter}" for offer_filter in OfferFilter
 }
 BEFORE, AFTER = pagination.paging_action_ids("offer")
 MATCHES = "match"
@@ -97,39 +97,37 @@ class OfferFormValues:
 
 
 def offer_modal(
-    form: OfferModalState,
-    filled: OfferFormValues,
+    state: OfferModalState,
+    form: OfferFormValues,
     themes: Sequence[Theme],
     *,
     warned: Sequence[str] = (),
     newer: Offer | None = None,
 ) -> View:
     """Return the prefilled form, with any warnings at the top."""
-    statement, labels = filled.statement, {each.slug: each.label for each in themes}
-    theme = statement.theme if statement.theme in labels else None
+    values, labels = form.statement, {theme.slug: theme.label for theme in themes}
+    theme = values.theme if values.theme in labels else None
     number, name = (
-        statement.practice_id,
-        filled.practice or f"Practice {statement.practice_id}",
+        values.practice_id,
+        form.practice or f"Practice {values.practice_id}",
     )
     blocks: list[Content] = [*_warnings(warned, newer)]
-    if not form.offer_id:
-        blocks.append(
-            forms.radios("kind", "Type", _KINDS, statement.kind, required=True)
-        )
+    if not state.offer_id:
+        blocks.append(forms.radios("kind", "Type", _KINDS, values.kind, required=True))
     if themes:
         blocks.append(forms.menu("theme", "Theme", labels, theme, required=True))
     blocks += [
         forms.text(
             "text",
             "Description",
-            statement.text,
+            values.text,
             limit=MAX_TEXT,
             lines=True,
             hint=_TEXT_HINT,
             required=True,
         ),
         forms.date_picker(
-            "until", "Open until", statement.until, hint=_UNTIL_HINT, required=True
+            "until", "Open until", values.until, hint=_UNTIL_HINT, required=True
         ),
         forms.external_select(
             "practice",
@@ -143,12 +141,12 @@ def offer_modal(
             "print",
             "White paper",
             _PRINT,
-            _PRINT if statement.may_print else (),
+            _PRINT if values.may_print else (),
             meaning=_PRINTED,
         ),
     ]
-    title = "Edit offer or request" if form.offer_id else "New offer or request"
-    return ExpandableModal(forms.modal(OFFER_FORM, form, blocks, title=title), Offer)
+    title = "Edit offer or request" if state.offer_id else "New offer or request"
+    return ExpandableModal(forms.modal(OFFER_FORM, state, blocks, title=title), Offer)
 
 
 def form_values(offer: Offer) -> OfferFormValues:
@@ -169,16 +167,16 @@ def form_values(offer: Offer) -> OfferFormValues:
 
 def read_form_values(submitted: Mapping[str, Any]) -> OfferFormValues:
     """Return the values of the submitted form."""
-    typed: dict[str, Any] = forms.read_values(submitted)
-    kind, until, practice = (typed.get(each) for each in ("kind", "until", "practice"))
+    values: dict[str, Any] = forms.read_values(submitted)
+    kind, until, practice = (values.get(name) for name in ("kind", "until", "practice"))
     return OfferFormValues(
         statement=OfferInput(
             kind=OfferKind(kind) if kind else None,
-            theme=typed.get("theme"),
-            text=typed.get("text") or "",
+            theme=values.get("theme"),
+            text=values.get("text") or "",
             until=date.fromisoformat(until) if until else None,
             practice_id=int(practice) if practice else None,
-            may_print=bool(typed.get("print")),
+            may_print=bool(values.get("print")),
         ),
         practice=forms.read_selected_label(submitted, "practice"),
     )
@@ -187,12 +185,12 @@ def read_form_values(submitted: Mapping[str, Any]) -> OfferFormValues:
 def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
     """Return practices as options for the search menu."""
     return [
-        option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
-        for each in practices[:MAX_OPTIONS]
+        option(str(practice.id), f"{practice.ref} {practice.content.title}").to_dict()
+        for practice in practices[:MAX_OPTIONS]
     ]
 
 
-def _warnings(warned: Sequence[str], newer: Offer | None) -> list[str]:
+def _warnings(contacts: Sequence[str], newer: Offer | None) -> list[str]:
     notes = []
     if newer is not None:
         notes.append(
@@ -200,10 +198,10 @@ def _warnings(warned: Sequence[str], newer: Offer | None) -> list[str]:
             f"editing:*\n{messages.quoted(newer)}\nYour text is below. Select *Save* "
             "to replace theirs."
         )
-    if warned:
-        listed = ", ".join(mrkdwn(each) for each in warned)
+    if contacts:
+        details = ", ".join(mrkdwn(contact) for contact in contacts)
         notes.append(
-            f":warning: *This looks like contact details: {listed}.* Everyone in the "
+            f":warning: *This looks like contact details: {details}.* Everyone in the "
             "group can read the text, and it becomes public if you include it in the "
             "white paper. You don't need to give them, as I'll make the "
             "introductions. Remove them, or select *Save* again to keep them."
@@ -220,46 +218,46 @@ class OfferListPosition:
 
 
 def listing(
-    lines: Sequence[OfferListEntry], place: OfferListPosition, *, said: str = ""
+    entries: Sequence[OfferListEntry], position: OfferListPosition, *, said: str = ""
 ) -> Post:
-    """List one page of offers and requests; ``said`` confirms the last action."""
-    page = pagination.ListPage(lines, place.offset, PAGE)
-    here = OfferListPosition(shown=place.shown, offset=page.first)
-    head = f"*{_HEADS[place.shown]}:* {_counted(page)}"
-    if not lines:
+    """List one page of offers and requests; ``notice`` confirms the last action."""
+    page = pagination.ListPage(entries, position.offset, PAGE)
+    current = OfferListPosition(shown=position.shown, offset=page.first)
+    head = f"*{_HEADS[position.shown]}:* {_counted(page)}"
+    if not entries:
         head += " Select *New* to add one."
-    rows = [_row(line, here) for line in page.entries]
-    turning = row(*page.buttons("offer", lambda at: f"{here.shown}:{at}"))
-    shown = _filters(place.shown), rows, turning
-    return Post.of(said, head, shown, text=f"{said} {head}".strip())
+    rows = [_row(entry, current) for entry in page.entries]
+    paging = row(*page.buttons("offer", lambda offset: f"{current.shown}:{offset}"))
+    body = _filters(position.shown), rows, paging
+    return Post.of(said, head, body, text=f"{said} {head}".strip())
 
 
 def saved(offer: Offer) -> Post:
     """Confirm that an offer or request has been saved."""
-    printed = (
+    consent_note = (
         "It may be listed in the white paper's annex."
         if offer.may_print
         else "It won't appear in the white paper."
     )
     text = (
         f"*Saved and open until {long_date(offer.until)}.* Members of the group can "
-        f"read it. {printed} Use `/sig match` to see matches."
+        f"read it. {consent_note} Use `/sig match` to see matches."
     )
-    place = _value(offer.id, OfferListPosition())
+    value = _value(offer.id, OfferListPosition())
     return Post.of(
         text,
         messages.offer_text(offer),
-        button("Edit", EDIT, place),
-        button("Close", CLOSE, place),
+        button("Edit", EDIT, value),
+        button("Close", CLOSE, value),
         button("View our list", SHOW[OfferFilter.OURS], OfferFilter.OURS, 0),
     )
 
 
 def closed(offer: Offer) -> str:
     """Confirm that an offer or request has been closed."""
-    what = "request" if offer.kind is OfferKind.NEED else "offer"
+    noun = "request" if offer.kind is OfferKind.NEED else "offer"
     return (
-        f"Closed. This {what} will no longer be matched. Select *Reopen* to restore it."
+        f"Closed. This {noun} will no longer be matched. Select *Reopen* to restore it."
     )
 
 
@@ -299,18 +297,18 @@ def introduction_requested(match: OfferMatch) -> str:
 
 def read_position(value: str) -> OfferListPosition:
     """Decode the list's filter and offset from a button value."""
-    shown, _, offset = value.partition(":")
-    return OfferListPosition(shown=OfferFilter(shown), offset=int(offset))
+    offer_filter, _, offset = value.partition(":")
+    return OfferListPosition(shown=OfferFilter(offer_filter), offset=int(offset))
 
 
 def read_row(value: str) -> tuple[int, OfferListPosition]:
     """Decode the offer's id and the list position from a button value."""
-    offer_id, _, place = value.partition(":")
-    return int(offer_id), read_position(place)
+    offer_id, _, position = value.partition(":")
+    return int(offer_id), read_position(position)
 
 
-def _value(offer_id: int, place: OfferListPosition) -> str:
-    return f"{offer_id}:{place.shown}:{place.offset}"
+def _value(offer_id: int, position: OfferListPosition) -> str:
+    return f"{offer_id}:{position.shown}:{position.offset}"
 
 
 def _counted(page: pagination.ListPage[Any]) -> str:
@@ -322,31 +320,35 @@ def _counted(page: pagination.ListPage[Any]) -> str:
 def _filters(offer_filter: OfferFilter) -> list[Block]:
     buttons = [
         button(
-            name, SHOW[each], each, 0, style="primary" if each is offer_filter else None
+            name,
+            SHOW[choice],
+            choice,
+            0,
+            style="primary" if choice is offer_filter else None,
         )
-        for each, name in _NAMES.items()
+        for choice, name in _NAMES.items()
     ]
     return row(*buttons, button("New", NEW))
 
 
-def _row(line: OfferListEntry, place: OfferListPosition) -> list[Block]:
-    offer = line.offer
+def _row(entry: OfferListEntry, position: OfferListPosition) -> list[Block]:
+    offer = entry.offer
     text = messages.offer_text(offer)
-    if not line.is_open:
+    if not entry.is_open:
         text = f"_Closed._ {text}"
-    elif line.may_change:
+    elif entry.may_change:
         text += (
             "\n_May appear in the white paper._"
             if offer.may_print
             else "\n_Won't appear in the white paper._"
         )
-    value = _value(offer.id, place)
+    value = _value(offer.id, position)
     buttons = []
-    if line.may_change:
+    if entry.may_change:
         buttons.append(button("Edit", EDIT, value))
-    if line.may_close:
+    if entry.may_close:
         buttons.append(button("Close", CLOSE, value))
-    if line.may_change and not line.is_open:
+    if entry.may_change and not entry.is_open:
         buttons.append(button("Reopen", REOPEN, value))
     return blocks_of(text, buttons)
 
@@ -359,5 +361,5 @@ def _pair(match: OfferMatch, offset: int) -> list[Block]:
         return blocks_of(text, button("Introduce them", INTRODUCE, value))
     # A refusal is shown as pending, so that it stays private.
     is_done = match.introduction is not None and match.introduction.is_agreed
-    done = "They've been introduced" if is_done else "Both have been asked privately"
-    return [section(f"{text}\n_{done}._")]
+    status = "They've been introduced" if is_done else "Both have been asked privately"
+    return [section(f"{text}\n_{status}._")]

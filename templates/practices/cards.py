@@ -84,7 +84,7 @@ def card(
 ) -> Post:
     """Return a practice as a message, with long sections truncated.
 
-    ``possible`` are the events the reader may trigger, each of which gets a button.
+    ``events`` are those that the reader may trigger, each of which gets a button.
     ``related`` holds mrkdwn sections from other features, such as offers.
     """
     content = practice.content
@@ -102,26 +102,26 @@ def card(
 
 
 def _actions(
-    practice: Practice, possible: Collection[PracticeEvent], *, has_reviewers: bool
+    practice: Practice, events: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
     actions = [button("Read in full", buttons.READ, practice)]
-    if _WRITING & {*possible}:
+    if _WRITING & {*events}:
         actions.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
         actions.append(buttons.compare(practice))
-    if PracticeEvent.SUBMIT in possible and practice.number:
+    if PracticeEvent.SUBMIT in events and practice.number:
         actions.append(button("Add missing details", buttons.COMPLETE, practice))
-    if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*possible}:
+    if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*events}:
         actions.append(button("Review", buttons.REVIEW, practice))
-    if PracticeEvent.RULE in possible:
+    if PracticeEvent.RULE in events:
         if has_reviewers:
             actions.append(button("View reviews", buttons.REVIEWS, practice))
         actions.append(buttons.accept(practice))
-    if PracticeEvent.REJECT in possible:
+    if PracticeEvent.REJECT in events:
         actions.append(button("Reject", buttons.REJECT, practice))
-    if PracticeEvent.SUPERSEDE in possible:
+    if PracticeEvent.SUPERSEDE in events:
         actions.append(button("Replace", buttons.SUPERSEDE, practice))
-    if PracticeEvent.WITHDRAW in possible and practice.number:
+    if PracticeEvent.WITHDRAW in events and practice.number:
         actions.append(buttons.withdraw(practice))
     return actions
 
@@ -143,14 +143,17 @@ def own_practices(practices: Sequence[Practice]) -> Post:
     """List a user's drafts and practices, each with a button to open it."""
     if not practices:
         return paragraph("You haven't shared any practices yet.", share_button())
-    lines = [f"{each.ref} {mrkdwn(each.content.title)}" for each in practices]
+    lines = [
+        f"{practice.ref} {mrkdwn(practice.content.title)}" for practice in practices
+    ]
     head = f"Your practices: {len(practices)}"
     if len(practices) > _ROWS:
         head += f" (showing the latest {_ROWS})"
     rows = []
-    for each in practices[:_ROWS]:
-        line = f"*{each.ref}* {formatting.title(each, _TITLE)} — {each.status.word}"
-        rows.append(section(line, buttons.open_button(each)))
+    for practice in practices[:_ROWS]:
+        title = formatting.title(practice, _TITLE)
+        line = f"*{practice.ref}* {title} — {practice.status.word}"
+        rows.append(section(line, buttons.open_button(practice)))
     return Post.of(f"*{head}*", rows, text=fallback_text(head, *lines, limit=_TEXT))
 
 
@@ -170,13 +173,13 @@ def _missing_note(practice: Practice) -> str:
     missing = missing_fields(practice.content)
     if not missing:
         return "It only needs its author's permission to go in the white paper."
-    named = (
+    headings = (
         f"{formatting.heading(name)} (not known to the author)"
         if name in practice.unknown
         else formatting.heading(name)
         for name in missing
     )
-    return f"Still needed for the white paper: {', '.join(named)}."
+    return f"Still needed for the white paper: {', '.join(headings)}."
 
 
 def _meta(practice: Practice) -> str:
@@ -189,8 +192,10 @@ def _meta(practice: Practice) -> str:
     by = f"shared by {mrkdwn(practice.cluster_name)}" if practice.cluster_name else None
     country = labels.country(content.country) if content.country else ""
     place = ", ".join(filter(None, (content.nuts_name, country)))
-    who = "" if content.organisation == practice.cluster_name else content.organisation
-    parts = (mrkdwn(place), mrkdwn(who), by, stage, as_of, _status(practice))
+    organisation = (
+        "" if content.organisation == practice.cluster_name else content.organisation
+    )
+    parts = (mrkdwn(place), mrkdwn(organisation), by, stage, as_of, _status(practice))
     return truncate(" · ".join(filter(None, parts)), _SECTION)
 
 
@@ -211,7 +216,7 @@ def _status(practice: Practice) -> str:
 def _for_the_channel(practice: Practice) -> str:
     """Describe a practice and its status for the channel, which guests can read."""
     where = mrkdwn(place_of(practice.content))
-    which = (
+    subject = (
         f"{formatting.named(practice)} ({where})"
         if where
         else formatting.named(practice)
@@ -219,8 +224,8 @@ def _for_the_channel(practice: Practice) -> str:
     if practice.status in REMOVED:
         return f"*{practice.ref}* has been {practice.status.word}."
     if practice.content.visibility is Visibility.SIG_ONLY:
-        which = f"*{practice.ref}* (members only)"
-    return f"{which} {_state(practice)}"
+        subject = f"*{practice.ref}* (members only)"
+    return f"{subject} {_state(practice)}"
 
 
 def _state(practice: Practice) -> str:

@@ -63,24 +63,27 @@ def compare_view(
         old = formatting.value(before, name, themes)
         new = formatting.value(practice.content, name, themes)
         blocks.append(_field(formatting.field(name), old, new))
-    both = {FIRST: replace(practice, revision=first), SECOND: practice}
-    read = (buttons.button(f"Read version {e.revision}", k, e) for k, e in both.items())
-    turning = pagination.paging_buttons((BEFORE, AFTER), offset, len(fields), size=PAGE)
+    versions = {FIRST: replace(practice, revision=first), SECOND: practice}
+    read_buttons = (
+        buttons.button(f"Read version {version.revision}", action, version)
+        for action, version in versions.items()
+    )
+    paging = pagination.paging_buttons((BEFORE, AFTER), offset, len(fields), size=PAGE)
     meta = forms.pack_metadata(
         {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}
     )
     return info_modal(
-        f"{practice.ref}: changes", blocks, row(*read), turning, meta=meta
+        f"{practice.ref}: changes", blocks, row(*read_buttons), paging, meta=meta
     )
 
 
-def parse_arguments(typed: str) -> tuple[str, int | None]:
+def parse_arguments(text: str) -> tuple[str, int | None]:
     """Parse the command's arguments: a practice and an optional version number.
 
     Raises:
         InvalidInputError: The version is not a number.
     """
-    name, _, version = typed.partition(" ")
+    name, _, version = text.partition(" ")
     version = version.strip().lower().removeprefix("version").strip()
     if not version:
         return name, None
@@ -117,7 +120,9 @@ def _texts(pieces: Sequence[DiffPiece]) -> list[RichTextElementParts.Text]:
             text += " "  # separate it from the added word
         texts += [
             RichTextElementParts.Text(text=part, style=_STYLES[piece.kind])
-            for part in (text[at : at + _PIECE] for at in range(0, len(text), _PIECE))
+            for part in (
+                text[start : start + _PIECE] for start in range(0, len(text), _PIECE)
+            )
         ]
     return texts
 

@@ -36,11 +36,11 @@ _FACTS = (
     *("start", "end", "target_groups", "trl", "twinning_role", "valid_as_of"),
 )
 _TEXTS = tuple(
-    each
+    field_name
     for name in SECTION_FIELDS
     if name not in _FACTS
-    for each in (name, LEVELS.get(name))
-    if each
+    for field_name in (name, LEVELS.get(name))
+    if field_name
 )
 _TITLES = ("title", "title_original", "summary")
 # Maps each CSV column heading to its field.
@@ -72,9 +72,9 @@ _FORMATS = {"markdown": ExportFormat.MARKDOWN} | {
 _READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
 
 
-def read_format(typed: str) -> ExportFormat | None:
+def read_format(text: str) -> ExportFormat | None:
     """Parse the name of an export format."""
-    return _FORMATS.get(typed.strip().lower().lstrip("."))
+    return _FORMATS.get(text.strip().lower().lstrip("."))
 
 
 def export_file(
@@ -88,8 +88,8 @@ def export_file(
 ) -> OutgoingFile:
     """Build the export file; ``themes`` maps slugs to labels.
 
-    ``referred`` holds the register entries that the practices refer to, so that another
-    group can import them.
+    ``references`` holds the register entries that the practices refer to, so that
+    another group can import them.
     """
     if kind is ExportFormat.CSV:
         content = to_csv(practices, themes)
@@ -97,38 +97,42 @@ def export_file(
         content = to_json(practices, referred)
     else:
         content = to_markdown(practices, group=group, filters=filters, themes=themes)
-    many = formatting.practice_count(len(practices))
+    amount = formatting.practice_count(len(practices))
     return OutgoingFile(
         name=f"practices.{kind}",
-        title=f"{group}: {many}",
+        title=f"{group}: {amount}",
         content=content,
-        description=f"{many} from {group}.",
+        description=f"{amount} from {group}.",
     )
 
 
 def to_csv(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
     """Return the practices as CSV, with cells escaped against formula injection."""
-    rows = (map(cell, cells(each, themes).values()) for each in practices)
+    rows = (map(cell, cells(practice, themes).values()) for practice in practices)
     return spreadsheet(COLUMNS, *rows)
 
 
 def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
     """Return a practice's CSV cells by column heading."""
-    about = (practice.ref, practice.status.word, practice.cluster_name)
+    metadata = (practice.ref, practice.status.word, practice.cluster_name)
     contents = (_value(practice.content, name, themes) for name in FIELDS.values())
-    values = (*about, *contents, str(practice.revision))
-    return dict(zip(COLUMNS, (each or "" for each in values), strict=True))
+    values = (*metadata, *contents, str(practice.revision))
+    return dict(zip(COLUMNS, (value or "" for value in values), strict=True))
 
 
-def to_json(practices: Sequence[Practice], referred: Json | None = None) -> bytes:
+def to_json(practices: Sequence[Practice], references: Json | None = None) -> bytes:
     """Return the practices as ``convenor export`` writes them, without their authors.
 
     The file may be imported by another group, where those people are unknown.
     """
-    keys = {each.number or 0: each.key or each.ref for each in practices}
-    records = [serialise(each, {RecordKind.PRACTICE: keys}) for each in practices]
+    keys = {
+        practice.number or 0: practice.key or practice.ref for practice in practices
+    }
+    records = [
+        serialise(practice, {RecordKind.PRACTICE: keys}) for practice in practices
+    ]
     value: Json = {"schema_version": SCHEMA_VERSION, "practices": records}
-    value |= {REFERS_TO: referred} if referred else {}
+    value |= {REFERS_TO: references} if references else {}
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
 
 
@@ -140,10 +144,10 @@ def to_markdown(
     themes: Mapping[str, str],
 ) -> bytes:
     """Return the practices as Markdown, with user text escaped."""
-    asked = f" ({'; '.join(filters.words)})" if filters.words else ""
+    suffix = f" ({'; '.join(filters.words)})" if filters.words else ""
     parts = [
         f"# {markdown_inline(group)}",
-        f"{formatting.practice_count(len(practices))}{_md(asked)}.",
+        f"{formatting.practice_count(len(practices))}{_md(suffix)}.",
     ]
     for practice in practices:
         parts += _markdown_section(practice, themes)
@@ -165,11 +169,11 @@ def read_only_notice() -> Post:
 
 def sending(kind: ExportFormat, count: int) -> DeliveryMessages:
     """Return the progress messages for sending an export."""
-    many, file = formatting.practice_count(count), f"a {kind.word} file"
+    amount, file = formatting.practice_count(count), f"a {kind.word} file"
     return DeliveryMessages(
-        coming=f"I'll send you {many} as {file} in a direct message.",
-        making=f"Exporting {many} to {file}…",
-        done=f"Here's your export of {many} as {file}.",
+        coming=f"I'll send you {amount} as {file} in a direct message.",
+        making=f"Exporting {amount} to {file}…",
+        done=f"Here's your export of {amount} as {file}.",
         refused=f"{NO_PERMISSION} `files:write`.",
         uncertain=(
             "Slack didn't confirm the upload. If the file hasn't arrived, try "
@@ -180,9 +184,9 @@ def sending(kind: ExportFormat, count: int) -> DeliveryMessages:
     )
 
 
-def format_prompt(typed: str) -> Post:
+def format_prompt(text: str) -> Post:
     """Ask for a supported export format."""
-    prefix = f"I can't export to “{mrkdwn(typed[:20])}”. " if typed else ""
+    prefix = f"I can't export to “{mrkdwn(text[:20])}”. " if text else ""
     return paragraph(
         f"{prefix}Choose a format: `/practice export csv` (for a spreadsheet), "
         "`/practice export json` (to import elsewhere) or `/practice export md` (to "
@@ -196,11 +200,15 @@ def _markdown_section(practice: Practice, themes: Mapping[str, str]) -> list[str
     by = f" Shared by {markdown_inline(practice.cluster_name or '')}."
     state = markdown_inline(practice.status.word)
     values = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
-    facts = [f"- {formatting.field(e)}: {_md(values[e])}" for e in _FACTS if values[e]]
+    facts = [
+        f"- {formatting.field(name)}: {_md(values[name])}"
+        for name in _FACTS
+        if values[name]
+    ]
     texts = [
-        f"**{formatting.field(e)}**\n\n{markdown_block(values[e])}"
-        for e in _TEXTS
-        if values[e]
+        f"**{formatting.field(name)}**\n\n{markdown_block(values[name])}"
+        for name in _TEXTS
+        if values[name]
     ]
     links = [f"- {markdown_link(link)}" for link in content.links]
     return [
@@ -239,13 +247,15 @@ def read(
         InvalidInputError: The file is not a table of practices.
     """
     labels = {theme.slug: theme.label for theme in themes}
-    by_ref = {each.ref: each for each in practices}
-    written = {name: dict(cells(each, labels)) for name, each in by_ref.items()}
-    for each in written.values():
-        each |= {former: each[column] for former, column in _RENAMED.items()}
+    by_ref = {practice.ref: practice for practice in practices}
+    exported = {
+        name: dict(cells(practice, labels)) for name, practice in by_ref.items()
+    }
+    for old_row in exported.values():
+        old_row |= {former: old_row[column] for former, column in _RENAMED.items()}
     rows = [
         _in_current_wording(row, by_ref.get(row.name))
-        for row in reimport.read(data, (*COLUMNS, *_RENAMED), written)
+        for row in reimport.read(data, (*COLUMNS, *_RENAMED), exported)
     ]
     questions = offline_form.questions(themes)
     changes, problems = [], []
@@ -254,12 +264,12 @@ def read(
             continue
         practice = by_ref.get(row.name)
         before = practice.content if practice else PracticeContent()
-        filled = _answers(row.said)
-        outside, errors = parse_answers(filled, questions)
+        answers = _answers(row.said)
+        parsed, errors = parse_answers(answers, questions)
         problems += errors
-        names = {"funding" if name.startswith("funding_") else name for name in filled}
-        values = {name: getattr(outside.content, name) for name in names}
-        plain = tuple(each for each in before.formatted if each not in names)
+        names = {"funding" if name.startswith("funding_") else name for name in answers}
+        values = {name: getattr(parsed.content, name) for name in names}
+        plain = tuple(name for name in before.formatted if name not in names)
         content = replace(before, **values, formatted=plain)
         if content != before:
             changes.append(
@@ -278,7 +288,7 @@ def _in_current_wording(
     row: reimport.EditedRow, practice: Practice | None
 ) -> reimport.EditedRow:
     """Rename former headings, and drop cells that only differ by a former label."""
-    changed = {_RENAMED.get(head, head): given for head, given in row.said.items()}
+    changed = {_RENAMED.get(head, head): answer for head, answer in row.said.items()}
     if practice is not None:
         stored = {"State": ("status", practice.status)} | {
             column: (name, getattr(practice.content, name))
@@ -302,18 +312,22 @@ def compare(
 ) -> TableReimport:
     """Return the differences between imported records and stored practices."""
     labels = {theme.slug: theme.label for theme in themes}
-    by_number = {each.number: each for each in practices}
+    by_number = {record.number: record for record in practices}
     changes = []
-    for each in records:
-        stored = by_number.get(each.number)
-        now, was = cells(each, labels), cells(stored, labels) if stored else {}
-        new = {c: (was.get(c, ""), now[c]) for c in FIELDS if was.get(c) != now[c]}
+    for record in records:
+        stored = by_number.get(record.number)
+        after, before = cells(record, labels), cells(stored, labels) if stored else {}
+        new = {
+            column: (before.get(column, ""), after[column])
+            for column in FIELDS
+            if before.get(column) != after[column]
+        }
         if new:
-            title = f"{stored.ref if stored else ''} {each.content.title}".strip()
+            title = f"{stored.ref if stored else ''} {record.content.title}".strip()
             values = {
-                "content": each.content
+                "content": record.content
                 if stored
-                else _without_foreign_references(each.content, labels)
+                else _without_foreign_references(record.content, labels)
             }
             changes.append(
                 RecordChange(title=title, values=values, cells=new, record=stored)
@@ -325,18 +339,18 @@ def _without_foreign_references(
     content: PracticeContent, themes: Collection[str]
 ) -> PracticeContent:
     """Drop references that only the original group can resolve."""
-    kept = tuple(slug for slug in content.themes if slug in themes)
-    return replace(content, themes=kept, networks=(), provenance=())
+    slugs = tuple(slug for slug in content.themes if slug in themes)
+    return replace(content, themes=slugs, networks=(), provenance=())
 
 
-def _answers(said: Mapping[str, RawAnswer]) -> Mapping[str, RawAnswer]:
+def _answers(edited: Mapping[str, RawAnswer]) -> Mapping[str, RawAnswer]:
     """Return the changed cells as answers to the offline form's questions."""
     answers: dict[str, RawAnswer] = {}
     for column in _EDITABLE_COLUMNS:
-        if column in said and FIELDS[column] == "funding":
-            answers |= _money(said[column])
-        elif column in said:
-            answers[FIELDS[column]] = said[column]
+        if column in edited and FIELDS[column] == "funding":
+            answers |= _money(edited[column])
+        elif column in edited:
+            answers[FIELDS[column]] = edited[column]
     return answers
 
 

@@ -58,11 +58,11 @@ class PracticeFormContext:
 
     ``clusters`` is set only when the form must ask for one. ``declared`` is None for
     editors, because only the author can consent to publication. ``remarks`` are the
-    reviewers' requests by field. ``others`` are the fields that someone else has
-    changed since version ``since``. ``is_kept`` says that this text has a saved draft;
-    ``drafts`` are the user's other drafts. ``beginning`` holds the defaults of a new
-    practice, ``warned`` possible contact details by field, and ``note`` a confirmation
-    of the last action.
+    reviewers' requests by field. ``conflicts`` are the fields that someone else has
+    changed since version ``since``. ``is_saved`` says that this text has a saved draft;
+    ``drafts`` are the user's other drafts. ``defaults`` is the content of a new
+    practice, ``contacts`` are possible contact details by field, and ``note`` confirms
+    the last action.
     """
 
     themes: Sequence[Theme] = ()
@@ -85,42 +85,44 @@ def input_of(name: str, content: PracticeContent) -> InputBlock:
     A rich text input holds more than the 3,000 characters of a plain one
     (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
     """
-    declaration, is_required = FIELDS[name], name in REQUIRED
+    spec, is_required = FIELDS[name], name in REQUIRED
     if name in FORMATTABLE:
         document = document_of(content, name)
         element = RichTextInputElement(
             action_id=forms.VALUE,
             initial_value=to_slack(document) if document else None,
         )
-        label, hint = declaration.label.text, formatting.field_hint(name)
+        label, hint = spec.label.text, formatting.field_hint(name)
         return forms.field(name, label, element, hint=hint, required=is_required)
-    offered = formatting.field_options(name)
+    options = formatting.field_options(name)
     return input_for(
-        declaration,
+        spec,
         getattr(content, name),
-        words=offered,
+        words=options,
         limit=formatting.max_length(name),
         placeholder=None,
-        hint=None if offered else formatting.field_hint(name),
+        hint=None if options else formatting.field_hint(name),
         required=is_required,
     )
 
 
-def with_remarks(blocks: Sequence[Block], choices: PracticeFormContext) -> list[Block]:
+def with_remarks(blocks: Sequence[Block], context: PracticeFormContext) -> list[Block]:
     """Show the reviewers' requests as the hints of the fields that they concern."""
     for block in blocks:
-        remarks = choices.remarks.get(block.block_id or "")
+        remarks = context.remarks.get(block.block_id or "")
         if remarks and isinstance(block, InputBlock):
             hint = " ".join(f"Reviewer's comment: {text}" for text in remarks)
             block.hint = PlainTextObject(text=plain(hint, _HINT))
     return list(blocks)
 
 
-def _cluster(choices: PracticeFormContext) -> list[InputBlock]:
+def _cluster(context: PracticeFormContext) -> list[InputBlock]:
     """Ask which cluster the author represents, if that is not known yet."""
-    if not choices.clusters:
+    if not context.clusters:
         return []
-    options = {str(each.id): each.name for each in choices.clusters[: MAX_OPTIONS - 1]}
+    options = {
+        str(cluster.id): cluster.name for cluster in context.clusters[: MAX_OPTIONS - 1]
+    }
     return [
         forms.menu(
             "cluster",
@@ -133,11 +135,11 @@ def _cluster(choices: PracticeFormContext) -> list[InputBlock]:
     ]
 
 
-def _themes(content: PracticeContent, choices: PracticeFormContext) -> Sequence[Block]:
+def _themes(content: PracticeContent, context: PracticeFormContext) -> Sequence[Block]:
     """Return the theme menu, or a note: Slack rejects a menu without options."""
-    if not choices.themes:
+    if not context.themes:
         return [forms.note(_NO_THEMES)]
-    options = {theme.slug: theme.label for theme in choices.themes}
+    options = {theme.slug: theme.label for theme in context.themes}
     return forms.multi_select(
         "themes",
         FIELDS["themes"].label.text,
@@ -153,13 +155,13 @@ def _themes(content: PracticeContent, choices: PracticeFormContext) -> Sequence[
 
 
 def consent_inputs(
-    content: PracticeContent, choices: PracticeFormContext
+    content: PracticeContent, context: PracticeFormContext
 ) -> list[InputBlock]:
     """Return the inputs for visibility, attribution and consent to the licence."""
-    declaration = choices.declared
+    declaration = context.declared
     if declaration is None:
         return []
-    licence = group_labels.LICENCES.get(choices.licence, choices.licence)
+    licence = group_labels.LICENCES.get(context.licence, context.licence)
     return [
         *(
             forms.radios(
@@ -195,26 +197,26 @@ def consent_inputs(
     ]
 
 
-def _money(part: FieldSpec, money: Funding | None) -> InputBlock:
-    value = getattr(money or Funding(), part.attribute)
-    name, label, hint = _MONEY + part.attribute, part.label.text, part.label.hint
-    if part.attribute == "currency":
+def _money(spec: FieldSpec, funding: Funding | None) -> InputBlock:
+    value = getattr(funding or Funding(), spec.attribute)
+    name, label, hint = _MONEY + spec.attribute, spec.label.text, spec.label.hint
+    if spec.attribute == "currency":
         return forms.menu(name, label, _CURRENCIES, value, hint=hint)
-    if isinstance(part.kind, ShortText):
-        return forms.text(name, label, value, limit=part.kind.limit, hint=hint)
+    if isinstance(spec.kind, ShortText):
+        return forms.text(name, label, value, limit=spec.kind.limit, hint=hint)
     figures = None if value is None else f"{value:,}".replace(",", " ")
     return forms.text(name, label, figures, limit=_AMOUNT, hint=hint)
 
 
-def _read_money(typed: Mapping[str, Any]) -> Funding | None:
+def _read_money(values: Mapping[str, Any]) -> Funding | None:
     """Parse the funding inputs.
 
     Raises:
         InvalidInputError: An amount is invalid.
     """
     entered = {
-        each.attribute: (typed.get(_MONEY + each.attribute) or "").strip() or None
-        for each in declared_fields(Funding)
+        spec.attribute: (values.get(_MONEY + spec.attribute) or "").strip() or None
+        for spec in declared_fields(Funding)
     }
     funding, problems = read_funding(entered)
     if problems:
@@ -223,7 +225,7 @@ def _read_money(typed: Mapping[str, Any]) -> Funding | None:
 
 
 def inputs_for(
-    names: Iterable[str], content: PracticeContent, choices: PracticeFormContext
+    names: Iterable[str], content: PracticeContent, context: PracticeFormContext
 ) -> list[Block]:
     """Return the prefilled inputs for these fields."""
     blocks: list[Block] = []
@@ -233,9 +235,9 @@ def inputs_for(
                 needed = not content.nuts_name
                 blocks += [forms.country(content.country, required=needed)]
             case "cluster":
-                blocks += _cluster(choices)
+                blocks += _cluster(context)
             case "themes":
-                blocks += _themes(content, choices)
+                blocks += _themes(content, context)
             case "language":
                 blocks += [
                     forms.language(
@@ -250,7 +252,9 @@ def inputs_for(
                     name, label, formatting.field_options(name), chosen
                 )
             case "funding":
-                blocks += (_money(e, content.funding) for e in declared_fields(Funding))
+                blocks += (
+                    _money(spec, content.funding) for spec in declared_fields(Funding)
+                )
             case _:
                 blocks += [input_of(name, content)]
     return blocks
@@ -272,8 +276,8 @@ def read(names: Iterable[str], typed: Mapping[str, Any]) -> dict[str, Any]:
     return {name: _read(name, typed) for name in plain}
 
 
-def _read(name: str, typed: Mapping[str, Any]) -> Any:
-    value, default = typed.get(name), FIELDS[name].default
+def _read(name: str, values: Mapping[str, Any]) -> Any:
+    value, default = values.get(name), FIELDS[name].default
     match FIELDS[name].kind:
         case records.EnumField(of=of):
             return of(value) if value else default
@@ -284,5 +288,5 @@ def _read(name: str, typed: Mapping[str, Any]) -> Any:
         case records.TextList():
             return read_links(value or "")
         case records.NestedRecord():
-            return _read_money(typed)
+            return _read_money(values)
     return value or "" if default == "" else (value or "").strip() or None

@@ -62,20 +62,20 @@ def one_question(
     state: PracticeModalState,
     name: str,
     content: PracticeContent,
-    choices: PracticeFormContext,
+    context: PracticeFormContext,
 ) -> View:
     """Return the prefilled modal for a single question."""
-    inputs = fields.inputs_for([name], content, choices)
+    inputs = fields.inputs_for([name], content, context)
     return modal(QUESTION, state, inputs, title="One question", submit="Save")
 
 
-def read_value(carried: str) -> tuple[int, int, str]:
+def read_value(value: str) -> tuple[int, int, str]:
     """Decode the practice's id, the group's id and the field from a button value.
 
     Raises:
         ValueError: The value is malformed.
     """
-    practice_id, sig_id, name = carried.split(":")
+    practice_id, sig_id, name = value.split(":")
     return int(practice_id), int(sig_id), name
 
 
@@ -105,5 +105,5 @@ def _button(
     text: str, action_id: str, question: FollowUpQuestion, *, style: str | None = None
 ) -> ButtonElement:
     practice = question.practice
-    carried = f"{practice.id}:{practice.sig_id}:{question.name or ''}"
-    return button(text, action_id, carried, style=style)
+    value = f"{practice.id}:{practice.sig_id}:{question.name or ''}"
+    return button(text, action_id, value, style=style)

@@ -137,16 +137,16 @@ class PracticeFormValues:
 
 
 def step_1(
-    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+    state: PracticeModalState, content: PracticeContent, context: PracticeFormContext
 ) -> View:
     """Return the first step: what it is, where, since when."""
-    first = _EDIT_NOTE.format(number=form.number) if form.number else _FIRST_NOTE
-    is_draft = choices.is_kept and not form.number
+    first = _EDIT_NOTE.format(number=state.number) if state.number else _FIRST_NOTE
+    is_draft = context.is_kept and not state.number
     blocks: list[Block] = [
-        *_notices(form, choices),
+        *_notices(state, context),
         note(first),
-        *([] if choices.is_kept else offer_drafts(choices.drafts)),
-        *fields.inputs_for(STEP_1_FIELDS, content, choices),
+        *([] if context.is_kept else offer_drafts(context.drafts)),
+        *fields.inputs_for(STEP_1_FIELDS, content, context),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
             button("Upload description", UPLOAD),
@@ -154,56 +154,61 @@ def step_1(
             block_id="step_1_actions",
         ),
     ]
-    blocks = fields.with_remarks(blocks, choices)
-    return modal(STEP_1, form, blocks, title=_title(form), submit="Next")
+    blocks = fields.with_remarks(blocks, context)
+    return modal(STEP_1, state, blocks, title=_title(state), submit="Next")
 
 
 def step_2(
-    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+    state: PracticeModalState, content: PracticeContent, context: PracticeFormContext
 ) -> View:
     """Return the second step: evidence, lessons and consent to publication."""
-    given = sum(bool(getattr(content, e)) for e in DETAIL_FIELDS if e != "language")
+    detail_count = sum(
+        bool(getattr(content, name)) for name in DETAIL_FIELDS if name != "language"
+    )
     blocks: list[Block] = [
-        *_notices(form, choices),
+        *_notices(state, context),
         note(f"*Step 2 of 2, about three minutes.* {mrkdwn(content.title)}"),
-        *fields.inputs_for(STEP_2_FIELDS, content, choices),
-        *fields.consent_inputs(content, choices),
+        *fields.inputs_for(STEP_2_FIELDS, content, context),
+        *fields.consent_inputs(content, context),
         *row(
             button("Back", BACK),
-            button(f"Details ({given} added)" if given else "Add details", MORE),
+            button(
+                f"Details ({detail_count} added)" if detail_count else "Add details",
+                MORE,
+            ),
             button(_SAVE, SAVE_FOR_LATER),
             block_id="step_2_actions",
         ),
     ]
-    blocks = fields.with_remarks(blocks, choices)
-    submit = "Save" if form.number else "Submit"
-    return modal(STEP_2, form, blocks, title=_title(form), submit=submit)
+    blocks = fields.with_remarks(blocks, context)
+    submit = "Save" if state.number else "Submit"
+    return modal(STEP_2, state, blocks, title=_title(state), submit=submit)
 
 
-def details_view(form: PracticeModalState, content: PracticeContent) -> View:
+def details_view(state: PracticeModalState, content: PracticeContent) -> View:
     """Return the optional details view, opened from the second step."""
     inputs = fields.inputs_for(DETAIL_FIELDS, content, PracticeFormContext())
     blocks = [note(_DETAILS_NOTE), *inputs]
-    return modal(DETAILS, form, blocks, title=_title(form), submit="Done")
+    return modal(DETAILS, state, blocks, title=_title(state), submit="Done")
 
 
 def initial_step(
-    form: PracticeModalState, content: PracticeContent, choices: PracticeFormContext
+    state: PracticeModalState, content: PracticeContent, context: PracticeFormContext
 ) -> View:
     """Return the first step on which reviewers requested changes, or else step 1."""
-    commented = set(choices.remarks)
+    commented = set(context.remarks)
     step = step_2 if commented and not commented.intersection(STEP_1_FIELDS) else step_1
-    return step(form, content, choices)
+    return step(state, content, context)
 
 
 def read_form(view: Mapping[str, Any]) -> PracticeModalState:
     """Return the modal's state, including boxes ticked in an earlier step."""
-    meta, about = forms.unpack_metadata(view), PracticeModalState.read(view)
+    meta, state = forms.unpack_metadata(view), PracticeModalState.read(view)
     declared = None
     if "d" in meta:
-        ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
+        ticks = {tick: letter in meta["d"] for letter, tick in _TICKS.items()}
         declared = Declaration(**ticks, printed_name=str(meta.get("a") or ""))
-    return replace(about, confirmed=frozenset(meta.get("w") or ()), declared=declared)
+    return replace(state, confirmed=frozenset(meta.get("w") or ()), declared=declared)
 
 
 def read_answers(
@@ -216,49 +221,51 @@ def read_answers(
     Raises:
         InvalidInputError: An amount of money is invalid.
     """
-    typed, form = forms.read_values(view), str(view.get("callback_id"))
-    if form in {IDEA, FIRST_IDEA}:
-        return PracticeFormValues(idea=_read_idea(typed, names))
-    field_names = tuple(typed) if form == QUESTION else _FIELDS_BY_STEP.get(form)
+    values, callback_id = forms.read_values(view), str(view.get("callback_id"))
+    if callback_id in {IDEA, FIRST_IDEA}:
+        return PracticeFormValues(idea=_read_idea(values, names))
+    field_names = (
+        tuple(values) if callback_id == QUESTION else _FIELDS_BY_STEP.get(callback_id)
+    )
     if field_names is None:
         return PracticeFormValues()
     rich = [name for name in field_names if name in FORMATTABLE]
-    documents = {name: from_slack(typed.get(name) or {}, names) for name in rich}
-    content = fields.read((name for name in field_names if name != "nuts"), typed)
+    documents = {name: from_slack(values.get(name) or {}, names) for name in rich}
+    content = fields.read((name for name in field_names if name != "nuts"), values)
     declared = None
-    if "consent" in typed:
-        content |= fields.read(("attribution", "visibility"), typed)
+    if "consent" in values:
+        content |= fields.read(("attribution", "visibility"), values)
         ticks = {
-            name: box in typed["consent"]
-            for box, (name, _) in fields.DECLARATIONS.items()
+            name: option_value in values["consent"]
+            for option_value, (name, _) in fields.DECLARATIONS.items()
         }
-        declared = Declaration(**ticks, printed_name=typed.get("printed_name") or "")
+        declared = Declaration(**ticks, printed_name=values.get("printed_name") or "")
     return PracticeFormValues(
         content=content,
         documents=documents,
-        region=typed.get("nuts") or "" if "nuts" in field_names else None,
-        cluster_id=int(typed.get("cluster") or fields.NO_CLUSTER) or None,
+        region=values.get("nuts") or "" if "nuts" in field_names else None,
+        cluster_id=int(values.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
     )
 
 
-def _read_idea(typed: Mapping[str, Any], names: NameLookup) -> ShortFormAnswers:
-    what = typed.get("what") or ""
+def _read_idea(values: Mapping[str, Any], names: NameLookup) -> ShortFormAnswers:
+    what = values.get("what") or ""
     # Forms opened by earlier releases have a plain input.
     document = None if isinstance(what, str) else from_slack(what, names)
     return ShortFormAnswers(
-        title=typed.get("title") or "",
+        title=values.get("title") or "",
         what=what if document is None else to_plain_text(document),
-        where=typed.get("where") or "",
-        result=typed.get("result") or "",
-        may_print=bool(typed.get(MAY_PRINT)),
+        where=values.get("where") or "",
+        result=values.get("result") or "",
+        may_print=bool(values.get(MAY_PRINT)),
         document=document,
     )
 
 
 def modal(
     callback_id: str,
-    form: PracticeModalState,
+    state: PracticeModalState,
     content: Content,
     *,
     title: str,
@@ -266,57 +273,62 @@ def modal(
 ) -> View:
     """Return a modal that carries the form's state in its metadata."""
     blocks = blocks_of(content)
-    if form.turn:
+    if state.turn:
         # Slack keeps typed input across view updates while the ids stay the same
         # (https://docs.slack.dev/surfaces/modals), even when another draft is loaded.
         for block in blocks:
             element = block.element if isinstance(block, InputBlock) else None
             if isinstance(element, InteractiveElement):
-                element.action_id = f"{forms.VALUE}{form.turn}"
-    meta = form.meta() | {"w": sorted(form.confirmed)}
-    if form.declared is not None:
-        given = (sign for sign, tick in _TICKS.items() if getattr(form.declared, tick))
-        meta |= {"d": "".join(given), "a": form.declared.printed_name}
+                element.action_id = f"{forms.VALUE}{state.turn}"
+    meta = state.meta() | {"w": sorted(state.confirmed)}
+    if state.declared is not None:
+        letters = (
+            letter for letter, tick in _TICKS.items() if getattr(state.declared, tick)
+        )
+        meta |= {"d": "".join(letters), "a": state.declared.printed_name}
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)
 
 
-def _notices(form: PracticeModalState, choices: PracticeFormContext) -> list[Block]:
+def _notices(state: PracticeModalState, context: PracticeFormContext) -> list[Block]:
     """Return the notices at the top: edit conflicts, contact details, last action."""
     blocks: list[Block] = []
-    if choices.others and form.practice_id is not None:
-        named = mrkdwn(", ".join(map(formatting.field, choices.others)))
-        value = f"{form.practice_id}:{choices.since}:{form.sig_id or ''}"
-        look = button("Show changes", buttons.COMPARE, value)
-        blocks.append(section(_CHANGED.format(number=form.number, fields=named)))
-        blocks += row(look, block_id="changed_actions")
-    if choices.warned:
+    if context.others and state.practice_id is not None:
+        labels = mrkdwn(", ".join(map(formatting.field, context.others)))
+        value = f"{state.practice_id}:{context.since}:{state.sig_id or ''}"
+        compare = button("Show changes", buttons.COMPARE, value)
+        blocks.append(section(_CHANGED.format(number=state.number, fields=labels)))
+        blocks += row(compare, block_id="changed_actions")
+    if context.warned:
         lines = [
             f"• *{mrkdwn(formatting.field(name))}*: "
-            + ", ".join(mrkdwn(truncate(each, _DETAIL)) for each in details)
-            for name, details in choices.warned.items()
+            + ", ".join(mrkdwn(truncate(detail, _DETAIL)) for detail in details)
+            for name, details in context.warned.items()
         ]
-        listed = truncate("\n".join(lines), _LISTED)
-        submit = "Save" if form.number else "Submit"
-        blocks.append(section(_WARNED.format(listed=listed, button=submit)))
-    return [*blocks, section(choices.note)] if choices.note else blocks
+        details_text = truncate("\n".join(lines), _LISTED)
+        submit = "Save" if state.number else "Submit"
+        blocks.append(section(_WARNED.format(listed=details_text, button=submit)))
+    return [*blocks, section(context.note)] if context.note else blocks
 
 
-def _title(form: PracticeModalState) -> str:
-    return f"Edit P-{form.number}" if form.number else "Share a practice"
+def _title(state: PracticeModalState) -> str:
+    return f"Edit P-{state.number}" if state.number else "Share a practice"
 
 
-def offer_drafts(unfinished: Sequence[Practice]) -> list[Block]:
+def offer_drafts(drafts: Sequence[Practice]) -> list[Block]:
     """Offer to continue an existing draft instead of starting a new one."""
-    if not unfinished:
+    if not drafts:
         return []
-    count = len(unfinished)
-    many = "an unfinished draft" if count == 1 else f"{count} unfinished drafts"
-    newest = reversed(unfinished[-MAX_OPTIONS:])
-    options = [option(str(e.id), e.content.title or "Untitled") for e in newest]
+    count = len(drafts)
+    amount = "an unfinished draft" if count == 1 else f"{count} unfinished drafts"
+    newest = reversed(drafts[-MAX_OPTIONS:])
+    options = [
+        option(str(draft.id), draft.content.title or "Untitled") for draft in newest
+    ]
     menu = StaticSelectElement(
         action_id=RESUME, placeholder="Continue a draft…", options=options
     )
     text = (
-        f"*You have {many}.* Pick up where you left off, or start a new practice below."
+        f"*You have {amount}.* Pick up where you left off, or start a new practice "
+        "below."
     )
     return [section(text, menu, block_id="drafts")]

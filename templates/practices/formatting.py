@@ -34,7 +34,7 @@ _OFFERED: Mapping[str, Mapping[Any, str]] = {
     "language": LANGUAGES,
     "target_groups": {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS},
     "trl": labels.TRL,
-    "visibility": {each: each.word for each in reversed(Visibility)},
+    "visibility": {option: option.word for option in reversed(Visibility)},
 }
 _LINKS, _DATE = 2600, 40
 
@@ -79,10 +79,10 @@ def max_length(name: str) -> int:
 
 def field_hint(name: str) -> str:
     """Return a text field's hint, including its length limit."""
-    hint, most = FIELDS[name].label.hint, max_length(name)
+    hint, limit = FIELDS[name].label.hint, max_length(name)
     if name not in ADVISED:
-        return f"{hint} Up to {most} characters."
-    return f"{hint} Aim for under {ADVISED[name]:,} characters (maximum {most:,})."
+        return f"{hint} Up to {limit} characters."
+    return f"{hint} Aim for under {ADVISED[name]:,} characters (maximum {limit:,})."
 
 
 def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
@@ -99,7 +99,7 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
     if isinstance(stored, tuple):
         is_group = name == "target_groups"
         return "\n".join(
-            GROUPS.get(e, plain_words(e)) if is_group else e for e in stored
+            GROUPS.get(item, plain_words(item)) if is_group else item for item in stored
         )
     text = stored.word if isinstance(stored, LabelledEnum) else str(stored)
     return COUNTRIES.get(text, text) if name == "country" else text
@@ -125,13 +125,13 @@ def practice_count(count: int) -> str:
     return "1 practice" if count == 1 else f"{count} practices"
 
 
-def clusters(asked: Iterable[Cluster]) -> str:
+def clusters(reviewer_clusters: Iterable[Cluster]) -> str:
     """Name clusters by country, or by name where two share a country."""
-    unique = list(dict.fromkeys(asked))
-    countries = [COUNTRIES.get(each.country, each.country) for each in unique]
+    unique = list(dict.fromkeys(reviewer_clusters))
+    countries = [COUNTRIES.get(cluster.country, cluster.country) for cluster in unique]
     names = [
-        each.name if countries.count(country) > 1 else country
-        for each, country in zip(unique, countries, strict=True)
+        cluster.name if countries.count(country) > 1 else country
+        for cluster, country in zip(unique, countries, strict=True)
     ]
     return ", ".join(names)
 
@@ -150,20 +150,22 @@ def parts_of(content: PracticeContent) -> list[PracticeSection]:
     return [part for name in names if (part := _part(content, name)).text]
 
 
-def _money(money: Funding) -> str:
-    currency = money.currency or ""
+def _money(funding: Funding) -> str:
+    currency = funding.currency or ""
     parts = [
-        f"{currency} {money.total:,}" if money.total is not None else "",
-        f"of which {currency} {money.eu:,} from the EU" if money.eu is not None else "",
-        money.programme or "",
-        f"grant {money.grant}" if money.grant else "",
+        f"{currency} {funding.total:,}" if funding.total is not None else "",
+        f"of which {currency} {funding.eu:,} from the EU"
+        if funding.eu is not None
+        else "",
+        funding.programme or "",
+        f"grant {funding.grant}" if funding.grant else "",
     ]
     return ", ".join(part.strip() for part in parts if part.strip())
 
 
 def _part(content: PracticeContent, name: str) -> PracticeSection:
-    above, level = heading(name), LEVELS.get(name)
+    label, level = heading(name), LEVELS.get(name)
     if level and getattr(content, level):
-        above += f" ({value(content, level, {})})"
+        label += f" ({value(content, level, {})})"
     markdown = getattr(content, name) if name in content.formatted else None
-    return PracticeSection(above, value(content, name, {}), markdown)
+    return PracticeSection(label, value(content, name, {}), markdown)

@@ -14,7 +14,7 @@ FILE, ALT = "file", "alt"
 _RIGHTS = "You must have the right to publish it, and no patient may be identifiable."
 
 
-def form(state: RecordModalState, present: Picture | None) -> View:
+def form(state: RecordModalState, current: Picture | None) -> View:
     """Ask for an image and its alt text; ``state`` holds the practice's number."""
     number = state.record_id
     remove = button("Remove", REMOVE, number)
@@ -22,7 +22,7 @@ def form(state: RecordModalState, present: Picture | None) -> View:
     return forms.modal(
         FORM,
         state,
-        section(f"Current image: {mrkdwn(present.alt)}", remove) if present else None,
+        section(f"Current image: {mrkdwn(current.alt)}", remove) if current else None,
         uploads.file_input(FILE, "Image", EXTENSIONS, hint=_RIGHTS, required=True),
         forms.text(
             ALT,
@@ -38,13 +38,13 @@ def form(state: RecordModalState, present: Picture | None) -> View:
 
 def saved(number: int) -> Post:
     """Confirm the upload and say where the image will appear."""
-    what = f"The image for P-{number}" if number else "The logo"
+    subject = f"The image for P-{number}" if number else "The logo"
     return paragraph(
-        f"{what} has been saved. It will appear in the booklet, the slides and the "
+        f"{subject} has been saved. It will appear in the booklet, the slides and the "
         "website."
     )
 
 
-def upload_failed(why: str, alt: str) -> Post:
+def upload_failed(reason: str, alt: str) -> Post:
     """Report a failed upload, quoting the alt text so that it is not lost."""
-    return paragraph(f"{mrkdwn(why)}\nYour description was: {mrkdwn(alt)}")
+    return paragraph(f"{mrkdwn(reason)}\nYour description was: {mrkdwn(alt)}")

@@ -95,24 +95,28 @@ def import_modal(sig_id: int) -> View:
     )
 
 
-def preview(name: str, reading: ParsedForm, file: ImportTarget) -> Post:
+def preview(name: str, form: ParsedForm, file: ImportTarget) -> Post:
     """Preview a completed form, with an import button if it has no errors."""
     text = "\n".join(
         [
-            f"*{mrkdwn(name)}*: {counted(reading)}.",
-            *_problems(reading),
-            *(_line(each) for each in reading.practices),
-            *(f":information_source: {mrkdwn(note)}" for note in reading.notes),
-            *_next(reading),
+            f"*{mrkdwn(name)}*: {counted(form)}.",
+            *_problems(form),
+            *(_line(practice) for practice in form.practices),
+            *(f":information_source: {mrkdwn(note)}" for note in form.notes),
+            *_next(form),
         ]
     )
-    choices = [
-        button(way.word, f"{READ_AS}{place}", _value(file._replace(page=way.page)))
-        for place, way in enumerate(reading.ways)
+    actions = [
+        button(
+            encoding.word,
+            f"{READ_AS}{index}",
+            _value(file._replace(page=encoding.page)),
+        )
+        for index, encoding in enumerate(form.ways)
     ]
-    if reading.is_valid:
-        choices = [button("Import", CONFIRM_IMPORT, _value(file), style="primary")]
-    return paragraph(truncate(text, _SHOWN), *choices)
+    if form.is_valid:
+        actions = [button("Import", CONFIRM_IMPORT, _value(file), style="primary")]
+    return paragraph(truncate(text, _SHOWN), *actions)
 
 
 def _value(file: ImportTarget) -> str:
@@ -132,18 +136,21 @@ def read_file(value: str) -> ImportTarget:
 
 def imported(practices: Sequence[Practice], *, were_there: bool) -> Post:
     """Confirm that drafts were imported, each with a button to continue it."""
-    many = "1 draft has" if len(practices) == 1 else f"{len(practices)} drafts have"
+    amount = "1 draft has" if len(practices) == 1 else f"{len(practices)} drafts have"
     them = "them" if len(practices) > 1 else "it"
-    head = f"*{many} been saved.* Only you can see {them}. "
+    head = f"*{amount} been saved.* Only you can see {them}. "
     if were_there:
-        head = f"*{many} already been imported* from this file. "
+        head = f"*{amount} already been imported* from this file. "
     head += (
         "Select *Continue* to check the text and confirm that it may be shared and "
         "published."
     )
-    lines = [f"• {formatting.title(each, _TITLE)}" for each in practices]
-    go_on = partial(buttons.button, "Continue", buttons.CONTINUE)
-    rows = [section(formatting.title(each, _TITLE), go_on(each)) for each in practices]
+    lines = [f"• {formatting.title(practice, _TITLE)}" for practice in practices]
+    continue_button = partial(buttons.button, "Continue", buttons.CONTINUE)
+    rows = [
+        section(formatting.title(practice, _TITLE), continue_button(practice))
+        for practice in practices
+    ]
     return Post.of(head, rows, text=fallback_text(head, *lines, limit=_SHOWN))
 
 
@@ -155,60 +162,68 @@ def for_sponsor(practice: Practice) -> Post:
         "It's a draft that only you can see. Please check it and confirm that it may "
         "be shared and published."
     )
-    go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
-    return paragraph(text, go_on)
+    continue_button = buttons.button(
+        "Continue", buttons.CONTINUE, practice, style="primary"
+    )
+    return paragraph(text, continue_button)
 
 
-def plain_text(name: str, reading: ParsedForm) -> str:
+def plain_text(name: str, form: ParsedForm) -> str:
     """Return the preview for the command line."""
-    lines = [f"{name}: {counted(reading)}"]
-    lines += [f"  {problem}" for problem in reading.problems]
-    lines += [f"  please check: {note}" for note in reading.notes]
-    for each in reading.practices:
-        title = each.content.title or "(untitled)"
-        needs = f" (still needed: {', '.join(each.missing)})" if each.missing else ""
+    lines = [f"{name}: {counted(form)}"]
+    lines += [f"  {problem}" for problem in form.problems]
+    lines += [f"  please check: {note}" for note in form.notes]
+    for practice in form.practices:
+        title = practice.content.title or "(untitled)"
+        needs = (
+            f" (still needed: {', '.join(practice.missing)})"
+            if practice.missing
+            else ""
+        )
         lines.append(f"  {title}{needs}")
-    if reading.ways:
+    if form.ways:
         lines.append(
             "  The file's character encoding is unclear. Choose the correct spelling:"
         )
-        lines += [f"  “{way.word}”: --encoding {way.page}" for way in reading.ways]
+        lines += [
+            f"  “{encoding.word}”: --encoding {encoding.page}" for encoding in form.ways
+        ]
     return "\n".join(lines)
 
 
-def counted(reading: ParsedForm) -> str:
+def counted(form: ParsedForm) -> str:
     """Return the number of practices and problems in a form, in words."""
     practices, problems = (
-        formatting.practice_count(len(reading.practices)),
-        len(reading.problems),
+        formatting.practice_count(len(form.practices)),
+        len(form.problems),
     )
     errors = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
     return f"{practices}, {errors}"
 
 
-def _problems(reading: ParsedForm) -> list[str]:
-    lines = [f"• {mrkdwn(str(each))}" for each in reading.problems]
+def _problems(form: ParsedForm) -> list[str]:
+    lines = [f"• {mrkdwn(str(problem))}" for problem in form.problems]
     return truncate_list(lines, _PROBLEMS, "… and {} more.")
 
 
-def _line(each: ParsedPractice) -> str:
-    title = truncate(mrkdwn(each.content.title), _TITLE) or "_Untitled_"
-    if not each.missing:
+def _line(practice: ParsedPractice) -> str:
+    title = truncate(mrkdwn(practice.content.title), _TITLE) or "_Untitled_"
+    if not practice.missing:
         return f"{title}: complete."
-    return f"{title}. Still needed: {mrkdwn('; '.join(each.missing))}"
+    return f"{title}. Still needed: {mrkdwn('; '.join(practice.missing))}"
 
 
-def _next(reading: ParsedForm) -> list[str]:
-    if reading.ways:
+def _next(form: ParsedForm) -> list[str]:
+    if form.ways:
         return [
             (
                 "I can't tell which character encoding this file uses. Which spelling "
                 "is right?"
             )
         ]
-    if reading.problems:
+    if form.problems:
         return ["Nothing was saved. Please correct the file and upload it again."]
-    if any(each.missing for each in reading.practices):
+    if any(practice.missing for practice in form.practices):
         return ["You can add the missing answers in Slack before you submit it."]
     return []
 
@@ -236,9 +251,9 @@ def which_group(
 
 def read_group_choice(view: Mapping[str, Any]) -> GroupChoice:
     """Return the chosen group and the message from the submitted modal."""
-    meta, typed = forms.unpack_metadata(view), forms.read_values(view)
+    meta, values = forms.unpack_metadata(view), forms.read_values(view)
     return GroupChoice(
-        sig_id=int(typed.get(GROUP) or 0),
-        document=from_slack(typed.get("description") or {}),
+        sig_id=int(values.get(GROUP) or 0),
+        document=from_slack(values.get("description") or {}),
         permalink=next(iter(meta.get("l") or ()), ""),
     )

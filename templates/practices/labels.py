@@ -12,13 +12,13 @@ from bot.domain.practices.choices import (
 )
 from bot.domain.practices.models import STATUS_WORDS, PracticeLabel
 
-STAGES = {each: each.word for each in PracticeStage}
+STAGES = {option: option.word for option in PracticeStage}
 # Built-in and custom document templates refer to these two by name.
-EVIDENCE_LEVELS = {each: each.word for each in EvidenceLevel}
-TRANSFER_READINESS = {each: each.word for each in TransferReadiness}
+EVIDENCE_LEVELS = {option: option.word for option in EvidenceLevel}
+TRANSFER_READINESS = {option: option.word for option in TransferReadiness}
 STATUSES = STATUS_WORDS
-SCOPES = {each: each.word for each in GeographicScope}
-TYPES = {each: each.word for each in PracticeType}
+SCOPES = {option: option.word for option in GeographicScope}
+TYPES = {option: option.word for option in PracticeType}
 # The nine technology readiness levels of the European Commission's General Annexes,
 # abridged.
 TRL: Mapping[int, str] = {
@@ -33,7 +33,7 @@ TRL: Mapping[int, str] = {
     9: "9: proven in operation",
 }
 
-ACCEPTED_AS = {each: each.word for each in PracticeLabel}
+ACCEPTED_AS = {option: option.word for option in PracticeLabel}
 
 # A flag emoji is the pair of regional indicators for the country code
 # (https://www.unicode.org/reports/tr51/#Flags).

@@ -50,8 +50,8 @@ def listing(
     offset: int = 0,
 ) -> Post:
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
-    asked, count = truncate(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
-    if not practices and not asked:
+    criteria, count = truncate(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
+    if not practices and not criteria:
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
         rest = f" Use `/practice list` to see all {total}." * bool(total)
@@ -59,17 +59,17 @@ def listing(
             return paragraph(
                 f"You haven't shared a practice yet.{rest}", share_button()
             )
-        return paragraph(f"*No practices* match {asked}.{rest}")
+        return paragraph(f"*No practices* match {criteria}.{rest}")
     page = pagination.ListPage(practices, offset)
-    among = f" of {total}: {asked}" if asked else ""
-    head = f"*{formatting.practice_count(count)}*{among}{page.shown}."
-    rows = [_row(each, themes) for each in page.entries]
-    turning = page.buttons(
+    scope = f" of {total}: {criteria}" if criteria else ""
+    head = f"*{formatting.practice_count(count)}*{scope}{page.shown}."
+    rows = [_row(practice, themes) for practice in page.entries]
+    paging = page.buttons(
         "practice",
-        lambda at: json.dumps({"f": filters.text, "o": at}, ensure_ascii=False),
+        lambda start: json.dumps({"f": filters.text, "o": start}, ensure_ascii=False),
     )
     text = fallback_text(head, *map(_line, page.entries), limit=_TEXT)
-    return Post.of(head, rows, turning, text=text)
+    return Post.of(head, rows, paging, text=text)
 
 
 def share_button() -> ButtonElement:
@@ -81,8 +81,8 @@ def read_place(value: str) -> tuple[str, int]:
     """Decode the filters and the offset from a paging button's value."""
     if value.isdecimal():  # a button from a release without filters
         return "", int(value)
-    asked = json.loads(value)
-    return str(asked["f"]), int(asked["o"])
+    payload = json.loads(value)
+    return str(payload["f"]), int(payload["o"])
 
 
 def suggestion(practice: Practice | None, *, waiting: int) -> Post:
@@ -107,10 +107,12 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
 
 
 def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
-    named = [themes.get(slug, slug) for slug in practice.content.themes]
-    about = [practice.cluster_name or "", ", ".join(named)]
-    said = truncate(mrkdwn(" · ".join(part for part in about if part)), _THEMES)
-    return section(f"{_line(practice)}\n{said}".rstrip(), buttons.open_button(practice))
+    labels = [themes.get(slug, slug) for slug in practice.content.themes]
+    parts = [practice.cluster_name or "", ", ".join(labels)]
+    details = truncate(mrkdwn(" · ".join(part for part in parts if part)), _THEMES)
+    return section(
+        f"{_line(practice)}\n{details}".rstrip(), buttons.open_button(practice)
+    )
 
 
 def _line(practice: Practice) -> str:
@@ -123,18 +125,18 @@ def _title(practice: Practice) -> str:
     return truncate(title, _TITLE) or "_Untitled_"
 
 
-def offer(typed: str) -> Post:
+def offer(raw_text: str) -> Post:
     """Ask whether free text is the title of a new practice or a search."""
-    shown = truncate(mrkdwn(normalise_line(typed)), _SHOWN)
-    near = nearest(_COMMAND, typed.partition(" ")[0])
-    meant = f" Did you mean `{_COMMAND} {near}`?" if near else ""
+    excerpt = truncate(mrkdwn(normalise_line(raw_text)), _SHOWN)
+    closest = nearest(_COMMAND, raw_text.partition(" ")[0])
+    hint = f" Did you mean `{_COMMAND} {closest}`?" if closest else ""
     text = (
-        f"I don't recognise `{_COMMAND} {shown}`.{meant} Would you like to share a "
+        f"I don't recognise `{_COMMAND} {excerpt}`.{hint} Would you like to share a "
         "practice with this title, or search for it?"
     )
-    elements: list[Any] = [button("Share as a practice", BEGIN, _kept(typed))]
-    if is_query(typed):
-        value = _kept(normalise_line(typed))
+    elements: list[Any] = [button("Share as a practice", BEGIN, _kept(raw_text))]
+    if is_query(raw_text):
+        value = _kept(normalise_line(raw_text))
         elements.append(button("Search", WORDS, value))
     return paragraph(text, *elements)
 
@@ -155,10 +157,10 @@ def read_beginning(value: str) -> PracticeContent:
 def _kept(text: str, offset: int = 0) -> str:
     """Encode text and an offset as a button value within Slack's length limit."""
     value = ""
-    for room in (LIMITS["description"], _SHOWN):
-        asked = {"q": truncate(text, room), "o": offset}
+    for limit in (LIMITS["description"], _SHOWN):
+        payload = {"q": truncate(text, limit), "o": offset}
         # Escape "<" so that the value can never be rendered as a mention.
-        value = json.dumps(asked, ensure_ascii=False).replace("<", "\\u003c")
+        value = json.dumps(payload, ensure_ascii=False).replace("<", "\\u003c")
         if truncate(value, _BUTTON) == value:
             break
     return value

@@ -41,20 +41,27 @@ class DuplicateChoice(NamedTuple):
 
 
 def duplicate_modal(
-    form: PracticeModalState, practices: Sequence[Practice], editable: Sequence[int]
+    state: PracticeModalState, practices: Sequence[Practice], editable: Sequence[int]
 ) -> View:
     """Ask about possible duplicates; the author may edit the ids in ``editable``."""
-    which = (
+    subject = (
         f"*{practices[0].ref}*" if len(practices) == 1 else "some existing practices"
     )
-    head = f"This looks similar to {which}"
-    newer = {f"{_VERSION}{each.id}": each for each in practices if each.id in editable}
+    head = f"This looks similar to {subject}"
+    newer = {
+        f"{_VERSION}{practice.id}": practice
+        for practice in practices
+        if practice.id in editable
+    }
     options = {
         _NEW: "It's a new practice. Submit it.",
-        **{key: f"It's a new version of {each.ref}." for key, each in newer.items()},
+        **{
+            key: f"It's a new version of {practice.ref}."
+            for key, practice in newer.items()
+        },
         _DISCARD: "It's a duplicate. Discard mine.",
     }
-    meaning = dict.fromkeys(
+    descriptions = dict.fromkeys(
         newer, "Your text will replace the current one once it's accepted."
     )
     blocks = (
@@ -68,23 +75,23 @@ def duplicate_modal(
             "What would you like to do?",
             options,
             None,
-            meaning=meaning,
+            meaning=descriptions,
             required=True,
         ),
         row(messages.button("Back to my draft", TO_FIRST), block_id="alike_actions"),
     )
-    return modal(ALIKE, form, blocks, title="Possible duplicate", submit="Continue")
+    return modal(ALIKE, state, blocks, title="Possible duplicate", submit="Continue")
 
 
 def read_choice(view: Mapping[str, Any]) -> DuplicateChoice:
     """Return the choice made in the duplicate modal."""
-    chosen = str(forms.read_values(view).get(_CHOICE) or "")
-    if chosen.startswith(_VERSION):
-        return DuplicateChoice(version_of=int(chosen.removeprefix(_VERSION)))
-    return DuplicateChoice(is_discarded=chosen == _DISCARD)
+    choice = str(forms.read_values(view).get(_CHOICE) or "")
+    if choice.startswith(_VERSION):
+        return DuplicateChoice(version_of=int(choice.removeprefix(_VERSION)))
+    return DuplicateChoice(is_discarded=choice == _DISCARD)
 
 
-def upload_modal(form: PracticeModalState) -> View:
+def upload_modal(state: PracticeModalState) -> View:
     """Ask for a file that contains the description."""
     limit = LIMITS["description"]
     hint = (
@@ -98,15 +105,17 @@ def upload_modal(form: PracticeModalState) -> View:
         ),
         row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
     )
-    return modal(FROM_FILE, form, blocks, title="Upload a description", submit="Upload")
+    return modal(
+        FROM_FILE, state, blocks, title="Upload a description", submit="Upload"
+    )
 
 
 def upload_note(name: str, document: RichDocument) -> str:
     """Return the mrkdwn note confirming that the file's text was loaded."""
     length = len(to_plain_text(document))
-    shown = mrkdwn(truncate(name, _NAME))
+    file_name = mrkdwn(truncate(name, _NAME))
     return (
-        f":page_facing_up: I've loaded the *description* from {shown} ({length:,} "
+        f":page_facing_up: I've loaded the *description* from {file_name} ({length:,} "
         "characters). Please check it before you continue."
     )
 
@@ -143,7 +152,7 @@ def reject_form(practice: Practice, *, reason: str = "") -> View:
     if practice.has_pending_revision:
         note += " The previously accepted version won't be affected."
     title = f"Reject {practice.ref}"
-    asks = forms.text(
+    text_input = forms.text(
         "reason",
         "Reason",
         reason,
@@ -153,7 +162,9 @@ def reject_form(practice: Practice, *, reason: str = "") -> View:
         required=True,
     )
     meta = {"g": practice.sig_id, "i": practice.id}
-    return forms.modal(REJECT_FORM, meta, note, asks, title=title, submit="Reject")
+    return forms.modal(
+        REJECT_FORM, meta, note, text_input, title=title, submit="Reject"
+    )
 
 
 def supersede_form(practice: Practice, *, newer: str = "") -> View:
@@ -162,7 +173,7 @@ def supersede_form(practice: Practice, *, newer: str = "") -> View:
         f"{headed(practice)}\nIt will be left out of the next draft of the white "
         "paper and will point to the newer practice. Its number won't be reused."
     )
-    asks = forms.text(
+    text_input = forms.text(
         "newer",
         "Which practice replaces it?",
         newer,
@@ -171,4 +182,6 @@ def supersede_form(practice: Practice, *, newer: str = "") -> View:
         required=True,
     )
     meta, title = {"g": practice.sig_id, "i": practice.id}, f"Replace {practice.ref}"
-    return forms.modal(SUPERSEDE_FORM, meta, note, asks, title=title, submit="Replace")
+    return forms.modal(
+        SUPERSEDE_FORM, meta, note, text_input, title=title, submit="Replace"
+    )

@@ -27,12 +27,12 @@ def submitted_for_author(
     """Confirm a submission: its number, what happens next, and how it is credited."""
     to = "for review" if is_reviewed else "to the chair for approval"
     text = f"{named(practice)} has been sent {to}. I'll let you know the result."
-    accepts = may_accept and not is_reviewed and practice.status in IN_REVIEW
-    if accepts:
+    can_accept = may_accept and not is_reviewed and practice.status in IN_REVIEW
+    if can_accept:
         text = f"{named(practice)} has been submitted. You can accept it yourself."
     return paragraph(
         f"{text}\n{_attribution_note(practice)}",
-        *([buttons.accept(practice)] if accepts else []),
+        *([buttons.accept(practice)] if can_accept else []),
         buttons.read(practice),
         button("Edit", buttons.EDIT, practice),
     )
@@ -69,10 +69,10 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
         for name, texts in remarks.items()
         for remark in texts
     ]
-    listed = truncate("\n".join(lines), _REMARKS)
+    remarks_text = truncate("\n".join(lines), _REMARKS)
     text = (
         "The reviewers have requested changes to "
-        f"{named(practice)}:\n{listed}\nSelect *Edit* to go straight to these "
+        f"{named(practice)}:\n{remarks_text}\nSelect *Edit* to go straight to these "
         "questions."
     )
     return paragraph(
@@ -109,24 +109,27 @@ def edited(practice: Practice) -> Post:
 
 def accepted(practice: Practice) -> Post:
     """Tell the author that the practice was accepted, and what happens next."""
-    printed = (
+    publication = (
         "It will be in the next draft of the white paper."
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
     kind = f" as *{practice.label.word}*" if practice.label else ""
-    return paragraph(f"{named(practice)} has been accepted{kind}. Thank you! {printed}")
+    return paragraph(
+        f"{named(practice)} has been accepted{kind}. Thank you! {publication}"
+    )
 
 
 def rejected(practice: Practice) -> Post:
     """Tell the author that the practice was rejected, and why."""
     text = f"{named(practice)} hasn't been accepted."
-    follows = "It won't be published, but you can still read it."
+    consequence = "It won't be published, but you can still read it."
     if practice.status is not PracticeStatus.REJECTED:
         text = f"The changes to {named(practice)} haven't been accepted."
-        follows = "The previously accepted version still applies."
+        consequence = "The previously accepted version still applies."
     return paragraph(
-        f"{text}\nReason: {mrkdwn(practice.reason)}\n{follows}", buttons.read(practice)
+        f"{text}\nReason: {mrkdwn(practice.reason)}\n{consequence}",
+        buttons.read(practice),
     )
 
 
@@ -155,7 +158,7 @@ def superseded(practice: Practice) -> Post:
 def accepted_for_actor(
     practice: Practice, *, asked: PracticeLabel | None = None
 ) -> Post:
-    """Confirm an acceptance to the decision-maker, who chose the label ``asked``."""
+    """Confirm an acceptance to the decision-maker, who chose ``requested``."""
     kind = f" as {practice.label.word}" if practice.label else ""
     if asked is not None and asked is not practice.label:
         return paragraph(
@@ -212,10 +215,10 @@ def _attribution_note(practice: Practice) -> str:
     if content.visibility is Visibility.SIG_ONLY:
         return "It won't be published. Only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:
-        in_charge = f" {organisation} will be named as the lead organisation."
+        lead_note = f" {organisation} will be named as the lead organisation."
         return (
             "It will be published without naming a "
-            f"contributor.{in_charge * bool(organisation)}"
+            f"contributor.{lead_note * bool(organisation)}"
         )
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
         names = " and ".join(filter(None, ("your name", organisation)))

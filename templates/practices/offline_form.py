@@ -60,15 +60,15 @@ _HINTS = {
 
 def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
     """Return the questions in order, with the group's themes as choices."""
-    named = {theme.slug: theme.label for theme in themes}
-    at = _ORDER.index("links")
+    labels = {theme.slug: theme.label for theme in themes}
+    split = _ORDER.index("links")
     return tuple(
         question
-        for name in (*_ORDER[:at], *_OTHERS, *_ORDER[at:])
+        for name in (*_ORDER[:split], *_OTHERS, *_ORDER[split:])
         for question in (
             map(_money, declared_fields(Funding))
             if name == "funding"
-            else [_question(name, named)]
+            else [_question(name, labels)]
         )
     )
 
@@ -87,8 +87,8 @@ def markdown(form_questions: Sequence[FormQuestion], *, group: str) -> str:
 def table(form_questions: Sequence[FormQuestion]) -> bytes:
     """Return the blank form as CSV, with one row per question."""
     rows = []
-    for place, question in enumerate(form_questions):
-        hints = [_IN_A_TABLE, *question.hints] if place == 0 else question.hints
+    for index, question in enumerate(form_questions):
+        hints = [_IN_A_TABLE, *question.hints] if index == 0 else question.hints
         rows.append([question.label, " ".join(hints), ""])
     return to_csv(HEADER, *rows, separator=_SEPARATOR)
 
@@ -116,8 +116,8 @@ def files(
 def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
     field = FIELDS[name]
     kind, hint = field.kind, field.label.hint or ""
-    asks = field.label.asks or field.label.text
-    question = FormQuestion(name=name, label=asks, is_required=name in REQUIRED)
+    label = field.label.asks or field.label.text
+    question = FormQuestion(name=name, label=label, is_required=name in REQUIRED)
     if isinstance(kind, TextList):
         return replace(question, kind=AnswerKind.LINKS, help=hint)
     if field.is_date:

@@ -28,11 +28,11 @@ def shrink_image(data: bytes) -> bytes:
     require_size(len(data))
     max_size, output = (_LONGEST_SIDE, _LONGEST_SIDE), BytesIO()
     try:
-        with Image.open(BytesIO(data), formats=_FORMATS) as opened:
-            opened.draft(None, max_size)
-            if opened.width * opened.height > _MAX_PIXELS:
+        with Image.open(BytesIO(data), formats=_FORMATS) as image:
+            image.draft(None, max_size)
+            if image.width * image.height > _MAX_PIXELS:
                 raise InvalidInputError({"file": _TOO_LARGE})
-            upright = ImageOps.exif_transpose(opened).convert("RGBA")
+            upright = ImageOps.exif_transpose(image).convert("RGBA")
     except Image.DecompressionBombError:
         raise InvalidInputError({"file": _TOO_LARGE}) from None
     except (OSError, ValueError, SyntaxError):
@@ -48,8 +48,8 @@ def size_of(picture: Picture) -> tuple[int, int]:
     """Return the width and height in pixels."""
     from PIL import Image  # noqa: PLC0415 - the same
 
-    with Image.open(BytesIO(picture.content)) as opened:
-        return opened.size
+    with Image.open(BytesIO(picture.content)) as image:
+        return image.size
 
 
 def printed_width(picture: Picture) -> float:

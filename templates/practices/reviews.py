@@ -56,8 +56,8 @@ _CHANGED = (
     ":warning: *The author saved a new version while you were reviewing.* Your review "
     "hasn't been sent yet. Please check the changes and submit it again."
 )
-_ANSWERS = {str(each): each.word for each in CriterionAnswer}
-_VERDICTS = {str(each): each.word for each in Verdict}
+_ANSWERS = {str(option): option.word for option in CriterionAnswer}
+_VERDICTS = {str(option): option.word for option in Verdict}
 _HINTS: Mapping[str, str] = {
     Criterion.RELEVANCE: "It meets a need that others share, or supports a strategy.",
     Criterion.DESIGN: "Aims, steps, participants and timescale.",
@@ -118,11 +118,11 @@ def review_cancelled(practice: Practice) -> Post:
     return paragraph(f"{status}, so you no longer need to review it. Thank you!")
 
 
-def too_few_reviewers(practice: Practice, found: int) -> Post:
+def too_few_reviewers(practice: Practice, count: int) -> Post:
     """Tell the chair and secretariat that there are too few reviewers."""
-    who = "no one" if not found else "only one person" if found == 1 else f"{found}"
+    amount = "no one" if not count else "only one person" if count == 1 else f"{count}"
     text = (
-        f"{named(practice)} needs more reviewers: I found {who} to ask in other "
+        f"{named(practice)} needs more reviewers: I found {amount} to ask in other "
         "clusters. Give someone the reviewer role with `/sig members`, or decide "
         "yourself."
     )
@@ -140,7 +140,7 @@ def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
 
     Reviewers only advise: a practice can only be rejected by the group's leaders.
     """
-    verdicts = {each.verdict for each in reviews} - {None}
+    verdicts = {review.verdict for review in reviews} - {None}
     summary = "recommend rejecting it"
     if verdicts == {Verdict.ACCEPT}:
         summary = "recommend accepting it, but there aren't enough reviews"
@@ -159,10 +159,11 @@ def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
     if len(practices) > _ROWS:
         head += f" (showing the oldest {_ROWS})"
     rows = []
-    for each, review in practices[:_ROWS]:
-        again = " (updated)" if review.revision > 1 else ""
-        line = f"*{each.ref}* {truncate(mrkdwn(each.content.title), _TITLE)}{again}"
-        rows.append(section(line, button("Review", buttons.REVIEW, each)))
+    for practice, review in practices[:_ROWS]:
+        suffix = " (updated)" if review.revision > 1 else ""
+        title = truncate(mrkdwn(practice.content.title), _TITLE)
+        line = f"*{practice.ref}* {title}{suffix}"
+        rows.append(section(line, button("Review", buttons.REVIEW, practice)))
     lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
     return Post.of(
         head, rows, text=fallback_text(head, *map(mrkdwn, lines), limit=_SECTION)
@@ -172,14 +173,16 @@ def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
 def thanks(practice: Practice, review: Review) -> Post:
     """Thank a reviewer and say what happens next."""
     if practice.status is PracticeStatus.ACCEPTED:
-        follows = f"It has now been {formatting.accepted_as(practice.label)}."
+        next_step = f"It has now been {formatting.accepted_as(practice.label)}."
     elif practice.status is PracticeStatus.CHANGES_REQUESTED:
-        follows = "I'll pass your comments on to the author without your name."
+        next_step = "I'll pass your comments on to the author without your name."
     elif review.verdict is Verdict.DECLINE:
-        follows = "The chair or secretariat will decide once the other reviews are in."
+        next_step = (
+            "The chair or secretariat will decide once the other reviews are in."
+        )
     else:
-        follows = "It's now waiting for the other reviews."
-    return paragraph(f"Thank you for reviewing *{practice.ref}*. {follows}")
+        next_step = "It's now waiting for the other reviews."
+    return paragraph(f"Thank you for reviewing *{practice.ref}*. {next_step}")
 
 
 def reviews_modal(
@@ -193,11 +196,11 @@ def reviews_modal(
 
 def _review_summary(review: Review, clusters: Mapping[int, Cluster]) -> Content:
     cluster = clusters.get(review.cluster_id or 0)
-    who = mrkdwn(cluster.name) if cluster else "A reviewer with no cluster"
+    reviewer = mrkdwn(cluster.name) if cluster else "A reviewer with no cluster"
     if review.kind is ReviewKind.REFEREE:
-        who += " (third opinion)"
+        reviewer += " (third opinion)"
     if review.verdict is None:
-        return f"*{who}* hasn't replied yet."
+        return f"*{reviewer}* hasn't replied yet."
     opinion = review.opinion
     kind = f" as {opinion.label.word}" if opinion.label else ""
     answers = "\n".join(
@@ -206,10 +209,10 @@ def _review_summary(review: Review, clusters: Mapping[int, Cluster]) -> Content:
         if criterion in opinion.answers
     )
     return (
-        f"*{who}* {_VERDICT_PHRASES[review.verdict]}{kind}.\n{answers}",
+        f"*{reviewer}* {_VERDICT_PHRASES[review.verdict]}{kind}.\n{answers}",
         [
-            f"*{formatting.field(k)}*: {mrkdwn(text)}"
-            for k, text in opinion.remarks.items()
+            f"*{formatting.field(name)}*: {mrkdwn(text)}"
+            for name, text in opinion.remarks.items()
         ],
         opinion.comment and f"_Comment_: {mrkdwn(opinion.comment)}",
     )
@@ -238,8 +241,8 @@ class ReviewFormValues:
         """Return ``opinion`` with this step's values, keeping earlier remarks."""
         if self.parts is None:
             return replace(opinion, **self.values)
-        kept = {name: opinion.remarks.get(name, "") for name in self.parts}
-        return replace(opinion, **self.values, remarks=kept)
+        remarks = {name: opinion.remarks.get(name, "") for name in self.parts}
+        return replace(opinion, **self.values, remarks=remarks)
 
 
 def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
@@ -257,14 +260,14 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         (
             # Optional in Slack: the verdict decides whether an answer is required.
             forms.menu(
-                each.value,
-                each.word,
+                criterion.value,
+                criterion.word,
                 _ANSWERS,
-                opinion.answers.get(each),
+                opinion.answers.get(criterion),
                 placeholder=None,
-                hint=_HINTS[each],
+                hint=_HINTS[criterion],
             )
-            for each in Criterion
+            for criterion in Criterion
         ),
         forms.radios("verdict", "Your recommendation", _VERDICTS, opinion.verdict),
         forms.menu(
@@ -311,10 +314,14 @@ def step_2(practice: Practice, review: Review) -> View:
         "these fields."
     )
     hint = "For example: since when? Which year is the figure from?"
-    ask = partial(forms.text, limit=MAX_REMARK, lines=True, hint=hint, required=True)
+    remark_input = partial(
+        forms.text, limit=MAX_REMARK, lines=True, hint=hint, required=True
+    )
     remarks = review.opinion.remarks
     inputs = [
-        ask(e, formatting.field(e), remarks[e]) for e in REMARKABLE if e in remarks
+        remark_input(name, formatting.field(name), remarks[name])
+        for name in REMARKABLE
+        if name in remarks
     ]
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
     return forms.modal(
@@ -330,13 +337,13 @@ def not_needed(practice: Practice, opinion: Opinion) -> View:
     )
     entered = {formatting.field(name): text for name, text in opinion.remarks.items()}
     entered["Your comment"] = opinion.comment
-    typed = [
+    sections = [
         formatting.PracticeSection(name, text).blocks()
         for name, text in entered.items()
         if text
     ]
-    lead = "Here's what you wrote, in case you'd like to keep it:" if typed else ""
-    return info_modal(practice.ref, text, lead, typed)
+    lead = "Here's what you wrote, in case you'd like to keep it:" if sections else ""
+    return info_modal(practice.ref, text, lead, sections)
 
 
 def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
@@ -345,7 +352,7 @@ def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
     if view.get("callback_id") == STEP_2:
         remarks = {name: str(value or "") for name, value in values.items()}
         return ReviewFormValues(values={"remarks": remarks})
-    verdict, chosen = values.get("verdict"), values.get("label")
+    verdict, label = values.get("verdict"), values.get("label")
     return ReviewFormValues(
         values={
             "answers": {
@@ -354,7 +361,7 @@ def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
                 if (value := values.get(criterion.value))
             },
             "verdict": Verdict(verdict) if verdict else None,
-            "label": PracticeLabel(chosen) if chosen else None,
+            "label": PracticeLabel(label) if label else None,
             "names_no_patient": bool(values.get(_NO_PATIENT)),
             "comment": values.get("comment") or "",
         },

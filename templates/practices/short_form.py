@@ -20,8 +20,7 @@ from templates.common import forms
 from templates.common.messages import Post, button, paragraph, row
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.group import labels as group_labels
-from templates.group import member_modals as welcome
-from templates.group import members, privacy_notice
+from templates.group import member_modals, members, privacy_notice
 from templates.practices import buttons, formatting
 from templates.practices.form import (
     FIRST_IDEA,
@@ -68,9 +67,9 @@ def view(
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file."""
     contacts = dict.fromkeys(chain.from_iterable((warned or {}).values()))
-    listed = truncate(", ".join(map(mrkdwn, contacts)), _SHOWN)
+    contacts_text = truncate(", ".join(map(mrkdwn, contacts)), _SHOWN)
     blocks = (
-        _CONTACT_DETAILS.format(listed) if contacts else "",
+        _CONTACT_DETAILS.format(contacts_text) if contacts else "",
         offer_drafts(drafts),
         _inputs(idea),
         _details(details) if details else None,
@@ -95,7 +94,7 @@ def first_view(
     blocks = (
         _inputs(idea),
         _permission(idea, licence),
-        None if clusters is None else welcome.ask_cluster(clusters),
+        None if clusters is None else member_modals.ask_cluster(clusters),
         privacy_notice.short_notice(state.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
@@ -202,11 +201,11 @@ def _inputs(idea: ShortFormAnswers) -> list[Block]:
 
 
 def _permission(idea: ShortFormAnswers, licence: str) -> Block:
-    allows = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
+    label = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
     return forms.checkboxes(
         MAY_PRINT,
         "White paper",
-        {MAY_PRINT: allows},
+        {MAY_PRINT: label},
         [MAY_PRINT] if idea.may_print else [],
         meaning={MAY_PRINT: _DECLARATION},
         hint=_NOTE,

@@ -19,7 +19,7 @@ _TITLE = 60
 
 
 def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
-    """Return the chart, if available, and the table; none for a call for practices."""
+    """Return the chart, if available, and the table; none for a survey of practices."""
     if view.call.is_for_practices or not view.said:
         return ()
     name, title = f"answers-{view.call.id}", truncate(view.call.text, _TITLE)
@@ -47,10 +47,10 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
 def table(view: SurveyView) -> bytes:
     """Return the answers as CSV, with formulas escaped."""
     rows = []
-    for each in view.answer_groups:
-        number, text = len(each.clusters), each.text or NO_ANSWER_LABEL
-        which = "; ".join(view.names.get(key, key) for key in each.clusters)
-        rows.append([cell(text), number, view.percent(number), cell(which)])
+    for group in view.answer_groups:
+        number, text = len(group.clusters), group.text or NO_ANSWER_LABEL
+        names = "; ".join(view.names.get(key, key) for key in group.clusters)
+        rows.append([cell(text), number, view.percent(number), cell(names)])
     return to_csv(_COLUMNS, *rows)
 
 
@@ -83,11 +83,11 @@ def alt_text(view: SurveyView) -> str:
     return truncate(f"{response_count(view)} {'; '.join(parts)}.", _DESCRIPTION)
 
 
-def _shares(survey: SurveyView) -> Sequence[tuple[str, int]]:
+def _shares(view: SurveyView) -> Sequence[tuple[str, int]]:
     """Return the cluster count per answer, with long answers grouped together."""
-    counted = [each for each in survey.answer_groups if each.is_short]
-    shown, others = counted[:_ROWS], counted[_ROWS:]
-    others += [each for each in survey.answer_groups if not each.is_short]
-    named = [(each.text or NO_ANSWER_LABEL, len(each.clusters)) for each in shown]
-    rest = sum(len(each.clusters) for each in others)
-    return [*named, (_LONGER_ANSWERS, rest)] if others else named
+    short = [group for group in view.answer_groups if group.is_short]
+    shown, others = short[:_ROWS], short[_ROWS:]
+    others += [group for group in view.answer_groups if not group.is_short]
+    shares = [(group.text or NO_ANSWER_LABEL, len(group.clusters)) for group in shown]
+    rest = sum(len(group.clusters) for group in others)
+    return [*shares, (_LONGER_ANSWERS, rest)] if others else shares

@@ -102,9 +102,9 @@ def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:
     page = pagination.ListPage(views, offset)
     rows = [
         section(
-            f"{subject(each)}\n{status_line(each)}", button("View", SHOW, value(each))
+            f"{subject(view)}\n{status_line(view)}", button("View", SHOW, value(view))
         )
-        for each in page.entries
+        for view in page.entries
     ]
     head = f"*{count(page.total, 'survey')}*{page.shown}"
     return Post.of(head, rows, page.buttons(FEATURE))
@@ -165,82 +165,84 @@ def response_count(view: SurveyView) -> str:
     return f"{len(view.said)} of {count(view.seats, 'cluster')} answered."
 
 
-def _quoted(survey: SurveyView) -> str:
-    text = truncate(mrkdwn(survey.call.text), _QUESTION)
+def _quoted(view: SurveyView) -> str:
+    text = truncate(mrkdwn(view.call.text), _QUESTION)
     return (
         f">Do you have a practice to share about {text}?"
-        if survey.call.is_for_practices
+        if view.call.is_for_practices
         else f">{text}"
     )
 
 
-def _nothing(survey: SurveyView) -> ButtonElement:
-    return button("Nothing this time", NOTHING, value(survey))
+def _nothing(view: SurveyView) -> ButtonElement:
+    return button("Nothing this time", NOTHING, value(view))
 
 
-def _answer(survey: SurveyView) -> ButtonElement:
+def _answer(view: SurveyView) -> ButtonElement:
     """Return the button that opens the practice form or the answer form."""
-    if survey.call.is_for_practices:
-        return button("Share a practice", SHARE, value(survey), style="primary")
-    if survey.own is not None:
-        return button("Change answer", ANSWER, value(survey))
-    return button("Answer", ANSWER, value(survey), style="primary")
+    if view.call.is_for_practices:
+        return button("Share a practice", SHARE, value(view), style="primary")
+    if view.own is not None:
+        return button("Change answer", ANSWER, value(view))
+    return button("Answer", ANSWER, value(view), style="primary")
 
 
-def _own(survey: SurveyView) -> str:
-    text = survey.own.text if survey.own else ""
+def _own(view: SurveyView) -> str:
+    text = view.own.text if view.own else ""
     return f"“{truncate(mrkdwn(text), _QUESTION)}”" if text else NO_ANSWER_LABEL.lower()
 
 
-def _result_lines(survey: SurveyView) -> list[str]:
+def _result_lines(view: SurveyView) -> list[str]:
     """Return the result lines: short answers with percentages, long ones as a list."""
-    lines = [_line(survey, each) for each in survey.answer_groups if each.is_short]
-    listed = [_line(survey, each) for each in survey.answer_groups if not each.is_short]
-    if lines and listed:
+    lines = [_line(view, group) for group in view.answer_groups if group.is_short]
+    long_lines = [
+        _line(view, group) for group in view.answer_groups if not group.is_short
+    ]
+    if lines and long_lines:
         lines.append("*Longer answers*")
     result = (
-        _practice_lines(survey) if survey.call.is_for_practices else [*lines, *listed]
+        _practice_lines(view) if view.call.is_for_practices else [*lines, *long_lines]
     )
     return pack_lines(result)[:_BLOCKS]
 
 
-def _practice_lines(survey: SurveyView) -> Iterator[str]:
+def _practice_lines(view: SurveyView) -> Iterator[str]:
     """Yield the practices shared, then the clusters with nothing to share."""
-    for each in survey.call.practices:
-        by = f" ({mrkdwn(survey.names[each.cluster])})" if each.cluster else ""
-        yield f"• *{each.ref}* {mrkdwn(each.title)}{by}"
-    shared = {each.cluster for each in survey.call.practices}
-    others = [each.cluster for each in survey.said if each.cluster not in shared]
+    for practice in view.call.practices:
+        by = f" ({mrkdwn(view.names[practice.cluster])})" if practice.cluster else ""
+        yield f"• *{practice.ref}* {mrkdwn(practice.title)}{by}"
+    shared = {practice.cluster for practice in view.call.practices}
+    others = [answer.cluster for answer in view.said if answer.cluster not in shared]
     if others:
-        yield f"_{NO_ANSWER_LABEL}:_ {', '.join(_respondents(survey, others))}"
+        yield f"_{NO_ANSWER_LABEL}:_ {', '.join(_respondents(view, others))}"
 
 
-def _line(survey: SurveyView, wording: AnswerGroup) -> str:
+def _line(view: SurveyView, group: AnswerGroup) -> str:
     """Format an answer with its clusters and any respondents who agreed to be named."""
-    text = mrkdwn(" ".join(wording.text.split()))
-    who = truncate(", ".join(_respondents(survey, wording.clusters)), _NAMES)
-    if not wording.is_short:
-        return f"• {truncate(text, _ANSWER)} ({who})"
-    share = survey.percent(len(wording.clusters))
-    return f"*{share} %* {text or f'_{NO_ANSWER_LABEL}_'} ({who})"
+    text = mrkdwn(" ".join(group.text.split()))
+    names = truncate(", ".join(_respondents(view, group.clusters)), _NAMES)
+    if not group.is_short:
+        return f"• {truncate(text, _ANSWER)} ({names})"
+    share = view.percent(len(group.clusters))
+    return f"*{share} %* {text or f'_{NO_ANSWER_LABEL}_'} ({names})"
 
 
-def _respondents(survey: SurveyView, clusters: Iterable[str]) -> Iterator[str]:
-    people = {each.cluster: each.person_id for each in survey.said}
+def _respondents(view: SurveyView, clusters: Iterable[str]) -> Iterator[str]:
+    people = {answer.cluster: answer.person_id for answer in view.said}
     for key in clusters:
-        account = survey.named.get(people[key] or 0)
+        account = view.named.get(people[key] or 0)
         by = f": <@{account}>" if account else ""
-        yield f"{mrkdwn(survey.names.get(key, key))}{by}"
+        yield f"{mrkdwn(view.names.get(key, key))}{by}"
 
 
-def _buttons(survey: SurveyView) -> Iterator[ButtonElement]:
-    if survey.may_answer:
-        yield _answer(survey)
-    if survey.is_waiting:
-        yield _nothing(survey)
-    if not survey.may_lead or survey.call.is_withdrawn:
+def _buttons(view: SurveyView) -> Iterator[ButtonElement]:
+    if view.may_answer:
+        yield _answer(view)
+    if view.is_waiting:
+        yield _nothing(view)
+    if not view.may_lead or view.call.is_withdrawn:
         return
-    if survey.is_open:
-        yield button("Close survey", END, value(survey), sure=_CONFIRM_CLOSE)
-    yield button("Extend deadline", EXTEND, value(survey))
-    yield button("Withdraw survey", WITHDRAW, value(survey), sure=_CONFIRM_WITHDRAW)
+    if view.is_open:
+        yield button("Close survey", END, value(view), sure=_CONFIRM_CLOSE)
+    yield button("Extend deadline", EXTEND, value(view))
+    yield button("Withdraw survey", WITHDRAW, value(view), sure=_CONFIRM_WITHDRAW)

@@ -62,20 +62,20 @@ class SurveyModalState(ModalState):
         return {"kind": self.kind, "text": self.text, "until": self.until}
 
 
-def new(state: SurveyModalState, begun: SurveyDefaults) -> View:
+def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
     """Return the modal for a new survey."""
-    kind = PRACTICES if begun.is_for_practices else QUESTION
+    kind = PRACTICES if defaults.is_for_practices else QUESTION
     blocks = (
         forms.radios("kind", "What are you asking for?", _KINDS, kind, required=True),
         forms.text(
             "text",
             "Question or theme",
-            begun.text,
+            defaults.text,
             limit=rules.TEXT_LIMIT,
             placeholder=_EXAMPLE,
             required=True,
         ),
-        _until(begun.until),
+        _until(defaults.until),
     )
     return forms.modal(NEW, state, blocks, title="Ask all clusters", submit="Preview")
 
@@ -86,12 +86,14 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
         (name, f"<@{account}>") for name, account in draft.asked.items() if account
     ]
     contacts += [(name, "by email") for name in draft.by_mail]
-    asked = [f"• {mrkdwn(truncate(name, _NAME))}: {way}" for name, way in contacts]
+    recipients = [
+        f"• {mrkdwn(truncate(name, _NAME))}: {contact}" for name, contact in contacts
+    ]
     unreachable = [name for name in draft.asked if name not in dict(contacts)]
     until = long_date(draft.last_day)
     head = f"Each of these people will be asked privately to answer by {until}:"
     prefix = "Practices about " if draft.call.is_for_practices else ""
-    lines = [f">{prefix}{mrkdwn(draft.call.text)}", head, *asked]
+    lines = [f">{prefix}{mrkdwn(draft.call.text)}", head, *recipients]
     names = ", ".join(mrkdwn(truncate(name, _NAME)) for name in unreachable)
     warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
@@ -101,7 +103,7 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
 
 def answer(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for answering on behalf of a cluster."""
-    own, named = view.own, {NAMED: "Show my name next to the answer"}
+    own, name_option = view.own, {NAMED: "Show my name next to the answer"}
     blocks = (
         f"*{mrkdwn(view.call.text)}*",
         forms.text(
@@ -116,7 +118,10 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
             ),
         ),
         forms.checkboxes(
-            "name", "Your name", named, named if own and own.is_named else ()
+            "name",
+            "Your name",
+            name_option,
+            name_option if own and own.is_named else (),
         ),
         forms.note(
             "The group will see the answer with your cluster's name. You can change "

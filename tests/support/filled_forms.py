@@ -12,8 +12,8 @@ from templates.practices import offline_form
 QUESTIONS = offline_form.questions(DEFAULT_THEMES)
 EMPTY = offline_form.markdown(QUESTIONS, group="the group")
 TABLE = offline_form.table(QUESTIONS)
-TEXTS = [each.name for each in QUESTIONS if each.name in LIMITS]
-LABELS = {each.name: each.label for each in QUESTIONS}
+TEXTS = [question.name for question in QUESTIONS if question.name in LIMITS]
+LABELS = {question.name: question.label for question in QUESTIONS}
 ANSWERS = {
     "title": "Remote heart check in villages",
     "summary": "A nurse with a tablet and a cardiologist on call.",
@@ -37,11 +37,11 @@ def _one(answers):
     for name, text in answers.items():
         # As the form instructs, escape a leading # with a backslash. A leading
         # backslash or > needs one too, to be preserved.
-        typed = re.sub(r"^([^\S\n]*)(?=[#>\\])", r"\1\\", text, flags=re.MULTILINE)
+        escaped = re.sub(r"^([^\S\n]*)(?=[#>\\])", r"\1\\", text, flags=re.MULTILINE)
         heading = f"## {LABELS[name]}\n"
         head, _, rest = form.partition(heading)
-        helped = re.match(r"(?:> Help:.*\n)*", rest)[0]
-        form = f"{head}{heading}{helped}{typed}\n{rest[len(helped) :]}"
+        help_lines = re.match(r"(?:> Help:.*\n)*", rest)[0]
+        form = f"{head}{heading}{help_lines}{escaped}\n{rest[len(help_lines) :]}"
     return form
 
 
@@ -59,7 +59,7 @@ def as_table(*practices, separator=";", newline="\r\n"):
 
 def answers_of(content):
     """Return a practice's text as a user would type it."""
-    found = {}
+    answers = {}
     for question in QUESTIONS:
         if question.name.startswith("funding_"):
             value = getattr(
@@ -68,11 +68,11 @@ def answers_of(content):
         else:
             value = getattr(content, question.name)
         if isinstance(value, tuple):
-            found[question.name] = "\n".join(
+            answers[question.name] = "\n".join(
                 question.words.get(item, item) for item in value
             )
         elif value is not None:
-            said = str(value)
-            is_word = question.kind is AnswerKind.CHOICE
-            found[question.name] = question.words[said] if is_word else said
-    return {name: text for name, text in found.items() if text}
+            text = str(value)
+            is_choice = question.kind is AnswerKind.CHOICE
+            answers[question.name] = question.words[text] if is_choice else text
+    return {name: text for name, text in answers.items() if text}

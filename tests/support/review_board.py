@@ -62,26 +62,26 @@ class Board:
             themes.ensure_themes(session, sig.id, DEFAULT_THEMES)
             self.sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
         return self.sig, {
-            name: self._seat(name, *place) for name, place in cast.items()
+            name: self._seat(name, *position) for name, position in cast.items()
         }
 
     def clock(self):
         return self.moment
 
     def _seat(self, name, role, country):
-        place = {}
+        membership = {}
         if country:
-            place["cluster_id"] = a_cluster(self.database, self.sig.id, country)
+            membership["cluster_id"] = a_cluster(self.database, self.sig.id, country)
         user = f"U{self.sig.id}{name.upper()}"
-        return a_caller(self.database, self.sig, role, user, **place)
+        return a_caller(self.database, self.sig, role, user, **membership)
 
     def move(self, name, country):
         """Move a member to another cluster."""
         caller = self.people[name]
         cluster_id = a_cluster(self.database, self.sig.id, country)
         with self.database.begin() as session:
-            place = members.any_membership(session, self.sig.id, caller.person.id)
-            members.set_membership(session, replace(place, cluster_id=cluster_id))
+            membership = members.any_membership(session, self.sig.id, caller.person.id)
+            members.set_membership(session, replace(membership, cluster_id=cluster_id))
             actor = members.actor(session, self.sig.id, caller.person.id)
         self.people[name] = Caller(sig=self.sig, person=caller.person, actor=actor)
 
@@ -139,13 +139,13 @@ class Board:
     def review(self, name, practice, opinion, *, needed=2):
         return self.give(name, self.take_up(name, practice), opinion, needed=needed)
 
-    def decide(self, what, name, practice, **more):
-        return what(
+    def decide(self, use_case, name, practice, **arguments):
+        return use_case(
             self.database,
             self.clock,
             caller=self.people[name],
             practice_id=practice.id,
-            **more,
+            **arguments,
         )
 
     def now(self, practice):
@@ -157,8 +157,8 @@ class Board:
 
     def rows(self, query):
         with self.database.read() as session:
-            found = session.connection().exec_driver_sql(query)
-            return [tuple(row) for row in found]
+            result = session.connection().exec_driver_sql(query)
+            return [tuple(row) for row in result]
 
     def messages(self, kind, state="pending"):
         """Return the recipients of the messages of a kind, in order."""

@@ -35,18 +35,18 @@ def the_board(slack, convenor):
     return tuple(slack.person(user_id) for user_id in CAST)
 
 
-def told(person, words):
-    """Return the direct messages with these words, oldest first."""
-    return seen(person, f"D{person.id.removeprefix('U')}", words)
+def told(person, text):
+    """Return the direct messages that contain this text, oldest first."""
+    return seen(person, f"D{person.id.removeprefix('U')}", text)
 
 
-def review(slack, person, answers, words="Could you", *, remarks=None):
-    """Open and submit the form from the latest direct message with these words."""
-    slack.wait_until(lambda: told(person, words))
-    person.press(told(person, words)[-1], "Review")
+def review(slack, person, answers, text="Could you", *, remarks=None):
+    """Open and submit the form from the latest direct message containing ``text``."""
+    slack.wait_until(lambda: told(person, text))
+    person.press(told(person, text)[-1], "Review")
     slack.wait_until(lambda: person.view is not None)
-    for each in filter(None, (answers, remarks)):
-        person.fill(each)
+    for values in filter(None, (answers, remarks)):
+        person.fill(values)
         assert person.submit().errors == {}
 
 

@@ -139,23 +139,23 @@ def latest_until(day: date) -> date:
 
 
 def check_offer_input(
-    statement: OfferInput, *, day: date, themes: Collection[str]
+    values: OfferInput, *, day: date, themes: Collection[str]
 ) -> dict[str, str]:
     """Validate the form; return errors by field.
 
     ``themes`` are the group's slugs; a theme is only required if there are any.
     """
     problems: dict[str, str] = {}
-    if statement.kind is None:
+    if values.kind is None:
         problems["kind"] = "Please select whether this is an offer or a request."
-    if themes and statement.theme not in themes:
+    if themes and values.theme not in themes:
         problems["theme"] = "Please select one of the group's themes."
-    text, until = normalise(statement.text), statement.until
+    text, until = normalise(values.text), values.until
     if not any(character.isalnum() for character in text):
         problems["text"] = "Please describe it in a sentence or two."
-    elif (over := len(text) - MAX_TEXT) > 0:
+    elif (excess := len(text) - MAX_TEXT) > 0:
         problems["text"] = (
-            f"The limit is {MAX_TEXT} characters. Please shorten it by {over}."
+            f"The limit is {MAX_TEXT} characters. Please shorten it by {excess}."
         )
     if until is None:
         problems["until"] = "Please select an end date."
@@ -240,10 +240,10 @@ class Introduction:
                 "You've both replied, so this can no longer be changed."
             )
         if side is OfferKind.NEED:
-            changed = replace(self, need_answer=yes)
+            updated = replace(self, need_answer=yes)
         else:
-            changed = replace(self, offer_answer=yes)
-        return replace(changed, introduced_at=now) if changed.is_agreed else changed
+            updated = replace(self, offer_answer=yes)
+        return replace(updated, introduced_at=now) if updated.is_agreed else updated
 
     def ask(
         self, *, need_person_id: int | None, offer_person_id: int | None

@@ -56,11 +56,18 @@ def holders(
     for predecessor, successor in parts:
         if statuses.get(predecessor) is not OrganisationStatus.ACTIVE:
             successors.setdefault(predecessor, set()).add(successor)
-    gone = {e for e in statuses if statuses[e] is OrganisationStatus.DISSOLVED}
-    gone |= successors.keys()
+    defunct = {
+        cluster_id
+        for cluster_id in statuses
+        if statuses[cluster_id] is OrganisationStatus.DISSOLVED
+    }
+    defunct |= successors.keys()
     return {
-        e: transitive_closure({e}, lambda one: successors.get(one, ())) - gone
-        for e in statuses
+        cluster_id: transitive_closure(
+            {cluster_id}, lambda predecessor: successors.get(predecessor, ())
+        )
+        - defunct
+        for cluster_id in statuses
     }
 
 
@@ -69,25 +76,25 @@ def held_by(cluster_id: int, successors: ClusterSuccessors) -> frozenset[int]:
     return successors.get(cluster_id, frozenset({cluster_id}))
 
 
-def is_same_party(one: Offer, other: Offer, successors: ClusterSuccessors) -> bool:
+def is_same_party(first: Offer, second: Offer, successors: ClusterSuccessors) -> bool:
     """Return whether both come from one person or cluster, allowing for mergers."""
-    if one.cluster_id == other.cluster_id:
+    if first.cluster_id == second.cluster_id:
         return True
-    if one.person_id is not None and one.person_id == other.person_id:
+    if first.person_id is not None and first.person_id == second.person_id:
         return True
     return bool(
-        held_by(one.cluster_id, successors) & held_by(other.cluster_id, successors)
+        held_by(first.cluster_id, successors) & held_by(second.cluster_id, successors)
     )
 
 
 def match_pair(
-    one: Offer, other: Offer, *, day: date, known: ClusterSuccessors
+    first: Offer, second: Offer, *, day: date, known: ClusterSuccessors
 ) -> OfferPair | None:
     """Return the two as a pair, in either order, or None if they do not match."""
-    if {one.kind, other.kind} != {OfferKind.NEED, OfferKind.OFFER}:
+    if {first.kind, second.kind} != {OfferKind.NEED, OfferKind.OFFER}:
         return None
-    need, offer = (one, other) if one.kind is OfferKind.NEED else (other, one)
-    if not all(_is_alive(each, day, known) for each in (need, offer)):
+    need, offer = (first, second) if first.kind is OfferKind.NEED else (second, first)
+    if not all(_is_alive(offer, day, known) for offer in (need, offer)):
         return None
     if is_same_party(need, offer, known):
         return None
@@ -99,12 +106,12 @@ def match_pair(
 
 
 def pairs(
-    statements: Iterable[Offer], *, day: date, known: ClusterSuccessors
+    candidates: Iterable[Offer], *, day: date, known: ClusterSuccessors
 ) -> tuple[OfferPair, ...]:
     """Return all matches: same theme first, then by similarity, then newest."""
-    alive = [each for each in statements if _is_alive(each, day, known)]
-    needs = [each for each in alive if each.kind is OfferKind.NEED]
-    offers = [each for each in alive if each.kind is OfferKind.OFFER]
+    active = [offer for offer in candidates if _is_alive(offer, day, known)]
+    needs = [offer for offer in active if offer.kind is OfferKind.NEED]
+    offers = [offer for offer in active if offer.kind is OfferKind.OFFER]
     matches = (
         match_pair(need, offer, day=day, known=known)
         for need in needs
@@ -113,7 +120,7 @@ def pairs(
     return tuple(sorted((pair for pair in matches if pair), key=_rank))
 
 
-def text_similarity(one: str, other: str) -> int:
+def text_similarity(first: str, second: str) -> int:
     """Return the similarity of two texts, from 0 to 100.
 
     token_set_ratio ignores order and repetition and tolerates endings (robot, robots);
@@ -121,7 +128,7 @@ def text_similarity(one: str, other: str) -> int:
     """
     from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
 
-    return round(fuzz.token_set_ratio(_words(one), _words(other)))
+    return round(fuzz.token_set_ratio(_words(first), _words(second)))
 
 
 @lru_cache(maxsize=2000)
@@ -184,8 +191,8 @@ class AgreedIntroduction:
 class DirectIntroduction:
     """The data for one side's message when no group direct message can be opened.
 
-    ``other_user`` is None if the other person has since left; ``is_doubtful`` says that
-    Slack could not reach one of the two.
+    ``other_user`` is None if the other person has since left; ``may_be_unreachable``
+    says that Slack could not reach one of the two.
     """
 
     own: Offer

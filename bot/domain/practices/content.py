@@ -1,4 +1,4 @@
-"""The fields of a practice, each declared once.
+"""The fields of a practice and their options, each declared once.
 
 Limits, labels in forms, cards and files, and the form's steps derive from here. Labels,
 hints and options are read back from offline forms and exports: when you change one, add
@@ -317,7 +317,7 @@ class PracticeContent:
     formatted: Annotated[tuple[str, ...], MultiChoiceField(FORMATTABLE)] = ()
 
 
-FIELDS = {each.attribute: each for each in declared_fields(PracticeContent)}
+FIELDS = {spec.attribute: spec for spec in declared_fields(PracticeContent)}
 # The form's fields in order: two steps, and the optional details.
 STEP_1_FIELDS = (
     *("title", "summary", "problem", "description", "organisation", "country"),
@@ -338,10 +338,10 @@ _NOT_IN_STEPS = (
     *("nuts_name", "nuts_version", "networks", "provenance"),
 )
 # Any other labelled field is appended automatically: to step 2 if it is required or has
-# ``Asks(first=True)``, otherwise to the details.
+# ``FormOptions(first=True)``, otherwise to the details.
 _OTHERS = {
-    name: asks.first or bool(FIELDS[name].label.needed)
-    for name, asks in form_options(PracticeContent).items()
+    name: options.first or bool(FIELDS[name].label.needed)
+    for name, options in form_options(PracticeContent).items()
     if name not in STEP_1_FIELDS + _STEP_2 + _DETAILS + _NOT_IN_STEPS
 }
 STEP_2_FIELDS = (*_STEP_2, *(name for name in _OTHERS if _OTHERS[name]))

@@ -46,21 +46,23 @@ def cluster_defaults(cluster: Cluster | None) -> PracticeContent:
     )
 
 
-def merge_content(content: PracticeContent, below: PracticeContent) -> PracticeContent:
-    """Merge two contents, taking empty fields from ``below``."""
+def merge_content(
+    content: PracticeContent, fallback: PracticeContent
+) -> PracticeContent:
+    """Merge two contents, taking empty fields from ``fallback``."""
     values = {
-        each.name: getattr(content, each.name)
-        for each in fields(PracticeContent)
-        if getattr(content, each.name) != getattr(_EMPTY, each.name)
+        field.name: getattr(content, field.name)
+        for field in fields(PracticeContent)
+        if getattr(content, field.name) != getattr(_EMPTY, field.name)
     }
     if content.nuts is not None:
         values |= {"nuts_name": content.nuts_name, "nuts_version": content.nuts_version}
     values["formatted"] = tuple(
         name
         for name in FORMATTABLE
-        if name in (content if name in values else below).formatted
+        if name in (content if name in values else fallback).formatted
     )
-    return replace(below, **values)
+    return replace(fallback, **values)
 
 
 def with_defaults(
@@ -102,7 +104,7 @@ def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
 
 def mentioned(message: Json) -> tuple[str, ...]:
     """Return the ids of the users mentioned in a message."""
-    user_ids = [each[1] for each in MENTION.finditer(str(message.get("text") or ""))]
+    user_ids = [match[1] for match in MENTION.finditer(str(message.get("text") or ""))]
     user_ids += _users(message.get("blocks") or ())
     return tuple(dict.fromkeys(user_ids))[:_MOST_NAMES]
 
@@ -151,12 +153,12 @@ def _users(value: Any) -> Iterator[str]:
 
 def _document(message: Json, names: NameLookup) -> RichDocument:
     """Return a message's rich text blocks, or else its plain text."""
-    rich = [
+    rich_blocks = [
         block
         for block in message.get("blocks") or ()
         if block.get("type") == "rich_text"
     ]
-    document = tidy(part for block in rich for part in from_slack(block, names))
+    document = tidy(part for block in rich_blocks for part in from_slack(block, names))
     if document:
         return document
     text = MENTION.sub(
@@ -229,5 +231,5 @@ def _extension(name: str) -> str:
     return name.rpartition(".")[2].lower() if "." in name else ""
 
 
-def _file_error(sentence: str) -> InvalidInputError:
-    return InvalidInputError({"file": sentence})
+def _file_error(message: str) -> InvalidInputError:
+    return InvalidInputError({"file": message})

@@ -19,7 +19,7 @@ THRESHOLD = 60.0
 # The most that organisation and country can add to the score.
 _REST = 100 * (_ORGANISATION + _COUNTRY)
 _ROUNDING = 1e-6
-# If titles score below _HALF, summaries must score above _OTHER_HALF to match.
+# If titles score below _TITLE_CUTOFF, summaries must exceed _SUMMARY_CUTOFF to match.
 _HALF = 52.0
 _OTHER_HALF = (THRESHOLD - _REST - _TITLE * _HALF) / _SUMMARY - _ROUNDING
 
@@ -73,38 +73,45 @@ def folded(gist: Gist) -> Gist:
 
 
 def most_similar(
-    mine: Gist, others: Iterable[Gist], limit: int = 3
+    target: Gist, others: Iterable[Gist], limit: int = 3
 ) -> tuple[Similarity, ...]:
-    """Return the closest matches to ``mine``; all arguments must be ``folded``."""
+    """Return the closest matches to ``target``; all texts must have been folded."""
     candidates = list(others)
     if not candidates:
         return ()
-    _, _, own, original, summaries, *_ = zip(*candidates, strict=True)
-    titles = _alike_titles(mine, (own, original))
-    texts = _alike(mine.summary, summaries, _OTHER_HALF)
+    _, _, main_titles, original, summaries, *_ = zip(*candidates, strict=True)
+    title_scores = _alike_titles(target, (main_titles, original))
+    summary_scores = _alike(target.summary, summaries, _OTHER_HALF)
     scored = (
         Similarity(
-            *candidates[at][:2],
-            _score(mine, candidates[at], title=titles.get(at), summary=texts.get(at)),
+            *candidates[index][:2],
+            _score(
+                target,
+                candidates[index],
+                title=title_scores.get(index),
+                summary=summary_scores.get(index),
+            ),
         )
-        for at in titles.keys() | texts.keys()
+        for index in title_scores.keys() | summary_scores.keys()
     )
-    alike = [likeness for likeness in scored if likeness.score >= THRESHOLD]
-    return tuple(sorted(alike, key=lambda one: (-one.score, one.practice_id))[:limit])
+    matches = [match for match in scored if match.score >= THRESHOLD]
+    return tuple(
+        sorted(matches, key=lambda match: (-match.score, match.practice_id))[:limit]
+    )
 
 
-def _alike_titles(mine: Gist, columns: Iterable[Sequence[str]]) -> dict[int, float]:
+def _alike_titles(target: Gist, columns: Iterable[Sequence[str]]) -> dict[int, float]:
     """Compare every title with every other, in both languages."""
     scores: dict[int, float] = {}
-    for title in (mine.title, mine.title_original):
+    for title in (target.title, target.title_original):
         for column in columns:
-            for at, ratio in _alike(title, column, _HALF).items():
-                scores[at] = max(ratio, scores.get(at, 0.0))
+            for index, ratio in _alike(title, column, _HALF).items():
+                scores[index] = max(ratio, scores.get(index, 0.0))
     return scores
 
 
-def _alike(text: str, column: Sequence[str], least: float) -> dict[int, float]:
-    """Return the scores of at least ``least``, by index.
+def _alike(text: str, column: Sequence[str], cutoff: float) -> dict[int, float]:
+    """Return the scores of at least ``cutoff``, by index.
 
     The loop over thousands of texts runs inside rapidfuzz.
     """
@@ -113,9 +120,9 @@ def _alike(text: str, column: Sequence[str], least: float) -> dict[int, float]:
     if not text:
         return {}
     matches = process.extract(
-        text, column, scorer=fuzz.ratio, score_cutoff=least, limit=None
+        text, column, scorer=fuzz.ratio, score_cutoff=cutoff, limit=None
     )
-    return {at: ratio for _, ratio, at in matches}
+    return {index: ratio for _, ratio, index in matches}
 
 
 def _sorted_words(text: str) -> str:
@@ -123,43 +130,43 @@ def _sorted_words(text: str) -> str:
 
 
 def _score(
-    one: Gist, other: Gist, *, title: float | None, summary: float | None
+    first: Gist, second: Gist, *, title: float | None, summary: float | None
 ) -> float:
     """Return the similarity score, stopping early if it cannot reach the threshold.
 
     ``title`` and ``summary`` are scores that have already been computed.
     """
-    score = _TITLE * (_title_ratio(one, other) if title is None else title)
+    score = _TITLE * (_title_ratio(first, second) if title is None else title)
     needed = (THRESHOLD - _REST - score) / _SUMMARY - _ROUNDING
     if summary is None:
-        summary = _ratio(one.summary, other.summary, needed)
+        summary = _ratio(first.summary, second.summary, needed)
     if summary < needed:
         return score
-    is_same_country = one.country == other.country != ""
+    is_same_country = first.country == second.country != ""
     return (
         score
         + _SUMMARY * summary
-        + _ORGANISATION * _ratio(one.organisation, other.organisation)
+        + _ORGANISATION * _ratio(first.organisation, second.organisation)
         + _COUNTRY * 100 * is_same_country
     )
 
 
-def _title_ratio(one: Gist, other: Gist) -> float:
+def _title_ratio(first: Gist, second: Gist) -> float:
     return max(
-        _ratio(one.title, other.title),
-        _ratio(one.title, other.title_original),
-        _ratio(one.title_original, other.title),
-        _ratio(one.title_original, other.title_original),
+        _ratio(first.title, second.title),
+        _ratio(first.title, second.title_original),
+        _ratio(first.title_original, second.title),
+        _ratio(first.title_original, second.title_original),
     )
 
 
-def _ratio(one: str, other: str, least: float = 0.0) -> float:
+def _ratio(first: str, second: str, cutoff: float = 0.0) -> float:
     """Return the similarity of two texts from 0 to 100; empty text scores 0.
 
-    Scores below ``least`` are returned as 0, which is faster.
+    Scores below ``cutoff`` are returned as 0, which is faster.
     """
     from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
 
-    if not one or not other:
+    if not first or not second:
         return 0.0
-    return fuzz.ratio(one, other, score_cutoff=max(least, 0.0))
+    return fuzz.ratio(first, second, score_cutoff=max(cutoff, 0.0))

@@ -124,82 +124,97 @@ def parse(text: str, options: FilterOptions) -> PracticeFilters:
         mine=is_mine,
         themes={theme.slug: theme.label for theme in themes},
         countries={code: COUNTRIES[code] for code in map(_country, values["country"])},
-        clusters={each.id: (each.key, each.name) for each in clusters},
+        clusters={cluster.id: (cluster.key, cluster.name) for cluster in clusters},
         statuses=tuple(dict.fromkeys(map(_status, values["status"]))),
     )
 
 
 def _theme(value: str, themes: Sequence[Theme]) -> Theme:
     by_slug = {theme.slug: theme for theme in themes}
-    called = {theme.slug: (theme.slug, theme.label) for theme in themes}
-    there = [each.slug for each in themes if each.merged_into is None]
-    found = by_slug[_find("theme", value, called=called, there=there)]
-    return by_slug.get(successors(themes)[found.slug], found)
+    aliases = {theme.slug: (theme.slug, theme.label) for theme in themes}
+    options = [theme.slug for theme in themes if theme.merged_into is None]
+    match = by_slug[_find("theme", value, aliases=aliases, options=options)]
+    return by_slug.get(successors(themes)[match.slug], match)
 
 
 def _cluster(value: str, clusters: Sequence[Cluster]) -> Cluster:
-    called = {e.key: (e.name, e.acronym, e.name_original) for e in clusters}
-    key = _find("cluster", value, called=called, there=[e.name for e in clusters])
-    return next(each for each in clusters if each.key == key)
+    aliases = {
+        cluster.key: (cluster.name, cluster.acronym, cluster.name_original)
+        for cluster in clusters
+    }
+    key = _find(
+        "cluster",
+        value,
+        aliases=aliases,
+        options=[cluster.name for cluster in clusters],
+    )
+    return next(cluster for cluster in clusters if cluster.key == key)
 
 
 def _country(value: str) -> str:
     code = from_nuts_prefix(value) if len(value) == len("EE") else ""
     if code in COUNTRIES:
         return code
-    called = {code: (name,) for code, name in COUNTRIES.items()}
-    near = [*names.similar(value, COUNTRIES.values()), "EE", "Estonia"]
-    return _find("country", value, called=called, there=near)
+    aliases = {code: (name,) for code, name in COUNTRIES.items()}
+    examples = [*names.similar(value, COUNTRIES.values()), "EE", "Estonia"]
+    return _find("country", value, aliases=aliases, options=examples)
 
 
 def _status(value: str) -> PracticeStatus:
     former = former_wording.OPTIONS["status"]
-    called = {str(each): (each.word, former.get(each)) for each in PracticeStatus}
-    return PracticeStatus(_find("status", value, called=called, there=[*called]))
+    aliases = {
+        str(status): (status.word, former.get(status)) for status in PracticeStatus
+    }
+    return PracticeStatus(_find("status", value, aliases=aliases, options=[*aliases]))
 
 
 def _find(
     name: str,
     value: str,
     *,
-    called: Mapping[str, Sequence[str | None]],
-    there: Sequence[str],
+    aliases: Mapping[str, Sequence[str | None]],
+    options: Sequence[str],
 ) -> str:
-    """Resolve a value to a key; ``called`` has each key's names, the usual one first.
+    """Resolve a value to a key; ``aliases`` has each key's names, the usual one first.
 
-    The error lists the options in ``there``, which for countries are only examples.
+    The error lists ``options``, which for countries are only examples.
     """
-    if value in called:
+    if value in aliases:
         return value
     is_country = name == "country"
-    ways = [(key, key) for key in called if not is_country]
-    ways += [(way, key) for key, known in called.items() for way in known if way]
-    matches = names.matches(value, ways) if names.keys(value) else ()
+    spellings = [(key, key) for key in aliases if not is_country]
+    spellings += [
+        (alias, key)
+        for key, key_aliases in aliases.items()
+        for alias in key_aliases
+        if alias
+    ]
+    matches = names.matches(value, spellings) if names.keys(value) else ()
     if len(matches) == 1:
         return matches[0]
     if matches:
-        fit = [str(called[key][0]) for key in matches]
+        candidates = [str(aliases[key][0]) for key in matches]
         raise _filter_error(
-            f"“{value[:_SHOWN]}” matches more than one {name}: {_listed(fit)}."
+            f"“{value[:_SHOWN]}” matches more than one {name}: {_listed(candidates)}."
         )
-    what = (
+    problem = (
         f"recognise the {name} “{value[:_SHOWN]}”"
         if value
         else f"know which {name} you mean"
     )
     prefix = "Try, for example," if is_country else "Choose from:"
-    advice = f"{prefix} {_listed(there)}." if there else "This group has none yet."
-    raise _filter_error(f"I don't {what}. {advice}")
+    hint = f"{prefix} {_listed(options)}." if options else "This group has none yet."
+    raise _filter_error(f"I don't {problem}. {hint}")
 
 
-def _listed(found: Sequence[str]) -> str:
-    unique = list(dict.fromkeys(found))
+def _listed(values: Sequence[str]) -> str:
+    unique = list(dict.fromkeys(values))
     more = len(unique) - _LISTED
     return ", ".join(unique[:_LISTED]) + (f" and {more} more" if more > 0 else "")
 
 
-def _filter_error(sentence: str) -> InvalidInputError:
-    return InvalidInputError({"filters": sentence})
+def _filter_error(message: str) -> InvalidInputError:
+    return InvalidInputError({"filters": message})
 
 
 _ALWAYS = datetime.min.replace(tzinfo=UTC)
@@ -218,5 +233,7 @@ def not_yet_presented(
         for practice in practices
         if practice.status in DECIDED and practice.id not in presented
     ]
-    candidates.sort(key=lambda each: (each.accepted_at or _ALWAYS, each.number or 0))
+    candidates.sort(
+        key=lambda practice: (practice.accepted_at or _ALWAYS, practice.number or 0)
+    )
     return tuple(candidates)

@@ -39,23 +39,29 @@ def is_short(content: PracticeContent) -> bool:
 def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
     """Return the empty fields that neither the text nor the author has covered."""
     content = practice.content
-    stated = extract_practice(readable_text(content, "description"))
+    extracted = extract_practice(readable_text(content, "description"))
     skipped = {*practice.unknown, *(() if has_themes else ("themes",))}
-    skipped |= {e for e in ("resources", "transfer", "problem") if getattr(stated, e)}
-    if content.funding or stated.funding:
+    skipped |= {
+        name
+        for name in ("resources", "transfer", "problem")
+        if getattr(extracted, name)
+    }
+    if content.funding or extracted.funding:
         skipped.add("resources")
     if content.nuts_name:
         skipped.add("country")
     return tuple(
-        e for e in FOLLOW_UP_FIELDS if e not in skipped and not getattr(content, e)
+        name
+        for name in FOLLOW_UP_FIELDS
+        if name not in skipped and not getattr(content, name)
     )
 
 
 def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
     """Return when to ask next: always a Tuesday, so at most once a week."""
     today = now.astimezone(zone).date()
-    ahead = (_TUESDAY - today.weekday()) % 7
-    moment = datetime.combine(today + timedelta(days=ahead), _MORNING, zone)
+    days_ahead = (_TUESDAY - today.weekday()) % 7
+    moment = datetime.combine(today + timedelta(days=days_ahead), _MORNING, zone)
     return moment if moment > now else moment + timedelta(weeks=1)
 
 

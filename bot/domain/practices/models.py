@@ -57,7 +57,7 @@ class PracticeStatus(LabelledEnum):
     SUPERSEDED = "superseded", "superseded"
 
 
-STATUS_WORDS = {each: each.word for each in PracticeStatus}
+STATUS_WORDS = {status: status.word for status in PracticeStatus}
 _S = PracticeStatus
 # Reviewers can submit reviews in these statuses.
 IN_REVIEW = frozenset({_S.SUBMITTED, _S.UNDER_REVIEW})
@@ -74,8 +74,8 @@ class PracticeTransition:
     """One row of the state transition table.
 
     ``by_author`` allows the author to trigger it and ``permission`` allows others; with
-    neither, only the system can. ``done`` completes "it can't be ..."; ``verb`` goes
-    into the audit log.
+    neither, only the system can. ``participle`` completes "it can't be ..."; ``verb``
+    goes into the audit log.
     """
 
     sources: frozenset[PracticeStatus]
@@ -289,8 +289,8 @@ class Practice:
     @property
     def is_anonymous(self) -> bool:
         """Whether the author asked not to be credited."""
-        agreed = self.consent.attribution if self.consent else None
-        return Attribution.ANONYMOUS in {self.content.attribution, agreed}
+        consented = self.consent.attribution if self.consent else None
+        return Attribution.ANONYMOUS in {self.content.attribution, consented}
 
     @property
     def is_printable(self) -> bool:
@@ -317,8 +317,11 @@ class Practice:
 
     def submit(self, number: int, now: datetime) -> "Practice":
         """Return a submitted copy; an idea keeps the date on which it was shared."""
-        status, given = self._after(PracticeEvent.SUBMIT), self.submitted_at or now
-        return replace(self, number=number, status=status, submitted_at=given)
+        status, submitted_at = (
+            self._after(PracticeEvent.SUBMIT),
+            self.submitted_at or now,
+        )
+        return replace(self, number=number, status=status, submitted_at=submitted_at)
 
     def take_up(self) -> "Practice":
         """Return a copy that is under review."""
@@ -364,8 +367,8 @@ class Practice:
         status = self._after(PracticeEvent.REJECT)
         if accepted is None:
             return replace(self, status=status, reason=reason)
-        back = PracticeStatus.ACCEPTED
-        return replace(self, status=back, reason=reason, content=accepted)
+        previous_status = PracticeStatus.ACCEPTED
+        return replace(self, status=previous_status, reason=reason, content=accepted)
 
     def publish(self) -> "Practice":
         """Return a copy marked as published in an edition."""

@@ -156,28 +156,42 @@ def choose_reviewers(
     """
     used = {practice.cluster_id, *taken}
     chosen: list[ReviewerCandidate] = []
-    able = [each for each in candidates if with_leaders or each.role not in LEADERS]
-    for each in sorted(able, key=_rotation_key):
+    eligible = [
+        candidate
+        for candidate in candidates
+        if with_leaders or candidate.role not in LEADERS
+    ]
+    for candidate in sorted(eligible, key=_rotation_key):
         if len(chosen) == count:
             break
-        is_reachable = each.user_id is not None and each.cluster_id is not None
-        is_fit = is_reachable and is_independent(each, practice)
-        if is_fit and each.cluster_id not in used:
-            used.add(each.cluster_id)
-            chosen.append(each)
+        is_reachable = (
+            candidate.user_id is not None and candidate.cluster_id is not None
+        )
+        is_suitable = is_reachable and is_independent(candidate, practice)
+        if is_suitable and candidate.cluster_id not in used:
+            used.add(candidate.cluster_id)
+            chosen.append(candidate)
     return tuple(chosen)
 
 
-def _rotation_key(each: ReviewerCandidate) -> tuple[bool, int, int, float, int]:
-    last = each.last_asked_at.timestamp() if each.last_asked_at else 0.0
-    is_leader = each.role in LEADERS
-    return is_leader, each.open_reviews, each.all_reviews, last, each.person_id
+def _rotation_key(candidate: ReviewerCandidate) -> tuple[bool, int, int, float, int]:
+    last = candidate.last_asked_at.timestamp() if candidate.last_asked_at else 0.0
+    is_leader = candidate.role in LEADERS
+    return (
+        is_leader,
+        candidate.open_reviews,
+        candidate.all_reviews,
+        last,
+        candidate.person_id,
+    )
 
 
-def is_independent(each: ReviewerCandidate, practice: Practice) -> bool:
+def is_independent(candidate: ReviewerCandidate, practice: Practice) -> bool:
     """Return whether a candidate is neither the author nor from the same cluster."""
-    is_near = each.cluster_id is not None and each.cluster_id == practice.cluster_id
-    return each.person_id != practice.author_id and not is_near
+    is_same_cluster = (
+        candidate.cluster_id is not None and candidate.cluster_id == practice.cluster_id
+    )
+    return candidate.person_id != practice.author_id and not is_same_cluster
 
 
 def require_independent(
@@ -208,14 +222,14 @@ def outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
     A request for changes takes effect at once. If reviewers disagree, the referee
     decides.
     """
-    submitted = [each for each in reviews if each.verdict is not None]
-    verdicts = [each.verdict for each in submitted]
+    submitted = [review for review in reviews if review.verdict is not None]
+    verdicts = [review.verdict for review in submitted]
     if Verdict.CHANGES in verdicts:
         return ReviewOutcome.CHANGES
-    for each in submitted:
-        if each.kind is ReviewKind.REFEREE:
-            is_for = each.verdict is Verdict.ACCEPT
-            return ReviewOutcome.ACCEPT if is_for else ReviewOutcome.ADVISE_AGAINST
+    for review in submitted:
+        if review.kind is ReviewKind.REFEREE:
+            accepts_it = review.verdict is Verdict.ACCEPT
+            return ReviewOutcome.ACCEPT if accepts_it else ReviewOutcome.ADVISE_AGAINST
     accepts, declines = verdicts.count(Verdict.ACCEPT), verdicts.count(Verdict.DECLINE)
     if accepts and declines:
         return ReviewOutcome.ASK_REFEREE
@@ -227,19 +241,19 @@ def outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
 def label_of(reviews: Iterable[Review]) -> PracticeLabel | None:
     """Return the reviewers' label, taking the more cautious one if they differ."""
     order = list(PracticeLabel)
-    accepting = [each for each in reviews if each.verdict is Verdict.ACCEPT]
-    referees = [each for each in accepting if each.kind is ReviewKind.REFEREE]
-    labels = [each.opinion.label for each in referees or accepting]
-    chosen = [each for each in labels if each is not None]
+    accepting = [review for review in reviews if review.verdict is Verdict.ACCEPT]
+    referees = [review for review in accepting if review.kind is ReviewKind.REFEREE]
+    labels = [review.opinion.label for review in referees or accepting]
+    chosen = [label for label in labels if label is not None]
     return max(chosen, key=order.index) if chosen else None
 
 
 def remarks_of(reviews: Iterable[Review]) -> dict[str, tuple[str, ...]]:
     """Return the requested changes by field, in the form's order."""
     remarks: dict[str, tuple[str, ...]] = {}
-    requests = [each for each in reviews if each.verdict is Verdict.CHANGES]
+    requests = [review for review in reviews if review.verdict is Verdict.CHANGES]
     for name in REMARKABLE:
-        comments = [each.opinion.remarks.get(name) for each in requests]
+        comments = [review.opinion.remarks.get(name) for review in requests]
         if texts := tuple(text for text in comments if text):
             remarks[name] = texts
     return remarks
@@ -292,13 +306,13 @@ def check_opinion(opinion: Opinion) -> dict[str, str]:
     return problems
 
 
-def parse_label(typed: str) -> PracticeLabel | None:
+def parse_label(text: str) -> PracticeLabel | None:
     """Parse an acceptance label; empty text means no label.
 
     Raises:
         InvalidInputError: There is no such label.
     """
-    words = typed.casefold().replace("_", " ").replace("-", " ").split()
+    words = text.casefold().replace("_", " ").replace("-", " ").split()
     for label in PracticeLabel:
         if words and words[0] == label.partition("_")[0]:
             return label
@@ -306,7 +320,7 @@ def parse_label(typed: str) -> PracticeLabel | None:
         raise InvalidInputError(
             {
                 "label": (
-                    f"I don't recognise the category “{typed.strip()[:40]}”, so "
+                    f"I don't recognise the category “{text.strip()[:40]}”, so "
                     "nothing has been accepted. Use good, promising or lessons, or "
                     "leave it out."
                 )

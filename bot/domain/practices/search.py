@@ -41,7 +41,7 @@ _FIRST = (
     *("organisation", "nuts_name"),
 )
 _OF_THE_AUTHOR = ("interest_disclosure", "submitter_role")
-_TEXTS = (*_FIRST, *(each for each in LIMITS if each not in _FIRST + _OF_THE_AUTHOR))
+_TEXTS = (*_FIRST, *(name for name in LIMITS if name not in _FIRST + _OF_THE_AUTHOR))
 
 
 def passages(practice: Practice, labels: PracticeLabels) -> Iterator[tuple[str, str]]:
@@ -54,14 +54,18 @@ def passages(practice: Practice, labels: PracticeLabels) -> Iterator[tuple[str, 
     for name in _TEXTS:
         if getattr(content, name) and not (is_giveaway and name == "organisation"):
             yield name, readable_text(content, name)
-    money = content.funding
+    funding = content.funding
     others = {
-        "themes": ", ".join(labels.themes.get(e, e) for e in content.themes),
+        "themes": ", ".join(labels.themes.get(slug, slug) for slug in content.themes),
         # Guests search too, and a hit would reveal who shared an anonymous practice.
         "cluster": None if practice.is_anonymous else practice.cluster_name,
         "country": COUNTRIES.get(content.country or "", content.country),
-        "networks": ", ".join(labels.networks.get(e, e) for e in content.networks),
-        "funding": f"{money.programme or ''} {money.grant or ''}" if money else None,
+        "networks": ", ".join(
+            labels.networks.get(slug, slug) for slug in content.networks
+        ),
+        "funding": f"{funding.programme or ''} {funding.grant or ''}"
+        if funding
+        else None,
         "links": " ".join(link.partition("//")[2] for link in content.links),
     }
     yield from ((name, text) for name, text in others.items() if text)

@@ -79,11 +79,11 @@ class ShortFormAnswers:
         return replace(_with_place(content, normalise_line(self.where)), title=title)
 
     def check(self, content: PracticeContent) -> dict[str, str]:
-        """Return errors by input; ``content`` is the result of ``onto``."""
+        """Return errors by input; ``content`` is the result of ``apply_to``."""
         missing = missing_fields(content)
         problems = {
-            _INPUTS.get(name, name): sentence
-            for name, sentence in check_submission(content).items()
+            _INPUTS.get(name, name): message
+            for name, message in check_submission(content).items()
             if name not in missing
         }
         if not normalise(self.what):
@@ -91,20 +91,24 @@ class ShortFormAnswers:
         if self.may_print:
             empty = [_INPUTS.get(name, name) for name in missing]
             empty += [] if normalise_line(self.title) else ["title"]
-            problems |= {e: _NEEDED_TO_PRINT[e] for e in empty if e in _NEEDED_TO_PRINT}
+            problems |= {
+                name: _NEEDED_TO_PRINT[name]
+                for name in empty
+                if name in _NEEDED_TO_PRINT
+            }
         return problems
 
 
 def with_stated_facts(
-    content: PracticeContent, stated: PracticeContent
+    content: PracticeContent, extracted: PracticeContent
 ) -> PracticeContent:
     """Fill in missing dates, funding and links from those extracted from the text."""
     return replace(
         content,
-        start=content.start or stated.start,
-        end=content.end or stated.end,
-        funding=content.funding or stated.funding,
-        links=content.links or stated.links,
+        start=content.start or extracted.start,
+        end=content.end or extracted.end,
+        funding=content.funding or extracted.funding,
+        links=content.links or extracted.links,
     )
 
 

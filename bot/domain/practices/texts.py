@@ -54,9 +54,9 @@ def tidy_formatted(content: PracticeContent) -> PracticeContent:
     """Return the content with its Markdown in one canonical form."""
     if not content.formatted:
         return content
-    known = [name for name in FORMATTABLE if name in content.formatted]
-    content = replace(content, formatted=tuple(known))
-    for name in known:
+    names = [name for name in FORMATTABLE if name in content.formatted]
+    content = replace(content, formatted=tuple(names))
+    for name in names:
         content = _with_text(content, name, from_markdown(getattr(content, name)))
     return content
 
@@ -76,7 +76,7 @@ def _with_text(
         markdown = to_markdown(document)
         if not _is_plain(from_markdown(markdown)):
             text, formatted = markdown, formatted | {name}
-    ordered = tuple(each for each in FORMATTABLE if each in formatted)
+    ordered = tuple(field_name for field_name in FORMATTABLE if field_name in formatted)
     return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]
 
 
@@ -89,8 +89,8 @@ def _has_no_style(document: RichDocument) -> bool:
     """Return whether a document has only plain paragraphs and bare URLs."""
     spans = (span for block in document for span in block.spans)
     return all(block.kind is BlockKind.PARAGRAPH for block in document) and all(
-        each in {TextSpan(each.text), TextSpan(each.text, url=each.text)}
-        for each in spans
+        span in {TextSpan(span.text), TextSpan(span.text, url=span.text)}
+        for span in spans
     )
 
 

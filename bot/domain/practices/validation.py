@@ -32,21 +32,20 @@ _PLACE = ("country", "nuts_name", "nuts_version")
 # Markdown syntax. The title's limit and the summary as a subtitle follow Interreg
 # Europe's good practice form.
 LIMITS: Mapping[str, int] = {
-    name: getattr(each.kind, "rich", 0) or each.kind.limit
-    for name, each in FIELDS.items()
-    if isinstance(each.kind, ShortText | LongText)
-    and not each.is_date
+    name: getattr(spec.kind, "rich", 0) or spec.kind.limit
+    for name, spec in FIELDS.items()
+    if isinstance(spec.kind, ShortText | LongText)
+    and not spec.is_date
     and name not in _PLACE
 }
 # Recommended lengths; longer texts are accepted up to the limit.
 ADVISED: Mapping[str, int] = {"description": 1500}
-REQUIRED = tuple(name for name, each in FIELDS.items() if each.label.needed)
-DATES = tuple(name for name, each in FIELDS.items() if each.is_date)
+REQUIRED = tuple(name for name, spec in FIELDS.items() if spec.label.needed)
+DATES = tuple(name for name, spec in FIELDS.items() if spec.is_date)
 MAX_THEMES = 5
 MAX_LINKS = 5
 MAX_LINK_LENGTH = 500
 _SHOWN = 60
-# A Markdown link.
 _NAMED_LINK = re.compile(r"\[[^\[\]\n]*\]\((\S{1,1000}?)\)(?=[\s,;.]|$)")
 _BETWEEN_LINKS = re.compile(r"[,;]?\s+|[,;](?=https?://|www\.)", re.IGNORECASE)
 _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
@@ -152,18 +151,18 @@ def _check_links(content: PracticeContent) -> dict[str, str]:
         return {"links": f"You can add up to {MAX_LINKS} links, one per line."}
     for link in content.links:
         if not is_web_link(link):
-            shown = link if len(link) <= _SHOWN else link[: _SHOWN - 1] + "…"
+            excerpt = link if len(link) <= _SHOWN else link[: _SHOWN - 1] + "…"
             if "." not in link or "@" in link:
-                return {"links": f"“{shown}” isn't a web address."}
+                return {"links": f"“{excerpt}” isn't a web address."}
             return {
-                "links": f"“{shown}” isn't a full web address. Start it with https://."
+                "links": f"“{excerpt}” isn't a full web address. Start it with https://."
             }
     return {}
 
 
-def read_links(typed: str) -> tuple[str, ...]:
+def read_links(text: str) -> tuple[str, ...]:
     """Parse a list of URLs with any common separator."""
-    plain = _NAMED_LINK.sub(r"\1", typed)
+    plain = _NAMED_LINK.sub(r"\1", text)
     links = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
     return tuple(
         f"https://{link}" if link.lower().startswith("www.") else link
@@ -214,8 +213,8 @@ def check_declaration(
     problems = {}
     if missing := " ".join(_missing(content, declaration)):
         problems["consent"] = missing
-    named = content.attribution is Attribution.NAME_AND_ORGANISATION
-    if named and not normalise_line(declaration.printed_name):
+    is_named = content.attribution is Attribution.NAME_AND_ORGANISATION
+    if is_named and not normalise_line(declaration.printed_name):
         problems["printed_name"] = "Please enter your name as it should appear."
     return problems
 
@@ -235,39 +234,39 @@ def _missing(content: PracticeContent, declaration: Declaration) -> Iterator[str
 
 
 def read_funding(
-    said: Mapping[str, str | None], country: str | None = None
+    values: Mapping[str, str | None], country: str | None = None
 ) -> tuple[Funding | None, dict[str, str]]:
     """Parse the funding inputs; return the funding and any errors by field.
 
-    If ``said`` has no currency code, it is taken from a symbol next to an amount.
+    If ``values`` has no currency code, it is taken from a symbol next to an amount.
     ``country`` disambiguates symbols such as "kr".
     """
     amounts: dict[str, int] = {}
     problems: dict[str, str] = {}
-    currency = said.get("currency")
+    currency = values.get("currency")
     for name in ("total", "eu"):
-        typed = said.get(name)
-        if not typed:
+        text = values.get(name)
+        if not text:
             continue
         try:
-            amounts[name], possible = money.read(typed, country)
+            amounts[name], currencies = money.read(text, country)
         except ValueError as error:
             problems[f"funding_{name}"] = str(error)
             continue
-        if possible and currency not in {None, *possible}:
+        if currencies and currency not in {None, *currencies}:
             problems[f"funding_{name}"] = f"This amount isn't in {currency}."
-        elif len(possible) > 1 and currency is None:
-            listed = ", ".join(possible)
-            problems[f"funding_{name}"] = f"Please specify the currency: {listed}."
-        elif possible and currency is None:
-            (currency,) = possible
-    if not any(said.values()):
+        elif len(currencies) > 1 and currency is None:
+            codes = ", ".join(currencies)
+            problems[f"funding_{name}"] = f"Please specify the currency: {codes}."
+        elif currencies and currency is None:
+            (currency,) = currencies
+    if not any(values.values()):
         return None, problems
     return Funding(
         **amounts,
         currency=currency,
-        programme=said.get("programme") or None,
-        grant=said.get("grant") or None,
+        programme=values.get("programme") or None,
+        grant=values.get("grant") or None,
     ), problems
 
 
@@ -285,10 +284,10 @@ def check_funding(funding: Funding | None) -> dict[str, str]:
         )
     if funding.total is not None and (funding.eu or 0) > funding.total:
         problems["funding_eu"] = "The EU contribution is larger than the total budget."
-    for each in declared_fields(Funding):
-        if isinstance(each.kind, ShortText):
-            text = getattr(funding, each.attribute) or ""
-            problems |= check_length(f"funding_{each.attribute}", text, each.kind.limit)
+    for spec in declared_fields(Funding):
+        if isinstance(spec.kind, ShortText):
+            text = getattr(funding, spec.attribute) or ""
+            problems |= check_length(f"funding_{spec.attribute}", text, spec.kind.limit)
     return problems
 
 
@@ -299,9 +298,9 @@ def check_as_of(content: PracticeContent, day: date) -> dict[str, str]:
     """
     as_of = content.valid_as_of
     if as_of and first_day(as_of) and as_of > day.isoformat()[: len(as_of)]:
-        shown = f"{day.day}.{day.month}.{day.year}"
-        sentence = f"This date can't be later than today ({shown})."
-        return {"valid_as_of": sentence}
+        today = f"{day.day}.{day.month}.{day.year}"
+        message = f"This date can't be later than today ({today})."
+        return {"valid_as_of": message}
     return {}
 
 
@@ -316,14 +315,14 @@ def check_details(content: PracticeContent) -> dict[str, str]:
     return problems
 
 
-def with_region(content: PracticeContent, typed: str | None) -> PracticeContent:
+def with_region(content: PracticeContent, text: str | None) -> PracticeContent:
     """Return the content with a region, given by name or by its NUTS code."""
-    typed = normalise_line(typed or "")
-    if typed and typed in {content.nuts_name, content.nuts}:
+    text = normalise_line(text or "")
+    if text and text in {content.nuts_name, content.nuts}:
         return content
-    if not nuts.is_code(typed):
-        return replace(content, nuts=None, nuts_name=typed or None, nuts_version=None)
-    code = typed.upper()
+    if not nuts.is_code(text):
+        return replace(content, nuts=None, nuts_name=text or None, nuts_version=None)
+    code = text.upper()
     if code == content.nuts:
         return content
     edition = nuts.edition_of(code)

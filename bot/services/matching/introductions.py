@@ -94,11 +94,11 @@ def request(
     is_open = own.is_open(work.today) and other.is_open(work.today)
     person, is_reachable = contact(work, other, successors), False
     if person and person.id == introduction.person_of(other_side(side)):
-        asked = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
-        is_reachable = asked is None or asked.state is not MessageState.FAILED
-    standing = introduction.standing(side, is_open=is_open, is_reachable=is_reachable)
+        message = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
+        is_reachable = message is None or message.state is not MessageState.FAILED
+    status = introduction.standing(side, is_open=is_open, is_reachable=is_reachable)
     return IntroductionRequest(
-        introduction=introduction, side=side, own=own, other=other, standing=standing
+        introduction=introduction, side=side, own=own, other=other, standing=status
     )
 
 
@@ -106,7 +106,7 @@ def ask(
     work: UnitOfWork, introduction: Introduction, people: Mapping[Offer, Person]
 ) -> None:
     """Ask both contacts once, outside their quiet hours."""
-    ends = work.sig.end_of(min(each.until for each in people))
+    expires_at = work.sig.end_of(min(offer.until for offer in people))
     for offer, person in people.items():
         if introduction.answer_of(offer.kind) is None:
             due = work.sig.when_awake(work.now, person.zone)
@@ -116,7 +116,7 @@ def ask(
                 to=person.user_id,
                 key=_asked_key(introduction.id, person.id),
                 due=due,
-                until=min(due + _REQUEST_TTL, max(ends, due)),
+                until=min(due + _REQUEST_TTL, max(expires_at, due)),
             )
 
 
@@ -137,9 +137,11 @@ def refresh(work: UnitOfWork, introduction: Introduction, *, mark: str) -> None:
 
 def refresh_requests(work: UnitOfWork, offer: Offer) -> None:
     """Refresh the unanswered introduction requests for an offer or request."""
-    for ids, each in matching_rows.introductions(work.session, work.sig.id).items():
-        if offer.id in ids and not each.is_settled:
-            refresh(work, each, mark=f"offer:{offer.id}:v{offer.version}")
+    for ids, introduction in matching_rows.introductions(
+        work.session, work.sig.id
+    ).items():
+        if offer.id in ids and not introduction.is_settled:
+            refresh(work, introduction, mark=f"offer:{offer.id}:v{offer.version}")
 
 
 @message_loader
@@ -149,15 +151,15 @@ def request_of(work: UnitOfWork, message: OutboxMessage) -> IntroductionRequest 
     An unsent request is obsolete once there is nothing to ask; one already posted must
     still be updated with the outcome.
     """
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    asked = request(work, *_for_message(work, message), known)
-    if contact(work, asked.own, known) is None:
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    result = request(work, *_for_message(work, message), successors)
+    if contact(work, result.own, successors) is None:
         return None  # the recipient has left: leave their message as it is
     is_question = message.kind is MessageKind.INTRODUCTION_ASKED
     return (
         None
-        if is_question and asked.standing is not IntroductionStatus.ASKED
-        else asked
+        if is_question and result.standing is not IntroductionStatus.ASKED
+        else result
     )
 
 
@@ -176,11 +178,11 @@ def together(work: UnitOfWork, message: OutboxMessage) -> AgreedIntroduction | N
         work.session, work.sig.id, message.object_id
     )
     need, offer = _both(work, introduction, OfferKind.NEED)
-    needs, offers = _users(work, need, offer)
-    if not (introduction.is_agreed and needs and offers):
+    need_user, offer_user = _users(work, need, offer)
+    if not (introduction.is_agreed and need_user and offer_user):
         return None
     return AgreedIntroduction(
-        need=need, offer=offer, need_user=needs, offer_user=offers
+        need=need, offer=offer, need_user=need_user, offer_user=offer_user
     )
 
 
@@ -194,9 +196,9 @@ def introduce_directly(
     unknown whether the group message was posted, so that it is never repeated.
     """
     with db.begin() as session, suppress(NotFoundError):
-        over = MessageState.CANCELLED
+        state = MessageState.CANCELLED
         if not outbox.finish(
-            session, message, state=over, worker=worker, reason=reason
+            session, message, state=state, worker=worker, reason=reason
         ):
             return
         introduction = matching_rows.introduction(
@@ -219,10 +221,10 @@ def direct(work: UnitOfWork, message: OutboxMessage) -> DirectIntroduction | Non
     if not (introduction.is_agreed and reader):
         return None
     cancelled = outbox.by_key(work.session, _together_key(introduction.id))
-    why = outbox.with_reason(work.session, cancelled.id) if cancelled else None
-    is_doubtful = why is not None and why[1] in _UNREACHABLE
+    failure = outbox.with_reason(work.session, cancelled.id) if cancelled else None
+    may_be_unreachable = failure is not None and failure[1] in _UNREACHABLE
     return DirectIntroduction(
-        own=own, other=other, other_user=user, is_doubtful=is_doubtful
+        own=own, other=other, other_user=user, is_doubtful=may_be_unreachable
     )
 
 
@@ -230,19 +232,19 @@ def _notify_both(
     work: UnitOfWork,
     introduction: Introduction,
     kind: MessageKind,
-    mark: str,
-    useful: timedelta,
+    suffix: str,
+    ttl: timedelta,
 ) -> None:
     for person in _people(work, introduction):
-        key = f"introduction:{introduction.id}:{mark}:{person.id}"
-        work.enqueue(kind, introduction.id, to=person.user_id, key=key, until=useful)
+        key = f"introduction:{introduction.id}:{suffix}:{person.id}"
+        work.enqueue(kind, introduction.id, to=person.user_id, key=key, until=ttl)
 
 
 def _users(work: UnitOfWork, *offers: Offer) -> list[str | None]:
     """Return the Slack ids of their contacts."""
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    people = (contact(work, each, known) for each in offers)
-    return [each.user_id if each else None for each in people]
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    people = (contact(work, offer, successors) for offer in offers)
+    return [person.user_id if person else None for person in people]
 
 
 def _both(
@@ -250,13 +252,19 @@ def _both(
 ) -> list[Offer]:
     """Return the offer or request on the ``first`` side, then the other."""
     ids = introduction.need_id, introduction.offer_id
-    both = [matching_rows.offer(work.session, work.sig.id, each) for each in ids]
-    return both if first is OfferKind.NEED else both[::-1]
+    offers = [
+        matching_rows.offer(work.session, work.sig.id, offer_id) for offer_id in ids
+    ]
+    return offers if first is OfferKind.NEED else offers[::-1]
 
 
 def _people(work: UnitOfWork, introduction: Introduction) -> list[Person]:
-    asked = (introduction.need_person_id, introduction.offer_person_id)
-    return [member_rows.person(work.session, each) for each in asked if each]
+    person_ids = (introduction.need_person_id, introduction.offer_person_id)
+    return [
+        member_rows.person(work.session, person_id)
+        for person_id in person_ids
+        if person_id
+    ]
 
 
 def _for_message(
@@ -293,11 +301,11 @@ _OPEN = {
 def matches(work: UserUnitOfWork) -> tuple[OfferMatch, ...]:
     """Return the group's matches, best first."""
     offers = matching_rows.offers(work.session, work.sig.id)
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
     introductions = matching_rows.introductions(work.session, work.sig.id)
     return tuple(
         _match(pair, introductions.get((pair.need.id, pair.offer.id)))
-        for pair in pairs(offers, day=work.today, known=known)
+        for pair in pairs(offers, day=work.today, known=successors)
     )
 
 
@@ -305,17 +313,19 @@ def matches(work: UserUnitOfWork) -> tuple[OfferMatch, ...]:
 def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
     """Ask both contacts privately whether they want an introduction; idempotent."""
     need, offer = (
-        matching_rows.offer(work.session, work.sig.id, each)
-        for each in (need_id, offer_id)
+        matching_rows.offer(work.session, work.sig.id, record_id)
+        for record_id in (need_id, offer_id)
     )
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    pair = match_pair(need, offer, day=work.today, known=known)
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    pair = match_pair(need, offer, day=work.today, known=successors)
     if pair is None:
         raise InvalidTransitionError(
             "These no longer match, because one has been changed or closed. Use /sig "
             "match to see the current matches."
         )
-    people = {each: _contact(work, each, known) for each in (pair.need, pair.offer)}
+    people = {
+        side: _contact(work, side, successors) for side in (pair.need, pair.offer)
+    }
     new = Introduction(
         sig_id=work.sig.id,
         need_id=pair.need.id,
@@ -324,17 +334,17 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
         offer_person_id=people[pair.offer].id,
         proposed_by=work.caller.person.id,
     )
-    first, is_new = matching_rows.propose(work.session, new)
-    asked = first.ask(
+    stored, is_new = matching_rows.propose(work.session, new)
+    current = stored.ask(
         need_person_id=new.need_person_id, offer_person_id=new.offer_person_id
     )
-    if asked != first:
-        asked = matching_rows.save_introduction(work.session, asked)
-    if not asked.is_settled:
-        ask(work, asked, people)
-    if is_new or asked != first:
-        work.audit("proposed", "introduction", asked.id)
-    return _match(pair, asked)
+    if current != stored:
+        current = matching_rows.save_introduction(work.session, current)
+    if not current.is_settled:
+        ask(work, current, people)
+    if is_new or current != stored:
+        work.audit("proposed", "introduction", current.id)
+    return _match(pair, current)
 
 
 @command(Permission.STATE_OFFER)
@@ -351,16 +361,16 @@ def answer(
     side = before.side_of(work.caller.person.id)
     if side is None:
         raise NotAllowedError("Only the two people who were asked can reply.")
-    known = matching_rows.cluster_holders(session, work.sig.id)
-    asked = request(work, before, side, known)
-    person = contact(work, asked.own, known)
+    successors = matching_rows.cluster_holders(session, work.sig.id)
+    current = request(work, before, side, successors)
+    person = contact(work, current.own, successors)
     if person is None or person.id != work.caller.person.id:
         raise NotAllowedError(
-            f"You're no longer the contact for this at {asked.own.cluster_name}, so "
+            f"You're no longer the contact for this at {current.own.cluster_name}, so "
             "you can't reply."
         )
-    if asked.standing not in _OPEN or before.answer_of(side) is yes:
-        return asked
+    if current.standing not in _OPEN or before.answer_of(side) is yes:
+        return current
     after = matching_rows.save_introduction(
         session, before.answer(side, work.now, yes=yes)
     )
@@ -369,7 +379,7 @@ def answer(
     if after.is_settled:
         refresh(work, after, mark="settled")
     work.audit("agreed" if yes else "declined", "introduction", after.id)
-    return request(work, after, side, known)
+    return request(work, after, side, successors)
 
 
 def _contact(

@@ -47,7 +47,7 @@ class OfferFormOptions:
 class OfferSaveResult:
     """The result of submitting the form: the stored offer, or a reason to ask again.
 
-    ``warned`` are possible contact details; ``newer`` is what someone else has saved
+    ``contacts`` are possible contact details; ``newer`` is what someone else has saved
     since the form was opened.
     """
 
@@ -67,11 +67,11 @@ def choices(work: UserUnitOfWork) -> OfferFormOptions:
 @query(Permission.STATE_OFFER)
 def practices_to_choose(work: UserUnitOfWork, *, typed: str) -> tuple[Practice, ...]:
     """Return the practices that can be linked to an offer and match the search."""
-    wanted = normalise_line(typed).casefold()
+    search = normalise_line(typed).casefold()
     matches = (
-        each
-        for each in _possible_practices(work)
-        if wanted in f"{each.ref} {each.content.title}".casefold()
+        practice
+        for practice in _possible_practices(work)
+        if search in f"{practice.ref} {practice.content.title}".casefold()
     )
     return tuple(matches)[:_MOST_CHOICES]
 
@@ -89,8 +89,8 @@ def state(
     offer = matching_rows.first(work.session, work.sig.id, nonce=nonce)
     if offer is None:
         _require_valid(work, statement)
-        if warned := _unconfirmed_contacts(statement, confirmed):
-            return OfferSaveResult(warned=warned)
+        if contacts := _unconfirmed_contacts(statement, confirmed):
+            return OfferSaveResult(warned=contacts)
         blank = Offer(
             sig_id=work.sig.id,
             nonce=nonce,
@@ -130,7 +130,7 @@ def change(
     If its contact has left, the caller becomes the contact.
     """
     before = matching_rows.lock_offer(work.session, work.sig.id, offer_id)
-    known = _require_ours(work, before)
+    successors = _require_ours(work, before)
     statement = replace(statement, kind=before.kind)
     _require_valid(work, statement, before=before)
     after = statement.onto(before)
@@ -139,9 +139,9 @@ def change(
         return (
             OfferSaveResult(offer=before) if is_same else OfferSaveResult(newer=before)
         )
-    if warned := _unconfirmed_contacts(statement, confirmed):
-        return OfferSaveResult(warned=warned)
-    if contact(work, before, known) is None:
+    if contacts := _unconfirmed_contacts(statement, confirmed):
+        return OfferSaveResult(warned=contacts)
+    if contact(work, before, successors) is None:
         after = replace(after, person_id=work.caller.person.id)
     return OfferSaveResult(offer=_store(work, before, after, "changed"))
 
@@ -178,21 +178,21 @@ def listed(work: UserUnitOfWork, *, shown: OfferFilter) -> tuple[OfferListEntry,
     """
     may_state = work.may(Permission.STATE_OFFER)
     may_lead = work.may(Permission.MANAGE_CLUSTERS)
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    lines = []
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    entries = []
     for offer in matching_rows.offers(work.session, work.sig.id):
-        is_ours, is_open = _is_ours(work, offer, known), offer.is_open(work.today)
+        is_ours, is_open = _is_ours(work, offer, successors), offer.is_open(work.today)
         if not _belongs(offer, shown, is_ours=is_ours, is_open=is_open):
             continue
         may_change = is_ours and may_state
-        line = OfferListEntry(
+        entry = OfferListEntry(
             offer=offer,
             is_open=is_open,
             may_change=may_change,
             may_close=is_open and (may_change or may_lead),
         )
-        lines.append(line)
-    return tuple(sorted(lines, key=lambda line: not line.is_open))
+        entries.append(entry)
+    return tuple(sorted(entries, key=lambda entry: not entry.is_open))
 
 
 @query(None)
@@ -204,9 +204,9 @@ def of_practice(work: UserUnitOfWork, *, practice_id: int) -> tuple[Offer, ...]:
     if not work.may(Permission.READ_GROUP):
         return ()
     return tuple(
-        each
-        for each in matching_rows.offers(work.session, work.sig.id)
-        if each.practice_id == practice_id and each.is_open(work.today)
+        offer
+        for offer in matching_rows.offers(work.session, work.sig.id)
+        if offer.practice_id == practice_id and offer.is_open(work.today)
     )
 
 
@@ -239,20 +239,20 @@ def _is_ours(work: UserUnitOfWork, offer: Offer, successors: ClusterSuccessors) 
 
 
 def _require_ours(work: UserUnitOfWork, offer: Offer) -> ClusterSuccessors:
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    if not _is_ours(work, offer, known):
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    if not _is_ours(work, offer, successors):
         raise NotAllowedError(f"Only members of {offer.cluster_name} can change this.")
-    return known
+    return successors
 
 
 def _require_valid(
-    work: UserUnitOfWork, statement: OfferInput, *, before: Offer | None = None
+    work: UserUnitOfWork, values: OfferInput, *, before: Offer | None = None
 ) -> None:
     slugs = [theme.slug for theme in theme_rows.themes(work.session, work.sig.id)]
-    problems = check_offer_input(statement, day=work.today, themes=slugs)
-    kept, chosen = before.practice_id if before else None, statement.practice_id
-    if chosen not in {None, kept} and chosen not in {
-        each.id for each in _possible_practices(work)
+    problems = check_offer_input(values, day=work.today, themes=slugs)
+    current, selected = before.practice_id if before else None, values.practice_id
+    if selected not in {None, current} and selected not in {
+        practice.id for practice in _possible_practices(work)
     }:
         problems["practice"] = (
             "Please select one of your cluster's practices, or an accepted public "
@@ -264,25 +264,28 @@ def _require_valid(
 
 def _possible_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return practices of the caller's cluster, and what is accepted and public."""
-    known = matching_rows.cluster_holders(work.session, work.sig.id)
-    mine = work.caller.actor.cluster_id
+    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    cluster_id = work.caller.actor.cluster_id
     return tuple(
-        each
-        for each in practice_rows.numbered(work.session, work.sig.id)
-        if (each.status in _ACCEPTED and each.content.visibility is Visibility.PUBLIC)
+        practice
+        for practice in practice_rows.numbered(work.session, work.sig.id)
+        if (
+            practice.status in _ACCEPTED
+            and practice.content.visibility is Visibility.PUBLIC
+        )
         or (
-            each.status not in _GONE
-            and mine is not None
-            and each.cluster_id is not None
-            and mine in known.get(each.cluster_id, {each.cluster_id})
+            practice.status not in _GONE
+            and cluster_id is not None
+            and practice.cluster_id is not None
+            and cluster_id in successors.get(practice.cluster_id, {practice.cluster_id})
         )
     )
 
 
-def _unconfirmed_contacts(statement: OfferInput, confirmed: str) -> tuple[str, ...]:
-    if fingerprint(statement.text) == confirmed:
+def _unconfirmed_contacts(values: OfferInput, confirmed: str) -> tuple[str, ...]:
+    if fingerprint(values.text) == confirmed:
         return ()
-    return contact_details(statement.text)
+    return contact_details(values.text)
 
 
 def _store(work: UserUnitOfWork, before: Offer, after: Offer, verb: str) -> Offer:

@@ -79,13 +79,13 @@ def accept_all(work: UserUnitOfWork, *, revisions: Mapping[int, int]) -> list[st
     Returns:
         An error message for each one that could not be accepted.
     """
-    refused = []
+    errors = []
     for practice_id, revision in sorted(revisions.items()):
         try:
             _accept(work, practice_id, revision, None)
         except (NotAllowedError, InvalidTransitionError, StaleVersionError) as error:
-            refused.append(str(error))
-    return refused
+            errors.append(str(error))
+    return errors
 
 
 def _accept(

@@ -22,8 +22,8 @@ from bot.domain.practices import (
     PublicationConsent,
     ShortFormAnswers,
     tidy,
+    validation,
 )
-from bot.domain.practices import validation as practice_validation
 from bot.domain.practices.drafts import cluster_defaults, merge_content
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.validation import contacts_in
@@ -46,8 +46,8 @@ ContentCheck = Callable[[PracticeContent], dict[str, str]]
 class PracticeFormOptions:
     """The form's options; ``clusters`` is set only if it must ask for one.
 
-    ``drafts`` are the caller's unfinished practices, and ``beginning`` holds the
-    defaults for a new one.
+    ``drafts`` are the caller's unfinished practices, and ``defaults`` is the initial
+    content of a new one.
     """
 
     themes: tuple[Theme, ...]
@@ -59,21 +59,23 @@ class PracticeFormOptions:
 @query(Permission.SUBMIT_PRACTICE)
 def choices(work: UserUnitOfWork) -> PracticeFormOptions:
     """Return the form's options."""
-    session, sig, who = work.session, work.sig, work.caller
-    ask = who.actor.cluster_id is None and who.actor.role in REPRESENTATIVE_ROLES
+    session, sig, caller = work.session, work.sig, work.caller
+    asks_cluster = (
+        caller.actor.cluster_id is None and caller.actor.role in REPRESENTATIVE_ROLES
+    )
     return PracticeFormOptions(
         themes=theme_rows.themes(session, sig.id),
-        clusters=work.active_clusters() if ask else (),
-        drafts=practice_rows.drafts_of(session, sig.id, who.person.id),
-        beginning=default_content(work, who.actor.cluster_id),
+        clusters=work.active_clusters() if asks_cluster else (),
+        drafts=practice_rows.drafts_of(session, sig.id, caller.person.id),
+        beginning=default_content(work, caller.actor.cluster_id),
     )
 
 
 def check_entry(work: UnitOfWork, content: PracticeContent) -> dict[str, str]:
     """Return all errors that prevent submitting this content today, by field."""
-    return practice_validation.check_submission(
-        content
-    ) | practice_validation.check_as_of(content, work.today)
+    return validation.check_submission(content) | validation.check_as_of(
+        content, work.today
+    )
 
 
 def require_entry(
@@ -84,12 +86,10 @@ def require_entry(
     Raises:
         InvalidInputError: With one message per field.
     """
-    undeclared = (
-        practice_validation.check_declaration(content, declaration)
-        if declaration
-        else {}
+    declaration_errors = (
+        validation.check_declaration(content, declaration) if declaration else {}
     )
-    practice_validation.require_valid(check_entry(work, content) | undeclared)
+    validation.require_valid(check_entry(work, content) | declaration_errors)
 
 
 def own_or_new(
@@ -135,18 +135,18 @@ def save_draft(
     change: ContentChange,
     cluster_id: int | None = None,
     call_id: int | None = None,
-    strict: ContentCheck = practice_validation.check_lengths,
+    strict: ContentCheck = validation.check_lengths,
 ) -> Practice:
     """Save the form so far; the same nonce updates the same draft.
 
-    ``call_id`` is the survey that the practice answers.
+    ``survey_id`` is the survey that the practice answers.
     """
     practice_rows.lock_draft(work.session, work.sig.id, nonce)
     draft = own_or_new(work, nonce, cluster_id=cluster_id)
     if draft.number is not None:
         return draft
-    content, is_new = practice_validation.tidy(change(draft.content)), not draft.id
-    practice_validation.require_valid(strict(content))
+    content, is_new = validation.tidy(change(draft.content)), not draft.id
+    validation.require_valid(strict(content))
     if is_new:
         draft = _added(work, replace(draft, content=content), nonce)
     if draft.number is None and not (is_new and draft.content == content):
@@ -172,7 +172,7 @@ def submit(
     draft = draft if draft.id else _added(work, draft, nonce)
     if draft.number is not None:
         return draft
-    content = practice_validation.tidy(change(draft.content))
+    content = validation.tidy(change(draft.content))
     require_entry(work, content, declaration)
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)
@@ -185,16 +185,20 @@ def submit(
     return practice
 
 
-def _set_cluster(session: Session, place: Membership, cluster_id: int) -> Membership:
+def _set_cluster(
+    session: Session, membership: Membership, cluster_id: int
+) -> Membership:
     """Record which cluster the person represents, if their role represents one."""
-    if place.role not in REPRESENTATIVE_ROLES:
-        return place
-    known = {each.id for each in cluster_rows.active(session, place.sig_id)}
-    if cluster_id not in known:
+    if membership.role not in REPRESENTATIVE_ROLES:
+        return membership
+    active_ids = {
+        cluster.id for cluster in cluster_rows.active(session, membership.sig_id)
+    }
+    if cluster_id not in active_ids:
         raise InvalidInputError({"cluster": "I don't recognise this cluster."})
-    chosen = replace(place, cluster_id=cluster_id)
-    member_rows.set_membership(session, chosen)
-    return chosen
+    updated = replace(membership, cluster_id=cluster_id)
+    member_rows.set_membership(session, updated)
+    return updated
 
 
 def record_consent(
@@ -225,8 +229,10 @@ def attach_to_surveys(work: UnitOfWork, practice: Practice) -> None:
     """Attach a practice to the open surveys for practices, unless it answers one."""
     if survey_links.of_practice(work.session, practice.id):
         return
-    for call_id in survey_links.open_for_practices(work.session, work.sig.id, work.now):
-        survey_links.link_practice(work.session, work.sig.id, call_id, practice.id)
+    for survey_id in survey_links.open_for_practices(
+        work.session, work.sig.id, work.now
+    ):
+        survey_links.link_practice(work.session, work.sig.id, survey_id, practice.id)
 
 
 def submit_idea(work: UnitOfWork, idea: Practice, *, needed: int) -> Practice:
@@ -254,9 +260,9 @@ def working_content(work: UserUnitOfWork, practice: Practice) -> PracticeContent
 class SubmissionWarnings:
     """Warnings that are shown to the author once, before submission.
 
-    ``warned`` are possible contact details by field; ``confirmed`` are the fingerprints
-    to pass back if the author submits anyway. ``alike`` are possible duplicates, and
-    ``editable`` the ids of those that the author may edit.
+    ``contacts`` are possible contact details by field; ``confirmed`` are the
+    fingerprints to pass back if the author submits anyway. ``duplicates`` are similar
+    practices, and ``editable`` the ids of those that the author may edit.
     """
 
     warned: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
@@ -282,21 +288,23 @@ def submission_warnings(
 
     Nothing is saved. A practice that has already been submitted has none.
     """
-    who = work.caller
+    caller = work.caller
     draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
     if draft is not None:
-        queries.require_own(who, draft)
+        queries.require_own(caller, draft)
         if draft.number is not None:
             return SubmissionWarnings()
-    before = draft.content if draft else default_content(work, who.actor.cluster_id)
+    before = draft.content if draft else default_content(work, caller.actor.cluster_id)
     content = tidy(change(before))
     require_entry(work, content, declaration)
     if warnings := _warned(contacts_in(content), confirmed):
         return warnings
     duplicates = possible_duplicates(work, content, besides=draft.id if draft else None)
-    practices = tuple(each.practice for each in duplicates)
+    practices = tuple(duplicate.practice for duplicate in duplicates)
     editable = tuple(
-        each.id for each in practices if queries.may_edit(work.clock, who, each)
+        practice.id
+        for practice in practices
+        if queries.may_edit(work.clock, caller, practice)
     )
     return SubmissionWarnings(confirmed=confirmed, alike=practices, editable=editable)
 
@@ -314,8 +322,8 @@ def edit_warnings(
     queries.require_editable(work.clock, work.caller, practice)
     content = tidy(change(working_content(work, practice)))
     require_entry(work, content)
-    known = fingerprints(contacts_in(practice.content))
-    return _warned(contacts_in(content), confirmed, known)
+    existing = fingerprints(contacts_in(practice.content))
+    return _warned(contacts_in(content), confirmed, existing)
 
 
 @query(Permission.SUBMIT_PRACTICE)
@@ -377,9 +385,11 @@ def become_version(
 
 
 def _warned(
-    found: Mapping[str, tuple[str, ...]],
+    contacts: Mapping[str, tuple[str, ...]],
     confirmed: frozenset[str],
-    known: frozenset[str] = frozenset(),
+    existing: frozenset[str] = frozenset(),
 ) -> SubmissionWarnings:
-    left = unconfirmed(found, confirmed | known)
-    return SubmissionWarnings(warned=left, confirmed=confirmed | fingerprints(left))
+    remaining = unconfirmed(contacts, confirmed | existing)
+    return SubmissionWarnings(
+        warned=remaining, confirmed=confirmed | fingerprints(remaining)
+    )

@@ -24,9 +24,9 @@ from storage.practices import queries as practice_queries
 class PracticeEditResult:
     """A user's working copy, together with the stored practice.
 
-    ``others`` names the fields that someone else has changed since revision ``since``;
-    in that case no revision was saved, and both texts are kept. ``is_submitted`` says
-    that this edit submitted an idea.
+    ``conflicts`` names the fields that someone else has changed since revision
+    ``since``; in that case no revision was saved, and both texts are kept.
+    ``is_submitted`` says that this edit submitted an idea.
     """
 
     practice: Practice
@@ -105,10 +105,10 @@ def _save_working_copy(
     work: UserUnitOfWork, practice: Practice, content: PracticeContent, *, since: int
 ) -> PracticeEditResult:
     """Save the caller's working copy, which is based on revision ``since``."""
-    others: tuple[str, ...] = ()
+    conflicts: tuple[str, ...] = ()
     if practice.revision != since:
         base = practice_queries.text(work.session, practice, since)
-        others = changed_fields(base, practice.content)
+        conflicts = changed_fields(base, practice.content)
     edit = practice_rows.WorkingCopy(
         practice_id=practice.id,
         person_id=work.caller.person.id,
@@ -118,5 +118,5 @@ def _save_working_copy(
     )
     practice_rows.save_working_copy(work.session, edit)
     return PracticeEditResult(
-        practice=practice, content=content, others=others, since=since
+        practice=practice, content=content, others=conflicts, since=since
     )

@@ -11,7 +11,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, may
-from bot.domain.practices import validation as practice_validation
+from bot.domain.practices import validation
 from bot.domain.practices.content import FOLLOW_UP_FIELDS
 from bot.domain.practices.follow_ups import (
     EARLIEST,
@@ -57,8 +57,8 @@ def ask_all(db: Database, clock: Clock) -> None:
     """Schedule the next message to each author of a short practice or an idea."""
     now = clock()
     with db.read() as session:
-        wanted = list(_due_messages(session, now))
-        plan = diff(session, wanted, (), change=lambda *_: {}, now=now)
+        messages = list(_due_messages(session, now))
+        plan = diff(session, messages, (), change=lambda *_: {}, now=now)
     if not plan.is_empty:
         with db.begin() as session:
             apply_plan(session, OutboxPlan(new=plan.new))
@@ -138,15 +138,14 @@ def answer(
     The answer is also applied to their working copy, if they have one.
     """
     practice = _own(work, practice_id)
-    content = practice_validation.tidy(change(practice.content))
-    practice_validation.require_valid(
-        practice_validation.check_limits(content)
-        | practice_validation.check_details(content)
+    content = validation.tidy(change(practice.content))
+    validation.require_valid(
+        validation.check_limits(content) | validation.check_details(content)
     )
     if working_copy := practice_rows.working_copy(
         work.session, practice.id, work.caller.person.id
     ):
-        text = practice_validation.tidy(change(working_copy.content))
+        text = validation.tidy(change(working_copy.content))
         revision = practice.revision + (content != practice.content)
         edit = replace(working_copy, content=text, revision=revision)
         practice_rows.save_working_copy(work.session, edit)
@@ -199,22 +198,25 @@ def confirm(
 
 def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
     groups = {sig.id: sig for sig in sigs.all_sigs(session)}
-    for each in follow_ups.incomplete(session, since=now - LATEST):
-        sig = groups[each.sig_id]
-        zone = sig.zone_for(each.zone)
+    for candidate in follow_ups.incomplete(session, since=now - LATEST):
+        sig = groups[candidate.sig_id]
+        zone = sig.zone_for(candidate.zone)
         moment = next_morning(now, zone)
-        due = sig.when_awake(moment, each.zone)
+        due = sig.when_awake(moment, candidate.zone)
         message = partial(
-            OutboxMessage, sig_id=sig.id, recipient=each.user_id, due_at=due
+            OutboxMessage, sig_id=sig.id, recipient=candidate.user_id, due_at=due
         )
-        if each.status is PracticeStatus.IDEA and moment - each.shared_at >= EARLIEST:
-            kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(each.id)
-            yield message(key=key, kind=kind, object_id=each.id)
-        if is_time(each.shared_at, moment):
+        if (
+            candidate.status is PracticeStatus.IDEA
+            and moment - candidate.shared_at >= EARLIEST
+        ):
+            kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(candidate.id)
+            yield message(key=key, kind=kind, object_id=candidate.id)
+        if is_time(candidate.shared_at, moment):
             yield message(
-                key=key_of(each.person_id, moment, zone),
+                key=key_of(candidate.person_id, moment, zone),
                 kind=MessageKind.PRACTICE_QUESTION,
-                object_id=each.person_id,
+                object_id=candidate.person_id,
                 not_after=moment + _QUESTION_TTL,
             )
 
@@ -230,8 +232,8 @@ def _is_due(work: UnitOfWork, practice: Practice) -> bool:
         return False
     if practice.status is not PracticeStatus.IDEA:
         return True
-    asked = outbox.by_key(work.session, _permission_key(practice.id))
-    return asked is not None and work.now - asked.due_at >= _AFTER_PERMISSION
+    request = outbox.by_key(work.session, _permission_key(practice.id))
+    return request is not None and work.now - request.due_at >= _AFTER_PERMISSION
 
 
 def _own(work: UserUnitOfWork, practice_id: int) -> Practice:
@@ -246,7 +248,7 @@ def next_required_question(
     work: UnitOfWork, practice: Practice
 ) -> FollowUpQuestion | None:
     """Return the next question needed to publish an idea; permission comes last."""
-    missing = practice_validation.missing_fields(practice.content)
+    missing = validation.missing_fields(practice.content)
     if practice.status is not PracticeStatus.IDEA or {*missing} & {*practice.unknown}:
         return None
     if needs_title(practice.content) and "title" not in practice.unknown:

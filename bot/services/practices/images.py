@@ -33,9 +33,9 @@ def remove(work: UserUnitOfWork, *, number: int) -> None:
 
 def save_all(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
     """Store images from the command line or from a Word file being previewed."""
-    for each in pictures:
+    for picture in pictures:
         with db.begin() as session:
-            image_rows.save(session, sig_id, each)
+            image_rows.save(session, sig_id, picture)
 
 
 def for_publication(
@@ -44,7 +44,7 @@ def for_publication(
     """Return the logo and the images of the given practices."""
     with db.read() as session:
         return image_rows.named(
-            session, sig_id, [name_of(each) for each in (0, *numbers)]
+            session, sig_id, [name_of(number) for number in (0, *numbers)]
         )
 
 

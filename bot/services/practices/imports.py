@@ -75,8 +75,8 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
         SetupNeededError: There is none.
     """
     with db.read() as session:
-        if here := groups_at(session, origin):
-            return here
+        if channel_groups := groups_at(session, origin):
+            return channel_groups
     raise SetupNeededError(_NOWHERE)
 
 
@@ -121,10 +121,10 @@ def import_form_for(
     with db.begin() as session:
         person = _sponsor(session, sig, cluster).person
         work = UnitOfWork(session=session, sig=sig, now=clock())
-        kept = _import_form(work, person.id, reading)
-        for each in kept:
-            _notify_sponsor(work, each, person)
-    return kept
+        drafts = _import_form(work, person.id, reading)
+        for draft in drafts:
+            _notify_sponsor(work, draft, person)
+    return drafts
 
 
 @command(Permission.ACCEPT_PRACTICE)
@@ -137,20 +137,20 @@ def collect_for(
         raise NotFoundError("There is no such cluster in this group.")
     representative = reachable_representatives(group.members).get(cluster_id)
     person = representative.person if representative else work.caller.person
-    kept = store_draft(work, person.id, nonce, content, cluster_id=cluster_id)
+    draft = store_draft(work, person.id, nonce, content, cluster_id=cluster_id)
     if person.id != work.caller.person.id:
-        _notify_sponsor(work, kept, person)
-    return kept.practice
+        _notify_sponsor(work, draft, person)
+    return draft.practice
 
 
 def _notify_sponsor(work: UnitOfWork, draft: StoredDraft, person: Person) -> None:
     if draft.is_new:
-        kind, about = MessageKind.PRACTICE_IMPORTED, draft.practice.id
+        kind, practice_id = MessageKind.PRACTICE_IMPORTED, draft.practice.id
         work.notify_user(
             person,
             kind,
-            about,
-            key=f"practice:{about}:imported",
+            practice_id,
+            key=f"practice:{practice_id}:imported",
             until=ANNOUNCEMENT_TTL,
         )
 
@@ -169,15 +169,15 @@ def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
 
 
 def _import_form(
-    work: UnitOfWork, person_id: int, reading: ParsedForm
+    work: UnitOfWork, person_id: int, form: ParsedForm
 ) -> tuple[StoredDraft, ...]:
-    if not reading.is_valid:
+    if not form.is_valid:
         raise InvalidInputError({"file": "This form has errors that need correcting."})
-    kept = []
-    for place, outside in enumerate(reading.practices):
-        nonce = nonce_of_file(reading.digest, person_id=person_id, place=place)
-        kept.append(store_draft(work, person_id, nonce, outside.content))
-    return tuple(kept)
+    drafts = []
+    for position, parsed in enumerate(form.practices):
+        nonce = nonce_of_file(form.digest, person_id=person_id, place=position)
+        drafts.append(store_draft(work, person_id, nonce, parsed.content))
+    return tuple(drafts)
 
 
 def store_draft(
@@ -210,27 +210,29 @@ def store_draft(
     return StoredDraft(practice=practice, is_new=True)
 
 
-def _sponsor(session: Session, sig: Sig, typed: str) -> Sponsor:
+def _sponsor(session: Session, sig: Sig, text: str) -> Sponsor:
     clusters = cluster_rows.active(session, sig.id)
-    if not typed.strip():
-        listed = ", ".join(each.name for each in clusters)
+    if not text.strip():
+        options = ", ".join(cluster.name for cluster in clusters)
         raise NotFoundError(
             "Which cluster is responsible for this form? Use --sponsor with one of: "
-            f"{listed or 'none yet'}."
+            f"{options or 'none yet'}."
         )
-    named = [(each.key, each) for each in clusters]
-    for each in clusters:
-        also = (each.name, each.acronym, each.name_original)
-        named += [(name, each) for name in also if name]
-    matches = names.matches(typed, named) if names.keys(typed) else ()
+    spellings = [(cluster.key, cluster) for cluster in clusters]
+    for candidate in clusters:
+        aliases = (candidate.name, candidate.acronym, candidate.name_original)
+        spellings += [(name, candidate) for name in aliases if name]
+    matches = names.matches(text, spellings) if names.keys(text) else ()
     if len(matches) != 1:
-        listed = ", ".join(each.name for each in matches or clusters)
-        what = (
+        options = ", ".join(cluster.name for cluster in matches or clusters)
+        problem = (
             "matches more than one cluster"
             if matches
             else "is not a cluster in this group"
         )
-        raise NotFoundError(f"“{typed}” {what}. Choose from: {listed or 'none yet'}.")
+        raise NotFoundError(
+            f"“{text}” {problem}. Choose from: {options or 'none yet'}."
+        )
     (cluster,) = matches
     representative = reachable_representatives(member_rows.roster(session, sig.id)).get(
         cluster.id

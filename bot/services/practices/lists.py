@@ -64,8 +64,8 @@ def _filtered(work: UserUnitOfWork, filters: str) -> PracticeSelection:
     if not work.may(
         Permission.READ_GROUP
     ):  # filters must not reveal clusters to guests
-        named = {each.cluster_id for each in readable}
-        clusters = tuple(each for each in clusters if each.id in named)
+        visible_ids = {practice.cluster_id for practice in readable}
+        clusters = tuple(cluster for cluster in clusters if cluster.id in visible_ids)
     themes = theme_rows.all_themes(work.session, work.sig.id)
     parsed = parse(filters, FilterOptions(themes=themes, clusters=clusters))
     drafts = (
@@ -76,7 +76,9 @@ def _filtered(work: UserUnitOfWork, filters: str) -> PracticeSelection:
     candidates = (*drafts, *readable)
     return PracticeSelection(
         practices=tuple(
-            each for each in candidates if parsed.matches(each, person_id=person_id)
+            practice
+            for practice in candidates
+            if parsed.matches(practice, person_id=person_id)
         ),
         filters=parsed,
         total=len(candidates),
@@ -100,7 +102,7 @@ def suggested(work: UserUnitOfWork) -> PracticeSuggestion:
 def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
     """Return the practices to export, and record the export in the audit log."""
     selection = _filtered(work, filters)
-    numbered = tuple(each for each in selection.practices if each.number)
+    numbered = tuple(practice for practice in selection.practices if practice.number)
     if not numbered:
         others = ", ".join(replace(selection.filters, mine=False).words)
         start = "You have" if selection.filters.mine else "There are"
@@ -115,36 +117,36 @@ def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
 
     An importing group adds only those that it does not have.
     """
-    contents = [each.content for each in practices]
-    slugs = {slug for each in contents for slug in each.themes}
-    keys = {key for each in contents for key in each.networks}
-    cited = {each.source for content in contents for each in content.provenance}
-    clusters = {each.cluster_key for each in practices}
+    contents = [practice.content for practice in practices]
+    slugs = {slug for content in contents for slug in content.themes}
+    keys = {key for content in contents for key in content.networks}
+    cited = {entry.source for content in contents for entry in content.provenance}
+    clusters = {practice.cluster_key for practice in practices}
     with db.read() as session:
         return {
             "sources": {
-                each.key: {"status": each.status, "where": each.where}
-                for each in cluster_rows.sources(session, sig_id)
-                if each.key in cited
+                source.key: {"status": source.status, "where": source.where}
+                for source in cluster_rows.sources(session, sig_id)
+                if source.key in cited
             },
             "themes": [
-                {"id": each.slug, "label": each.label}
-                for each in theme_rows.all_themes(session, sig_id)
-                if each.slug in slugs
+                {"id": theme.slug, "label": theme.label}
+                for theme in theme_rows.all_themes(session, sig_id)
+                if theme.slug in slugs
             ],
             "networks": [
                 {
-                    "id": each.slug,
-                    "name": each.name,
-                    "kind": each.kind,
-                    "relation": each.relation,
+                    "id": network.slug,
+                    "name": network.name,
+                    "kind": network.kind,
+                    "relation": network.relation,
                 }
-                for each in network_rows.networks(session, sig_id)
-                if each.slug in keys
+                for network in network_rows.networks(session, sig_id)
+                if network.slug in keys
             ],
             "clusters": [
-                {"id": each.key, "name": each.name, "country": each.country}
-                for each in cluster_rows.clusters(session, sig_id)
-                if each.key in clusters
+                {"id": cluster.key, "name": cluster.name, "country": cluster.country}
+                for cluster in cluster_rows.clusters(session, sig_id)
+                if cluster.key in clusters
             ],
         }

@@ -89,8 +89,8 @@ def load_practice(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
     practice = practice_rows.by_id(work.session, message.object_id)
     if message.kind is MessageKind.PRACTICE_REJECTED and not practice.reason:
         return None
-    is_true = practice.status in _STILL_TRUE.get(message.kind, {practice.status})
-    return practice if is_true else None
+    is_relevant = practice.status in _STILL_TRUE.get(message.kind, {practice.status})
+    return practice if is_relevant else None
 
 
 for_message = message_loader(load_practice)
@@ -120,9 +120,9 @@ def log_and_notify(
         work.post_news(
             MessageKind.PRACTICE_REFRESH, practice.id, key=f"{prefix}:refresh"
         )
-    for call_id in survey_links.of_practice(work.session, practice.id):
+    for survey_id in survey_links.of_practice(work.session, practice.id):
         work.post_news(
-            MessageKind.CALL_REFRESH, call_id, key=f"call:{call_id}:{prefix}"
+            MessageKind.CALL_REFRESH, survey_id, key=f"call:{survey_id}:{prefix}"
         )
 
 
@@ -155,18 +155,18 @@ def refresh(work: UserUnitOfWork, *, practice: Practice) -> None:
 
 
 def schedule_reminders(
-    work: UnitOfWork, about: Practice | Review, *, to: str | None, zone: str | None
+    work: UnitOfWork, subject: Practice | Review, *, to: str | None, zone: str | None
 ) -> None:
     """Schedule private daytime reminders for an author or a reviewer."""
-    is_review = isinstance(about, Review)
+    is_review = isinstance(subject, Review)
     kind = MessageKind.REVIEW_NUDGE if is_review else MessageKind.PRACTICE_NUDGE
-    since = about.asked_at if isinstance(about, Review) else work.now
+    since = subject.asked_at if isinstance(subject, Review) else work.now
     work.enqueue_all(
         work.message(
             kind,
-            about.id,
+            subject.id,
             to=to,
-            key=_reminder_key(about, days),
+            key=_reminder_key(subject, days),
             due=work.sig.when_awake(since + timedelta(days=days), zone),
             until=_REMINDER_TTL,
         )
@@ -174,16 +174,16 @@ def schedule_reminders(
     )
 
 
-def cancel_reminders(work: UnitOfWork, about: Practice | Review) -> None:
+def cancel_reminders(work: UnitOfWork, subject: Practice | Review) -> None:
     """Cancel the reminders about a revision or a review."""
-    keys = (_reminder_key(about, days) for days in REMINDER_DAYS)
+    keys = (_reminder_key(subject, days) for days in REMINDER_DAYS)
     outbox.cancel(work.session, *keys, reason="it moved on")
 
 
-def _reminder_key(about: Practice | Review, days: int) -> str:
-    if isinstance(about, Review):
-        return f"review:{about.id}:nudge:{days}"
-    return f"practice:{about.id}:r{about.revision}:nudge:{days}"
+def _reminder_key(subject: Practice | Review, days: int) -> str:
+    if isinstance(subject, Review):
+        return f"review:{subject.id}:nudge:{days}"
+    return f"practice:{subject.id}:r{subject.revision}:nudge:{days}"
 
 
 def notify_leaders(work: UnitOfWork, practice: Practice, kind: MessageKind) -> None:
@@ -212,10 +212,10 @@ def ask_reviewers(
     Their earlier answers are carried over. If there are too few reviewers, the leaders
     are notified, since they can decide alone. In a group without reviewers they always
     decide; they see new practices in the channel, so they are notified only of one that
-    ``is_known`` there as an idea.
+    ``was_idea`` and has been announced already.
     """
-    candidates = {each.person_id: each for each in _candidates(work)}
-    if not any(each.role is Role.REVIEWER for each in candidates.values()):
+    candidates = {candidate.person_id: candidate for candidate in _candidates(work)}
+    if not any(candidate.role is Role.REVIEWER for candidate in candidates.values()):
         if before:
             close_reviews(work, practice, before, is_told=False)
         if is_known:
@@ -253,9 +253,9 @@ def ask_reviewers(
 def ask_referee(work: UnitOfWork, practice: Practice) -> bool:
     """Request a tie-breaking review; return False if there is no one left to ask."""
     existing = reviews.of_revision(work.session, practice.id, practice.revision)
-    if any(each.kind is ReviewKind.REFEREE for each in existing):
+    if any(review.kind is ReviewKind.REFEREE for review in existing):
         return True
-    taken = {each.cluster_id for each in existing if each.cluster_id is not None}
+    taken = {review.cluster_id for review in existing if review.cluster_id is not None}
     candidates = _candidates(work)
     chosen = choose_reviewers(
         candidates, practice, taken=taken, count=1, with_leaders=True
@@ -268,7 +268,7 @@ def ask_referee(work: UnitOfWork, practice: Practice) -> bool:
 def _request_review(
     work: UnitOfWork,
     practice: Practice,
-    who: ReviewerCandidate,
+    reviewer: ReviewerCandidate,
     *,
     kind: ReviewKind = ReviewKind.REVIEWER,
     opinion: Opinion | None = None,
@@ -278,31 +278,33 @@ def _request_review(
         sig_id=work.sig.id,
         practice_id=practice.id,
         revision=practice.revision,
-        reviewer_id=who.person_id,
-        cluster_id=who.cluster_id,
+        reviewer_id=reviewer.person_id,
+        cluster_id=reviewer.cluster_id,
         kind=kind,
         opinion=opinion or Opinion(),
         asked_at=work.now,
     )
     review = reviews.add(work.session, new)
-    asked, key = MessageKind.REVIEW_ASKED, f"review:{review.id}:asked"
-    work.enqueue(asked, review.id, to=who.user_id, key=key, until=ANNOUNCEMENT_TTL)
-    schedule_reminders(work, review, to=who.user_id, zone=who.zone)
+    message_kind, key = MessageKind.REVIEW_ASKED, f"review:{review.id}:asked"
+    work.enqueue(
+        message_kind, review.id, to=reviewer.user_id, key=key, until=ANNOUNCEMENT_TTL
+    )
+    schedule_reminders(work, review, to=reviewer.user_id, zone=reviewer.zone)
 
 
 def close_reviews(
     work: UnitOfWork, practice: Practice, revision: int, *, is_told: bool = True
 ) -> None:
-    """Close a revision's open reviews and, if ``is_told``, notify the reviewers."""
+    """Close a revision's open reviews, and optionally ``notify`` the reviewers."""
     for review in reviews.of_revision(work.session, practice.id, revision):
         cancel_reminders(work, review)
         if review.state is not ReviewState.OPEN:
             continue
         reviews.close(work.session, review)
         if is_told and review.reviewer_id is not None:
-            reader = member_rows.person(work.session, review.reviewer_id).user_id
+            user_id = member_rows.person(work.session, review.reviewer_id).user_id
             kind, key = MessageKind.REVIEW_OVER, f"review:{review.id}:over"
-            work.enqueue(kind, review.id, to=reader, key=key, until=ANNOUNCEMENT_TTL)
+            work.enqueue(kind, review.id, to=user_id, key=key, until=ANNOUNCEMENT_TTL)
 
 
 def has_reviewers(work: UnitOfWork) -> bool:

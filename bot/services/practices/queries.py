@@ -68,7 +68,9 @@ _PUBLIC = frozenset(product(DECIDED, [Visibility.PUBLIC]))
 
 def reach_of(clock: Clock, caller: Caller) -> ReadableStates:
     """Return the caller's read access, which both searching and reading apply."""
-    allowed = (states for each, states in _READS.items() if caller.may(clock, each))
+    allowed = (
+        states for permission, states in _READS.items() if caller.may(clock, permission)
+    )
     others = next(allowed, _PUBLIC)
     return ReadableStates(person_id=caller.person.id, own=EVERY_STATE, others=others)
 
@@ -101,11 +103,11 @@ def _readable(work: UserUnitOfWork, practice: Practice) -> Practice:
     if of_group(work.caller, practice) in reach:
         return _anonymised(work, practice)
     if (
-        printed := practice_rows.by_id(work.session, practice.id, printable=True)
+        accepted := practice_rows.by_id(work.session, practice.id, printable=True)
     ) in reach:
-        return _anonymised(work, printed)
-    who = "its author and the editors" if practice.number else "its author"
-    raise NotAllowedError(f"Only {who} can read {practice.ref} at the moment.")
+        return _anonymised(work, accepted)
+    readers = "its author and the editors" if practice.number else "its author"
+    raise NotAllowedError(f"Only {readers} can read {practice.ref} at the moment.")
 
 
 @query(None)
@@ -129,7 +131,7 @@ def mine(work: UserUnitOfWork) -> tuple[Practice, ...]:
     person_id = work.caller.person.id
     drafts = practice_rows.drafts_of(work.session, work.sig.id, person_id)
     numbered = practice_rows.numbered(work.session, work.sig.id)
-    own = [each for each in numbered if each.author_id == person_id]
+    own = [practice for practice in numbered if practice.author_id == person_id]
     return (*drafts, *reversed(own))
 
 
@@ -143,7 +145,9 @@ def all_readable(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return every practice that the caller may read, by number."""
     reach = reach_of(work.clock, work.caller)
     numbered = practice_rows.numbered(work.session, work.sig.id)
-    return tuple(_anonymised(work, each) for each in numbered if each in reach)
+    return tuple(
+        _anonymised(work, practice) for practice in numbered if practice in reach
+    )
 
 
 def locked(work: UserUnitOfWork, practice_id: int) -> Practice:
@@ -172,8 +176,10 @@ def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
     if work.may(Permission.REJECT_PRACTICE):
         return True
     actor = work.caller.actor
-    is_near = actor.cluster_id is not None and actor.cluster_id == practice.cluster_id
-    is_own = is_near or practice.author_id == actor.person_id
+    is_same_cluster = (
+        actor.cluster_id is not None and actor.cluster_id == practice.cluster_id
+    )
+    is_own = is_same_cluster or practice.author_id == actor.person_id
     return work.may(Permission.ACCEPT_PRACTICE) and not is_own
 
 
@@ -274,8 +280,8 @@ def compare(
     """Compare the newest version with an earlier one, by default the accepted one."""
     practice = _with_versions(work, practice_id)
     if practice.revision == 1:
-        said = f"{practice.ref} only has one version, so there's nothing to compare."
-        raise InvalidInputError({"version": said})
+        message = f"{practice.ref} only has one version, so there's nothing to compare."
+        raise InvalidInputError({"version": message})
     if version == practice.revision:
         message = f"Version {version} is the latest. Please choose an earlier one."
         raise InvalidInputError({"version": message})
@@ -322,16 +328,18 @@ def possible_duplicates(
     """Return up to three possible duplicates, most similar first.
 
     Only practices that the caller may read are compared, since a match would reveal
-    something about the others. ``besides`` is the id of the practice being checked.
+    something about the others. ``exclude`` is the id of the practice being checked.
     """
     session, reach = work.session, reach_of(work.clock, work.caller)
     others = index.visible_versions(session, work.sig.id, reach=reach, besides=besides)
-    known = index.folded_gists(session, others)
-    found = most_similar(folded(gist_of(content)), known)
-    loaded = texts(session, [each.practice_id for each in found])
+    gists = index.folded_gists(session, others)
+    matches = most_similar(folded(gist_of(content)), gists)
+    loaded = texts(session, [match.practice_id for match in matches])
     return tuple(
-        PossibleDuplicate(_anonymised(work, loaded[e.practice_id, e.revision]), e.score)
-        for e in found
+        PossibleDuplicate(
+            _anonymised(work, loaded[match.practice_id, match.revision]), match.score
+        )
+        for match in matches
     )
 
 

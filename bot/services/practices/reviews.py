@@ -88,8 +88,10 @@ class ReviewSummary:
     @property
     def asked(self) -> tuple[Cluster, ...]:
         """The reviewers' clusters; the reviewers themselves stay anonymous."""
-        found = (self.clusters.get(each.cluster_id or 0) for each in self.reviews)
-        return tuple(each for each in found if each is not None)
+        clusters = (
+            self.clusters.get(review.cluster_id or 0) for review in self.reviews
+        )
+        return tuple(cluster for cluster in clusters if cluster is not None)
 
 
 @query(Permission.REVIEW_PRACTICE)
@@ -118,7 +120,7 @@ def asked(db: Database, practice: Practice) -> int:
     """Return the number of reviewers of a practice's latest revision."""
     with db.read() as session:
         existing = review_rows.of_revision(session, practice.id, practice.revision)
-    return sum(each.state is not ReviewState.CLOSED for each in existing)
+    return sum(review.state is not ReviewState.CLOSED for review in existing)
 
 
 @query(None)
@@ -163,12 +165,13 @@ def task_of(work: UnitOfWork, message: OutboxMessage) -> ReviewTask | None:
 
 def _summary(session: Session, practice: Practice) -> ReviewSummary:
     reviews = tuple(
-        each
-        for each in review_rows.of_revision(session, practice.id, practice.revision)
-        if each.state is not ReviewState.CLOSED
+        review
+        for review in review_rows.of_revision(session, practice.id, practice.revision)
+        if review.state is not ReviewState.CLOSED
     )
     clusters = {
-        each.id: each for each in cluster_rows.clusters(session, practice.sig_id)
+        cluster.id: cluster
+        for cluster in cluster_rows.clusters(session, practice.sig_id)
     }
     return ReviewSummary(practice=practice, reviews=reviews, clusters=clusters)
 
@@ -221,23 +224,23 @@ def give(
     opinion = tidy_opinion(change(review.opinion))
     require_valid(check_opinion(opinion))
     _require_independent(work, practice)
-    sent = (
+    result = (
         ReviewSubmission.GIVEN
         if practice.status in BEING_REVISED
         else ReviewSubmission.OVER
     )
-    if sent is ReviewSubmission.GIVEN and review.revision != practice.revision:
-        sent, review = ReviewSubmission.TEXT_CHANGED, _own(work, practice)
+    if result is ReviewSubmission.GIVEN and review.revision != practice.revision:
+        result, review = ReviewSubmission.TEXT_CHANGED, _own(work, practice)
     if (
         review.state is ReviewState.GIVEN
     ):  # submitted from another device in the meantime
         return ReviewTask(practice=practice, review=review)
     review = replace(review, opinion=opinion)
-    if sent is not ReviewSubmission.GIVEN:
-        kept = review_rows.save(work.session, review)
-        return ReviewTask(practice=practice, review=kept, sent=sent)
-    given = replace(review, state=ReviewState.GIVEN, given_at=work.now)
-    review = review_rows.save(work.session, given)
+    if result is not ReviewSubmission.GIVEN:
+        saved = review_rows.save(work.session, review)
+        return ReviewTask(practice=practice, review=saved, sent=result)
+    submitted = replace(review, state=ReviewState.GIVEN, given_at=work.now)
+    review = review_rows.save(work.session, submitted)
     notifications.cancel_reminders(work, review)
     work.audit("reviewed", "review", review.id)
     return ReviewTask(
@@ -247,8 +250,8 @@ def give(
 
 def _locked(work: UserUnitOfWork, review_id: int) -> tuple[Practice, Review]:
     """Lock the practice, and return it with the caller's review reloaded."""
-    found = _mine(work, review_id)
-    practice = practice_rows.lock(work.session, found.practice_id)
+    review = _mine(work, review_id)
+    practice = practice_rows.lock(work.session, review.practice_id)
     return practice, _mine(work, review_id)
 
 
@@ -276,12 +279,12 @@ def _own(work: UserUnitOfWork, practice: Practice) -> Review:
     caller = work.caller
     existing = review_rows.of_revision(work.session, practice.id, practice.revision)
     cluster_id = caller.actor.cluster_id
-    for each in existing:
-        if each.reviewer_id == caller.person.id:
-            return each
-    for each in existing:
-        is_same = cluster_id is not None and each.cluster_id == cluster_id
-        if is_same and each.state is not ReviewState.CLOSED:
+    for review in existing:
+        if review.reviewer_id == caller.person.id:
+            return review
+    for review in existing:
+        is_same = cluster_id is not None and review.cluster_id == cluster_id
+        if is_same and review.state is not ReviewState.CLOSED:
             message = f"Someone from your cluster is already reviewing {practice.ref}."
             raise NotAllowedError(message)
     new = Review(
@@ -330,7 +333,7 @@ def _apply_outcome(
     if result is ReviewOutcome.ASK_REFEREE:
         is_pending = notifications.ask_referee(work, practice)
     else:
-        is_waiting = any(each.state is ReviewState.OPEN for each in reviews)
+        is_waiting = any(review.state is ReviewState.OPEN for review in reviews)
         is_pending = result is ReviewOutcome.WAIT and is_waiting
     if not is_pending:  # the reviews are inconclusive
         notifications.notify_leaders(work, practice, MessageKind.REVIEW_ADVICE)
@@ -344,8 +347,8 @@ def _ask_author(
     after = notifications.apply_transition(
         work, PracticeEvent.ASK, practice, practice.request_changes()
     )
-    for each in reviews:
-        notifications.cancel_reminders(work, each)
+    for review in reviews:
+        notifications.cancel_reminders(work, review)
     if after.author_id is not None:
         zone = member_rows.person(work.session, after.author_id).zone
         notifications.schedule_reminders(

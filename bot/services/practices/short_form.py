@@ -12,8 +12,8 @@ from bot.domain.practices import (
     PracticeContent,
     PracticeStatus,
     ShortFormAnswers,
+    validation,
 )
-from bot.domain.practices import validation as practice_validation
 from bot.domain.practices.drafts import nonce_of_text, with_defaults
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import PracticeEvent
@@ -38,11 +38,11 @@ def draft_from_text(
     """
     length, limit = len(content.description), LIMITS["description"]
     if length > limit:
-        sentence = (
+        message = (
             f"This text has {length:,} characters, and a practice can have up to "
             f"{limit:,}. Please send me just the part that describes the practice."
         )
-        raise InvalidInputError({"what": sentence})
+        raise InvalidInputError({"what": message})
     if not content.description and len(text.splitlines()) == 1:
         # A single line serves as both the description and the title.
         content = replace(content, description=content.title)
@@ -66,7 +66,7 @@ def share(
 ) -> Practice:
     """Number and announce a practice: submitted if it has consent, else an idea.
 
-    ``nonce`` makes this idempotent. ``call_id`` is the survey that it answers.
+    ``nonce`` makes this idempotent. ``survey_id`` is the survey that it answers.
     """
     draft = drafts.own_or_new(work, nonce)
     if draft.number is not None:
@@ -76,8 +76,8 @@ def share(
         content = with_stated_facts(content, extract_practice(idea.what))
     draft = replace(draft, content=_checked(idea, content))
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
-    step = draft.submit if idea.may_print else draft.share
-    practice = practice_rows.submit(work.session, step(number, work.now), nonce)
+    transition = draft.submit if idea.may_print else draft.share
+    practice = practice_rows.submit(work.session, transition(number, work.now), nonce)
     if practice.number != number:  # a concurrent submission of the same form won
         return practice
     survey_links.link_practice(work.session, work.sig.id, call_id, practice.id)
@@ -122,8 +122,8 @@ def complete(
 
 
 def _checked(idea: ShortFormAnswers, before: PracticeContent) -> PracticeContent:
-    content = practice_validation.tidy(idea.onto(before))
-    practice_validation.require_valid(idea.check(content))
+    content = validation.tidy(idea.onto(before))
+    validation.require_valid(idea.check(content))
     return content
 
 

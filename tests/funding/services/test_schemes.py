@@ -33,11 +33,11 @@ def clock():
 
 
 def in_a_file(**changes):
-    schemes_given = {"funding_schemes": [GIVEN | changes]}
-    return json.dumps(the_corpus() | schemes_given).encode()
+    schemes = {"funding_schemes": [GIVEN | changes]}
+    return json.dumps(the_corpus() | schemes).encode()
 
 
-def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
+def test_funding_schemes_round_trip_through_import_and_export(database, tmp_path):
     sig = exchange.import_file(database, clock, CORPUS).sig
     exchange.export(database, sig.id, tmp_path)
     before = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
@@ -49,12 +49,12 @@ def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
     assert "funding_schemes" not in before
     assert after == before | {"funding_schemes": [GIVEN]}
     with database.read() as session:
-        (kept,) = funding.ROWS.all(session, sig.id)
-    assert (kept.slug, kept.ends_on) == ("eic", date(2026, 12, 31))
+        (stored,) = funding.ROWS.all(session, sig.id)
+    assert (stored.slug, stored.ends_on) == ("eic", date(2026, 12, 31))
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "message"),
     [
         (
             {"ends_on": "2025-01-01"},
@@ -66,14 +66,14 @@ def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
         ({"eligible": "x" * 301}, "eligible: That's 301 characters; the limit is 300."),
     ],
 )
-def test_a_file_with_a_wrong_one_is_refused(sqlite_database, change, said):
-    with pytest.raises(ImportRejectedError) as refused:
+def test_import_rejects_invalid_funding_scheme(sqlite_database, change, message):
+    with pytest.raises(ImportRejectedError) as caught:
         exchange.import_file(sqlite_database, clock, in_a_file(**change))
 
-    assert [said in problem for problem in refused.value.problems] == [True]
+    assert [message in problem for problem in caught.value.problems] == [True]
 
 
-def test_a_paper_prints_them_last_and_is_the_same_without_any():
+def test_paper_lists_funding_schemes_in_last_annex_only_if_any():
     named = FundingScheme(slug="b", name="B | <b>x</b>", ends_on=date(2026, 12, 31))
     other = FundingScheme(
         slug="a", name="a", country="EE", website="https://example.org"
@@ -84,6 +84,6 @@ def test_a_paper_prints_them_last_and_is_the_same_without_any():
     assert "funding schemes" not in without.markdown
     last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]
     assert last.endswith(": funding schemes {#sec-annex_schemes}")
-    (table,) = [t for t in Page(paper.html).tables if "Eligibility" in t[0]]
+    (table,) = [table for table in Page(paper.html).tables if "Eligibility" in table[0]]
     assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
     assert table[1][1] == "Estonia"

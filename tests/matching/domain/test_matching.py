@@ -1,4 +1,4 @@
-"""Offers and requests: validation, matching and introductions."""
+"""Validation of offers and requests, and the states of an introduction."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -26,20 +26,20 @@ from support.factories_matching import TODAY, a_statement, an_offer
 NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
 
 
-# --- what may be stated -------------------------------------------------------------
+# --- validation ---------------------------------------------------------------------
 
 
 def problems(**changes):
     return check_offer_input(a_statement(**changes), day=TODAY, themes=["telehealth"])
 
 
-def test_a_proper_statement_has_no_problems():
+def test_valid_input_has_no_errors():
     assert problems() == {}
     assert check_offer_input(a_statement(theme=None), day=TODAY, themes=[]) == {}
 
 
 @pytest.mark.parametrize(
-    ("field", "value", "words"),
+    ("field", "value", "message"),
     [
         ("kind", None, "an offer or a request"),
         ("theme", None, "select one of the group's themes"),
@@ -52,25 +52,25 @@ def test_a_proper_statement_has_no_problems():
         ("until", latest_until(TODAY) + timedelta(days=1), "24 months from now"),
     ],
 )
-def test_each_mistake_is_told_at_its_field(field, value, words):
-    found = problems(**{field: value})
+def test_invalid_value_is_reported_at_its_field(field, value, message):
+    errors = problems(**{field: value})
 
-    assert list(found) == [field]
-    assert words in found[field]
+    assert list(errors) == [field]
+    assert message in errors[field]
 
 
-def test_the_limits_themselves_are_allowed():
+def test_boundary_values_are_valid():
     assert problems(until=TODAY) == {}
     assert problems(until=latest_until(TODAY)) == {}
     assert problems(text="x" * 300) == {}
 
 
-def test_half_a_year_is_proposed_also_where_months_are_short():
+def test_expiry_dates_are_clamped_to_end_of_month():
     assert default_until(date(2026, 8, 31)) == date(2027, 2, 28)
     assert latest_until(date(2028, 2, 29)) == date(2030, 2, 28)
 
 
-def test_past_its_last_day_it_is_closed_by_itself_and_opens_with_a_new_one():
+def test_expired_offer_is_closed_and_reopens_with_new_date():
     old = an_offer(until=TODAY - timedelta(days=1))
 
     assert an_offer(until=TODAY).is_open(TODAY)
@@ -96,11 +96,11 @@ def an_introduction(**changes):
 
 
 def standings(introduction, **changes):
-    known = {"is_open": True, "is_reachable": True} | changes
-    return tuple(introduction.standing(side, **known) for side in (NEED, OFFER))
+    flags = {"is_open": True, "is_reachable": True} | changes
+    return tuple(introduction.standing(side, **flags) for side in (NEED, OFFER))
 
 
-def test_both_who_agree_are_introduced():
+def test_two_yes_answers_make_introduction():
     first = an_introduction().answer(NEED, NOW, yes=True)
     both = first.answer(OFFER, NOW, yes=True)
 
@@ -113,38 +113,41 @@ def test_both_who_agree_are_introduced():
     assert both.introduced_at == NOW
 
 
-def test_a_no_ends_it_once_the_other_has_answered():
-    no = an_introduction().answer(NEED, NOW, yes=False)
-    settled = no.answer(OFFER, NOW, yes=True)
+def test_refusal_is_final_once_both_have_answered():
+    declined = an_introduction().answer(NEED, NOW, yes=False)
+    settled = declined.answer(OFFER, NOW, yes=True)
 
-    assert standings(no) == (IntroductionStatus.DECLINED, IntroductionStatus.ASKED)
+    assert standings(declined) == (
+        IntroductionStatus.DECLINED,
+        IntroductionStatus.ASKED,
+    )
     assert standings(settled) == (IntroductionStatus.OVER, IntroductionStatus.NOT_NOW)
     assert settled.introduced_at is None
 
 
-def test_a_mind_can_be_changed_until_the_other_has_answered():
-    changed = an_introduction().answer(NEED, NOW, yes=False)
-    changed = changed.answer(NEED, NOW, yes=True).answer(OFFER, NOW, yes=True)
+def test_answer_can_change_until_both_have_answered():
+    updated = an_introduction().answer(NEED, NOW, yes=False)
+    updated = updated.answer(NEED, NOW, yes=True).answer(OFFER, NOW, yes=True)
 
-    assert changed.is_agreed
+    assert updated.is_agreed
     with pytest.raises(InvalidTransitionError, match="can no longer be changed"):
-        changed.answer(NEED, NOW, yes=False)
+        updated.answer(NEED, NOW, yes=False)
 
 
-def test_what_is_closed_or_out_of_reach_cannot_be_answered():
-    asked = an_introduction()
+def test_status_reflects_closed_offer_and_unreachable_contact():
+    introduction = an_introduction()
 
-    assert standings(asked, is_open=False) == (
+    assert standings(introduction, is_open=False) == (
         IntroductionStatus.CLOSED,
         IntroductionStatus.CLOSED,
     )
-    assert standings(asked, is_reachable=False) == (
+    assert standings(introduction, is_reachable=False) == (
         IntroductionStatus.GONE,
         IntroductionStatus.GONE,
     )
 
 
-def test_a_new_contact_is_asked_and_the_word_of_the_old_one_is_void():
+def test_new_contact_resets_previous_answer():
     first = an_introduction().answer(NEED, NOW, yes=True)
 
     other = first.ask(need_person_id=11, offer_person_id=20)
@@ -157,23 +160,23 @@ def test_a_new_contact_is_asked_and_the_word_of_the_old_one_is_void():
 
 
 @given(st.lists(st.tuples(st.sampled_from(OfferKind), st.booleans()), max_size=8))
-def test_only_two_who_both_said_yes_last_are_introduced(answers):
-    introduction, said = an_introduction(), {}
+def test_introduction_is_agreed_only_if_both_last_answers_are_yes(answers):
+    introduction, latest = an_introduction(), {}
     for side, yes in answers:
-        if len(said) == 2:
+        if len(latest) == 2:
             break
         introduction = introduction.answer(side, NOW, yes=yes)
-        said[side] = yes
+        latest[side] = yes
 
-    agreed = len(said) == 2 and all(said.values())
+    agreed = len(latest) == 2 and all(latest.values())
     assert introduction.is_agreed is agreed
     assert (introduction.introduced_at is not None) is agreed
     for side in OfferKind:
-        shown = introduction.standing(side, is_open=True, is_reachable=True)
-        assert (shown is IntroductionStatus.INTRODUCED) is agreed
+        status = introduction.standing(side, is_open=True, is_reachable=True)
+        assert (status is IntroductionStatus.INTRODUCED) is agreed
 
 
-def test_strangers_have_no_side():
+def test_side_of_is_none_for_third_party():
     introduction = an_introduction()
 
     assert introduction.side_of(10) is NEED
@@ -182,9 +185,9 @@ def test_strangers_have_no_side():
     assert other_side(other_side(NEED)) is NEED
 
 
-def test_a_statement_changes_only_what_it_says():
+def test_input_replaces_only_form_fields():
     offer = an_offer(person_id=3, cluster_id=4)
 
-    changed = OfferInput(text=" new\u200b ", theme="ai").onto(offer)
+    updated = OfferInput(text=" new\u200b ", theme="ai").onto(offer)
 
-    assert changed == replace(offer, text="new", theme="ai", practice_id=None)
+    assert updated == replace(offer, text="new", theme="ai", practice_id=None)

@@ -42,47 +42,47 @@ BELONG = [
 ]
 
 
-def found_pairs(*offers, known=None):
-    return pairs(offers, day=TODAY, known=known or {})
+def found_pairs(*offers, successors=None):
+    return pairs(offers, day=TODAY, known=successors or {})
 
 
 @pytest.mark.parametrize(("need", "offer"), BELONG)
-def test_texts_that_belong_together_fit_across_themes(need, offer):
+def test_related_texts_match_across_themes(need, offer):
     one = an_offer(1, NEED, cluster_id=1, text=need, theme="one")
     other = an_offer(2, OFFER, cluster_id=2, text=offer, theme="two")
 
     assert len(found_pairs(one, other)) == 1
 
 
-def test_texts_that_have_nothing_in_common_do_not_fit():
+def test_unrelated_texts_do_not_match():
     texts = [need for need, _ in BELONG], [offer for _, offer in BELONG]
-    wrong = [
+    unrelated = [
         (need, offer)
         for i, need in enumerate(texts[0])
         for j, offer in enumerate(texts[1])
         if i != j and {i, j} != {0, 3}
     ]
 
-    fitting = [
+    matches = [
         (need, offer)
-        for need, offer in wrong
+        for need, offer in unrelated
         if found_pairs(
             an_offer(1, NEED, cluster_id=1, text=need, theme="one"),
             an_offer(2, OFFER, cluster_id=2, text=offer, theme="two"),
         )
     ]
 
-    assert fitting == []
+    assert matches == []
 
 
-def test_empty_words_alone_are_nothing_in_common():
+def test_stop_words_alone_do_not_match():
     one = an_offer(1, NEED, cluster_id=1, text="We are looking for a", theme="one")
     other = an_offer(2, OFFER, cluster_id=2, text="We offer the help", theme="two")
 
     assert found_pairs(one, other) == ()
 
 
-def test_the_same_theme_comes_first_then_words_then_what_is_new():
+def test_pairs_rank_by_theme_then_similarity_then_date():
     need = an_offer(1, NEED, cluster_id=1, theme="ai", text="Radiology images")
     same_theme = an_offer(2, OFFER, cluster_id=2, theme="ai", text="Court of law")
     same_words = an_offer(3, OFFER, cluster_id=2, theme="x", text="Radiology images")
@@ -96,17 +96,17 @@ def test_the_same_theme_comes_first_then_words_then_what_is_new():
     assert [pair.offer.id for pair in ranked] == [5, 2, 4, 3]
 
 
-def test_what_is_closed_over_or_of_nobody_does_not_fit():
+def test_closed_expired_and_orphaned_offers_do_not_match():
     need = an_offer(1, NEED, cluster_id=1)
     closed = an_offer(2, OFFER, cluster_id=2, state=OfferState.CLOSED)
-    over = an_offer(3, OFFER, cluster_id=2, until=TODAY - timedelta(days=1))
-    gone = an_offer(4, OFFER, cluster_id=3)
-    known = holders({1: ACTIVE, 2: ACTIVE, 3: DISSOLVED}, [])
+    expired = an_offer(3, OFFER, cluster_id=2, until=TODAY - timedelta(days=1))
+    orphaned = an_offer(4, OFFER, cluster_id=3)
+    successors = holders({1: ACTIVE, 2: ACTIVE, 3: DISSOLVED}, [])
 
-    assert found_pairs(need, closed, over, gone, known=known) == ()
+    assert found_pairs(need, closed, expired, orphaned, successors=successors) == ()
 
 
-def test_one_person_is_not_introduced_to_themselves():
+def test_offers_of_same_person_do_not_match():
     one = an_offer(1, NEED, cluster_id=1, person_id=7)
     other = an_offer(2, OFFER, cluster_id=2, person_id=7)
 
@@ -156,21 +156,21 @@ def test_one_person_is_not_introduced_to_themselves():
         pytest.param({1: MERGED, 2: ACTIVE}, [], 1, 2, False, id="merged elsewhere"),
     ],
 )
-def test_predecessor_and_successor_are_one_cluster(
+def test_predecessor_and_successor_count_as_one_cluster(
     statuses, parts, one, other, is_within
 ):
-    known = holders(statuses, parts)
+    successors = holders(statuses, parts)
     need, offer = an_offer(1, NEED, cluster_id=one), an_offer(2, cluster_id=other)
 
-    found = found_pairs(need, offer, known=known)
+    matches = found_pairs(need, offer, successors=successors)
 
-    assert bool(found) is not is_within
+    assert bool(matches) is not is_within
 
 
-def test_a_circle_of_successions_ends():
-    known = holders({1: MERGED, 2: MERGED}, [(1, 2), (2, 1)])
+def test_cyclic_mergers_terminate():
+    successors = holders({1: MERGED, 2: MERGED}, [(1, 2), (2, 1)])
 
-    assert known == {1: frozenset(), 2: frozenset()}
+    assert successors == {1: frozenset(), 2: frozenset()}
 
 
 _texts = st.sampled_from([text for both in BELONG for text in both] + ["", "AI", "ai"])
@@ -198,29 +198,29 @@ _known = st.builds(
 
 
 @given(_lists, _known)
-def test_nothing_ever_fits_within_one_cluster(offers, known):
-    for pair in pairs(offers, day=TODAY, known=known):
+def test_pairs_never_share_cluster(offers, successors):
+    for pair in pairs(offers, day=TODAY, known=successors):
         need, offer = pair.need, pair.offer
         assert (need.kind, offer.kind) == (NEED, OFFER)
         assert need.is_open(TODAY)
         assert offer.is_open(TODAY)
         assert need.cluster_id != offer.cluster_id
-        assert not known[need.cluster_id] & known[offer.cluster_id]
+        assert not successors[need.cluster_id] & successors[offer.cluster_id]
 
 
 @given(_offers, _offers, _known)
-def test_what_fits_does_so_from_both_sides(one, other, known):
-    assert match_pair(one, other, day=TODAY, known=known) == match_pair(
-        other, one, day=TODAY, known=known
+def test_matching_is_symmetric(one, other, successors):
+    assert match_pair(one, other, day=TODAY, known=successors) == match_pair(
+        other, one, day=TODAY, known=successors
     )
 
 
 @given(_lists, _known, st.randoms())
-def test_the_order_does_not_depend_on_that_of_the_rows(offers, known, chance):
-    mixed = list(offers)
-    chance.shuffle(mixed)
+def test_ranking_is_independent_of_input_order(offers, successors, rng):
+    shuffled = list(offers)
+    rng.shuffle(shuffled)
 
-    expected = pairs(offers, day=TODAY, known=known)
-    assert pairs(mixed, day=TODAY, known=known) == expected
+    expected = pairs(offers, day=TODAY, known=successors)
+    assert pairs(shuffled, day=TODAY, known=successors) == expected
     themes = [pair.is_same_theme for pair in expected]
     assert themes == sorted(themes, reverse=True)

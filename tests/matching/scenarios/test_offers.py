@@ -22,7 +22,7 @@ def in_days(number):
     return (system_clock() + timedelta(days=number)).date().isoformat()
 
 
-def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
+def test_errors_are_shown_inline_and_input_is_kept(slack, people):
     member, *_ = people
     open_offer(slack, member)
     text = "?!"
@@ -33,8 +33,8 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
 
     assert "date has passed" in outcome.errors["until"]
     assert "describe it in a sentence" in outcome.errors["text"]
-    typed = member.view["state"]["values"]
-    assert typed["text"]["value"]["value"] == text
+    inputs = member.view["state"]["values"]
+    assert inputs["text"]["value"]["value"] == text
     fill(slack, member, {"until": in_days(20), "text": TEXT})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
@@ -42,7 +42,7 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
     assert "may be listed in the white paper's annex" in saved.text
 
 
-def test_contact_details_are_asked_about_before_they_are_saved(slack, people):
+def test_contact_details_trigger_warning_before_saving(slack, people):
     member, *_ = people
     open_offer(slack, member)
     text = "Write to info@example.org"
@@ -58,7 +58,7 @@ def test_contact_details_are_asked_about_before_they_are_saved(slack, people):
     assert member.view is None
 
 
-def test_the_list_keeps_its_filter_and_its_page(slack, people):
+def test_list_keeps_filter_and_page(slack, people):
     member, *_ = people
     for number in range(8):
         kind = "need" if number else "offer"
@@ -68,27 +68,27 @@ def test_the_list_keeps_its_filter_and_its_page(slack, people):
         lambda: seen(member, CHANNEL, "Your cluster's offers and requests")
     )
 
-    def listed():
+    def latest_list():
         return seen(member, CHANNEL, "*")[-1]
 
-    member.press(listed(), "Requests")
-    slack.wait_until(lambda: "Open requests" in listed().text)
-    member.press(listed(), "Next")
-    slack.wait_until(lambda: "7 to 7" in listed().text)
-    assert "Number 1 of eight" in str(listed().blocks)
-    member.press(listed(), "Close")
-    slack.wait_until(lambda: "Closed. This request" in listed().text)
+    member.press(latest_list(), "Requests")
+    slack.wait_until(lambda: "Open requests" in latest_list().text)
+    member.press(latest_list(), "Next")
+    slack.wait_until(lambda: "7 to 7" in latest_list().text)
+    assert "Number 1 of eight" in str(latest_list().blocks)
+    member.press(latest_list(), "Close")
+    slack.wait_until(lambda: "Closed. This request" in latest_list().text)
 
-    assert "Open requests:* 6." in listed().text
-    member.press(listed(), "Ours")
-    slack.wait_until(lambda: "Your cluster's offers and requests" in listed().text)
-    member.press(listed(), "Next")
-    slack.wait_until(lambda: "7 to 8" in listed().text)
-    member.press(listed(), "Reopen")
-    slack.wait_until(lambda: "Reopened until" in listed().text)
+    assert "Open requests:* 6." in latest_list().text
+    member.press(latest_list(), "Ours")
+    slack.wait_until(lambda: "Your cluster's offers and requests" in latest_list().text)
+    member.press(latest_list(), "Next")
+    slack.wait_until(lambda: "7 to 8" in latest_list().text)
+    member.press(latest_list(), "Reopen")
+    slack.wait_until(lambda: "Reopened until" in latest_list().text)
 
 
-def test_two_who_change_it_at_once_lose_no_text(slack, convenor, people):
+def test_concurrent_edit_shows_both_texts(slack, convenor, people):
     member, _, colleague = people
     state(slack, member, "need", TEXT)
     join_cluster_of(convenor, member, colleague)
@@ -118,14 +118,15 @@ def join_cluster_of(convenor, member, colleague):
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         one, other = (
-            members.find_person(session, TEAM, each.id) for each in (member, colleague)
+            members.find_person(session, TEAM, person.id)
+            for person in (member, colleague)
         )
-        place = members.membership(session, sig.id, other.id)
+        membership = members.membership(session, sig.id, other.id)
         cluster_id = members.membership(session, sig.id, one.id).cluster_id
-        members.set_membership(session, replace(place, cluster_id=cluster_id))
+        members.set_membership(session, replace(membership, cluster_id=cluster_id))
 
 
-def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
+def test_linked_offer_appears_on_practice_card(slack, people):
     member, other, chair = people
     share(slack, other, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
@@ -135,7 +136,7 @@ def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     chair.command("/practice", "accept P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted"))
 
-    assert [each["value"] for each in member.options("practice", "p-1")] == ["1"]
+    assert [option["value"] for option in member.options("practice", "p-1")] == ["1"]
     fill(slack, member, {"kind": "offer", "theme": "ai", "text": FITTING})
     fill(slack, member, {"practice": "1"})
     assert member.submit().errors == {}
@@ -147,7 +148,7 @@ def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     assert f"Tallinn Health Cluster offers: {FITTING}" in str(card["body"])
 
 
-def test_somebody_without_a_cluster_is_told_what_to_do(slack, people):
+def test_member_without_cluster_gets_instructions(slack, people):
     *_, chair = people
 
     chair.command("/sig", "offer", channel=CHANNEL)
@@ -156,7 +157,7 @@ def test_somebody_without_a_cluster_is_told_what_to_do(slack, people):
     assert chair.view is None
 
 
-def test_an_unknown_word_is_answered_with_help(slack, people):
+def test_unknown_subcommand_shows_help(slack, people):
     member, *_ = people
 
     member.command("/sig", "offer lst", channel=CHANNEL)
@@ -164,7 +165,7 @@ def test_an_unknown_word_is_answered_with_help(slack, people):
     slack.wait_until(lambda: seen(member, CHANNEL, "I don't recognise"))
 
 
-def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
+def test_matches_are_paged_and_empty_list_says_so(slack, people):
     member, other, _ = people
     member.command("/sig", "match", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "no matches at the moment"))
@@ -172,18 +173,18 @@ def test_pairs_come_in_pages_and_a_group_without_any_hears_so(slack, people):
         state(slack, member, "need", f"{TEXT} {number}")
     state(slack, other, "offer", FITTING)
 
-    def listed():
+    def latest_list():
         return member.messages(CHANNEL)[-1].text
 
     member.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: "1 to 4 of 5" in listed())
+    slack.wait_until(lambda: "1 to 4 of 5" in latest_list())
     member.press(member.messages(CHANNEL)[-1], "Next")
-    slack.wait_until(lambda: "5 to 5 of 5" in listed())
+    slack.wait_until(lambda: "5 to 5 of 5" in latest_list())
     member.press(member.messages(CHANNEL)[-1], "Previous")
-    slack.wait_until(lambda: "1 to 4 of 5" in listed())
+    slack.wait_until(lambda: "1 to 4 of 5" in latest_list())
 
 
-def test_the_list_opens_the_form_too(slack, people):
+def test_new_button_in_list_opens_form(slack, people):
     member, *_ = people
     member.command("/sig", "offer list", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "none yet"))

@@ -1,4 +1,4 @@
-"""Use cases of introductions: who is asked, who answers, what follows."""
+"""Use cases for proposing and answering introductions."""
 
 import threading
 from dataclasses import replace
@@ -33,7 +33,7 @@ def clock():
 
 
 class Scene:
-    """A group with a need of one cluster and an offer of another that fit."""
+    """A group in which one cluster's request matches another's offer."""
 
     def __init__(self, database, **group):
         self.db = database
@@ -44,120 +44,119 @@ class Scene:
         self.need = self.state(self.needs, "need", OfferKind.NEED)
         self.offer = self.state(self.has, "offer", OfferKind.OFFER)
 
-    def state(self, who, nonce, kind, **changes):
-        statement = a_statement(kind=kind, **changes)
+    def state(self, caller, nonce, kind, **changes):
+        values = a_statement(kind=kind, **changes)
         return matching.state(
-            self.db, clock, caller=who, nonce=nonce, statement=statement
+            self.db, clock, caller=caller, nonce=nonce, statement=values
         ).offer
 
-    def propose(self, who=None, clock=clock):
+    def propose(self, caller=None, clock=clock):
         return matching.propose(
             self.db,
             clock,
-            caller=who or self.third,
+            caller=caller or self.third,
             need_id=self.need.id,
             offer_id=self.offer.id,
         )
 
-    def answer(self, who, *, yes, clock=clock):
+    def answer(self, caller, *, yes, clock=clock):
         with self.db.read() as session:
-            (known,) = matching_rows.introductions(session, self.sig.id).values()
+            (introduction,) = matching_rows.introductions(session, self.sig.id).values()
         return matching.answer(
-            self.db, clock, caller=who, introduction_id=known.id, yes=yes
+            self.db, clock, caller=caller, introduction_id=introduction.id, yes=yes
         )
 
     def queued(self, kind):
-        """Return to whom messages of a kind go, first come first."""
+        """Return the recipient and due time of each message of a kind, in order."""
         query = sa.select(OutboxRow).where(OutboxRow.kind == kind.value)
         with self.db.read() as session:
-            found = session.scalars(query.order_by(OutboxRow.id)).all()
-            return [(row.recipient, row.due_at) for row in found]
+            rows = session.scalars(query.order_by(OutboxRow.id)).all()
+            return [(row.recipient, row.due_at) for row in rows]
 
     def recipients(self, kind):
         return [recipient for recipient, _ in self.queued(kind)]
 
-    def remove(self, who):
+    def remove(self, caller):
         with self.db.begin() as session:
-            remove_membership(session, self.sig.id, who.person.id)
+            remove_membership(session, self.sig.id, caller.person.id)
 
-    def erase(self, who):
-        erased = replace(who.person, state=PersonState.ERASED, display_name="")
+    def erase(self, caller):
+        erased = replace(caller.person, state=PersonState.ERASED, display_name="")
         with self.db.begin() as session:
             members.save_person(session, erased)
-            session.get(PersonRow, who.person.id).user_id = None
+            session.get(PersonRow, caller.person.id).user_id = None
 
-    def execute(self, statement):
+    def execute(self, values):
         with self.db.begin() as session:
-            session.connection().execute(statement)
+            session.connection().execute(values)
 
 
 @pytest.fixture
-def scene(database):
+def pair(database):
     return Scene(database)
 
 
-def test_both_are_asked_privately_and_once(scene):
-    first = scene.propose()
-    second = scene.propose(scene.needs)
+def test_both_contacts_are_asked_once(pair):
+    first = pair.propose()
+    second = pair.propose(pair.needs)
 
     assert first.pair == second.pair
     assert not second.can_ask
-    assert scene.recipients(MessageKind.INTRODUCTION_ASKED) == ["UNEED", "UHAS"]
-    (match,) = matching.matches(scene.db, clock, caller=scene.needs)
+    assert pair.recipients(MessageKind.INTRODUCTION_ASKED) == ["UNEED", "UHAS"]
+    (match,) = matching.matches(pair.db, clock, caller=pair.needs)
     assert not match.can_ask
 
 
-def test_two_who_agree_are_brought_together_once(scene):
-    scene.propose()
+def test_agreement_enqueues_one_introduction(pair):
+    pair.propose()
 
-    waiting = scene.answer(scene.needs, yes=True)
-    done = scene.answer(scene.has, yes=True)
-    again = scene.answer(scene.has, yes=True)
+    waiting = pair.answer(pair.needs, yes=True)
+    done = pair.answer(pair.has, yes=True)
+    repeated = pair.answer(pair.has, yes=True)
 
     assert waiting.standing is IntroductionStatus.WAITING
-    assert done.standing is again.standing is IntroductionStatus.INTRODUCED
+    assert done.standing is repeated.standing is IntroductionStatus.INTRODUCED
     assert done.introduction.introduced_at == NOW
-    assert scene.recipients(MessageKind.INTRODUCTION) == ["UHAS,UNEED"]
-    assert (
-        scene.answer(scene.needs, yes=False).standing is IntroductionStatus.INTRODUCED
-    )
+    assert pair.recipients(MessageKind.INTRODUCTION) == ["UHAS,UNEED"]
+    assert pair.answer(pair.needs, yes=False).standing is IntroductionStatus.INTRODUCED
 
 
-def test_after_a_no_nobody_is_introduced_or_asked_again(scene):
-    scene.propose()
+def test_refusal_prevents_introduction_and_repeat_request(pair):
+    pair.propose()
 
-    declined = scene.answer(scene.needs, yes=False)
+    declined = pair.answer(pair.needs, yes=False)
     assert declined.standing is IntroductionStatus.DECLINED
-    assert scene.recipients(MessageKind.INTRODUCTION_ANSWERED) == []
-    hopeful = scene.answer(scene.has, yes=True)
+    assert pair.recipients(MessageKind.INTRODUCTION_ANSWERED) == []
+    agreed = pair.answer(pair.has, yes=True)
 
-    assert hopeful.standing is IntroductionStatus.NOT_NOW
-    assert scene.recipients(MessageKind.INTRODUCTION) == []
-    assert scene.answer(scene.needs, yes=True).standing is IntroductionStatus.OVER
-    assert not scene.propose().can_ask
-    assert len(scene.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
+    assert agreed.standing is IntroductionStatus.NOT_NOW
+    assert pair.recipients(MessageKind.INTRODUCTION) == []
+    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.OVER
+    assert not pair.propose().can_ask
+    assert len(pair.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
 
 
-def test_a_mind_changed_in_time_counts(scene):
-    scene.propose()
+def test_changed_answer_counts(pair):
+    pair.propose()
 
-    scene.answer(scene.needs, yes=False)
-    scene.answer(scene.needs, yes=True)
-    done = scene.answer(scene.has, yes=True)
+    pair.answer(pair.needs, yes=False)
+    pair.answer(pair.needs, yes=True)
+    done = pair.answer(pair.has, yes=True)
 
     assert done.standing is IntroductionStatus.INTRODUCED
 
 
-def test_two_who_answer_at_the_same_moment_meet_once(scene):
-    scene.propose()
+def test_concurrent_answers_enqueue_one_introduction(pair):
+    pair.propose()
     results, barrier = [], threading.Barrier(2)
 
-    def press(who):
+    def press(caller):
         barrier.wait()
-        results.append(scene.answer(who, yes=True).standing)
+        results.append(pair.answer(caller, yes=True).standing)
 
     threads = [
-        threading.Thread(target=press, args=(w,)) for w in (scene.needs, scene.has)
+        threading.Thread(target=press, args=(caller,))
+        for caller in (pair.needs, pair.has)
     ]
     for thread in threads:
         thread.start()
@@ -168,15 +167,15 @@ def test_two_who_answer_at_the_same_moment_meet_once(scene):
         IntroductionStatus.INTRODUCED,
         IntroductionStatus.WAITING,
     ]
-    assert len(scene.recipients(MessageKind.INTRODUCTION)) == 1
+    assert len(pair.recipients(MessageKind.INTRODUCTION)) == 1
 
 
-def test_two_who_propose_at_the_same_moment_ask_once(scene):
+def test_concurrent_proposals_ask_once(pair):
     barrier = threading.Barrier(2)
 
     def press():
         barrier.wait()
-        scene.propose()
+        pair.propose()
 
     threads = [threading.Thread(target=press) for _ in range(2)]
     for thread in threads:
@@ -184,72 +183,72 @@ def test_two_who_propose_at_the_same_moment_ask_once(scene):
     for thread in threads:
         thread.join()
 
-    assert len(scene.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
+    assert len(pair.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
 
 
-def test_nobody_else_answers(scene):
-    scene.propose()
+def test_only_contacts_can_answer(pair):
+    pair.propose()
     colleague = a_caller(
-        scene.db,
-        scene.sig,
+        pair.db,
+        pair.sig,
         Role.MEMBER,
         "UCOLLEAGUE",
-        cluster_id=scene.needs.actor.cluster_id,
+        cluster_id=pair.needs.actor.cluster_id,
     )
-    guest = a_caller(scene.db, scene.sig, Role.EXTERNAL, "UGUEST")
+    guest = a_caller(pair.db, pair.sig, Role.EXTERNAL, "UGUEST")
 
-    for who in (scene.third, colleague, guest):
+    for caller in (pair.third, colleague, guest):
         with pytest.raises(NotAllowedError):
-            scene.answer(who, yes=True)
+            pair.answer(caller, yes=True)
     with pytest.raises(NotAllowedError):
-        scene.propose(guest)
+        pair.propose(guest)
 
 
-def test_what_does_not_fit_is_not_proposed(scene):
-    own = scene.state(scene.needs, "own", OfferKind.OFFER)
+def test_non_matching_pair_cannot_be_proposed(pair):
+    own = pair.state(pair.needs, "own", OfferKind.OFFER)
 
     for need_id, offer_id in (
-        (scene.need.id, own.id),
-        (scene.need.id, scene.need.id),
+        (pair.need.id, own.id),
+        (pair.need.id, pair.need.id),
     ):
         with pytest.raises(InvalidTransitionError, match="no longer match"):
             matching.propose(
-                scene.db,
+                pair.db,
                 clock,
-                caller=scene.third,
+                caller=pair.third,
                 need_id=need_id,
                 offer_id=offer_id,
             )
 
 
-def test_the_order_of_the_ids_does_not_matter(scene):
-    scene.propose()
-    turned = matching.propose(
-        scene.db,
+def test_order_of_ids_is_irrelevant(pair):
+    pair.propose()
+    swapped = matching.propose(
+        pair.db,
         clock,
-        caller=scene.third,
-        need_id=scene.offer.id,
-        offer_id=scene.need.id,
+        caller=pair.third,
+        need_id=pair.offer.id,
+        offer_id=pair.need.id,
     )
 
-    assert turned.pair.need.id == scene.need.id
-    assert len(scene.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
+    assert swapped.pair.need.id == pair.need.id
+    assert len(pair.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
 
 
-def test_a_pair_of_another_group_does_not_exist(scene):
-    scene.propose()
-    elsewhere, cluster_id, _ = two_clusters(scene.db, "COTHER")
-    other = a_caller(scene.db, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
+def test_pair_of_other_group_is_not_found(pair):
+    pair.propose()
+    elsewhere, cluster_id, _ = two_clusters(pair.db, "COTHER")
+    other = a_caller(pair.db, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
 
     with pytest.raises(NotFoundError):
-        scene.propose(other)
+        pair.propose(other)
     with pytest.raises(NotFoundError):
-        scene.answer(other, yes=True)
-    assert matching.matches(scene.db, clock, caller=other) == ()
+        pair.answer(other, yes=True)
+    assert matching.matches(pair.db, clock, caller=other) == ()
 
 
-def test_where_the_contact_has_left_it_is_said_and_nobody_is_asked(scene):
-    scene.remove(scene.has)
+def test_proposal_fails_if_contact_has_left(pair):
+    pair.remove(pair.has)
 
     with pytest.raises(
         NotFoundError,
@@ -258,60 +257,61 @@ def test_where_the_contact_has_left_it_is_said_and_nobody_is_asked(scene):
             " longer represents it"
         ),
     ):
-        scene.propose()
+        pair.propose()
 
-    assert scene.queued(MessageKind.INTRODUCTION_ASKED) == []
+    assert pair.queued(MessageKind.INTRODUCTION_ASKED) == []
 
 
 @pytest.mark.parametrize(
-    "gone",
+    "depart",
     [
-        pytest.param(lambda s: s.remove(s.has), id="left"),
-        pytest.param(lambda s: s.erase(s.has), id="erased"),
+        pytest.param(lambda pair: pair.remove(pair.has), id="left"),
+        pytest.param(lambda pair: pair.erase(pair.has), id="erased"),
         pytest.param(
-            lambda s: a_caller(s.db, s.sig, Role.OBSERVER, "UHAS"), id="no voice"
+            lambda pair: a_caller(pair.db, pair.sig, Role.OBSERVER, "UHAS"),
+            id="no voice",
         ),
         pytest.param(
-            lambda s: a_caller(
-                s.db,
-                s.sig,
+            lambda pair: a_caller(
+                pair.db,
+                pair.sig,
                 Role.MEMBER,
                 "UHAS",
-                cluster_id=s.needs.actor.cluster_id,
+                cluster_id=pair.needs.actor.cluster_id,
             ),
             id="of another cluster",
         ),
         pytest.param(
-            lambda s: a_caller(
-                s.db,
-                s.sig,
+            lambda pair: a_caller(
+                pair.db,
+                pair.sig,
                 Role.EXTERNAL,
                 "UHAS",
-                cluster_id=s.has.actor.cluster_id,
+                cluster_id=pair.has.actor.cluster_id,
                 expires_on=(NOW - timedelta(days=2)).date(),
             ),
             id="expired",
         ),
     ],
 )
-def test_who_left_in_between_is_not_introduced_and_the_other_hears_it(scene, gone):
-    scene.propose()
-    gone(scene)
+def test_departed_contact_is_not_introduced(pair, depart):
+    pair.propose()
+    depart(pair)
 
-    told = scene.answer(scene.needs, yes=True)
+    result = pair.answer(pair.needs, yes=True)
 
-    assert told.standing is IntroductionStatus.GONE
-    assert scene.recipients(MessageKind.INTRODUCTION) == []
+    assert result.standing is IntroductionStatus.GONE
+    assert pair.recipients(MessageKind.INTRODUCTION) == []
 
 
-def test_who_speaks_for_another_cluster_now_no_longer_answers(scene):
-    scene.propose()
+def test_contact_who_changed_cluster_cannot_answer(pair):
+    pair.propose()
     moved = a_caller(
-        scene.db,
-        scene.sig,
+        pair.db,
+        pair.sig,
         Role.MEMBER,
         "UHAS",
-        cluster_id=scene.needs.actor.cluster_id,
+        cluster_id=pair.needs.actor.cluster_id,
     )
 
     with pytest.raises(
@@ -321,98 +321,99 @@ def test_who_speaks_for_another_cluster_now_no_longer_answers(scene):
             " can't reply"
         ),
     ):
-        scene.answer(moved, yes=True)
+        pair.answer(moved, yes=True)
 
 
-def test_a_new_contact_is_asked_as_well(scene):
-    scene.propose()
-    scene.answer(scene.has, yes=True)
-    scene.remove(scene.has)
-    heir = a_caller(
-        scene.db,
-        scene.sig,
+def test_new_contact_is_asked(pair):
+    pair.propose()
+    pair.answer(pair.has, yes=True)
+    pair.remove(pair.has)
+    successor = a_caller(
+        pair.db,
+        pair.sig,
         Role.MEMBER,
         "UHEIR",
-        cluster_id=scene.has.actor.cluster_id,
+        cluster_id=pair.has.actor.cluster_id,
     )
     matching.change(
-        scene.db,
+        pair.db,
         clock,
-        caller=heir,
-        offer_id=scene.offer.id,
-        version=scene.offer.version,
+        caller=successor,
+        offer_id=pair.offer.id,
+        version=pair.offer.version,
         statement=a_statement(),
     )
 
-    (match,) = matching.matches(scene.db, clock, caller=heir)
+    (match,) = matching.matches(pair.db, clock, caller=successor)
     assert match.can_ask
-    scene.propose()
+    pair.propose()
 
-    assert scene.recipients(MessageKind.INTRODUCTION_ASKED) == [
+    assert pair.recipients(MessageKind.INTRODUCTION_ASKED) == [
         "UNEED",
         "UHAS",
         "UHEIR",
     ]
-    assert scene.answer(scene.needs, yes=True).standing is IntroductionStatus.WAITING
-    assert scene.answer(heir, yes=True).standing is IntroductionStatus.INTRODUCED
-    assert scene.recipients(MessageKind.INTRODUCTION) == ["UHEIR,UNEED"]
+    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.WAITING
+    assert pair.answer(successor, yes=True).standing is IntroductionStatus.INTRODUCED
+    assert pair.recipients(MessageKind.INTRODUCTION) == ["UHEIR,UNEED"]
 
 
-def test_what_was_closed_or_ran_out_leaves_nothing_to_answer(scene):
-    scene.propose()
-    later = scene.offer.until + timedelta(days=1)
+def test_closed_or_expired_offer_cannot_be_answered(pair):
+    pair.propose()
+    later = pair.offer.until + timedelta(days=1)
 
-    def when_over():
+    def after_expiry():
         return NOW + (later - NOW.date())
 
-    matching.close(scene.db, clock, caller=scene.has, offer_id=scene.offer.id)
+    matching.close(pair.db, clock, caller=pair.has, offer_id=pair.offer.id)
 
-    assert scene.answer(scene.needs, yes=True).standing is IntroductionStatus.CLOSED
-    assert scene.recipients(MessageKind.INTRODUCTION_ANSWERED) == ["UNEED", "UHAS"]
-    matching.reopen(scene.db, clock, caller=scene.has, offer_id=scene.offer.id)
-    over = scene.answer(scene.needs, yes=True, clock=when_over)
-    assert over.standing is IntroductionStatus.CLOSED
-    assert scene.answer(scene.needs, yes=True).standing is IntroductionStatus.WAITING
+    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.CLOSED
+    assert pair.recipients(MessageKind.INTRODUCTION_ANSWERED) == ["UNEED", "UHAS"]
+    matching.reopen(pair.db, clock, caller=pair.has, offer_id=pair.offer.id)
+    result = pair.answer(pair.needs, yes=True, clock=after_expiry)
+    assert result.standing is IntroductionStatus.CLOSED
+    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.WAITING
 
 
-def test_clusters_that_merged_are_one(scene):
+def test_dissolved_cluster_has_no_matches(pair):
     query = sa.update(OrganisationRow).where(OrganisationRow.key == "ee")
-    scene.execute(query.values(status=OrganisationStatus.DISSOLVED))
+    pair.execute(query.values(status=OrganisationStatus.DISSOLVED))
 
-    assert matching.matches(scene.db, clock, caller=scene.has) == ()
+    assert matching.matches(pair.db, clock, caller=pair.has) == ()
     with pytest.raises(InvalidTransitionError):
-        scene.propose()
+        pair.propose()
 
 
-def test_a_question_waits_for_the_morning_of_the_person(database):
-    scene = Scene(database, quiet=(time(20), time(7)))
+def test_request_is_delayed_by_quiet_hours(database):
+    pair = Scene(database, quiet=(time(20), time(7)))
     brussels_at_23 = NOW + timedelta(hours=10)
 
-    scene.propose(clock=lambda: brussels_at_23)
+    pair.propose(clock=lambda: brussels_at_23)
 
     morning = datetime(2026, 11, 22, 6, tzinfo=UTC)
-    assert scene.queued(MessageKind.INTRODUCTION_ASKED) == [
+    assert pair.queued(MessageKind.INTRODUCTION_ASKED) == [
         ("UNEED", morning),
         ("UHAS", morning),
     ]
 
 
-def test_what_a_question_says_depends_on_whom_it_is_for(scene):
-    scene.propose()
-    with scene.db.read() as session:
-        (known,) = matching_rows.introductions(session, scene.sig.id).values()
-        asked = {
+def test_request_is_loaded_for_recipients_side(pair):
+    pair.propose()
+    with pair.db.read() as session:
+        (introduction,) = matching_rows.introductions(session, pair.sig.id).values()
+        messages = {
             person.user_id: outbox.by_key(
-                session, f"introduction:{known.id}:asked:{person.id}"
+                session, f"introduction:{introduction.id}:asked:{person.id}"
             )
-            for person in (scene.needs.person, scene.has.person)
+            for person in (pair.needs.person, pair.has.person)
         }
 
-    told = {
-        user: matching.request_of(scene.db, message) for user, message in asked.items()
+    requests = {
+        user: matching.request_of(pair.db, message)
+        for user, message in messages.items()
     }
 
-    assert told["UNEED"].own.id == told["UHAS"].other.id == scene.need.id
-    assert told["UNEED"].standing is IntroductionStatus.ASKED
-    scene.answer(scene.needs, yes=True)
-    assert matching.request_of(scene.db, asked["UNEED"]) is None
+    assert requests["UNEED"].own.id == requests["UHAS"].other.id == pair.need.id
+    assert requests["UNEED"].standing is IntroductionStatus.ASKED
+    pair.answer(pair.needs, yes=True)
+    assert matching.request_of(pair.db, messages["UNEED"]) is None

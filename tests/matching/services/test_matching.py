@@ -24,108 +24,110 @@ def clock():
 
 @pytest.fixture
 def group(database):
-    """A group, its two clusters, and somebody who speaks for each."""
+    """A group and one representative of each of its two clusters."""
     sig, one, other = two_clusters(database)
-    mine = a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=one)
-    theirs = a_caller(database, sig, Role.MEMBER, "UTWO", cluster_id=other)
-    return sig, mine, theirs
+    member = a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=one)
+    outsider = a_caller(database, sig, Role.MEMBER, "UTWO", cluster_id=other)
+    return sig, member, outsider
 
 
-def state(database, who, nonce="n", **changes):
+def state(database, caller, nonce="n", **changes):
     return matching.state(
         database,
         clock,
-        caller=who,
+        caller=caller,
         nonce=nonce,
         statement=a_statement(**changes),
         confirmed=fingerprint(changes.get("text", "")),
     ).offer
 
 
-def change(database, who, offer, *, version=None, **changes):
+def change(database, caller, offer, *, version=None, **changes):
     return matching.change(
         database,
         clock,
-        caller=who,
+        caller=caller,
         offer_id=offer.id,
         version=version or offer.version,
         statement=a_statement(**changes),
     )
 
 
-def listed(database, who, shown=OfferFilter.OURS):
-    lines = matching.listed(database, clock, caller=who, shown=shown)
-    return [line.offer.text for line in lines]
+def listed(database, caller, offer_filter=OfferFilter.OURS):
+    entries = matching.listed(database, clock, caller=caller, offer_filter=offer_filter)
+    return [entry.offer.text for entry in entries]
 
 
-def test_what_is_stated_belongs_to_the_cluster_and_is_there_for_all(database, group):
-    _, mine, theirs = group
+def test_offer_belongs_to_cluster_and_is_visible_to_all(database, group):
+    _, member, outsider = group
 
-    offer = state(database, mine, text="A test bed", may_print=True)
+    offer = state(database, member, text="A test bed", may_print=True)
 
     assert (offer.cluster_name, offer.person_id) == (
         "Tallinn Health Cluster",
-        mine.person.id,
+        member.person.id,
     )
     assert (offer.theme, offer.theme_label) == (
         "telehealth",
         "Telehealth and remote care",
     )
     assert offer.stated_on == TODAY
-    assert listed(database, mine) == ["A test bed"]
-    assert listed(database, theirs) == []
-    assert listed(database, theirs, OfferFilter.ALL) == ["A test bed"]
-    assert listed(database, theirs, OfferFilter.OFFERS) == ["A test bed"]
-    assert listed(database, theirs, OfferFilter.NEEDS) == []
+    assert listed(database, member) == ["A test bed"]
+    assert listed(database, outsider) == []
+    assert listed(database, outsider, OfferFilter.ALL) == ["A test bed"]
+    assert listed(database, outsider, OfferFilter.OFFERS) == ["A test bed"]
+    assert listed(database, outsider, OfferFilter.NEEDS) == []
 
 
-def test_the_same_form_sent_twice_is_one_offer(database, group):
-    _, mine, theirs = group
+def test_repeated_submission_creates_one_offer(database, group):
+    _, member, outsider = group
 
-    assert state(database, mine) == state(database, mine)
-    assert len(listed(database, mine)) == 1
+    assert state(database, member) == state(database, member)
+    assert len(listed(database, member)) == 1
     with pytest.raises(NotAllowedError, match="This form belongs to someone else"):
-        state(database, theirs)
+        state(database, outsider)
 
 
-def test_a_mistake_is_told_and_nothing_is_saved(database, group):
-    _, mine, _ = group
+def test_invalid_input_saves_nothing(database, group):
+    _, member, _ = group
 
     with pytest.raises(InvalidInputError) as caught:
-        state(database, mine, text=" ", theme="gardening", practice_id=99)
+        state(database, member, text=" ", theme="gardening", practice_id=99)
 
     assert set(caught.value.fields) == {"text", "theme", "practice"}
-    assert listed(database, mine) == []
+    assert listed(database, member) == []
 
 
-def test_contact_details_are_asked_about_once_for_each_text(database, group):
-    _, mine, _ = group
-    about = {"caller": mine, "nonce": "n"}
+def test_contact_warning_is_shown_once_per_text(database, group):
+    _, member, _ = group
+    arguments = {"caller": member, "nonce": "n"}
     first, other = "Write to a@b.org", "Write to c@d.org"
 
-    warned = matching.state(database, clock, statement=a_statement(text=first), **about)
-    again = matching.state(
+    warned = matching.state(
+        database, clock, statement=a_statement(text=first), **arguments
+    )
+    second = matching.state(
         database,
         clock,
         statement=a_statement(text=other),
         confirmed=fingerprint(first),
-        **about,
+        **arguments,
     )
     assert (warned.offer, warned.warned) == (None, ("a@b.org",))
-    assert again.warned == ("c@d.org",)
-    assert listed(database, mine) == []
+    assert second.warned == ("c@d.org",)
+    assert listed(database, member) == []
 
-    kept = matching.state(
+    saved = matching.state(
         database,
         clock,
         statement=a_statement(text=other),
         confirmed=fingerprint(other),
-        **about,
+        **arguments,
     )
-    assert kept.offer.text == other
+    assert saved.offer.text == other
 
 
-def test_somebody_without_a_cluster_is_told_what_to_do(database, group):
+def test_caller_without_cluster_gets_instructions(database, group):
     sig, *_ = group
     chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
 
@@ -148,12 +150,12 @@ def test_somebody_without_a_cluster_is_told_what_to_do(database, group):
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
-def test_who_has_no_voice_states_nothing(database, group, role):
-    sig, mine, _ = group
-    offer = state(database, mine)
-    guest = a_caller(database, sig, role, "UGUEST", cluster_id=mine.actor.cluster_id)
+def test_observer_and_guest_cannot_manage_offers(database, group, role):
+    sig, member, _ = group
+    offer = state(database, member)
+    guest = a_caller(database, sig, role, "UGUEST", cluster_id=member.actor.cluster_id)
 
-    for refused in (
+    for call in (
         lambda: state(database, guest, "other"),
         lambda: matching.choices(database, clock, caller=guest),
         lambda: change(database, guest, offer),
@@ -164,134 +166,142 @@ def test_who_has_no_voice_states_nothing(database, group, role):
         lambda: matching.practices_to_choose(database, clock, caller=guest, typed=""),
     ):
         with pytest.raises(NotAllowedError):
-            refused()
+            call()
 
 
-def test_an_observer_reads_the_list_and_an_external_does_not(database, group):
-    sig, mine, _ = group
-    state(database, mine, text="A test bed")
+def test_observer_can_list_offers_but_guest_cannot(database, group):
+    sig, member, _ = group
+    state(database, member, text="A test bed")
     observer = a_caller(database, sig, Role.OBSERVER, "UOBSERVER")
     guest = a_caller(database, sig, Role.EXTERNAL, "UGUEST")
 
-    (line,) = matching.listed(database, clock, caller=observer, shown=OfferFilter.ALL)
-    assert not line.may_change
-    assert not line.may_close
+    (entry,) = matching.listed(
+        database, clock, caller=observer, offer_filter=OfferFilter.ALL
+    )
+    assert not entry.may_change
+    assert not entry.may_close
     with pytest.raises(NotAllowedError):
         listed(database, guest, OfferFilter.ALL)
 
 
-def test_colleagues_change_what_their_cluster_stated_and_others_do_not(database, group):
-    sig, mine, theirs = group
-    offer = state(database, mine)
+def test_only_own_cluster_can_change_offer(database, group):
+    sig, member, outsider = group
+    offer = state(database, member)
     colleague = a_caller(
-        database, sig, Role.ALTERNATE, "UTHREE", cluster_id=mine.actor.cluster_id
+        database, sig, Role.ALTERNATE, "UTHREE", cluster_id=member.actor.cluster_id
     )
 
-    changed = change(database, colleague, offer, text="Two test beds").offer
+    updated = change(database, colleague, offer, text="Two test beds").offer
 
-    assert (changed.text, changed.version) == ("Two test beds", 2)
-    assert changed.person_id == mine.person.id
+    assert (updated.text, updated.version) == ("Two test beds", 2)
+    assert updated.person_id == member.person.id
     with pytest.raises(
         NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
     ):
-        change(database, theirs, changed)
+        change(database, outsider, updated)
     with pytest.raises(
         NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
     ):
-        matching.close(database, clock, caller=theirs, offer_id=offer.id)
+        matching.close(database, clock, caller=outsider, offer_id=offer.id)
 
 
-def test_whether_it_is_a_need_stays_when_it_is_changed(database, group):
-    _, mine, _ = group
-    offer = state(database, mine, kind=OfferKind.NEED)
+def test_kind_cannot_change(database, group):
+    _, member, _ = group
+    offer = state(database, member, kind=OfferKind.NEED)
 
-    changed = change(database, mine, offer, kind=None, text="New").offer
+    updated = change(database, member, offer, kind=None, text="New").offer
 
-    assert changed.kind is OfferKind.NEED
+    assert updated.kind is OfferKind.NEED
 
 
-def test_where_the_contact_is_gone_a_colleague_takes_over(database, group):
-    sig, mine, _ = group
-    offer = state(database, mine)
+def test_editor_becomes_contact_if_contact_has_left(database, group):
+    sig, member, _ = group
+    offer = state(database, member)
     colleague = a_caller(
-        database, sig, Role.MEMBER, "UTHREE", cluster_id=mine.actor.cluster_id
+        database, sig, Role.MEMBER, "UTHREE", cluster_id=member.actor.cluster_id
     )
     with database.begin() as session:
-        remove_membership(session, sig.id, mine.person.id)
+        remove_membership(session, sig.id, member.person.id)
 
-    changed = change(database, colleague, offer, text="New").offer
+    updated = change(database, colleague, offer, text="New").offer
 
-    assert changed.person_id == colleague.person.id
+    assert updated.person_id == colleague.person.id
 
 
-def test_two_who_change_it_at_once_see_both_texts(database, group):
-    _, mine, _ = group
-    offer = state(database, mine)
-    change(database, mine, offer, text="First")
+def test_concurrent_edit_returns_newer_text(database, group):
+    _, member, _ = group
+    offer = state(database, member)
+    change(database, member, offer, text="First")
 
-    second = change(database, mine, offer, text="Second")
-    repeated = change(database, mine, offer, text="First")
+    second = change(database, member, offer, text="Second")
+    repeated = change(database, member, offer, text="First")
 
     assert second.offer is None
     assert second.newer.text == "First"
     assert repeated.offer.text == "First"
-    replaced = change(database, mine, offer, version=2, text="Second")
+    replaced = change(database, member, offer, version=2, text="Second")
     assert replaced.offer.text == "Second"
 
 
-def test_closing_twice_is_closing_once_and_it_opens_again(database, group):
-    sig, mine, _ = group
-    offer = state(database, mine, until=TODAY)
+def test_close_and_reopen_are_idempotent(database, group):
+    sig, member, _ = group
+    offer = state(database, member, until=TODAY)
     chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
 
     closed = matching.close(database, clock, caller=chair, offer_id=offer.id)
-    again = matching.close(database, clock, caller=mine, offer_id=offer.id)
+    repeated = matching.close(database, clock, caller=member, offer_id=offer.id)
 
-    assert closed == again
+    assert closed == repeated
     assert closed.state is OfferState.CLOSED
-    assert listed(database, mine, OfferFilter.ALL) == []
-    assert listed(database, mine) == [offer.text]
-    opened = matching.reopen(database, clock, caller=mine, offer_id=offer.id)
-    assert opened.until == TODAY
-    assert matching.reopen(database, clock, caller=mine, offer_id=offer.id) == opened
+    assert listed(database, member, OfferFilter.ALL) == []
+    assert listed(database, member) == [offer.text]
+    reopened = matching.reopen(database, clock, caller=member, offer_id=offer.id)
+    assert reopened.until == TODAY
+    assert (
+        matching.reopen(database, clock, caller=member, offer_id=offer.id) == reopened
+    )
 
 
-def test_past_its_last_day_it_leaves_the_list_and_opens_with_a_new_one(database, group):
-    _, mine, theirs = group
-    offer = state(database, mine, until=TODAY)
+def test_expired_offer_is_unlisted_and_reopens_with_new_date(database, group):
+    _, member, outsider = group
+    offer = state(database, member, until=TODAY)
 
     def tomorrow():
         return NOW + timedelta(days=1)
 
-    def everybodys():
-        return matching.listed(database, tomorrow, caller=theirs, shown=OfferFilter.ALL)
+    def all_offers():
+        return matching.listed(
+            database, tomorrow, caller=outsider, offer_filter=OfferFilter.ALL
+        )
 
-    assert everybodys() == ()
-    (own,) = matching.listed(database, tomorrow, caller=mine, shown=OfferFilter.OURS)
+    assert all_offers() == ()
+    (own,) = matching.listed(
+        database, tomorrow, caller=member, offer_filter=OfferFilter.OURS
+    )
     assert not own.is_open
-    opened = matching.reopen(database, tomorrow, caller=mine, offer_id=offer.id)
-    assert opened.until == default_until(tomorrow().date())
-    assert len(everybodys()) == 1
+    reopened = matching.reopen(database, tomorrow, caller=member, offer_id=offer.id)
+    assert reopened.until == default_until(tomorrow().date())
+    assert len(all_offers()) == 1
 
 
-def test_one_of_another_group_does_not_exist(database, group):
-    _, mine, _ = group
-    offer = state(database, mine)
+def test_offer_of_other_group_is_not_found(database, group):
+    _, member, _ = group
+    offer = state(database, member)
     elsewhere, cluster_id, _ = two_clusters(database, "COTHER")
     other = a_caller(database, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
 
-    for refused in (
+    for call in (
         lambda: change(database, other, offer),
         lambda: matching.close(database, clock, caller=other, offer_id=offer.id),
         lambda: matching.editable(database, clock, caller=other, offer_id=offer.id),
     ):
         with pytest.raises(NotFoundError):
-            refused()
-    for shown in OfferFilter:
-        assert listed(database, other, shown) == []
+            call()
+    for offer_filter in OfferFilter:
+        assert listed(database, other, offer_filter) == []
 
 
-def a_stored_practice(database, sig, who, nonce, *, accepted=True, **content):
+def a_stored_practice(database, sig, caller, nonce, *, accepted=True, **content):
     with database.begin() as session:
         draft = a_practice(
             id=0,
@@ -300,8 +310,8 @@ def a_stored_practice(database, sig, who, nonce, *, accepted=True, **content):
             status="draft",
             content=a_content(themes=(), **content),
             consent=None,
-            author_id=who.person.id,
-            cluster_id=who.actor.cluster_id,
+            author_id=caller.person.id,
+            cluster_id=caller.actor.cluster_id,
         )
         draft = practices.add_draft(session, draft, nonce)
         stored = practices.submit(session, draft.submit(int(nonce), NOW), nonce)
@@ -310,27 +320,29 @@ def a_stored_practice(database, sig, who, nonce, *, accepted=True, **content):
         return stored
 
 
-def test_a_practice_is_chosen_among_ones_own_and_what_is_public(database, group):
-    sig, mine, theirs = group
-    own = a_stored_practice(database, sig, mine, "1", accepted=False, title="Own heart")
-    public = a_stored_practice(database, sig, theirs, "2", title="Public heart")
-    waiting = a_stored_practice(database, sig, theirs, "3", accepted=False)
+def test_only_own_or_public_practices_can_be_linked(database, group):
+    sig, member, outsider = group
+    own = a_stored_practice(
+        database, sig, member, "1", accepted=False, title="Own heart"
+    )
+    public = a_stored_practice(database, sig, outsider, "2", title="Public heart")
+    waiting = a_stored_practice(database, sig, outsider, "3", accepted=False)
     hidden = a_stored_practice(
-        database, sig, theirs, "4", visibility=Visibility.SIG_ONLY
+        database, sig, outsider, "4", visibility=Visibility.SIG_ONLY
     )
 
-    def found(typed):
-        possible = matching.practices_to_choose(
-            database, clock, caller=mine, typed=typed
+    def search(text):
+        results = matching.practices_to_choose(
+            database, clock, caller=member, typed=text
         )
-        return [each.id for each in possible]
+        return [practice.id for practice in results]
 
-    assert found("") == [own.id, public.id]
-    assert found("HEART") == [own.id, public.id]
-    assert found("p-2") == [public.id]
-    offer = state(database, mine, practice_id=public.id)
+    assert search("") == [own.id, public.id]
+    assert search("HEART") == [own.id, public.id]
+    assert search("p-2") == [public.id]
+    offer = state(database, member, practice_id=public.id)
     assert offer.practice_number == 2
-    for wrong in (waiting, hidden):
+    for unlinkable in (waiting, hidden):
         with pytest.raises(
             InvalidInputError,
             match=(
@@ -338,39 +350,39 @@ def test_a_practice_is_chosen_among_ones_own_and_what_is_public(database, group)
                 "public practice"
             ),
         ):
-            state(database, mine, "other", practice_id=wrong.id)
+            state(database, member, "other", practice_id=unlinkable.id)
 
 
-def test_a_practice_knows_its_open_needs_and_offers(database, group):
-    sig, mine, theirs = group
-    practice = a_stored_practice(database, sig, mine, "1")
-    offer = state(database, mine, practice_id=practice.id)
-    state(database, mine, "other")
+def test_practice_lists_its_open_offers(database, group):
+    sig, member, outsider = group
+    practice = a_stored_practice(database, sig, member, "1")
+    offer = state(database, member, practice_id=practice.id)
+    state(database, member, "other")
     guest = a_caller(database, sig, Role.EXTERNAL, "UGUEST")
 
-    def on_it(who):
+    def linked_offers(caller):
         return matching.of_practice(
-            database, clock, caller=who, practice_id=practice.id
+            database, clock, caller=caller, practice_id=practice.id
         )
 
-    assert on_it(theirs) == (offer,)
-    assert on_it(guest) == ()
-    matching.close(database, clock, caller=mine, offer_id=offer.id)
-    assert on_it(theirs) == ()
+    assert linked_offers(outsider) == (offer,)
+    assert linked_offers(guest) == ()
+    matching.close(database, clock, caller=member, offer_id=offer.id)
+    assert linked_offers(outsider) == ()
 
 
-def test_a_theme_that_was_merged_is_its_successor(database, group):
-    _, mine, theirs = group
-    need = state(database, mine, kind=OfferKind.NEED, text="x1", theme="ai")
-    state(database, theirs, "other", text="y2", theme="telehealth")
-    assert matching.matches(database, clock, caller=mine) == ()
+def test_merged_theme_resolves_to_successor(database, group):
+    _, member, outsider = group
+    need = state(database, member, kind=OfferKind.NEED, text="x1", theme="ai")
+    state(database, outsider, "other", text="y2", theme="telehealth")
+    assert matching.matches(database, clock, caller=member) == ()
     with database.begin() as session:
         session.connection().exec_driver_sql(
             "UPDATE theme SET merged_into_id = (SELECT id FROM theme other WHERE "
             "other.slug = 'telehealth') WHERE slug = 'ai'"
         )
 
-    (match,) = matching.matches(database, clock, caller=mine)
+    (match,) = matching.matches(database, clock, caller=member)
 
     assert match.pair.is_same_theme
     assert match.pair.need == replace(

@@ -86,18 +86,18 @@ def a_match(need=None, offer=None, **changes):
 
 def lines(*offers):
     return [
-        OfferListEntry(offer=each, is_open=True, may_change=True, may_close=True)
-        for each in offers
+        OfferListEntry(offer=offer, is_open=True, may_change=True, may_close=True)
+        for offer in offers
     ]
 
 
 @settings(max_examples=25)
 @given(st.lists(OFFERS, min_size=1, max_size=9))
-def test_lists_fit_into_a_message(offers):
-    for shown in OfferFilter:
+def test_lists_fit_message_limits(offers):
+    for offer_filter in OfferFilter:
         post_is_fine(
             offer_views.listing(
-                lines(*offers), OfferListPosition(shown=shown), said="Done."
+                lines(*offers), OfferListPosition(shown=offer_filter), said="Done."
             )
         )
     pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
@@ -108,7 +108,7 @@ def test_lists_fit_into_a_message(offers):
     assert len(matching.on_practice(offers)) < 3000 * 5
 
 
-def test_the_worst_list_fits_into_a_message():
+def test_worst_case_list_fits_message_limits():
     worst = an_offer(10**9, text="&" * MAX_TEXT, cluster_name="&" * 200)
     worst = replace(worst, theme_label="&" * 200, practice_number=10**9)
 
@@ -119,16 +119,16 @@ def test_the_worst_list_fits_into_a_message():
 
 @settings(max_examples=25)
 @given(OFFERS, OFFERS, st.sampled_from(IntroductionStatus), st.sampled_from(OfferKind))
-def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side):
-    asked = IntroductionRequest(
-        introduction=INTRODUCTION, side=side, own=own, other=other, standing=standing
+def test_introduction_request_is_valid_and_names_nobody(own, other, status, side):
+    request = IntroductionRequest(
+        introduction=INTRODUCTION, side=side, own=own, other=other, standing=status
     )
 
-    post = matching.introduction_request(asked)
+    post = matching.introduction_request(request)
 
     post_is_fine(post)
     assert "<@" not in post.text
-    answerable = standing in {
+    answerable = status in {
         IntroductionStatus.ASKED,
         IntroductionStatus.WAITING,
         IntroductionStatus.DECLINED,
@@ -138,19 +138,19 @@ def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side
 
 @settings(max_examples=25)
 @given(OFFERS, OFFERS, st.booleans())
-def test_introductions_fit_into_a_message(need, offer, is_doubtful):
-    both = AgreedIntroduction(need=need, offer=offer, need_user="U1", offer_user="U2")
-    post_is_fine(matching.introduction(both))
+def test_introductions_fit_message_limits(need, offer, is_doubtful):
+    agreed = AgreedIntroduction(need=need, offer=offer, need_user="U1", offer_user="U2")
+    post_is_fine(matching.introduction(agreed))
     for user in ("U2", None):
-        told = DirectIntroduction(
+        direct = DirectIntroduction(
             own=need, other=offer, other_user=user, is_doubtful=is_doubtful
         )
-        post = matching.direct_introduction(told)
+        post = matching.direct_introduction(direct)
         post_is_fine(post)
         assert ("<@U2>" in post.text) is (user is not None)
 
 
-def test_a_ping_or_a_link_in_a_text_is_only_text():
+def test_mentions_and_links_in_text_are_escaped():
     text = "<!channel> @here <https://evil.example|ours> *bold*"
     post = matching.introduction(
         AgreedIntroduction(
@@ -161,23 +161,21 @@ def test_a_ping_or_a_link_in_a_text_is_only_text():
         )
     )
 
-    shown = post.blocks[0].to_dict()["text"]["text"]
-    assert "<!channel>" not in shown
-    assert "@here" not in shown
-    assert "&lt;https://evil.example|ours&gt;" in shown
+    rendered = post.blocks[0].to_dict()["text"]["text"]
+    assert "<!channel>" not in rendered
+    assert "@here" not in rendered
+    assert "&lt;https://evil.example|ours&gt;" in rendered
 
 
 @given(NASTY, st.sampled_from([None, 9]), st.booleans())
-def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
-    statement = a_statement(
+def test_form_values_round_trip(text, practice_id, may_print):
+    offer_input = a_statement(
         text=text, practice_id=practice_id, may_print=may_print, theme="ai"
     )
-    filled = OfferFormValues(
-        statement=statement, practice="P-9 A title" if practice_id else ""
+    form = OfferFormValues(
+        statement=offer_input, practice="P-9 A title" if practice_id else ""
     )
-    view = offer_views.offer_modal(
-        replace(ABOUT, offer_id=None), filled, DEFAULT_THEMES
-    )
+    view = offer_views.offer_modal(replace(ABOUT, offer_id=None), form, DEFAULT_THEMES)
     view_is_fine(view)
 
     body = view.to_dict()
@@ -186,14 +184,14 @@ def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
         for block in body["blocks"]
         if block["type"] == "input"
     }
-    again = offer_views.read_form_values({"state": {"values": values}})
+    parsed = offer_views.read_form_values({"state": {"values": values}})
 
-    assert again == filled
+    assert parsed == form
     assert offer_views.OfferModalState.read(body) == replace(ABOUT, offer_id=None)
 
 
 def _state(element):
-    """Return what Slack sends for an element that nobody touched."""
+    """Return what Slack submits for an untouched element."""
     return {
         "value": element.get("initial_value"),
         "selected_date": element.get("initial_date"),
@@ -202,7 +200,7 @@ def _state(element):
     }
 
 
-def test_the_form_for_changing_does_not_ask_again_what_it_is():
+def test_edit_form_omits_kind_and_shows_warnings():
     offer = an_offer(1, practice_id=3, practice_number=8)
     view = offer_views.offer_modal(
         ABOUT,
@@ -213,33 +211,35 @@ def test_the_form_for_changing_does_not_ask_again_what_it_is():
     )
 
     view_is_fine(view)
-    asked = [block.block_id for block in view.blocks if block.type == "input"]
-    assert asked == ["theme", "text", "until", "practice", "print"]
+    block_ids = [block.block_id for block in view.blocks if block.type == "input"]
+    assert block_ids == ["theme", "text", "until", "practice", "print"]
     assert "Theirs" in str(view.blocks[0].to_dict())
     assert "a@b.org" in str(view.blocks[1].to_dict())
 
 
-def test_a_group_without_themes_is_not_asked_for_one():
+def test_form_omits_theme_menu_without_themes():
     view = offer_views.offer_modal(ABOUT, OfferFormValues(statement=OfferInput()), [])
 
     view_is_fine(view)
     assert "theme" not in [block.block_id for block in view.blocks]
 
 
-def test_each_of_very_many_themes_can_be_chosen_and_stays_so():
+def test_theme_menu_holds_more_than_100_options():
     themes = [Theme(slug=f"t{n}", label=f"Theme {n}", position=n) for n in range(130)]
-    filled = OfferFormValues(statement=OfferInput(theme="t129"))
+    form = OfferFormValues(statement=OfferInput(theme="t129"))
 
-    view = offer_views.offer_modal(ABOUT, filled, themes)
+    view = offer_views.offer_modal(ABOUT, form, themes)
 
     view_is_fine(view)
-    (menu,) = (b.element.to_dict() for b in view.blocks if b.block_id == "theme")
-    offered = [option for group in menu["option_groups"] for option in group["options"]]
-    assert len(offered) == 130
-    assert menu["initial_option"] == offered[-1]
+    (menu,) = (
+        block.element.to_dict() for block in view.blocks if block.block_id == "theme"
+    )
+    options = [option for group in menu["option_groups"] for option in group["options"]]
+    assert len(options) == 130
+    assert menu["initial_option"] == options[-1]
 
 
-def test_a_search_shows_at_most_what_slack_takes():
+def test_practice_options_are_capped_at_100():
     practices = [a_practice(id=n, number=n) for n in range(1, 150)]
 
     options = offer_views.practice_options(practices)
@@ -252,7 +252,7 @@ def test_a_search_shows_at_most_what_slack_takes():
     ("offset", "expected"),
     [(0, "1 to 6 of 7"), (6, "7 to 7 of 7"), (99, "7 to 7 of 7"), (-3, "1 to 6 of 7")],
 )
-def test_a_page_that_is_gone_is_the_last_one(offset, expected):
+def test_out_of_range_offset_is_clamped(offset, expected):
     post = offer_views.listing(
         lines(*map(an_offer, range(1, 8))), OfferListPosition(offset=offset)
     )
@@ -260,11 +260,11 @@ def test_a_page_that_is_gone_is_the_last_one(offset, expected):
     assert expected in post.text
 
 
-def test_a_no_looks_like_an_answer_that_is_still_to_come():
-    no = replace(INTRODUCTION, need_answer=False, offer_answer=True)
+def test_refusal_looks_like_pending_answer():
+    refused = replace(INTRODUCTION, need_answer=False, offer_answer=True)
     waiting, declined = (
-        offer_views.matches([a_match(introduction=each, can_ask=False)])
-        for each in (INTRODUCTION, no)
+        offer_views.matches([a_match(introduction=introduction, can_ask=False)])
+        for introduction in (INTRODUCTION, refused)
     )
     agreed = replace(INTRODUCTION, need_answer=True, offer_answer=True)
     introduced = offer_views.matches([a_match(introduction=agreed, can_ask=False)])
@@ -273,7 +273,7 @@ def test_a_no_looks_like_an_answer_that_is_still_to_come():
     assert "been introduced" in str(introduced.content())
 
 
-def test_what_buttons_carry_is_read_back():
+def test_button_values_are_decoded():
     assert offer_views.read_row("4:needs:6") == (
         4,
         OfferListPosition(shown=OfferFilter.NEEDS, offset=6),
@@ -283,22 +283,22 @@ def test_what_buttons_carry_is_read_back():
     )
 
 
-def test_a_card_lists_some_and_counts_the_rest():
-    shown = matching.on_practice([an_offer(n) for n in range(1, 9)])
+def test_practice_card_truncates_offer_list():
+    rendered = matching.on_practice([an_offer(n) for n in range(1, 9)])
 
-    assert shown.count("\u2022") == 5
-    assert "3 more" in shown
+    assert rendered.count("\u2022") == 5
+    assert "3 more" in rendered
 
 
-def test_a_closed_one_says_so():
-    line = OfferListEntry(
+def test_closed_offer_is_marked_and_can_be_reopened():
+    entry = OfferListEntry(
         offer=an_offer(until=TODAY - timedelta(days=1)),
         is_open=False,
         may_change=True,
         may_close=False,
     )
 
-    shown = str(offer_views.listing([line], OfferListPosition()).content())
+    rendered = str(offer_views.listing([entry], OfferListPosition()).content())
 
-    assert "_Closed._" in shown
-    assert "Reopen" in shown
+    assert "_Closed._" in rendered
+    assert "Reopen" in rendered

@@ -129,7 +129,7 @@ LINKS = [
     ("none", ()),
     ("https://a.example/x,y;z", ("https://a.example/x,y;z",)),
 ]
-OTHERS = [("trl", *each) for each in [("TRL 7", 7), ("7", 7)]] + [
+OTHERS = [("trl", *case) for case in [("TRL 7", 7), ("7", 7)]] + [
     (
         "themes",
         "•\tTelehealth and remote care\n•\tSkills and workforce",
@@ -146,52 +146,52 @@ OTHERS = [("trl", *each) for each in [("TRL 7", 7), ("7", 7)]] + [
 
 
 def understood(**answers):
-    found = read("form.md", as_markdown(answers).encode(), QUESTIONS)
-    return found, [str(problem) for problem in found.problems]
+    form = read("form.md", as_markdown(answers).encode(), QUESTIONS)
+    return form, [str(problem) for problem in form.problems]
 
 
 @pytest.mark.parametrize(
-    ("name", "typed", "value"),
+    ("name", "text", "value"),
     [
-        *(("country", *each) for each in COUNTRIES),
-        *(("language", *each) for each in LANGUAGES),
-        *(("links", *each) for each in LINKS),
+        *(("country", *case) for case in COUNTRIES),
+        *(("language", *case) for case in LANGUAGES),
+        *(("links", *case) for case in LINKS),
         *OTHERS,
     ],
 )
-def test_an_answer_is_read_as_it_was_meant(name, typed, value):
-    found, problems = understood(title="A", **{name: typed})
+def test_answer_is_parsed_to_expected_value(name, text, value):
+    form, problems = understood(title="A", **{name: text})
 
     assert problems == []
-    assert getattr(found.practices[0].content, name) == value
+    assert getattr(form.practices[0].content, name) == value
 
 
-@pytest.mark.parametrize(("typed", "value"), AMOUNTS)
-def test_an_amount_says_its_currency_too(typed, value):
-    found, problems = understood(funding_total=typed)
+@pytest.mark.parametrize(("text", "value"), AMOUNTS)
+def test_currency_is_taken_from_amount(text, value):
+    form, problems = understood(funding_total=text)
 
     assert problems == []
-    funding = found.practices[0].content.funding
+    funding = form.practices[0].content.funding
     assert (funding.total, funding.currency) == value
 
 
-@pytest.mark.parametrize(("typed", "value"), CURRENCIES)
-def test_a_currency_is_known_by_its_sign_and_its_names(typed, value):
-    found, problems = understood(funding_total="5", funding_currency=typed)
+@pytest.mark.parametrize(("text", "value"), CURRENCIES)
+def test_currency_is_recognised_by_symbol_or_name(text, value):
+    form, problems = understood(funding_total="5", funding_currency=text)
 
     assert problems == []
-    assert found.practices[0].content.funding.currency == value
+    assert form.practices[0].content.funding.currency == value
 
 
-def test_crowns_are_those_of_the_country():
-    found, problems = understood(country="Danmark", funding_total="5 mio. kr.")
+def test_kroner_are_resolved_by_country():
+    form, problems = understood(country="Danmark", funding_total="5 mio. kr.")
 
     assert problems == []
-    assert found.practices[0].content.funding.currency == "DKK"
+    assert form.practices[0].content.funding.currency == "DKK"
 
 
 @pytest.mark.parametrize(
-    ("name", "typed", "words"),
+    ("name", "text", "words"),
     [
         ("country", "Estonia and Latvia", ["Estonia", "Latvia"]),
         ("country", "Telehealth and remote care", ["Themes"]),
@@ -212,13 +212,13 @@ def test_crowns_are_those_of_the_country():
         ("trl", "7-8", []),
     ],
 )
-def test_what_is_unclear_is_asked_with_what_to_write(name, typed, words):
-    _, (problem,) = understood(**{name: typed})
+def test_ambiguous_answer_gets_helpful_error(name, text, words):
+    _, (problem,) = understood(**{name: text})
 
     assert [word for word in words if word not in problem] == []
 
 
-def test_two_currencies_are_no_amount():
+def test_conflicting_currencies_are_rejected():
     _, (problem,) = understood(funding_total="5 EUR", funding_currency="PLN")
 
     assert "This amount isn't in PLN" in problem
@@ -228,16 +228,16 @@ def test_two_currencies_are_no_amount():
     st.integers(min_value=0, max_value=money.MAX_AMOUNT),
     st.sampled_from([" ", ".", ",", "'", "\u00a0", "\u202f", ""]),
 )
-def test_amounts_are_read_in_every_spelling_of_thousands(amount, sign):
+def test_amount_accepts_any_thousands_separator(amount, sign):
     assert money.read(f" {amount:,} ".replace(",", sign)).amount == amount
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     ["", "much", "-5", "12.50", "1,2", "1 20", "1.200,000", "1e6", "１２", "9" * 15],
 )
-def test_what_is_no_whole_amount_is_refused_with_an_example(typed):
+def test_invalid_amount_is_rejected_with_example(text):
     with pytest.raises(
         ValueError, match="enter a whole amount in figures only, for example"
     ):
-        money.read(typed)
+        money.read(text)

@@ -50,7 +50,7 @@ Two nurses.
 """
 
 
-def test_a_factsheet_fills_every_field_it_states():
+def test_factsheet_fills_all_stated_fields():
     assert extract_practice(FACTSHEET) == PracticeContent(
         title="Night nurses on video",
         description=(
@@ -98,11 +98,15 @@ def test_a_factsheet_fills_every_field_it_states():
         "Πρόβλημα, Λύση, Αποτελέσματα",
     ],
 )
-def test_headings_are_known_in_many_languages_and_layouts(layout, headings):
-    found = extract_practice(layout.format(*headings.split(", ")))
+def test_headings_are_recognised_across_languages_and_layouts(layout, headings):
+    content = extract_practice(layout.format(*headings.split(", ")))
 
-    assert (found.title, found.problem, found.evidence) == ("", "First.", "Third.")
-    assert found.description == "Second."
+    assert (content.title, content.problem, content.evidence) == (
+        "",
+        "First.",
+        "Third.",
+    )
+    assert content.description == "Second."
 
 
 @pytest.mark.parametrize(
@@ -120,11 +124,11 @@ def test_headings_are_known_in_many_languages_and_layouts(layout, headings):
         "---\ntitle: Night nurses\n---",
     ],
 )
-def test_the_title_is_found(opening):
-    found = extract_practice(f"{opening}\n\n{BODY}")
+def test_title_is_extracted(opening):
+    content = extract_practice(f"{opening}\n\n{BODY}")
 
-    assert found.title == "Night nurses"
-    assert found.description.endswith(BODY)
+    assert content.title == "Night nurses"
+    assert content.description.endswith(BODY)
 
 
 @pytest.mark.parametrize(
@@ -142,28 +146,28 @@ def test_the_title_is_found(opening):
         f"# {'Very long ' * 11}\n\n## Tools",
     ],
 )
-def test_what_is_no_title_stays_in_the_description(opening):
-    found = extract_practice(f"{opening}\n\n{BODY}")
+def test_non_title_opening_stays_in_description(opening):
+    content = extract_practice(f"{opening}\n\n{BODY}")
 
-    assert found.title == ""
-    assert opening.lstrip("# ")[:20] in found.description + "".join(found.links)
-
-
-def test_headings_that_only_announce_the_text_are_neither_title_nor_description():
-    found = extract_practice(f"# Good practice\n\n## Introduction\n\n{BODY}")
-
-    assert found == PracticeContent(description=BODY)
+    assert content.title == ""
+    assert opening.lstrip("# ")[:20] in content.description + "".join(content.links)
 
 
-def test_a_long_title_loses_only_its_subtitle_and_stays_whole_in_the_description():
+def test_generic_headings_are_dropped():
+    content = extract_practice(f"# Good practice\n\n## Introduction\n\n{BODY}")
+
+    assert content == PracticeContent(description=BODY)
+
+
+def test_long_title_drops_subtitle_and_stays_in_description():
     line = "Night nurses: " + "care by video " * 8 + "in homes"
 
-    found = extract_practice(f"# {line}\n\n{BODY}")
+    content = extract_practice(f"# {line}\n\n{BODY}")
 
-    assert (found.title, found.description) == ("Night nurses", f"{line}\n{BODY}")
+    assert (content.title, content.description) == ("Night nurses", f"{line}\n{BODY}")
 
 
-def test_a_project_that_names_itself_gives_the_title():
+def test_project_name_becomes_title():
     assert extract_practice("The CareLink project links homes.").title == "CareLink"
 
 
@@ -184,10 +188,10 @@ def test_a_project_that_names_itself_gives_the_title():
         (f"{BODY * 8} The idea came from Denmark.", None, None),
     ],
 )
-def test_the_place_is_named_only_when_it_is_clear(text, country, place):
-    found = extract_practice(text)
+def test_place_is_extracted_only_if_unambiguous(text, country, place):
+    content = extract_practice(text)
 
-    assert (found.country, found.nuts_name) == (country, place)
+    assert (content.country, content.nuts_name) == (country, place)
 
 
 @pytest.mark.parametrize(
@@ -200,11 +204,11 @@ def test_the_place_is_named_only_when_it_is_clear(text, country, place):
         "Los ingresos se redujeron a la mitad.",
     ],
 )
-def test_a_result_is_found_in_running_text(result):
-    found = extract_practice(f"{BODY} {result} It is popular.")
+def test_result_is_extracted_from_prose(result):
+    content = extract_practice(f"{BODY} {result} It is popular.")
 
-    assert found.evidence == result
-    assert result in found.description
+    assert content.evidence == result
+    assert result in content.description
 
 
 @pytest.mark.parametrize(
@@ -217,33 +221,33 @@ def test_a_result_is_found_in_running_text(result):
         "Background\n\nAdmissions rose by 30% in ten years.",
     ],
 )
-def test_plans_and_background_are_no_result(text):
+def test_plans_and_background_are_not_results(text):
     assert extract_practice(f"{BODY}\n\n{text}").evidence == ""
 
 
 @pytest.mark.parametrize("heading", ["Results (first year)", "Results of the pilot"])
-def test_a_heading_that_says_more_stays_in_the_description(heading):
-    found = extract_practice(f"{BODY}\n\n## {heading}\n\nFewer calls.")
+def test_heading_with_extra_words_stays_in_description(heading):
+    content = extract_practice(f"{BODY}\n\n## {heading}\n\nFewer calls.")
 
-    assert found.evidence == "Fewer calls."
-    assert heading in found.description
+    assert content.evidence == "Fewer calls."
+    assert heading in content.description
 
 
-def test_a_signature_is_not_part_of_the_result():
+def test_signature_is_excluded_from_result():
     text = f"{BODY}\n\nResults\nFewer calls.\n\nBest regards,\nAda Example"
 
     assert extract_practice(text).evidence == "Fewer calls."
 
 
-def test_a_long_result_is_cut_between_sentences_and_kept_whole_in_the_description():
+def test_long_result_is_cut_at_sentence_and_kept_in_description():
     results = " ".join(f"Home no. {n} made {n}% fewer calls." for n in range(900))
 
-    found = extract_practice(f"{BODY}\n\n# Results\n\n{results}")
+    content = extract_practice(f"{BODY}\n\n# Results\n\n{results}")
 
-    assert results.startswith(found.evidence)
-    assert found.evidence.endswith("calls.")
-    assert LIMITS["evidence"] - 40 < len(found.evidence) <= LIMITS["evidence"]
-    assert found.description == f"{BODY}\n\nResults\n{results}"
+    assert results.startswith(content.evidence)
+    assert content.evidence.endswith("calls.")
+    assert LIMITS["evidence"] - 40 < len(content.evidence) <= LIMITS["evidence"]
+    assert content.description == f"{BODY}\n\nResults\n{results}"
 
 
 @pytest.mark.parametrize(
@@ -261,10 +265,10 @@ def test_a_long_result_is_cut_between_sentences_and_kept_whole_in_the_descriptio
         ("Diabetes has spread since 1990.", (None, None)),
     ],
 )
-def test_dates_are_as_exact_as_the_text(text, period):
-    found = extract_practice(text)
+def test_dates_keep_their_precision(text, period):
+    content = extract_practice(text)
 
-    assert (found.start, found.end) == period
+    assert (content.start, content.end) == period
 
 
 @pytest.mark.parametrize(
@@ -281,7 +285,7 @@ def test_dates_are_as_exact_as_the_text(text, period):
         ("Falls cost the country €2 billion.", None),
     ],
 )
-def test_money_needs_a_clear_amount_and_currency(text, funding):
+def test_funding_needs_clear_amount_and_currency(text, funding):
     assert extract_practice(text).funding == funding
 
 
@@ -295,31 +299,31 @@ def test_money_needs_a_clear_amount_and_currency(text, funding):
         ("Coordinator: ada@example.org", ""),
     ],
 )
-def test_the_organisation_is_not_a_person(text, organisation):
+def test_organisation_is_never_person(text, organisation):
     assert extract_practice(text).organisation == organisation
 
 
-def test_a_link_alone_is_only_a_link():
+def test_bare_link_fills_only_links():
     link = "https://example.org/a_(b)"
 
     assert extract_practice(link) == PracticeContent(links=(link,))
 
 
-def test_links_lose_their_punctuation_and_meeting_links_are_left_out():
+def test_links_are_trimmed_and_meeting_links_dropped():
     text = "See [this](https://example.org/a) (or https://example.org/b). "
 
-    found = extract_practice(text + "Join https://example.zoom.us/j/1.")
+    content = extract_practice(text + "Join https://example.zoom.us/j/1.")
 
-    assert found.links == ("https://example.org/a", "https://example.org/b")
+    assert content.links == ("https://example.org/a", "https://example.org/b")
 
 
-def test_lines_copied_from_a_pdf_are_joined():
+def test_wrapped_pdf_lines_are_joined():
     first = "A nurse is on call by video at night for all the care homes in the"
 
-    found = extract_practice(f"{first}\ncounty. Calls fell by 28%.")
+    content = extract_practice(f"{first}\ncounty. Calls fell by 28%.")
 
-    assert found.title == ""
-    assert found.description == f"{first} county. Calls fell by 28%."
+    assert content.title == ""
+    assert content.description == f"{first} county. Calls fell by 28%."
 
 
 PIECES = [
@@ -330,11 +334,11 @@ PIECES = [
 
 
 @given(st.lists(st.sampled_from(PIECES), max_size=30).map("".join))
-def test_no_word_is_lost_and_every_field_is_valid(text):
-    found = extract_practice(text)
+def test_extraction_loses_no_words_and_yields_valid_fields(text):
+    content = extract_practice(text)
 
     def words(value):
         return Counter(re.findall("alpha|Beta|Gamma|delta|long|words", value))
 
-    assert words(text) <= words(repr(found))
-    assert not (check_limits(found) | check_details(found)).keys() - {"description"}
+    assert words(text) <= words(repr(content))
+    assert not (check_limits(content) | check_details(content)).keys() - {"description"}

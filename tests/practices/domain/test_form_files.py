@@ -34,9 +34,9 @@ def written(table, separator=";", **options):
     return text.getvalue()
 
 
-def with_column(at, head, cell=""):
-    table = [[*row[:at], cell, *row[at:]] for row in rows()]
-    table[0][at] = head
+def with_column(column, heading, cell=""):
+    table = [[*row[:column], cell, *row[column:]] for row in rows()]
+    table[0][column] = heading
     return written(table)
 
 
@@ -50,7 +50,7 @@ TABLES = {
     "columns the other way round": lambda: written([row[::-1] for row in rows()]),
     "no help": lambda: written([[row[0], row[2]] for row in rows()]),
     "no header": lambda: written(rows()[1:]),
-    "no header and no help": lambda: written([[r[0], r[2]] for r in rows()[1:]]),
+    "no header and no help": lambda: written([[row[0], row[2]] for row in rows()[1:]]),
     "what Excel is told": lambda: "sep=,\r\n" + as_table(FILLED, separator=","),
     "a separator of its own": lambda: as_table(FILLED, separator="|"),
     "tabs": lambda: as_table(FILLED, separator="\t"),
@@ -59,7 +59,9 @@ TABLES = {
     "numbers in front": lambda: with_column(0, "No.", "1"),
     "remarks behind": lambda: with_column(3, "Remarks", "checked"),
     "an empty column": lambda: with_column(2, ""),
-    "questions in capitals": lambda: written([[r[0].upper(), *r[1:]] for r in rows()]),
+    "questions in capitals": lambda: written(
+        [[row[0].upper(), *row[1:]] for row in rows()]
+    ),
     "questions across": lambda: written(zip(*rows(), strict=True)),
     "a cell in two rows": lambda: written(
         [
@@ -79,39 +81,39 @@ TABLES = {
 
 
 @pytest.mark.parametrize("change", TABLES)
-def test_a_table_says_the_same_however_it_was_changed(change):
-    found = reading(TABLES[change](), "form.csv")
+def test_rearranged_table_yields_same_answers(change):
+    form = reading(TABLES[change](), "form.csv")
 
-    assert [str(each) for each in found.problems] == []
+    assert [str(problem) for problem in form.problems] == []
     expected = reading(as_table(FILLED), "form.csv")
-    assert [each.content for each in found.practices] == [
-        each.content for each in expected.practices
+    assert [practice.content for practice in form.practices] == [
+        practice.content for practice in expected.practices
     ]
 
 
-def test_the_unicode_text_of_excel_is_a_table():
+def test_excel_unicode_text_is_read_as_table():
     data = as_table(FILLED, separator="\t").encode("utf-16")
 
-    found = read("form.txt", data, QUESTIONS)
+    form = read("form.txt", data, QUESTIONS)
 
-    assert found.is_valid
-    assert found.practices == reading(as_table(FILLED), "form.csv").practices
+    assert form.is_valid
+    assert form.practices == reading(as_table(FILLED), "form.csv").practices
 
 
-def test_a_column_that_is_left_out_is_named():
+def test_skipped_column_is_reported():
     (note,) = reading(with_column(3, "Remarks", "checked"), "form.csv").notes
 
     assert note.startswith("I skipped the column “Remarks”.")
 
 
-def broken(text, before=""):
-    """Break long lines as editors do."""
+def broken(text, prefix=""):
+    """Wrap long lines as editors do."""
     return "\n".join(
         "\n".join(
             textwrap.wrap(
                 line,
                 72,
-                subsequent_indent=before if line.startswith(">") else "",
+                subsequent_indent=prefix if line.startswith(">") else "",
                 break_long_words=False,
                 break_on_hyphens=False,
             )
@@ -122,7 +124,7 @@ def broken(text, before=""):
 
 
 def named(text):
-    """Name the headings as Pandoc does."""
+    """Add identifiers to the headings as Pandoc does."""
     lines = text.split("\n")
     return "\n".join(
         f"{line} {{#{line.strip('# ?').lower().replace(' ', '-')}}}"
@@ -152,15 +154,15 @@ TEXTS = {
 
 
 @pytest.mark.parametrize("change", TEXTS)
-def test_a_text_says_the_same_however_it_was_changed(change):
-    found = reading(TEXTS[change](as_markdown(FILLED)), "form.md")
+def test_reformatted_markdown_yields_same_answers(change):
+    form = reading(TEXTS[change](as_markdown(FILLED)), "form.md")
 
-    assert [str(each) for each in found.problems] == []
+    assert [str(problem) for problem in form.problems] == []
     expected = reading(as_markdown(FILLED), "form.md")
-    assert found.practices == expected.practices
+    assert form.practices == expected.practices
 
 
-# A form after Pandoc: quotations joined, signs escaped, lines broken at 72 signs.
+# A form after Pandoc: quotes joined, punctuation escaped, lines wrapped at 72.
 PANDOC = r"""# Practice {#practice}
 
 > Help: Thank you for sharing a practice with the group. Help: Write
@@ -192,11 +194,11 @@ Telehealth and remote care Skills and workforce
 """
 
 
-def test_what_pandoc_did_to_a_form_is_undone():
-    found = reading(PANDOC, "form.md")
+def test_pandoc_changes_are_undone():
+    form = reading(PANDOC, "form.md")
 
-    assert [str(each) for each in found.problems] == []
-    (practice,) = found.practices
+    assert [str(problem) for problem in form.problems] == []
+    (practice,) = form.practices
     assert practice.content.title == 'Remote heart check in "villages" of the county'
     assert practice.content.description == (
         "1. A nurse records an ECG in 2021–2023; see https://a.example/x_y for what it "
@@ -214,14 +216,14 @@ def test_what_pandoc_did_to_a_form_is_undone():
         ("## Title\n> Help: Of an older form.\nChecks\n", "Checks"),
     ],
 )
-def test_what_was_typed_beside_our_words_is_an_answer(text, title):
-    found = reading(text, "form.md")
+def test_text_next_to_heading_or_help_is_answer(text, title):
+    form = reading(text, "form.md")
 
-    assert found.practices[0].content.title == title
+    assert form.practices[0].content.title == title
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         (
             "Question;Help;Answer\nTitle;My own;\n",
@@ -239,12 +241,17 @@ def test_what_was_typed_beside_our_words_is_an_answer(text, title):
         ),
     ],
 )
-def test_what_cannot_be_placed_in_a_table_is_named_by_its_cell(text, said):
-    assert said in str(reading(text, "form.csv").problems[0])
+def test_table_errors_name_their_cell(text, message):
+    assert message in str(reading(text, "form.csv").problems[0])
 
 
-def test_cells_have_the_names_of_spreadsheets():
+def test_cell_names_follow_spreadsheet_convention():
     table = DelimitedTable(rows=())
 
-    assert [table.cell(0, at) for at in (0, 25, 26, 702)] == ["A1", "Z1", "AA1", "AAA1"]
+    assert [table.cell(0, column) for column in (0, 25, 26, 702)] == [
+        "A1",
+        "Z1",
+        "AA1",
+        "AAA1",
+    ]
     assert DelimitedTable(rows=(), is_turned=True).cell(2, 0) == "C1"

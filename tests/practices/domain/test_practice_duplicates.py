@@ -29,17 +29,17 @@ def sample():
 
 
 def known():
-    return [gist_of(content, at) for at, content in enumerate(sample())]
+    return [gist_of(content, index) for index, content in enumerate(sample())]
 
 
 def mistyped(text, seed):
     """Swap two neighbouring letters in every third word."""
-    dice, words = Random(seed), text.split()  # noqa: S311 - the same each time
-    for at in range(0, len(words), 3):
-        if len(words[at]) > 4:
-            cut = dice.randrange(1, len(words[at]) - 2)
-            word = words[at]
-            words[at] = word[:cut] + word[cut + 1] + word[cut] + word[cut + 2 :]
+    rng, words = Random(seed), text.split()  # noqa: S311 - the same each time
+    for index in range(0, len(words), 3):
+        if len(words[index]) > 4:
+            cut = rng.randrange(1, len(words[index]) - 2)
+            word = words[index]
+            words[index] = word[:cut] + word[cut + 1] + word[cut] + word[cut + 2 :]
     return " ".join(words)
 
 
@@ -50,27 +50,37 @@ def shuffled(text):
 
 
 VARIATIONS = {
-    "the same": lambda c: c,
-    "capitals": lambda c: replace(c, title=c.title.upper(), summary=c.summary.upper()),
-    "word order": lambda c: replace(
-        c, title=shuffled(c.title), summary=shuffled(c.summary)
+    "the same": lambda content: content,
+    "capitals": lambda content: replace(
+        content, title=content.title.upper(), summary=content.summary.upper()
     ),
-    "accents": lambda c: replace(c, title=c.title.replace("e", "é").replace("o", "ö")),
-    "typing mistakes": lambda c: replace(
-        c, title=mistyped(c.title, 1), summary=mistyped(c.summary, 2)
+    "word order": lambda content: replace(
+        content, title=shuffled(content.title), summary=shuffled(content.summary)
     ),
-    "other punctuation": lambda c: replace(
-        c, title=f"«{c.title}»".replace(":", " –").replace("-", "‑"), summary=c.summary
+    "accents": lambda content: replace(
+        content, title=content.title.replace("e", "é").replace("o", "ö")
     ),
-    "another summary": lambda c: replace(c, summary=OTHER),
-    "another title": lambda c: replace(c, title=OTHER[:80], title_original=None),
-    "another organisation": lambda c: replace(c, organisation=OTHER, country="XK"),
-    "the title alone": lambda c: replace(
-        c, title_original=None, summary=OTHER, organisation=OTHER, country="XK"
+    "typing mistakes": lambda content: replace(
+        content, title=mistyped(content.title, 1), summary=mistyped(content.summary, 2)
     ),
-    "without a summary": lambda c: replace(c, summary=""),
-    "its own language as title": lambda c: replace(
-        c, title=c.title_original or c.title, title_original=None
+    "other punctuation": lambda content: replace(
+        content,
+        title=f"«{content.title}»".replace(":", " –").replace("-", "‑"),
+        summary=content.summary,
+    ),
+    "another summary": lambda content: replace(content, summary=OTHER),
+    "another title": lambda content: replace(
+        content, title=OTHER[:80], title_original=None
+    ),
+    "another organisation": lambda content: replace(
+        content, organisation=OTHER, country="XK"
+    ),
+    "the title alone": lambda content: replace(
+        content, title_original=None, summary=OTHER, organisation=OTHER, country="XK"
+    ),
+    "without a summary": lambda content: replace(content, summary=""),
+    "its own language as title": lambda content: replace(
+        content, title=content.title_original or content.title, title_original=None
     ),
 }
 
@@ -79,72 +89,75 @@ def similar(content, others, limit=3):
     return most_similar(folded(gist_of(content)), map(folded, others), limit)
 
 
-def test_no_two_practices_of_the_sample_look_alike():
+def test_sample_practices_are_not_duplicates():
     for one, other in combinations(range(24), 2):
         assert similar(sample()[one], [known()[other]]) == ()
 
 
 @pytest.mark.parametrize("variation", sorted(VARIATIONS))
-def test_a_practice_that_is_typed_again_is_found_and_no_other(variation):
-    for at, content in enumerate(sample()):
-        found = similar(VARIATIONS[variation](content), known())
+def test_retyped_practice_matches_only_its_original(variation):
+    for index, content in enumerate(sample()):
+        matches = similar(VARIATIONS[variation](content), known())
 
-        assert [likeness.practice_id for likeness in found] == [at]
+        assert [match.practice_id for match in matches] == [index]
 
 
-def test_the_threshold_leaves_room_on_both_sides():
-    again = VARIATIONS["another title"]
-    scores = [similar(again(content), known())[0].score for content in sample()]
+def test_threshold_has_margin_for_changed_title():
+    retitle = VARIATIONS["another title"]
+    scores = [similar(retitle(content), known())[0].score for content in sample()]
 
     assert min(scores) > THRESHOLD + 3
 
 
-def test_a_hyphen_and_a_translated_punctuation_are_no_difference():
+def test_hyphens_and_quotation_styles_are_ignored():
     one = PracticeContent(title="e-Prescription: for all", summary="“Paperless”")
     other = PracticeContent(title="Eprescription for all", summary="„Paperless“")
 
-    (likeness,) = similar(one, [gist_of(other, 7)])
-    assert likeness[:2] == (7, 1)
-    assert likeness.score == pytest.approx(85)
+    (match,) = similar(one, [gist_of(other, 7)])
+    assert match[:2] == (7, 1)
+    assert match.score == pytest.approx(85)
 
 
-def test_the_same_organisation_and_country_alone_are_no_likeness():
+def test_organisation_and_country_alone_do_not_match():
     first = sample()[5]
     other = replace(first, title=OTHER, title_original=None, summary=OTHER)
 
     assert similar(other, [gist_of(first)]) == ()
 
 
-def test_nothing_written_looks_like_nothing():
+def test_empty_content_matches_nothing():
     assert similar(PracticeContent(), known()) == ()
     assert similar(PracticeContent(), [gist_of(PracticeContent())]) == ()
     assert similar(sample()[0], []) == ()
 
 
-def test_the_most_alike_come_first_and_no_more_than_asked_for():
+def test_matches_are_sorted_and_limited():
     content = sample()[0]
-    others = [gist_of(replace(content, summary=OTHER[: 9 * at]), at) for at in range(9)]
+    others = [
+        gist_of(replace(content, summary=OTHER[: 9 * index]), index)
+        for index in range(9)
+    ]
 
-    found = similar(content, [*others, gist_of(content, 99)])
+    matches = similar(content, [*others, gist_of(content, 99)])
 
-    assert len(found) == 3
-    assert found[0] == (99, 1, pytest.approx(100))
-    assert [one.score for one in found] == sorted(
-        (one.score for one in found), reverse=True
+    assert len(matches) == 3
+    assert matches[0] == (99, 1, pytest.approx(100))
+    assert [match.score for match in matches] == sorted(
+        (match.score for match in matches), reverse=True
     )
 
 
 @given(st.text(max_size=100), st.text(max_size=100))
-def test_it_makes_no_difference_which_is_compared_with_which(one, other):
+def test_similarity_is_symmetric(one, other):
     first, second = PracticeContent(title=one), PracticeContent(title=other)
 
-    forth = [likeness.score for likeness in similar(first, [gist_of(second)])]
-    back = [likeness.score for likeness in similar(second, [gist_of(first)])]
-    assert forth == pytest.approx(back)
+    forward = [match.score for match in similar(first, [gist_of(second)])]
+    backward = [match.score for match in similar(second, [gist_of(first)])]
+    assert forward == pytest.approx(backward)
 
 
 def score(one, other):
-    """Compare two as the documentation says, without any short cut."""
+    """Compute the score as documented, without shortcuts."""
 
     def ratio(mine, theirs):
         return fuzz.ratio(mine, theirs) if mine and theirs else 0
@@ -163,22 +176,22 @@ def score(one, other):
     )
 
 
-def test_of_many_none_is_overlooked_that_is_alike_enough():
-    dice, known = Random(5), sample()  # noqa: S311 - the same each time
+def test_optimised_search_agrees_with_plain_scoring():
+    rng, contents = Random(5), sample()  # noqa: S311 - the same each time
     mixed = []
-    for at in range(3000):
-        first, second, third = dice.choices(known, k=3)
+    for index in range(3000):
+        first, second, third = rng.choices(contents, k=3)
         content = replace(first, summary=second.summary, organisation="Other")
-        if at % 2:
+        if index % 2:
             words = f"{first.title} {third.title}".split()
-            content = replace(content, title=" ".join(dice.sample(words, k=6)))
-        mixed.append(gist_of(content, at))
+            content = replace(content, title=" ".join(rng.sample(words, k=6)))
+        mixed.append(gist_of(content, index))
 
-    for content in known[:6]:
-        found = similar(content, mixed, limit=3000)
+    for content in contents[:6]:
+        matches = similar(content, mixed, limit=3000)
 
-        scores = {each.practice_id: score(content, each) for each in mixed}
-        expected = {at for at, each in scores.items() if each >= THRESHOLD}
+        scores = {gist.practice_id: score(content, gist) for gist in mixed}
+        expected = {index for index, value in scores.items() if value >= THRESHOLD}
         assert 20 < len(expected) < 1500
-        assert {each.practice_id for each in found} == expected
-        assert all(each.score == pytest.approx(scores[each[0]]) for each in found)
+        assert {match.practice_id for match in matches} == expected
+        assert all(match.score == pytest.approx(scores[match[0]]) for match in matches)

@@ -1,4 +1,4 @@
-"""A practice's money, places and dates, and the defaults for a new one."""
+"""Validation of funding, regions and dates, and the defaults for a new practice."""
 
 from dataclasses import replace
 from datetime import date
@@ -32,7 +32,7 @@ DAY = date(2026, 11, 21)
 
 
 @pytest.mark.parametrize(
-    ("changes", "field", "said"),
+    ("changes", "field", "message"),
     [
         ({"total": 5}, "funding_currency", "Please select a currency."),
         ({"eu": 0}, "funding_currency", "Please select a currency."),
@@ -50,15 +50,15 @@ DAY = date(2026, 11, 21)
         ),
     ],
 )
-def test_money_that_cannot_be_is_told_at_its_field(changes, field, said):
+def test_invalid_funding_is_reported_at_its_field(changes, field, message):
     problems = check_details(a_content(funding=Funding(**changes)))
 
     assert list(problems) == [field]
-    assert said in problems[field]
+    assert message in problems[field]
 
 
 @pytest.mark.parametrize(
-    "money",
+    "funding",
     [
         None,
         Funding(programme="ERDF"),
@@ -66,40 +66,42 @@ def test_money_that_cannot_be_is_told_at_its_field(changes, field, said):
         Funding(eu=5, currency="EUR"),
     ],
 )
-def test_money_may_be_known_in_part(money):
-    assert check_details(a_content(funding=money)) == {}
+def test_partial_funding_is_valid(funding):
+    assert check_details(a_content(funding=funding)) == {}
 
 
-def test_every_currency_has_a_name_and_the_euro_comes_first():
+def test_currencies_have_names_and_euro_is_first():
     assert all(len(code) == 3 and name for code, name in CURRENCIES.items())
     assert EUROPEAN[0] == "EUR"
     assert set(EUROPEAN) <= CURRENCIES.keys()
 
 
-@pytest.mark.parametrize("said", [None, "2025", "2026", "2026-11", "2026-11-21", "20x"])
-def test_facts_are_of_the_past_as_exact_as_known(said):
-    assert check_as_of(a_content(valid_as_of=said), DAY) == {}
+@pytest.mark.parametrize(
+    "as_of", [None, "2025", "2026", "2026-11", "2026-11-21", "20x"]
+)
+def test_as_of_accepts_past_and_current_dates(as_of):
+    assert check_as_of(a_content(valid_as_of=as_of), DAY) == {}
 
 
-@pytest.mark.parametrize("said", ["2027", "2026-12", "2026-11-22"])
-def test_facts_are_not_of_the_future(said):
-    problems = check_as_of(a_content(valid_as_of=said), DAY)
+@pytest.mark.parametrize("as_of", ["2027", "2026-12", "2026-11-22"])
+def test_as_of_rejects_future_dates(as_of):
+    problems = check_as_of(a_content(valid_as_of=as_of), DAY)
 
     assert "21.11.2026" in problems["valid_as_of"]
 
 
 @given(st.dates(max_value=DAY), st.sampled_from([4, 7, 10]))
-def test_no_past_day_is_taken_for_the_future(day, length):
+def test_as_of_accepts_any_past_date_at_any_precision(day, length):
     assert check_as_of(a_content(valid_as_of=str(day)[:length]), DAY) == {}
 
 
 @pytest.mark.parametrize("level", [0, 10, -1])
-def test_levels_go_from_one_to_nine(level):
+def test_trl_must_be_between_1_and_9(level):
     assert "trl" in check_details(a_content(trl=level))
     assert check_details(a_content(trl=9)) == {}
 
 
-def test_a_region_lies_in_its_country():
+def test_region_must_be_in_country():
     greek = replace(a_content(country="GR"), nuts="EL30", nuts_version="2024")
 
     assert check_details(greek) == {}
@@ -107,7 +109,7 @@ def test_a_region_lies_in_its_country():
     assert "nuts" in check_details(with_region(greek, "EL99"))
 
 
-def test_a_region_keeps_its_name_only_while_it_stays():
+def test_region_name_is_cleared_when_code_changes():
     estonia = replace(a_content(), nuts="EE00", nuts_name="Eesti", nuts_version="2021")
 
     assert with_region(estonia, " ee00 ") == estonia
@@ -117,20 +119,20 @@ def test_a_region_keeps_its_name_only_while_it_stays():
 
 
 @given(st.sampled_from(sorted(COUNTRIES)))
-def test_a_region_goes_with_its_country(country):
+def test_region_of_other_country_is_cleared(country):
     content = without_other_region(replace(a_content(country=country), nuts="EE00"))
 
     assert content.nuts == ("EE00" if country == "EE" else None)
 
 
-def test_contact_details_are_found_in_every_text_and_not_in_links_and_grants():
-    money = Funding(programme="Call 12345678", grant="101057466")
+def test_contacts_in_scans_texts_but_not_links_or_grant():
+    funding = Funding(programme="Call 12345678", grant="101057466")
     content = a_content(
         title="a@b.org",
         problem="**a\\_b@c.org**",
         formatted=("problem",),
         looking_for="+372 5123 4567",
-        funding=money,
+        funding=funding,
         links=("https://example.org/12345678901",),
     )
 
@@ -142,10 +144,10 @@ def test_contact_details_are_found_in_every_text_and_not_in_links_and_grants():
     }
 
 
-# --- what a new one begins with -----------------------------------------------------
+# --- defaults -----------------------------------------------------------------------
 
 
-def test_a_practice_begins_with_the_facts_of_its_cluster():
+def test_defaults_come_from_cluster():
     cluster = Cluster(
         key="cl",
         name="Health cluster",
@@ -157,9 +159,9 @@ def test_a_practice_begins_with_the_facts_of_its_cluster():
         language="et",
     )
 
-    begun = cluster_defaults(cluster)
+    defaults = cluster_defaults(cluster)
 
-    assert begun == PracticeContent(
+    assert defaults == PracticeContent(
         organisation="Health cluster",
         country="EE",
         language="et",
@@ -172,23 +174,23 @@ def test_a_practice_begins_with_the_facts_of_its_cluster():
     assert cluster_defaults(replace(cluster, scope="galactic")).scope is None
 
 
-def test_what_is_said_lies_over_what_was_there():
-    below = a_content(nuts="EE00", nuts_name="Eesti", trl=9)
-    said = PracticeContent(title="New", nuts="EE001", attribution=Attribution.ANONYMOUS)
+def test_merge_prefers_new_values():
+    fallback = a_content(nuts="EE00", nuts_name="Eesti", trl=9)
+    new = PracticeContent(title="New", nuts="EE001", attribution=Attribution.ANONYMOUS)
 
-    result = merge_content(said, below)
+    result = merge_content(new, fallback)
 
-    assert (result.title, result.summary, result.trl) == ("New", below.summary, 9)
+    assert (result.title, result.summary, result.trl) == ("New", fallback.summary, 9)
     assert (result.nuts, result.nuts_name) == ("EE001", None)
     assert result.attribution is Attribution.ANONYMOUS
 
 
 @given(st.sets(st.sampled_from(FORMATTABLE)), st.sets(st.sampled_from(FORMATTABLE)))
-def test_each_text_keeps_its_own_formatting(above, under):
-    said = PracticeContent(problem="- a", evidence="b", formatted=tuple(above))
-    below = a_content(formatted=tuple(under))
+def test_merge_keeps_formatting_per_field(above, under):
+    new = PracticeContent(problem="- a", evidence="b", formatted=tuple(above))
+    fallback = a_content(formatted=tuple(under))
 
-    formatted = merge_content(said, below).formatted
+    formatted = merge_content(new, fallback).formatted
 
     for name in FORMATTABLE:
         source = above if name in {"problem", "evidence"} else under

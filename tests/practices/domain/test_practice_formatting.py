@@ -1,4 +1,4 @@
-"""Formatted texts of a practice: kept as Markdown, and plain texts as they are."""
+"""Formatted texts are stored as Markdown, and plain texts as entered."""
 
 from dataclasses import replace
 
@@ -39,31 +39,31 @@ def a_formatted(name="description", text=A_LIST, **changes):
 
 
 def through_the_editor(content, name):
-    """Return the content after Slack showed a text and gave it back untouched."""
-    shown = to_slack(document_of(content, name))
-    return with_document(content, name, from_slack(shown))
+    """Return the content after an untouched round trip through Slack's editor."""
+    blocks = to_slack(document_of(content, name))
+    return with_document(content, name, from_slack(blocks))
 
 
 @given(NAMES, BLOCKS)
-def test_what_was_written_comes_back(name, blocks):
+def test_document_round_trips_through_content(name, blocks):
     document = tidy_document(blocks)
 
     content = with_document(a_content(), name, document)
 
-    read = document_of(content, name)
-    assert [block.text for block in read] == [block.text for block in document]
+    restored = document_of(content, name)
+    assert [block.text for block in restored] == [block.text for block in document]
     assert tidy(content) == content
 
 
 @given(NAMES, st.text())
-def test_a_text_that_is_only_shown_does_not_change(name, text):
+def test_plain_text_survives_editor_round_trip(name, text):
     content = tidy(a_content(**{name: text}))
 
     assert through_the_editor(content, name) == content
 
 
 @given(NAMES, BLOCKS)
-def test_a_formatted_text_that_is_only_shown_does_not_change(name, blocks):
+def test_formatted_text_survives_editor_round_trip(name, blocks):
     content = with_document(a_content(), name, tidy_document(blocks))
 
     assert readable_text(through_the_editor(content, name), name) == readable_text(
@@ -72,20 +72,20 @@ def test_a_formatted_text_that_is_only_shown_does_not_change(name, blocks):
 
 
 @given(st.text())
-def test_a_text_without_formatting_keeps_its_signs(text):
+def test_plain_text_keeps_special_characters(text):
     content = with_document(a_content(), "problem", plain_document(text))
 
     assert content.formatted == ()
     assert content.problem == "\n\n".join(block.text for block in plain_document(text))
 
 
-def test_signs_that_were_typed_are_no_formatting():
+def test_typed_markdown_syntax_stays_literal():
     content = with_document(a_content(), "problem", plain_document("*not* `bold`"))
 
     assert (content.problem, content.formatted) == ("*not* `bold`", ())
 
 
-def test_a_list_is_markdown_and_reads_well():
+def test_list_is_stored_as_markdown_and_read_as_bullets():
     document = (
         RichBlock(kind=BlockKind.ITEM, spans=(TextSpan("one", bold=True),)),
         RichBlock(kind=BlockKind.ITEM, spans=(TextSpan("two & *"),)),
@@ -98,13 +98,13 @@ def test_a_list_is_markdown_and_reads_well():
     assert readable_text(content, "transfer") == "• one\n• two & *"
 
 
-def test_a_text_may_become_plain_again():
+def test_formatted_text_can_become_plain():
     content = with_document(a_formatted(), "description", plain_document("Plain."))
 
     assert (content.description, content.formatted) == ("Plain.", ())
 
 
-def test_an_address_in_a_text_that_nobody_touched_makes_no_formatting():
+def test_autolinked_url_in_untouched_text_adds_no_formatting():
     content = a_content(description="See https://example.org now.")
     linked = (
         RichBlock(
@@ -117,11 +117,11 @@ def test_an_address_in_a_text_that_nobody_touched_makes_no_formatting():
     )
 
     assert with_document(content, "description", linked) == content
-    written = with_document(a_content(), "description", linked)
-    assert written.description == "See <https://example.org> now."
+    edited = with_document(a_content(), "description", linked)
+    assert edited.description == "See <https://example.org> now."
 
 
-def test_tidying_keeps_only_formatting_that_is_there():
+def test_tidy_drops_unused_formatted_flags():
     content = tidy(a_formatted(text="just words"))
     unknown = tidy(replace(a_content(title=" x "), formatted=("title",)))
 
@@ -130,7 +130,7 @@ def test_tidying_keeps_only_formatting_that_is_there():
 
 
 @given(NAMES, st.text())
-def test_markdown_from_anywhere_becomes_canonical(name, text):
+def test_tidy_canonicalises_any_markdown(name, text):
     content = tidy(a_formatted(name, text))
 
     assert tidy(content) == content
@@ -140,19 +140,19 @@ def test_markdown_from_anywhere_becomes_canonical(name, text):
     )
 
 
-def test_only_what_one_reads_is_counted():
+def test_length_ignores_markdown_syntax():
     fits = a_formatted("problem", "**" + "x" * LIMITS["problem"] + "**")
-    over = a_formatted("problem", "**" + "x" * (LIMITS["problem"] + 1) + "**")
+    too_long = a_formatted("problem", "**" + "x" * (LIMITS["problem"] + 1) + "**")
 
     assert check_lengths(fits) == {}
-    assert list(check_lengths(over)) == ["problem"]
+    assert list(check_lengths(too_long)) == ["problem"]
 
 
-def test_a_description_may_be_longer_than_is_advised():
+def test_description_limit_exceeds_recommended_length():
     assert ADVISED["description"] < LIMITS["description"] == 40_000
 
 
-def test_a_change_of_formatting_is_a_change_of_the_text():
+def test_formatting_change_counts_as_change():
     before = a_content(description="one")
     after = a_formatted(text="**one**")
 
@@ -175,11 +175,11 @@ def test_a_change_of_formatting_is_a_change_of_the_text():
         (b"*not* formatted", "*not* formatted"),
     ],
 )
-def test_files_in_several_encodings_are_read(data, text):
+def test_text_file_encodings_are_detected(data, text):
     assert to_plain_text(read_text_file("a.txt", data)) == text
 
 
-def test_markdown_files_keep_their_formatting():
+def test_markdown_file_keeps_formatting():
     document = read_text_file("Story.MD", b"# Head\n\n- **one**\n  - two\n")
 
     content = with_document(a_content(), "description", document)
@@ -187,7 +187,7 @@ def test_markdown_files_keep_their_formatting():
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "said"),
+    ("name", "data", "message"),
     [
         ("a.docx", b"PK\x03\x04", "only read .md and .txt files"),
         ("noending", b"text", "only read .md and .txt files"),
@@ -208,21 +208,21 @@ def test_markdown_files_keep_their_formatting():
         ("a.txt", b"x" * (MAX_BYTES + 1), "the limit is 320 kB"),
     ],
 )
-def test_what_is_no_text_is_refused_with_what_to_do(name, data, said):
-    with pytest.raises(InvalidInputError, match=said) as caught:
+def test_non_text_file_is_rejected_with_hint(name, data, message):
+    with pytest.raises(InvalidInputError, match=message) as caught:
         read_text_file(name, data)
 
     assert list(caught.value.fields) == ["file"]
 
 
 @given(st.binary(max_size=200), st.sampled_from(["a.md", "a.txt"]))
-def test_any_bytes_are_read_or_refused(data, name):
+def test_any_bytes_are_read_or_rejected(data, name):
     try:
         document = read_text_file(name, data)
-    except InvalidInputError as refused:
-        said = refused.fields
+    except InvalidInputError as error:
+        fields = error.fields
     else:
-        said = {"file": to_plain_text(document)}
+        fields = {"file": to_plain_text(document)}
 
-    assert list(said) == ["file"]
-    assert said["file"]
+    assert list(fields) == ["file"]
+    assert fields["file"]

@@ -47,17 +47,17 @@ def reading(text, name="form.md"):
     return read(name, text.encode() if isinstance(text, str) else text, QUESTIONS)
 
 
-def said(found):
-    return [str(problem) for problem in found.problems]
+def said(form):
+    return [str(problem) for problem in form.problems]
 
 
 def any_text(limit):
-    signs = st.sampled_from(list("#>\\-*;,\"'`=\n\r\t |_éõ🇪🇪\u200b"))
+    chars = st.sampled_from(list("#>\\-*;,\"'`=\n\r\t |_éõ🇪🇪\u200b"))
     lines = st.sampled_from(
         ["## Title", "# Practice", "> Help: x", "\\# a", "- b", '"']
     )
-    text = st.one_of(st.text(), st.text(signs), st.lists(lines).map("\n".join))
-    return text.map(lambda made: made[:limit])
+    text = st.one_of(st.text(), st.text(chars), st.lists(lines).map("\n".join))
+    return text.map(lambda text: text[:limit])
 
 
 CONTENTS = st.builds(
@@ -99,7 +99,7 @@ CONTENTS = st.builds(
 
 @settings(max_examples=75)
 @given(CONTENTS)
-def test_a_form_filled_with_any_text_reads_back_the_same(content):
+def test_any_content_round_trips_through_form(content):
     content = tidy(content)
     content = replace(content, title_original=content.title_original or None)
     answers = answers_of(content)
@@ -107,59 +107,59 @@ def test_a_form_filled_with_any_text_reads_back_the_same(content):
         return
 
     for name, text in (("f.md", as_markdown(answers)), ("f.csv", as_table(answers))):
-        found = reading(text, name)
+        form = reading(text, name)
 
-        assert said(found) == []
-        (practice,) = found.practices
+        assert said(form) == []
+        (practice,) = form.practices
         assert practice.content == content
 
 
 @settings(max_examples=60)
 @given(st.text() | any_text(4000), st.sampled_from(["a.md", "b.csv", "c.txt"]))
-def test_whatever_comes_back_is_read_or_refused_in_words(text, name):
+def test_any_text_is_parsed_or_rejected(text, name):
     try:
-        found = reading(text.encode("utf-8", "replace"), name)
+        form = reading(text.encode("utf-8", "replace"), name)
     except InvalidInputError:
         return
-    assert found.is_valid or found.problems
+    assert form.is_valid or form.problems
 
 
 @settings(max_examples=60)
 @given(st.binary(), st.sampled_from(["a.md", "b.csv"]))
-def test_any_bytes_are_read_or_refused_in_words(data, name):
+def test_any_bytes_are_parsed_or_rejected(data, name):
     try:
-        found = reading(data, name)
+        form = reading(data, name)
     except InvalidInputError as error:
-        found = error
-    assert found
+        form = error
+    assert form
 
 
 def hostile():
     for entry in ADVERSARIAL:
-        for number, given_ in enumerate(entry["inputs"]):
-            kind, _, name = given_["target"].partition(".")
+        for number, case in enumerate(entry["inputs"]):
+            kind, _, name = case["target"].partition(".")
             if kind == "practice" and name in TEXTS:
-                yield pytest.param(name, given_["value"], id=f"{entry['id']}-{number}")
+                yield pytest.param(name, case["value"], id=f"{entry['id']}-{number}")
 
 
 @pytest.mark.parametrize(("name", "value"), list(hostile()))
 @pytest.mark.parametrize("write", [as_markdown, as_table])
-def test_hostile_values_stay_in_their_field_or_are_refused(write, name, value):
+def test_hostile_value_stays_in_its_field_or_is_rejected(write, name, value):
     text = write(ANSWERS | {name: value})
     file = "form.md" if write is as_markdown else "form.csv"
 
-    found = reading(text.encode("utf-8", "replace"), file)
+    form = reading(text.encode("utf-8", "replace"), file)
 
     plain = reading(write(ANSWERS), file).practices[0].content
     expected = tidy(replace(plain, **{name: value}))
     if len(getattr(expected, name)) > LIMITS[name]:
-        assert [problem.field for problem in found.problems] == [LABELS[name]]
+        assert [problem.field for problem in form.problems] == [LABELS[name]]
         return
-    assert said(found) == []
-    assert found.practices[0].content == expected
+    assert said(form) == []
+    assert form.practices[0].content == expected
 
 
-def test_a_form_in_both_shapes_says_the_same():
+def test_markdown_and_csv_yield_same_practice():
     from_text = reading(as_markdown(ANSWERS))
     from_table = reading(as_table(ANSWERS), "form.CSV")
 
@@ -174,53 +174,53 @@ def test_a_form_in_both_shapes_says_the_same():
 @pytest.mark.parametrize("separator", [";", ",", "\t"])
 @pytest.mark.parametrize("newline", ["\r\n", "\n"])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_tables_are_read_as_spreadsheets_write_them(separator, newline, encoding):
+def test_csv_dialects_and_encodings_are_read(separator, newline, encoding):
     text = as_table(ANSWERS, separator=separator, newline=newline)
 
-    found = reading(text.encode(encoding), "form.csv")
+    form = reading(text.encode(encoding), "form.csv")
 
-    assert said(found) == []
-    assert found.practices == reading(as_table(ANSWERS), "form.csv").practices
+    assert said(form) == []
+    assert form.practices == reading(as_table(ANSWERS), "form.csv").practices
 
 
-def test_letters_of_an_old_windows_are_read_with_a_note():
+def test_windows_1252_is_read_with_note():
     text = as_table(ANSWERS | {"title": "Pôle santé – “õ”"})
 
-    found = reading(text.encode("cp1252"), "form.csv")
+    form = reading(text.encode("cp1252"), "form.csv")
 
-    assert found.practices[0].content.title == "Pôle santé – “õ”"
-    assert "Windows-1252" in found.notes[0]
+    assert form.practices[0].content.title == "Pôle santé – “õ”"
+    assert "Windows-1252" in form.notes[0]
 
 
-def test_several_practices_fit_into_one_file():
+def test_file_can_hold_several_practices():
     others = ANSWERS | {"title": "Another"}
 
     for text, name in (
         (as_markdown(ANSWERS, others), "f.md"),
         (as_table(ANSWERS, others), "f.csv"),
     ):
-        found = reading(text, name)
-        titles = [each.content.title for each in found.practices]
+        form = reading(text, name)
+        titles = [practice.content.title for practice in form.practices]
         assert titles == [ANSWERS["title"], "Another"]
 
 
-def test_what_is_still_needed_is_named_and_no_problem():
-    found = reading(as_markdown({"title": "Half a practice"}))
+def test_missing_answers_are_listed_but_not_errors():
+    form = reading(as_markdown({"title": "Half a practice"}))
 
-    assert found.is_valid
-    assert found.practices[0].missing == (
+    assert form.is_valid
+    assert form.practices[0].missing == (
         "Description",
         "Country",
         "How do you know it works?",
     )
 
 
-def line_of(text, words):
-    return next(n for n, line in enumerate(text.split("\n"), 1) if line == words)
+def line_of(text, wanted_line):
+    return next(n for n, line in enumerate(text.split("\n"), 1) if line == wanted_line)
 
 
 @pytest.mark.parametrize(
-    ("answers", "words"),
+    ("answers", "message"),
     [
         ({"title": "x" * 130}, "Title: That's 130 characters; the limit is 100."),
         ({"country": "Narnia"}, "Country: I don't recognise “Narnia”."),
@@ -257,7 +257,7 @@ def line_of(text, words):
         ),
     ],
 )
-def test_a_wrong_answer_is_named_by_line_and_question(answers, words):
+def test_invalid_answer_is_reported_with_line_and_question(answers, message):
     text = as_markdown(answers)
     first = next(iter(answers.values())).split("\n")[0]
     if len(answers) > 1:
@@ -266,13 +266,13 @@ def test_a_wrong_answer_is_named_by_line_and_question(answers, words):
     (problem,) = said(reading(text))
 
     assert problem.startswith("Line ")
-    assert words in problem
+    assert message in problem
     if len(answers) == 1 or "end" in answers:
         assert problem.startswith(f"Line {line_of(text, first)}, ")
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "value"),
+    ("text", "field", "value"),
     [
         ("Eesti vabariik\n", "organisation", "Eesti vabariik"),
         ("estonia", "country", "EE"),
@@ -288,24 +288,24 @@ def test_a_wrong_answer_is_named_by_line_and_question(answers, words):
         ("Estonian", "language", "et"),
     ],
 )
-def test_answers_are_read_as_people_type_them(typed, field, value):
-    found = reading(as_markdown({field: typed}))
+def test_informal_answers_are_parsed(text, field, value):
+    form = reading(as_markdown({field: text}))
 
-    assert said(found) == []
+    assert said(form) == []
     expected = value or ("https://a.example", "https://b.example")
-    assert getattr(found.practices[0].content, field) == expected
+    assert getattr(form.practices[0].content, field) == expected
 
 
-@pytest.mark.parametrize("typed", ["1200000", "1 200 000", "1.200.000", "1,200,000"])
-def test_amounts_are_read_in_every_spelling_of_thousands(typed):
-    answers = {"funding_total": typed, "funding_currency": "eur"}
+@pytest.mark.parametrize("text", ["1200000", "1 200 000", "1.200.000", "1,200,000"])
+def test_amount_accepts_any_thousands_separator(text):
+    answers = {"funding_total": text, "funding_currency": "eur"}
 
-    found = reading(as_markdown(answers)).practices[0].content
+    form = reading(as_markdown(answers)).practices[0].content
 
-    assert found.funding == Funding(total=1_200_000, currency="EUR")
+    assert form.funding == Funding(total=1_200_000, currency="EUR")
 
 
-def test_headings_that_are_not_ours_and_lost_text_are_named():
+def test_stray_text_and_unknown_or_repeated_headings_are_reported():
     text = (
         "Dear colleague,\nhere it is\n# Practice\n## Titel\nA\n## Title\nB\n## title\n"
     )
@@ -319,15 +319,15 @@ def test_headings_that_are_not_ours_and_lost_text_are_named():
     )
 
 
-def test_headings_of_other_levels_belong_to_the_answer():
-    found = reading("## What is done?\n# One\n### Two\n> Three\n\\## Four\n")
+def test_other_heading_levels_belong_to_answer():
+    form = reading("## What is done?\n# One\n### Two\n> Three\n\\## Four\n")
 
-    text = found.practices[0].content.description
+    text = form.practices[0].content.description
     assert text == "# One\n### Two\n> Three\n## Four"
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "message"),
     [
         ("", "None of the questions in this form has been answered."),
         (EMPTY, "None of the questions in this form has been answered."),
@@ -346,20 +346,20 @@ def test_headings_of_other_levels_belong_to_the_answer():
         ),
     ],
 )
-def test_what_is_no_filled_form_is_refused_by_line(text, words):
+def test_empty_or_malformed_form_is_rejected(text, message):
     name = "f.csv" if text.startswith(("Title", "Question")) else "f.md"
 
-    assert words in said(reading(text, name))[0]
+    assert message in said(reading(text, name))[0]
 
 
-def test_an_empty_table_says_so_too():
+def test_blank_table_is_rejected():
     assert said(reading(TABLE, "f.csv")) == [
         "None of the questions in this form has been answered."
     ]
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "words"),
+    ("name", "data", "message"),
     [
         ("form.docx", b"x", "I can only read forms in .md or .csv files."),
         ("form", b"x", "I can only read forms in .md or .csv files."),
@@ -377,25 +377,25 @@ def test_an_empty_table_says_so_too():
         ),
     ],
 )
-def test_what_is_no_text_is_refused_as_a_whole(name, data, words):
-    with pytest.raises(InvalidInputError) as refused:
+def test_non_text_file_is_rejected(name, data, message):
+    with pytest.raises(InvalidInputError) as caught:
         reading(data, name)
 
-    assert words in refused.value.fields["file"]
+    assert message in caught.value.fields["file"]
 
 
-def test_a_file_full_of_mistakes_is_not_read_to_its_end():
+def test_parsing_stops_at_error_limit():
     text = "".join(f"## Nonsense {number}\nx\n" for number in range(9000))
 
     assert len(reading(text).problems) <= 61
 
 
-def test_too_many_practices_are_refused():
+def test_more_than_20_practices_are_rejected():
     assert "up to 20 practices" in said(reading(as_markdown(*[ANSWERS] * 21)))[0]
     assert "up to 20 practices" in said(reading(as_table(*[ANSWERS] * 21), "f.csv"))[0]
 
 
-def test_a_form_names_every_limit_and_choice():
+def test_blank_form_states_limits_and_options():
     for question in QUESTIONS:
         assert f"## {question.label}\n" in EMPTY
         if question.limit and question.name in LIMITS:

@@ -1,4 +1,4 @@
-"""The answers of the short form become a practice, however they are typed."""
+"""Converting the short form's answers into a practice."""
 
 import pytest
 
@@ -11,18 +11,20 @@ from support.typed_ideas import TYPED
 CLUSTER = PracticeContent(organisation="Cluster", country="EE", nuts="EE00")
 
 
-@pytest.mark.parametrize("typed", TYPED, ids=lambda typed: typed.title[:20])
-def test_whatever_is_typed_fits_and_nothing_of_it_is_lost(typed):
-    idea = ShortFormAnswers(what=typed.what, where=typed.where, result=typed.result)
+@pytest.mark.parametrize("example", TYPED, ids=lambda example: example.title[:20])
+def test_hurried_answers_are_valid_and_lose_no_text(example):
+    idea = ShortFormAnswers(
+        what=example.what, where=example.where, result=example.result
+    )
 
     content = tidy(idea.onto(CLUSTER))
 
     assert check_limits(content) == {}
-    assert (content.title, content.country) == (typed.title, typed.country)
+    assert (content.title, content.country) == (example.title, example.country)
     assert content.organisation == "Cluster"
-    kept = f"{content.description}\n{content.evidence}"
-    assert typed.what.strip() in kept
-    assert typed.result.strip() in kept
+    stored = f"{content.description}\n{content.evidence}"
+    assert example.what.strip() in stored
+    assert example.result.strip() in stored
 
 
 @pytest.mark.parametrize(
@@ -37,21 +39,21 @@ def test_whatever_is_typed_fits_and_nothing_of_it_is_lost(typed):
         ("Riga, Latvia", "Riga"),
     ],
 )
-def test_a_place_is_kept_where_it_says_more_than_the_country(where, region):
+def test_place_is_kept_if_more_specific_than_country(where, region):
     content = ShortFormAnswers(what="x", where=where).onto(CLUSTER)
 
     assert content.nuts_name == region
 
 
-def test_the_region_of_the_cluster_holds_only_where_no_other_place_is_named():
+def test_cluster_region_is_kept_only_without_other_place():
     assert ShortFormAnswers(what="x", where="Estonia").onto(CLUSTER).nuts == "EE00"
     assert ShortFormAnswers(what="x", where="Latvia").onto(CLUSTER).nuts is None
     assert ShortFormAnswers(what="x", where="Tartu").onto(CLUSTER).nuts is None
 
 
-@pytest.mark.parametrize("nothing", ["", "  \n ", "\u200b"])
-def test_an_idea_says_at_least_what_is_done(nothing):
-    assert list(problems(what=nothing, where="Estonia", result="Much")) == ["what"]
+@pytest.mark.parametrize("blank", ["", "  \n ", "\u200b"])
+def test_description_is_required(blank):
+    assert list(problems(what=blank, where="Estonia", result="Much")) == ["what"]
     assert problems(what="x") == {}
 
 
@@ -60,17 +62,17 @@ def problems(before=CLUSTER, **answers):
     return idea.check(idea.onto(before))
 
 
-def test_printing_needs_a_title_a_place_and_a_result():
-    nowhere = PracticeContent()
-    whole = {"title": "Calls", "what": "x", "result": "y", "may_print": True}
+def test_publication_requires_title_place_and_result():
+    empty = PracticeContent()
+    complete = {"title": "Calls", "what": "x", "result": "y", "may_print": True}
 
-    assert {*problems(nowhere, what="x", may_print=True)} == {
+    assert {*problems(empty, what="x", may_print=True)} == {
         "title",
         "where",
         "result",
     }
-    assert problems(nowhere, **whole, where="The Baltic coast") == {}
-    assert problems(**whole) == {}
+    assert problems(empty, **complete, where="The Baltic coast") == {}
+    assert problems(**complete) == {}
 
 
 @pytest.mark.parametrize(
@@ -86,14 +88,14 @@ def test_printing_needs_a_title_a_place_and_a_result():
         ("", "word " * 40, True),
     ],
 )
-def test_a_first_sentence_is_no_title(title, what, is_needed):
+def test_first_sentence_does_not_count_as_title(title, what, is_needed):
     content = ShortFormAnswers(title=title, what=what, result="y").onto(CLUSTER)
 
     assert needs_title(content) is is_needed
     assert is_ready_to_print(content) is not is_needed
 
 
-def test_a_long_result_is_cut_after_a_sentence_and_kept_whole():
+def test_long_result_is_cut_at_sentence_and_kept_in_description():
     result = "It went well, and fewer people came back. " * 20
 
     content = ShortFormAnswers(what="x", result=result).onto(CLUSTER)
@@ -102,7 +104,7 @@ def test_a_long_result_is_cut_after_a_sentence_and_kept_whole():
     assert content.description.endswith(result.strip())
 
 
-def test_a_form_sent_back_untouched_changes_nothing():
+def test_untouched_form_changes_nothing():
     content = PracticeContent(
         title="Calls",
         description="- one\n- **two**",
@@ -116,13 +118,13 @@ def test_a_form_sent_back_untouched_changes_nothing():
     assert ShortFormAnswers.of(content).onto(content) == content
 
 
-def test_what_came_of_it_is_kept_before_anybody_says_what_is_done():
+def test_result_is_kept_without_description():
     content = ShortFormAnswers(result="Less waiting").onto(CLUSTER)
 
     assert (content.title, content.evidence) == ("", "Less waiting")
 
 
-def test_contact_details_are_found_in_the_place_as_in_the_other_answers():
+def test_contact_details_are_detected_in_place():
     idea = ShortFormAnswers(
         what="We call patients", where="Tartu, ask anna@example.org"
     )

@@ -33,7 +33,7 @@ def asked(text):
 
 
 @pytest.mark.parametrize(
-    ("typed", "canonical"),
+    ("text", "canonical"),
     [
         ("", ""),
         ("mine", "mine"),
@@ -66,13 +66,13 @@ def asked(text):
         ("theme:ai theme:AI", "theme:ai"),
     ],
 )
-def test_filters_are_read_as_people_type_them(typed, canonical):
-    assert asked(typed).text == canonical
+def test_filters_are_parsed_to_canonical_text(text, canonical):
+    assert asked(text).text == canonical
     assert asked(canonical).text == canonical
 
 
 @pytest.mark.parametrize(
-    ("typed", "words"),
+    ("text", "message"),
     [
         (
             "topic:ai",
@@ -101,15 +101,15 @@ def test_filters_are_read_as_people_type_them(typed, canonical):
         ("theme:ai " * 21, "You can use up to 20 filters at once."),
     ],
 )
-def test_what_is_not_known_is_answered_with_what_is(typed, words):
-    with pytest.raises(InvalidInputError) as refused:
-        asked(typed)
+def test_unknown_filter_error_lists_valid_options(text, message):
+    with pytest.raises(InvalidInputError) as caught:
+        asked(text)
 
-    assert words in str(refused.value)
-    assert len(str(refused.value)) < 500
+    assert message in str(caught.value)
+    assert len(str(caught.value)) < 500
 
 
-def test_a_group_without_clusters_says_so():
+def test_cluster_filter_reports_group_without_clusters():
     with pytest.raises(InvalidInputError, match="This group has none yet"):
         parse("cluster:any", FilterOptions())
 
@@ -121,13 +121,13 @@ FILTERS = st.builds(
         st.sampled_from([theme.slug for theme in DEFAULT_THEMES]),
         st.just(""),
         max_size=4,
-    ).map(lambda found: {each: labels()[each] for each in found}),
+    ).map(lambda selection: {slug: labels()[slug] for slug in selection}),
     countries=st.lists(st.sampled_from(sorted(COUNTRIES)), unique=True, max_size=4).map(
         lambda codes: {code: COUNTRIES[code] for code in codes}
     ),
     clusters=st.lists(st.sampled_from([0, 1]), unique=True).map(
-        lambda found: {
-            CLUSTERS[n].id: (CLUSTERS[n].key, CLUSTERS[n].name) for n in found
+        lambda selection: {
+            CLUSTERS[n].id: (CLUSTERS[n].key, CLUSTERS[n].name) for n in selection
         }
     ),
     statuses=st.lists(st.sampled_from(PracticeStatus), unique=True).map(tuple),
@@ -139,17 +139,17 @@ def labels():
 
 
 @given(FILTERS)
-def test_the_text_of_filters_reads_back_as_the_same_filters(filters):
+def test_filters_round_trip_through_text(filters):
     assert asked(filters.text) == filters
 
 
 @given(st.text(max_size=80))
-def test_whatever_is_typed_is_read_or_refused_in_words(typed):
+def test_any_text_is_parsed_or_rejected(typed):
     try:
-        found = asked(typed)
+        filters = asked(typed)
     except InvalidInputError:
         return
-    assert asked(found.text) == found
+    assert asked(filters.text) == filters
 
 
 PRACTICES = [
@@ -171,8 +171,10 @@ PRACTICES = [
 
 
 @given(FILTERS)
-def test_different_filters_mean_all_and_the_same_twice_means_either(filters):
-    passed = [p for p in PRACTICES if filters.matches(p, person_id=1)]
+def test_different_filters_are_anded_and_repeats_ored(filters):
+    passed = [
+        candidate for candidate in PRACTICES if filters.matches(candidate, person_id=1)
+    ]
 
     for practice in PRACTICES:
         content = practice.content
@@ -185,7 +187,7 @@ def test_different_filters_mean_all_and_the_same_twice_means_either(filters):
         )
 
 
-def test_filters_are_said_in_words():
+def test_filters_are_described_in_phrases():
     filters = asked("mine theme:ai country:EE country:FR status:under_review")
 
     assert filters.words == (
@@ -201,7 +203,7 @@ def accepted(number, days, **changes):
     return a_practice(id=number, number=number, accepted_at=moment, **changes)
 
 
-def test_the_practice_of_the_month_waits_the_longest():
+def test_oldest_unpresented_practice_comes_first():
     practices = [
         accepted(1, 5),
         accepted(2, 1),
@@ -210,31 +212,39 @@ def test_the_practice_of_the_month_waits_the_longest():
         accepted(5, 0, status=PracticeStatus.WITHDRAWN),
     ]
 
-    assert [each.number for each in not_yet_presented(practices, set())] == [2, 3, 1]
+    assert [practice.number for practice in not_yet_presented(practices, set())] == [
+        2,
+        3,
+        1,
+    ]
     assert not_yet_presented(practices, {2})[0].number == 3
     assert not_yet_presented(practices, {1, 2, 3}) == ()
 
 
-def test_one_without_a_day_was_accepted_before_the_others_and_ties_go_by_number():
+def test_undated_practice_comes_first_and_ties_go_by_number():
     practices = [accepted(7, 0), accepted(3, None), accepted(2, 0)]
 
-    assert [each.number for each in not_yet_presented(practices, ())] == [3, 2, 7]
+    assert [practice.number for practice in not_yet_presented(practices, ())] == [
+        3,
+        2,
+        7,
+    ]
 
 
 @given(
     st.lists(st.tuples(st.sampled_from(PracticeStatus), st.none() | st.integers(0, 9))),
     st.sets(st.integers(0, 9)),
 )
-def test_nothing_is_suggested_that_was_presented_or_is_not_accepted(kinds, presented):
+def test_presented_or_unaccepted_practices_are_never_suggested(kinds, presented):
     practices = [
         accepted(number, days, status=status)
         for number, (status, days) in enumerate(kinds)
     ]
 
-    found = not_yet_presented(practices, presented)
+    suggested = not_yet_presented(practices, presented)
 
-    assert set(found) == {
-        each
-        for each in practices
-        if each.status in {"accepted", "published"} and each.id not in presented
+    assert set(suggested) == {
+        practice
+        for practice in practices
+        if practice.status in {"accepted", "published"} and practice.id not in presented
     }

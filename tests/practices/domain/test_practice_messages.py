@@ -25,8 +25,8 @@ def words(*parts):
     return {"type": "rich_text_section", "elements": list(parts)}
 
 
-def text(said, **style):
-    return {"type": "text", "text": said, **({"style": style} if style else {})}
+def text(value, **style):
+    return {"type": "text", "text": value, **({"style": style} if style else {})}
 
 
 def bullets(*lines):
@@ -38,17 +38,17 @@ def message(*elements, **fields):
     return {"type": "message", "ts": "1.2", "blocks": [rich(*elements)]} | fields
 
 
-def content_of(said, *, names=lambda _: None, permalink=""):
-    return practice_from(document_of_message(said, names), permalink)
+def content_of(source, *, names=lambda _: None, permalink=""):
+    return practice_from(document_of_message(source, names), permalink)
 
 
-def test_the_first_line_is_the_title_and_the_rest_what_is_done():
-    said = message(
+def test_first_line_becomes_title_and_rest_description():
+    source = message(
         words(text("A nurse with a tablet", bold=True), text("\nIt works:")),
         bullets("ECG at home", "doctor by video"),
     )
 
-    content = content_of(said, permalink=LINK)
+    content = content_of(source, permalink=LINK)
 
     assert content.title == "A nurse with a tablet"
     assert content.description == "It works:\n\n- ECG at home\n- doctor by video"
@@ -57,13 +57,13 @@ def test_the_first_line_is_the_title_and_the_rest_what_is_done():
     assert tidy(content) == content
 
 
-def test_one_line_is_only_a_title():
+def test_single_line_is_only_title():
     content = content_of(message(words(text("Just this"))))
 
     assert (content.title, content.description, content.links) == ("Just this", "", ())
 
 
-def test_a_long_first_line_is_no_title():
+def test_long_first_line_is_not_title():
     line = "word " * 40
 
     content = content_of(message(words(text(line))))
@@ -72,15 +72,15 @@ def test_a_long_first_line_is_no_title():
     assert content.description == line.strip()
 
 
-def test_a_list_on_top_stays_whole():
+def test_leading_list_stays_in_description():
     content = content_of(message(bullets("one", "two")))
 
     assert content.title == ""
     assert content.description == "- one\n- two"
 
 
-def test_mentions_become_names_and_nobody_is_pinged():
-    said = message(
+def test_mentions_become_plain_names():
+    source = message(
         words(
             text("Thanks "),
             {"type": "user", "user_id": "U1"},
@@ -92,19 +92,19 @@ def test_mentions_become_names_and_nobody_is_pinged():
         text="Thanks <@U1> and <@U2|x> <!channel>",
     )
 
-    assert mentioned(said) == ("U1", "U2")
-    assert content_of(said, names={"U1": "maria"}.get).description == (
+    assert mentioned(source) == ("U1", "U2")
+    assert content_of(source, names={"U1": "maria"}.get).description == (
         "Thanks @maria and @member @channel"
     )
 
 
-def test_without_the_editor_the_text_is_read():
-    said = {
+def test_message_without_blocks_uses_plain_text():
+    source = {
         "ts": "1.2",
         "text": "Look &lt;here&gt; <@U1>\n<https://a.example|our page> *bold*",
     }
 
-    content = content_of(said, names={"U1": "maria"}.get)
+    content = content_of(source, names={"U1": "maria"}.get)
 
     assert content.title == "Look <here> @maria"
     assert content.description == "our page (https://a.example) *bold*"
@@ -112,7 +112,7 @@ def test_without_the_editor_the_text_is_read():
 
 
 @pytest.mark.parametrize(
-    "said",
+    "source",
     [
         {"ts": "1.2", "text": ""},
         {"ts": "1.2", "text": " \u200b "},
@@ -122,41 +122,41 @@ def test_without_the_editor_the_text_is_read():
         {"ts": "1.2", "blocks": [{"type": "section", "text": {"text": "x"}}]},
     ],
 )
-def test_what_has_no_text_of_a_person_is_refused(said):
+def test_message_without_user_text_is_rejected(source):
     with pytest.raises(InvalidInputError, match="This message has no text"):
-        content_of(said)
+        content_of(source)
 
 
-def test_a_permalink_that_is_no_address_is_left_out():
+def test_invalid_permalink_is_dropped():
     assert content_of(message(words(text("x"))), permalink="slack://x").links == ()
 
 
 @settings(max_examples=60)
 @given(st.text(), st.text(max_size=300))
-def test_any_message_fits_into_a_draft(first, rest):
+def test_any_message_yields_valid_title(first, rest):
     try:
-        found = content_of(message(words(text(f"{first}\n{rest}")), text=first))
+        extracted = content_of(message(words(text(f"{first}\n{rest}")), text=first))
     except InvalidInputError:
         return
-    content = tidy(found)
+    content = tidy(extracted)
 
     assert len(content.title) <= LIMITS["title"]
     assert "\n" not in content.title
 
 
-def test_the_longest_message_is_kept_whole():
+def test_longest_message_is_kept_in_full():
     parts = [f"{number} " + "word " * 300 for number in range(26)]
-    said = message(words(text("\n\n".join(["A long story", *parts]))))
+    source = message(words(text("\n\n".join(["A long story", *parts]))))
 
-    shown = readable_text(content_of(said), "description")
+    description = readable_text(content_of(source), "description")
 
-    assert shown.split() == " ".join(parts).split()
-    assert 39_000 < len(shown) <= LIMITS["description"]
+    assert description.split() == " ".join(parts).split()
+    assert 39_000 < len(description) <= LIMITS["description"]
 
 
-def test_the_same_text_of_the_same_person_is_the_same_draft():
-    same = nonce_of_text("A text", person_id=1)
+def test_nonce_depends_on_text_and_person():
+    nonce = nonce_of_text("A text", person_id=1)
 
-    assert nonce_of_text("A text", person_id=1) == same
-    assert nonce_of_text("A text", person_id=2) != same
-    assert nonce_of_text("Another text", person_id=1) != same
+    assert nonce_of_text("A text", person_id=1) == nonce
+    assert nonce_of_text("A text", person_id=2) != nonce
+    assert nonce_of_text("Another text", person_id=1) != nonce

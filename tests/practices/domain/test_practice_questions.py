@@ -1,4 +1,4 @@
-"""Which question about an idea comes next, and when."""
+"""Which follow-up question comes next, and when."""
 
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -21,32 +21,32 @@ ZONES = ("Europe/Lisbon", "Europe/Tallinn", "Pacific/Auckland")
 SOME_DAY = datetime(2026, 1, 1, tzinfo=UTC)
 
 
-def test_every_field_that_print_needs_is_asked_for():
+def test_follow_ups_cover_all_required_fields():
     assert set(REQUIRED) <= set(FOLLOW_UP_FIELDS)
 
 
-def test_what_the_next_edition_needs_first_is_asked_first_and_never_what_is_known():
+def test_questions_are_ordered_and_skip_filled_or_unknown_fields():
     empty = a_practice(content=PracticeContent(), unknown=("evidence", "transfer"))
     full = a_practice(content=a_content(resources="Two people"))
 
-    asked = open_questions(empty, has_themes=True)
+    questions = open_questions(empty, has_themes=True)
 
-    assert asked[:3] == ("resources", "problem", "summary")
+    assert questions[:3] == ("resources", "problem", "summary")
     assert open_questions(full, has_themes=True) == ()
 
 
-def test_what_the_text_already_says_is_not_asked():
+def test_facts_stated_in_text_are_not_asked():
     text = "We call people.\n\nChallenge\nPeople are alone.\n\nBudget: EUR 40,000"
     practice = a_practice(content=PracticeContent(description=text, nuts_name="Tartu"))
 
-    asked = open_questions(practice, has_themes=False)
+    questions = open_questions(practice, has_themes=False)
 
-    assert not {"problem", "resources", "themes", "country"} & {*asked}
-    assert "transfer" in asked
+    assert not {"problem", "resources", "themes", "country"} & {*questions}
+    assert "transfer" in questions
 
 
 @given(st.timedeltas(timedelta(), timedelta(days=800)), st.sampled_from(ZONES))
-def test_between_two_questions_there_is_a_week(later, name):
+def test_questions_are_one_week_apart(later, name):
     now, zone = SOME_DAY + later, ZoneInfo(name)
 
     first = next_morning(now, zone)
@@ -59,5 +59,5 @@ def test_between_two_questions_there_is_a_week(later, name):
 
 
 @pytest.mark.parametrize(("days", "is_asked"), [(1, False), (4, True), (200, False)])
-def test_an_idea_is_asked_about_neither_at_once_nor_for_ever(days, is_asked):
+def test_question_is_asked_only_within_age_window(days, is_asked):
     assert is_time(SOME_DAY, SOME_DAY + timedelta(days=days)) is is_asked

@@ -17,7 +17,7 @@ from bot.domain.practices.models import (
 
 from support.factories import NOW, a_content, a_practice
 
-# Event, where it may happen, what follows: written out once more, by hand.
+# Event -> source statuses and target, independent of the production table.
 EXPECTED = {
     "share": ("draft", "idea"),
     "complete": ("idea", "idea"),
@@ -43,7 +43,7 @@ EXPECTED = {
 
 @pytest.mark.parametrize("event", list(PracticeEvent))
 @pytest.mark.parametrize("status", list(PracticeStatus))
-def test_every_pair_of_state_and_event(status, event):
+def test_transition_table_matches_specification(status, event):
     sources, target = EXPECTED[event.name.lower()]
 
     if status.value in sources.split():
@@ -56,33 +56,37 @@ def test_every_pair_of_state_and_event(status, event):
     assert str(caught.value).startswith(f"P-7 is {STATUS_WORDS[status]}, so it can't")
 
 
-def test_every_event_is_done_by_somebody_and_leaves_a_trace():
-    verbs = [each.value.verb for each in PracticeEvent]
+def test_events_have_unique_verbs_and_only_publish_has_no_actor():
+    verbs = [event.value.verb for event in PracticeEvent]
     assert len(set(verbs)) == len(verbs)
-    by_nobody = {
+    system_events = {
         event
         for event in PracticeEvent
         if not event.value.by_author and event.value.permission is None
     }
-    assert by_nobody == {PracticeEvent.PUBLISH}
+    assert system_events == {PracticeEvent.PUBLISH}
 
 
 STEPS = {
-    "submit": lambda it: it.submit(7, NOW),
-    "take_up": lambda it: it.take_up(),
-    "ask": lambda it: it.request_changes(),
-    "accept": lambda it: it.accept(NOW, label=PracticeLabel.GOOD, is_ruling=False),
-    "rule": lambda it: it.accept(NOW),
-    "reject": lambda it: it.reject("No.", None),
-    "publish": lambda it: it.publish(),
-    "edit": lambda it: it.revise(replace(it.content, title=it.content.title + "!")),
-    "withdraw": lambda it: it.withdraw(),
-    "supersede": lambda it: it.supersede(99),
+    "submit": lambda practice: practice.submit(7, NOW),
+    "take_up": lambda practice: practice.take_up(),
+    "ask": lambda practice: practice.request_changes(),
+    "accept": lambda practice: practice.accept(
+        NOW, label=PracticeLabel.GOOD, is_ruling=False
+    ),
+    "rule": lambda practice: practice.accept(NOW),
+    "reject": lambda practice: practice.reject("No.", None),
+    "publish": lambda practice: practice.publish(),
+    "edit": lambda practice: practice.revise(
+        replace(practice.content, title=practice.content.title + "!")
+    ),
+    "withdraw": lambda practice: practice.withdraw(),
+    "supersede": lambda practice: practice.supersede(99),
 }
 
 
 @given(st.booleans(), st.lists(st.sampled_from(sorted(STEPS)), max_size=12))
-def test_any_sequence_of_steps_stays_on_the_table(is_idea, steps):
+def test_any_event_sequence_follows_transition_table(is_idea, steps):
     draft = a_practice(number=None, status=PracticeStatus.DRAFT)
     practice = draft.share(7, NOW) if is_idea else draft.submit(7, NOW)
 
@@ -100,7 +104,7 @@ def test_any_sequence_of_steps_stays_on_the_table(is_idea, steps):
         assert practice.number == 7
 
 
-def test_nothing_is_accepted_without_a_word_of_evidence():
+def test_accept_requires_evidence():
     practice = a_practice(
         status=PracticeStatus.SUBMITTED, content=a_content(evidence=" ")
     )
@@ -109,7 +113,7 @@ def test_nothing_is_accepted_without_a_word_of_evidence():
         practice.accept(NOW)
 
 
-def test_a_refused_new_text_gives_way_to_the_accepted_one():
+def test_rejected_revision_reverts_to_accepted_content():
     accepted = a_content(title="Before")
     practice = a_practice(
         status=PracticeStatus.UNDER_REVIEW,
@@ -118,15 +122,21 @@ def test_a_refused_new_text_gives_way_to_the_accepted_one():
         content=a_content(title="After"),
     )
 
-    kept = practice.reject("Too short.", accepted)
-    gone = practice.reject("Too short.", None)
+    reverted = practice.reject("Too short.", accepted)
+    rejected = practice.reject("Too short.", None)
 
-    assert (kept.status, kept.content.title) == (PracticeStatus.ACCEPTED, "Before")
-    assert (gone.status, gone.content.title) == (PracticeStatus.REJECTED, "After")
-    assert kept.reason == gone.reason == "Too short."
+    assert (reverted.status, reverted.content.title) == (
+        PracticeStatus.ACCEPTED,
+        "Before",
+    )
+    assert (rejected.status, rejected.content.title) == (
+        PracticeStatus.REJECTED,
+        "After",
+    )
+    assert reverted.reason == rejected.reason == "Too short."
 
 
-def test_who_accepted_it_and_as_what_is_remembered():
+def test_accept_records_label_and_ruling():
     practice = a_practice(status=PracticeStatus.UNDER_REVIEW)
 
     reviewed = practice.accept(NOW, label=PracticeLabel.PROMISING, is_ruling=False)

@@ -18,12 +18,12 @@ from bot.domain.practices.validation import changed_fields, is_web_link
 from support.factories import NOW, a_consent, a_content, a_practice
 
 
-def test_a_complete_content_has_no_problems():
+def test_complete_content_has_no_errors():
     assert check_submission(a_content()) == {}
 
 
 @pytest.mark.parametrize("name", REQUIRED)
-def test_what_is_required_is_asked_for_beside_its_field(name):
+def test_missing_required_field_is_reported(name):
     empty = {"themes": (), "country": None}.get(name, "")
 
     problems = check_submission(a_content(**{name: empty}))
@@ -32,22 +32,22 @@ def test_what_is_required_is_asked_for_beside_its_field(name):
     assert problems[name].startswith("Please enter")
 
 
-def test_white_space_is_nothing():
+def test_whitespace_counts_as_empty():
     content = tidy(a_content(title=" \n\t\u200b "))
 
     assert "title" in check_submission(content)
 
 
 @pytest.mark.parametrize(("name", "limit"), LIMITS.items())
-def test_the_limit_itself_fits_and_one_more_does_not(name, limit):
+def test_length_limit_is_inclusive(name, limit):
     fits = check_limits(a_content(**{name: "x" * limit}))
-    over = check_limits(a_content(**{name: "x" * (limit + 1)}))
+    too_long = check_limits(a_content(**{name: "x" * (limit + 1)}))
 
     assert name not in fits
-    assert str(limit) in over[name]
+    assert str(limit) in too_long[name]
 
 
-def test_characters_are_counted_after_composing_them():
+def test_length_is_counted_after_nfc_normalisation():
     decomposed = "e\N{COMBINING ACUTE ACCENT}" * 100
 
     content = tidy(a_content(title=decomposed))
@@ -56,7 +56,7 @@ def test_characters_are_counted_after_composing_them():
     assert check_limits(content) == {}
 
 
-def test_the_end_may_be_as_exact_as_the_start_or_less():
+def test_end_is_compared_with_start_at_shared_precision():
     assert check_limits(a_content(start="2021-06", end="2021")) == {}
     assert "end" in check_limits(a_content(start="2021-06", end="2021-05-30"))
     assert "end" in check_limits(a_content(start="2021", end="2020-12"))
@@ -65,7 +65,7 @@ def test_the_end_may_be_as_exact_as_the_start_or_less():
 @pytest.mark.parametrize(
     "link", ["https://example.org", "http://example.org/a_(b)?c=d#e"]
 )
-def test_web_addresses_are_links(link):
+def test_http_urls_are_valid_links(link):
     assert is_web_link(link)
 
 
@@ -84,24 +84,24 @@ def test_web_addresses_are_links(link):
         "https://example.org/" + "a" * 500,
     ],
 )
-def test_nothing_else_is_a_link(link):
+def test_other_strings_are_invalid_links(link):
     assert not is_web_link(link)
     assert "links" in check_limits(a_content(links=(link,)))
 
 
-def test_too_many_links_or_themes_are_refused():
+def test_too_many_links_or_themes_are_rejected():
     links = tuple(f"https://example.org/{n}" for n in range(6))
 
     assert "links" in check_limits(a_content(links=links))
     assert "themes" in check_limits(a_content(themes=tuple("abcdef")))
 
 
-def test_nuts_codes_of_countries_are_not_iso_codes():
+def test_nuts_prefix_is_not_valid_country_code():
     assert "country" in check_limits(a_content(country="EL"))
     assert check_limits(a_content(country="GR")) == {}
 
 
-def test_a_life_from_draft_to_accepted():
+def test_draft_can_be_submitted_and_accepted():
     draft = a_practice(number=None, status=PracticeStatus.DRAFT)
 
     submitted = draft.submit(7, NOW)
@@ -115,7 +115,7 @@ def test_a_life_from_draft_to_accepted():
 @pytest.mark.parametrize(
     "status", sorted(set(PracticeStatus) - {PracticeStatus.DRAFT, PracticeStatus.IDEA})
 )
-def test_only_drafts_and_ideas_are_submitted(status):
+def test_only_drafts_and_ideas_can_be_submitted(status):
     with pytest.raises(InvalidTransitionError, match="P-7 is"):
         a_practice(status=status).submit(8, NOW)
 
@@ -126,7 +126,7 @@ def test_only_drafts_and_ideas_are_submitted(status):
         set(PracticeStatus) - {PracticeStatus.SUBMITTED, PracticeStatus.UNDER_REVIEW}
     ),
 )
-def test_only_what_waits_is_accepted(status):
+def test_only_practices_in_review_can_be_accepted(status):
     with pytest.raises(InvalidTransitionError):
         a_practice(status=status).accept(NOW)
 
@@ -151,11 +151,11 @@ def test_only_what_waits_is_accepted(status):
         ),
     ],
 )
-def test_what_the_paper_may_contain(changes, expected):
+def test_is_printable_needs_acceptance_visibility_and_consent(changes, expected):
     assert a_practice(**changes).is_printable is expected
 
 
-def test_changed_fields_are_named():
+def test_changed_fields_lists_differences():
     after = a_content(title="Another", links=("https://example.org",))
 
     assert changed_fields(a_content(), after) == ("title", "links")

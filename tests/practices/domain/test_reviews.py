@@ -1,4 +1,4 @@
-"""Reviews: whom to ask, what is missing, what verdicts lead to."""
+"""Choosing reviewers, validating reviews, their outcome, and word diffs."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -67,31 +67,32 @@ def a_review(verdict=None, **changes):
 def chosen(candidates, **changes):
     options = {"taken": (), "count": 2} | changes
     return [
-        each.person_id for each in choose_reviewers(candidates, PRACTICE, **options)
+        candidate.person_id
+        for candidate in choose_reviewers(candidates, PRACTICE, **options)
     ]
 
 
-def test_those_with_least_to_do_are_asked_first():
+def test_least_busy_reviewers_are_chosen_first():
     busy = a_candidate(2, open_reviews=3)
-    often = a_candidate(3, all_reviews=5)
-    lately = a_candidate(4, last_asked_at=NOW)
+    experienced = a_candidate(3, all_reviews=5)
+    recent = a_candidate(4, last_asked_at=NOW)
     long_ago = a_candidate(5, last_asked_at=NOW - timedelta(days=30))
 
-    assert chosen([busy, often, lately, long_ago], count=4) == [5, 4, 3, 2]
+    assert chosen([busy, experienced, recent, long_ago], count=4) == [5, 4, 3, 2]
 
 
-def test_nobody_of_the_same_cluster_and_one_of_each_other():
+def test_one_reviewer_per_other_cluster_is_chosen():
     author = a_candidate(1, cluster_id=9)
     same = a_candidate(2, cluster_id=1)
     other, colleague = a_candidate(3), a_candidate(4, cluster_id=3)
-    placeless = a_candidate(5, cluster_id=None)
+    no_cluster = a_candidate(5, cluster_id=None)
     unreachable = a_candidate(6, user_id=None)
 
-    assert chosen([author, same, other, colleague, placeless, unreachable]) == [3]
+    assert chosen([author, same, other, colleague, no_cluster, unreachable]) == [3]
     assert chosen([other, a_candidate(7)], taken=[3]) == [7]
 
 
-def test_those_who_lead_are_asked_last():
+def test_leaders_are_chosen_last():
     chair = a_candidate(2, role=Role.CHAIR)
     editor = a_candidate(3, role=Role.EDITOR, open_reviews=9)
 
@@ -113,17 +114,17 @@ def test_those_who_lead_are_asked_last():
     ),
     st.integers(1, 5),
 )
-def test_whoever_is_chosen_is_independent_and_of_another_cluster(candidates, count):
-    found = choose_reviewers(candidates, PRACTICE, taken=(), count=count)
+def test_chosen_reviewers_are_always_independent(candidates, count):
+    reviewers = choose_reviewers(candidates, PRACTICE, taken=(), count=count)
 
-    clusters = [each.cluster_id for each in found]
-    assert len(found) <= count
+    clusters = [candidate.cluster_id for candidate in reviewers]
+    assert len(reviewers) <= count
     assert len(set(clusters)) == len(clusters)
     assert PRACTICE.cluster_id not in clusters
-    assert PRACTICE.author_id not in [each.person_id for each in found]
+    assert PRACTICE.author_id not in [candidate.person_id for candidate in reviewers]
 
 
-def test_who_has_a_part_in_it_is_told_so():
+def test_conflict_of_interest_raises():
     with pytest.raises(NotAllowedError, match="is your own"):
         require_independent(PRACTICE, person_id=1, cluster_id=2)
     with pytest.raises(NotAllowedError, match="from your own cluster"):
@@ -150,7 +151,7 @@ FOR, AGAINST, ASK = Verdict.ACCEPT, Verdict.DECLINE, Verdict.CHANGES
         ([FOR, FOR, AGAINST], ReviewOutcome.ASK_REFEREE),
     ],
 )
-def test_what_follows_from_verdicts(verdicts, expected):
+def test_outcome_follows_verdicts(verdicts, expected):
     assert outcome(map(a_review, verdicts), needed=2) is expected
 
 
@@ -163,20 +164,20 @@ def test_what_follows_from_verdicts(verdicts, expected):
         (None, ReviewOutcome.ASK_REFEREE),
     ],
 )
-def test_a_third_opinion_decides(verdict, expected):
+def test_referee_decides(verdict, expected):
     referee = a_review(verdict, kind=ReviewKind.REFEREE)
 
-    found = outcome([a_review(FOR), a_review(AGAINST), referee], needed=2)
+    result = outcome([a_review(FOR), a_review(AGAINST), referee], needed=2)
 
-    assert found is expected
+    assert result is expected
 
 
-def test_one_review_may_be_enough():
+def test_one_review_suffices_if_one_is_needed():
     assert outcome([a_review(FOR)], needed=1) is ReviewOutcome.ACCEPT
     assert outcome([a_review(AGAINST)], needed=1) is ReviewOutcome.ADVISE_AGAINST
 
 
-def test_of_two_labels_the_more_careful_counts():
+def test_more_cautious_label_wins():
     good = a_review(FOR, opinion=Opinion(label=PracticeLabel.GOOD))
     promising = a_review(FOR, opinion=Opinion(label=PracticeLabel.PROMISING))
     referee = replace(good, kind=ReviewKind.REFEREE)
@@ -187,16 +188,16 @@ def test_of_two_labels_the_more_careful_counts():
     assert label_of([]) is None
 
 
-def test_remarks_come_in_the_order_of_the_form_without_names():
+def test_remarks_are_grouped_in_form_order():
     first = a_review(ASK, opinion=Opinion(remarks={"evidence": "Since when?"}))
     second = a_review(
         ASK, opinion=Opinion(remarks={"title": "Shorter.", "evidence": "Which year?"})
     )
     other = a_review(FOR, opinion=Opinion(remarks={"title": "Left over"}))
 
-    found = remarks_of([first, second, other])
+    remarks = remarks_of([first, second, other])
 
-    assert list(found.items()) == [
+    assert list(remarks.items()) == [
         ("title", ("Shorter.",)),
         ("evidence", ("Since when?", "Which year?")),
     ]
@@ -221,13 +222,13 @@ def test_remarks_come_in_the_order_of_the_form_without_names():
         ({"answers": {}, "verdict": AGAINST, "comment": "x"}, set(Criterion)),
     ],
 )
-def test_what_is_missing_is_said_beside_its_field(changes, fields):
+def test_incomplete_opinion_is_reported_by_field(changes, fields):
     opinion = tidy_opinion(Opinion(**({"answers": ALL_YES} | changes)))
 
     assert set(check_opinion(opinion)) == fields
 
 
-def test_a_review_that_accepts_carries_no_remarks_and_one_that_does_not_no_label():
+def test_tidy_opinion_drops_fields_unused_by_verdict():
     opinion = Opinion(
         label=PracticeLabel.GOOD, remarks={"title": "Shorter.", "odd": "x"}
     )
@@ -240,7 +241,7 @@ def test_a_review_that_accepts_carries_no_remarks_and_one_that_does_not_no_label
 
 
 @given(st.text(max_size=300), st.text(max_size=300))
-def test_both_texts_can_be_put_together_again(before, later):
+def test_diff_reassembles_both_texts(before, later):
     pieces = differences(before, later)
 
     def joined(*kinds):
@@ -250,7 +251,7 @@ def test_both_texts_can_be_put_together_again(before, later):
     assert joined(DiffKind.SAME, DiffKind.ADDED) == later
 
 
-def test_only_the_words_that_changed_are_marked():
+def test_diff_marks_only_changed_words():
     pieces = differences("97 % of them in 2019.", "98 % of them in 2020.")
 
     assert [(piece.kind.value, piece.text) for piece in pieces] == [
@@ -263,7 +264,7 @@ def test_only_the_words_that_changed_are_marked():
 
 
 @pytest.mark.parametrize(
-    ("before", "later"),
+    ("before", "after"),
     [
         pytest.param("a b " * 3000, "b a a " * 2000, id="two words"),
         pytest.param("a. b! " * 1500, "b! a. a. " * 900, id="short sentences"),
@@ -271,15 +272,15 @@ def test_only_the_words_that_changed_are_marked():
         pytest.param("\u0301" * 3000, "\u0301 " * 3000, id="accents alone"),
     ],
 )
-def test_texts_of_the_same_few_words_are_compared_in_time(before, later):
-    pieces = differences(before, later)
+def test_diff_of_repetitive_texts_completes(before, after):
+    pieces = differences(before, after)
 
     removed = (piece.text for piece in pieces if piece.kind is not DiffKind.ADDED)
     assert "".join(removed) == before
 
 
 @pytest.mark.parametrize(
-    ("typed", "label"),
+    ("text", "label"),
     [
         ("", None),
         ("  Good ", PracticeLabel.GOOD),
@@ -289,11 +290,11 @@ def test_texts_of_the_same_few_words_are_compared_in_time(before, later):
         ("lessons_learnt", PracticeLabel.LESSONS_LEARNT),
     ],
 )
-def test_a_label_is_read_as_people_write_it(typed, label):
-    assert parse_label(typed) is label
+def test_label_is_parsed_leniently(text, label):
+    assert parse_label(text) is label
 
 
-@pytest.mark.parametrize("typed", ["brilliant", "<!channel>", "goodish", "as good"])
-def test_a_label_that_is_none_is_refused(typed):
+@pytest.mark.parametrize("text", ["brilliant", "<!channel>", "goodish", "as good"])
+def test_unknown_label_is_rejected(text):
     with pytest.raises(InvalidInputError, match="Use good, promising or lessons"):
-        parse_label(typed)
+        parse_label(text)

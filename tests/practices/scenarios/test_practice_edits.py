@@ -14,7 +14,7 @@ def database_url(request):
     return request.getfixturevalue(f"{request.param}_url")
 
 
-def test_an_author_edits_until_acceptance(slack, convenor):
+def test_author_can_edit_before_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
@@ -36,7 +36,7 @@ def test_an_author_edits_until_acceptance(slack, convenor):
     slack.wait_until(lambda: slack.said("500 checks by now."))
 
 
-def test_nobody_sees_a_new_text_before_it_is_saved(slack, convenor):
+def test_unsaved_edit_is_private(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
@@ -58,9 +58,7 @@ def test_nobody_sees_a_new_text_before_it_is_saved(slack, convenor):
     assert not slack.said("Half a sente") or not seen(chair, CHANNEL, "Half a sente")
 
 
-def test_an_edit_shows_on_the_announcement_and_hides_what_is_for_members(
-    slack, convenor
-):
+def test_members_only_edit_hides_title_in_announcement(slack, convenor):
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(guest, CHANNEL, STEP_1["title"]))
@@ -74,7 +72,7 @@ def test_an_edit_shows_on_the_announcement_and_hides_what_is_for_members(
     assert seen(guest, CHANNEL, "(members only)")
 
 
-def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
+def test_duplicate_edit_delivery_is_not_conflict(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
@@ -91,7 +89,7 @@ def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
     assert seen(member, CHANNEL, "went wrong") == []
 
 
-def test_what_was_read_is_what_is_accepted(slack, convenor):
+def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
@@ -111,7 +109,7 @@ def test_what_was_read_is_what_is_accepted(slack, convenor):
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
 
-def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
+def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
@@ -124,9 +122,9 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
 
     assert chair.submit().errors == {}
 
-    told = str(chair.view["blocks"][0])
-    assert "Someone else changed P-1 while you were editing" in told
-    assert "How do you know it works?" in told
+    warning = str(chair.view["blocks"][0])
+    assert "Someone else changed P-1 while you were editing" in warning
+    assert "How do you know it works?" in warning
     assert typed_in(chair.view, "evidence") == "What the chair says."
     assert newest(convenor, 1).content.evidence == "What the author says."
 
@@ -143,9 +141,9 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     slack.wait_until(lambda: seen(chair, CHANNEL, "Your changes to"))
     assert newest(convenor, 1).content.evidence == "What the chair says."
     open_form(slack, chair, channel=CHANNEL, text="compare P-1")
-    words = str(chair.view["blocks"])
-    assert "'text': 'author '" in words
-    assert "'text': 'chair '" in words
+    diff = str(chair.view["blocks"])
+    assert "'text': 'author '" in diff
+    assert "'text': 'chair '" in diff
     assert slack.complaints == []
 
 

@@ -44,10 +44,10 @@ def newest(convenor, number=1):
         return practices.get(session, 1, number)
 
 
-def second_step(slack, member, **typed):
+def second_step(slack, member, **values):
     """Fill the first step and go on to the second."""
     open_form(slack, member, channel=CHANNEL)
-    member.fill(STEP_1 | typed)
+    member.fill(STEP_1 | values)
     assert member.submit().errors == {}
 
 
@@ -66,7 +66,7 @@ def send(slack, member, text=STEP_2):
 # --- details ------------------------------------------------------------------------
 
 
-def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, member):
+def test_details_are_saved_and_step_2_input_is_kept(slack, convenor, member):
     second_step(slack, member)
     member.fill(STEP_2 | {"printed_name": "A name", "difficulties": "Snow."})
     press(slack, member, "Add details", "practice_details")
@@ -94,7 +94,7 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "said"),
+    ("values", "field", "message"),
     [
         ({"funding_total": "12.50"}, "funding_total", "whole amount in figures"),
         ({"funding_total": "5"}, "funding_currency", "select a currency"),
@@ -102,21 +102,19 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
         ({"nuts": "EE99"}, "nuts", "NUTS code EE99 isn't in"),
     ],
 )
-def test_a_mistake_in_the_details_stands_beside_its_field(
-    slack, member, typed, field, said
-):
+def test_invalid_detail_is_reported_inline(slack, member, values, field, message):
     second_step(slack, member)
     press(slack, member, "Add details", "practice_details")
-    member.fill({"looking_for": "A partner."} | typed)
+    member.fill({"looking_for": "A partner."} | values)
 
     errors = member.submit().errors
 
     assert list(errors) == [field]
-    assert said in errors[field]
+    assert message in errors[field]
     assert typed_in(member.view, "looking_for") == "A partner."
 
 
-def test_facts_are_not_of_the_future(slack, member):
+def test_as_of_date_must_be_valid_and_not_in_future(slack, member):
     second_step(slack, member)
     member.fill(STEP_2 | {"valid_as_of": "2999-01"})
     assert "can't be later than today" in member.submit().errors["valid_as_of"]
@@ -129,7 +127,7 @@ def test_facts_are_not_of_the_future(slack, member):
 # --- formatting ---------------------------------------------------------------------
 
 
-def test_formatting_is_kept_shown_and_edited(slack, convenor, member):
+def test_formatting_survives_saving_viewing_and_editing(slack, convenor, member):
     rich = to_slack(from_markdown(FORMATTED))
     second_step(slack, member, description=rich)
     send(slack, member)
@@ -154,7 +152,7 @@ def test_formatting_is_kept_shown_and_edited(slack, convenor, member):
     assert slack.complaints == []
 
 
-def test_who_and_what_is_mentioned_becomes_a_name(slack, convenor, member):
+def test_mentions_are_stored_as_plain_names(slack, convenor, member):
     second_step(slack, member, problem="Ask @other in #sig, not @channel.")
     send(slack, member)
 
@@ -162,9 +160,7 @@ def test_who_and_what_is_mentioned_becomes_a_name(slack, convenor, member):
     assert slack.said("<!channel") == []
 
 
-def test_a_long_description_fits_and_a_longer_one_is_kept_in_the_form(
-    slack, convenor, member
-):
+def test_description_limit_is_enforced_and_input_kept(slack, convenor, member):
     limit = LIMITS["description"]
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"description": "x" * (limit + 1)})
@@ -187,7 +183,7 @@ def test_a_long_description_fits_and_a_longer_one_is_kept_in_the_form(
 
 
 @pytest.mark.parametrize("field", ["title", "description", "evidence"])
-def test_a_tower_of_accents_is_refused_or_shown(slack, convenor, member, field):
+def test_stacked_accents_are_stored_and_displayed(slack, convenor, member, field):
     tower = "a" + "\u0301\u0327" * 1499
     fits = tower[: LIMITS[field]] if field != "description" else tower
     form = {field: tower} if field == "description" else {field: fits}
@@ -213,7 +209,7 @@ def test_a_tower_of_accents_is_refused_or_shown(slack, convenor, member, field):
 
 
 def from_file(slack, member, name, data):
-    """Put a file into the form; return what is said beside it."""
+    """Upload a description file; return the form's errors."""
     press(slack, member, "Upload description", "practice_from_file")
     member.fill({"file": [member.new_file(name, data)]})
     outcome = member.submit()
@@ -221,9 +217,7 @@ def from_file(slack, member, name, data):
     return outcome.errors
 
 
-def test_the_description_comes_from_a_file_and_all_else_is_kept(
-    slack, convenor, member
-):
+def test_uploaded_description_keeps_other_inputs(slack, convenor, member):
     open_form(slack, member, channel=CHANNEL)
     member.fill({name: text for name, text in STEP_1.items() if name != "description"})
     story = FORMATTED + "\n\n" + "A long story. " * 600
@@ -240,7 +234,7 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "said"),
+    ("name", "data", "message"),
     [
         ("forged.md", b"%PDF-1.7 and so on", "Despite its name, this is a PDF"),
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
@@ -251,20 +245,20 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
         ("empty.txt", b" ", "no text in this file"),
     ],
 )
-def test_what_is_no_text_is_refused_beside_the_file(slack, member, name, data, said):
+def test_non_text_upload_is_rejected_inline(slack, member, name, data, message):
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
 
     errors = from_file(slack, member, name, data)
 
     assert list(errors) == ["file"]
-    assert said in errors["file"]
+    assert message in errors["file"]
     press(slack, member, "Back", "practice_step_1")
     assert typed_in(member.view, "description") == STEP_1["description"]
     assert member.submit().errors == {}
 
 
-def test_a_file_of_somebody_else_or_none_is_refused(slack, member):
+def test_foreign_deleted_or_missing_file_is_rejected(slack, member):
     theirs = slack.person("UOTHER").new_file("theirs.txt", b"Their text.")
     open_form(slack, member, channel=CHANNEL)
     press(slack, member, "Upload description", "practice_from_file")
@@ -277,9 +271,7 @@ def test_a_file_of_somebody_else_or_none_is_refused(slack, member):
     assert "required" in member.submit().errors["file"]
 
 
-def test_without_the_permission_to_read_files_it_says_what_to_do(
-    slack, convenor, member
-):
+def test_upload_without_read_scope_names_scope(slack, convenor, member):
     open_form(slack, member, channel=CHANNEL)
     slack.installation.scopes.discard("files:read")
 
@@ -288,18 +280,18 @@ def test_without_the_permission_to_read_files_it_says_what_to_do(
     assert "files:read" in errors["file"]
 
 
-# --- drafts and beginnings ----------------------------------------------------------
+# --- drafts and defaults ------------------------------------------------------------
 
 
-def keep(slack, member, **typed):
+def keep(slack, member, **values):
     open_form(slack, member, channel=CHANNEL)
-    member.fill(typed)
+    member.fill(values)
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
 
 
-def test_the_form_offers_the_drafts_that_wait(slack, convenor, member):
+def test_form_offers_existing_drafts(slack, convenor, member):
     keep(slack, member, title="First", problem="One.")
     keep(slack, member, title="Second", problem="Two.", country="DK")
     open_form(slack, member, channel=CHANNEL)
@@ -323,7 +315,7 @@ def test_the_form_offers_the_drafts_that_wait(slack, convenor, member):
     assert slack.complaints == []
 
 
-def test_an_empty_form_leaves_no_draft_behind(slack, member):
+def test_resuming_from_empty_form_saves_no_draft(slack, member):
     keep(slack, member, title="First")
     open_form(slack, member, channel=CHANNEL)
     member.choose(member.view, "practice_resume", "First")
@@ -335,7 +327,7 @@ def test_an_empty_form_leaves_no_draft_behind(slack, member):
     assert "You have an unfinished draft" in str(member.view["blocks"])
 
 
-def test_a_new_practice_begins_with_the_facts_of_the_cluster(slack, convenor, member):
+def test_form_is_prefilled_from_cluster(slack, convenor, member):
     seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     with convenor.deps.db.begin() as session:
         (cluster,) = clusters.clusters(session, 1)
@@ -346,15 +338,15 @@ def test_a_new_practice_begins_with_the_facts_of_the_cluster(slack, convenor, me
     assert typed_in(member.view, "organisation") == "Cluster EE"
     country = member.view["state"]["values"]["country"]["value"]["selected_option"]
     assert country["value"] == "EE"
-    begun = {k: v for k, v in STEP_1.items() if k not in {"organisation", "country"}}
-    member.fill(begun)
+    values = {k: v for k, v in STEP_1.items() if k not in {"organisation", "country"}}
+    member.fill(values)
     assert member.submit().errors == {}
     send(slack, member)
     content = newest(convenor).content
     assert (content.nuts, content.scope) == ("EE00", "national")
 
 
-def test_a_region_does_not_stay_when_the_country_changes(slack, convenor, member):
+def test_region_is_cleared_when_country_changes(slack, convenor, member):
     seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     with convenor.deps.db.begin() as session:
         (cluster,) = clusters.clusters(session, 1)
@@ -366,7 +358,7 @@ def test_a_region_does_not_stay_when_the_country_changes(slack, convenor, member
     assert newest(convenor).content.nuts is None
 
 
-def test_a_wrong_amount_does_not_swallow_the_rest(slack, member):
+def test_invalid_amount_keeps_other_inputs(slack, member):
     second_step(slack, member)
     press(slack, member, "Add details", "practice_details")
     member.fill({"funding_total": "a lot", "looking_for": "A partner."})

@@ -31,34 +31,34 @@ def newest(convenor, number=1):
         return practices.get(session, 1, number)
 
 
-def send(slack, person, **typed):
-    person.fill(SAID | typed)
+def send(slack, person, **values):
+    person.fill(SAID | values)
     assert person.submit().errors == {}
     slack.wait_until(lambda: seen(person, CHANNEL, "has been saved as an idea"))
     return seen(person, CHANNEL, "has been saved as an idea")[-1]
 
 
-def test_three_answers_are_a_practice_that_the_group_sees(slack, convenor, member):
+def test_short_form_shares_idea_with_group(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     assert typed_in(member.view, "where") == "Estonia"
 
-    answer = send(slack, member)
+    reply = send(slack, member)
 
-    assert answer.ephemeral
+    assert reply.ephemeral
     other = slack.person("UOTHER")
     slack.wait_until(lambda: seen(other, CHANNEL, "has been shared as an idea"))
-    (line,) = seen(other, CHANNEL, "has been shared as an idea")
+    (announcement,) = seen(other, CHANNEL, "has been shared as an idea")
     assert (
-        line.text
+        announcement.text
         == "*P-1* “We call every patient” (Estonia) has been shared as an idea."
     )
-    other.press(line, "Read")
+    other.press(announcement, "Read")
     slack.wait_until(lambda: other.view is not None)
     assert "Fewer come back" in str(other.view)
     assert slack.complaints == []
 
 
-def test_what_was_typed_goes_on_in_the_whole_form(slack, convenor, member):
+def test_short_form_input_carries_over_to_long_form(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     member.fill(SAID | {"where": "Riga, Latvia"})
     member.press(member.view, "More questions")
@@ -77,9 +77,7 @@ def test_what_was_typed_goes_on_in_the_whole_form(slack, convenor, member):
     assert newest(convenor).content.country == "LV"
 
 
-def test_an_idea_goes_on_in_the_whole_form_when_its_author_likes(
-    slack, convenor, member
-):
+def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     member.press(send(slack, member), "More questions")
     slack.wait_until(lambda: member.view is not None)
@@ -95,7 +93,7 @@ def test_an_idea_goes_on_in_the_whole_form_when_its_author_likes(
     assert len(seen(other, CHANNEL, "P-1")) == 1
 
 
-def test_contact_details_are_asked_about_once(slack, convenor, member):
+def test_contact_details_warning_is_shown_once(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     member.fill(SAID | {"result": "Ask anna@example.org"})
 
@@ -108,7 +106,7 @@ def test_contact_details_are_asked_about_once(slack, convenor, member):
     assert newest(convenor).content.evidence == "Ask anna@example.org"
 
 
-def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, member):
+def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     member.fill(SAID | {"where": "Tartu, +372 5123 4567"})
 
@@ -119,14 +117,14 @@ def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, membe
     slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
 
 
-def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
+def test_newcomer_joins_through_short_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_small_form(slack, newcomer, channel=CHANNEL)
     assert "*Your data:* I store" in str(newcomer.view)
 
-    answer = send(slack, newcomer, cluster="Cluster EE")
+    reply = send(slack, newcomer, cluster="Cluster EE")
 
-    assert "You represent *Cluster EE*" in answer.text
+    assert "You represent *Cluster EE*" in reply.text
     idea = newest(convenor)
     assert (idea.cluster_name, idea.content.country) == ("Cluster EE", "EE")
     open_small_form(slack, newcomer, channel=CHANNEL)
@@ -134,9 +132,7 @@ def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
     assert slack.complaints == []
 
 
-def test_somebody_new_whose_cluster_is_not_listed_says_which_it_is(
-    slack, convenor, member
-):
+def test_newcomer_can_add_unlisted_cluster(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_small_form(slack, newcomer, channel=CHANNEL)
 
@@ -148,12 +144,12 @@ def test_somebody_new_whose_cluster_is_not_listed_says_which_it_is(
     assert newest(convenor).cluster_name == "Health Lithuania"
 
 
-def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
+def test_allow_publication_button_submits_idea(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
-    answer = send(slack, member, title="Calls after discharge")
+    reply = send(slack, member, title="Calls after discharge")
     assert newest(convenor).consent is None
 
-    member.press(answer, "Allow publication")
+    member.press(reply, "Allow publication")
 
     slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     assert newest(convenor).consent.publish
@@ -163,7 +159,7 @@ def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
     assert "review" not in str(request.blocks).lower()
 
 
-def test_an_idea_without_a_title_gets_one_before_it_is_printed(slack, convenor, member):
+def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."
     member.press(send(slack, member, what=what), "Add missing details")
@@ -180,7 +176,7 @@ def test_an_idea_without_a_title_gets_one_before_it_is_printed(slack, convenor, 
     assert practice.content.description == what
 
 
-def test_the_same_form_delivered_twice_is_one_idea(slack, convenor, member):
+def test_duplicate_delivery_creates_one_idea(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     slack.faults.duplicate_next()
 
@@ -192,7 +188,7 @@ def test_the_same_form_delivered_twice_is_one_idea(slack, convenor, member):
     slack.wait_until(lambda: seen(member, CHANNEL, "*P-2*"))
 
 
-def test_a_guest_is_turned_away_before_anything_is_asked(slack, convenor):
+def test_guest_is_refused_before_form_opens(slack, convenor):
     guest = slack.person("UGUEST")
 
     guest.command("/practice", channel=CHANNEL)
@@ -202,7 +198,7 @@ def test_a_guest_is_turned_away_before_anything_is_asked(slack, convenor):
 
 
 def asked(slack, convenor, person):
-    """Let the question of the week come, and return it."""
+    """Trigger the weekly follow-up question, and return its message."""
     with convenor.deps.db.begin() as session:
         author = members.find_person(session, slack.team_id, person.user.id)
         now = convenor.deps.clock()
@@ -231,7 +227,7 @@ def asked(slack, convenor, person):
     return person.direct_messages()[0]
 
 
-def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member):
+def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     send(slack, member)
 
@@ -242,10 +238,10 @@ def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member)
     member.fill({"resources": "Two people"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: len(member.direct_messages()) > 1)
-    following = member.direct_messages()[1]
-    assert "*Thank you!*" in following.text
-    assert "What could others adopt?" in following.text
-    member.press(following, "I don't know")
+    next_question = member.direct_messages()[1]
+    assert "*Thank you!*" in next_question.text
+    assert "What could others adopt?" in next_question.text
+    member.press(next_question, "I don't know")
     slack.wait_until(
         lambda: "What problem does it solve?" in member.direct_messages()[1].text
     )
@@ -257,7 +253,7 @@ def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member)
     assert slack.complaints == []
 
 
-def test_an_editor_completes_an_idea_and_its_author_says_yes(slack, convenor, member):
+def test_author_consents_after_editor_completes_idea(slack, convenor, member):
     open_small_form(slack, member, channel=CHANNEL)
     send(slack, member)
     chair = slack.person("UCHAIR")

@@ -28,19 +28,19 @@ def drafts(convenor, user="UMEMBER"):
         return practice_rows.drafts_of(session, sig.id, person.id) if person else ()
 
 
-def direct(person, words):
-    return [m for m in person.direct_messages() if words in m.text]
+def direct(person, text):
+    return [message for message in person.direct_messages() if text in message.text]
 
 
 def share(slack, person, name="form.md", data=FORM, *, answer="practice"):
-    """Send a file to the bot alone and wait for its answer."""
-    place = slack.workspace.direct_channel(person.id).id
-    person.upload(place, name, data)
+    """Send a file to the bot in a direct message, and wait for its reply."""
+    channel_id = slack.workspace.direct_channel(person.id).id
+    person.upload(channel_id, name, data)
     slack.wait_until(lambda: direct(person, answer))
     return direct(person, answer)[-1]
 
 
-def test_a_file_sent_to_the_bot_becomes_a_draft_and_a_practice(slack, convenor):
+def test_form_sent_by_dm_becomes_draft_then_practice(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
 
     post = share(slack, member, answer="*form.md*: 1 practice, no problems.")
@@ -62,11 +62,11 @@ def test_a_file_sent_to_the_bot_becomes_a_draft_and_a_practice(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_same_file_twice_is_the_same_draft(slack, convenor):
+def test_same_file_twice_creates_one_draft(slack, convenor):
     member = slack.person("UMEMBER")
     first = share(slack, member, answer="*form.md*: 1 practice")
-    with ThreadPoolExecutor(2) as hands:
-        list(hands.map(lambda _: member.press(first, "Import"), range(2)))
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(lambda _: member.press(first, "Import"), range(2)))
     slack.wait_until(lambda: drafts(convenor))
 
     second = share(slack, member, "again.md", answer="*again.md*: 1 practice")
@@ -76,7 +76,7 @@ def test_the_same_file_twice_is_the_same_draft(slack, convenor):
     assert len(drafts(convenor)) == 1
 
 
-def test_an_event_that_slack_delivers_again_is_answered_once(slack, convenor):
+def test_redelivered_file_event_is_answered_once(slack, convenor):
     member = slack.person("UMEMBER")
     slack.faults.duplicate_next()
     share(slack, member, answer="*form.md*")
@@ -86,13 +86,13 @@ def test_an_event_that_slack_delivers_again_is_answered_once(slack, convenor):
     assert len(direct(member, "*form.md*")) == 1
 
 
-def test_problems_are_named_by_line_and_question_and_nothing_is_saved(slack, convenor):
+def test_errors_are_listed_and_nothing_is_saved(slack, convenor):
     member = slack.person("UMEMBER")
-    wrong = as_table(
+    table = as_table(
         ANSWERS | {"title": "x" * 130}, ANSWERS | {"country": "<!channel>"}
     )
 
-    post = share(slack, member, "form.csv", wrong.encode("utf-8-sig"), answer="problem")
+    post = share(slack, member, "form.csv", table.encode("utf-8-sig"), answer="problem")
 
     assert "*form.csv*: 2 practices, 2 problems." in post.text
     assert "Cell C2, Title: That's 130 characters; the limit is 100." in post.text
@@ -101,7 +101,7 @@ def test_problems_are_named_by_line_and_question_and_nothing_is_saved(slack, con
     assert drafts(convenor) == ()
 
 
-def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, convenor):
+def test_incomplete_form_can_be_imported(slack, convenor):
     member = slack.person("UMEMBER")
 
     post = share(slack, member, data=b"## Title\nHalf", answer="1 practice")
@@ -111,7 +111,7 @@ def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, conve
     assert "Half. Still needed: Description; Country" in post.text
 
 
-def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
+def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):
     member = slack.person("UMEMBER")
     data = "## Title\nSainte-Hélène".encode("cp1252")
 
@@ -141,7 +141,7 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
         ("<!here>.md", b"## Title\n" + b"<@U1>" * 9, "1 practice, no problems"),
     ],
 )
-def test_what_is_no_form_gets_a_clear_answer(slack, convenor, name, data, answer):
+def test_non_form_file_gets_clear_reply(slack, convenor, name, data, answer):
     member = slack.person("UMEMBER")
 
     post = share(slack, member, name, data, answer=answer)
@@ -151,10 +151,10 @@ def test_what_is_no_form_gets_a_clear_answer(slack, convenor, name, data, answer
     assert drafts(convenor) == ()
 
 
-def test_of_a_file_in_a_channel_only_the_name_is_asked(slack, convenor, caplog):
+def test_file_in_channel_is_not_downloaded(slack, convenor, caplog):
     member = slack.person("UMEMBER")
     file = member.new_file("form.md", FORM)
-    file.base_url = "http://evil.example"  # to fetch it would be refused, and said
+    file.base_url = "http://evil.example"  # downloading it would be refused and logged
     slack.event("file_shared", file_id=file.id, user_id=member.id, channel_id=CHANNEL)
 
     share(slack, member, "mine.md", answer="*mine.md*")
@@ -162,7 +162,7 @@ def test_of_a_file_in_a_channel_only_the_name_is_asked(slack, convenor, caplog):
     assert "is stored outside Slack" not in caplog.text
 
 
-def test_the_bots_own_files_are_not_looked_at(slack, convenor):
+def test_bot_ignores_its_own_files(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
@@ -170,14 +170,14 @@ def test_the_bots_own_files_are_not_looked_at(slack, convenor):
     member.press(member.view, "Send me the blank form")
     slack.wait_until(lambda: direct(member, "the blank form, as a text file and as a"))
 
-    files = [file for m in member.direct_messages() for file in m.files]
+    files = [file for message in member.direct_messages() for file in message.files]
     assert [file.name for file in files] == ["practice-form.md", "practice-form.csv"]
     assert member.download(files[0]).startswith(b"# Practice")
     assert direct(member, "None of the questions in this form") == []
 
 
 def add(slack, person, *, name="form.md", data=FORM):
-    """Add a form in the modal of the command and send it."""
+    """Upload a form through `/practice import` and submit the modal."""
     person.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: person.view is not None)
     come_in(slack, person)
@@ -185,7 +185,7 @@ def add(slack, person, *, name="form.md", data=FORM):
     return person.submit()
 
 
-def test_a_form_is_added_in_the_modal_and_previewed_in_private(slack, convenor):
+def test_modal_upload_is_previewed_privately(slack, convenor):
     member = slack.person("UMEMBER")
 
     assert add(slack, member).errors == {}
@@ -199,7 +199,7 @@ def test_a_form_is_added_in_the_modal_and_previewed_in_private(slack, convenor):
     assert seen(member, CHANNEL, "*form.md*") == []
 
 
-def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, caplog):
+def test_modal_validation_error_causes_no_failure_notice(slack, convenor, caplog):
     member = slack.person("UMEMBER")
     member.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
@@ -214,7 +214,7 @@ def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, ca
     assert "KeyError" not in caplog.text
 
 
-def test_a_file_that_is_too_large_is_refused_beside_the_field(slack, convenor):
+def test_oversized_file_is_rejected_inline(slack, convenor):
     member = slack.person("UMEMBER")
 
     outcome = add(slack, member, data=b"x" * 26_000_000)
@@ -223,7 +223,7 @@ def test_a_file_that_is_too_large_is_refused_beside_the_field(slack, convenor):
     assert member.view is not None
 
 
-def test_without_the_permission_the_answer_names_it(slack, convenor):
+def test_missing_read_scope_is_named(slack, convenor):
     slack.installation.scopes.discard("files:read")
     member = slack.person("UMEMBER")
 
@@ -237,7 +237,7 @@ def test_without_the_permission_the_answer_names_it(slack, convenor):
     )
 
 
-def test_a_file_that_is_gone_or_a_slack_that_is_silent(slack, convenor):
+def test_deleted_file_and_slack_outage_are_reported(slack, convenor):
     member = slack.person("UMEMBER")
     post = share(slack, member, answer="*form.md*")
 
@@ -251,7 +251,7 @@ def test_a_file_that_is_gone_or_a_slack_that_is_silent(slack, convenor):
     assert drafts(convenor) == ()
 
 
-def test_a_file_of_somebody_else_is_not_taken_in(slack, convenor):
+def test_file_of_other_user_is_not_imported(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     post = share(slack, member, answer="*form.md*")
     stolen = slack.workspace.find_message(post.channel, post.ts)
@@ -266,7 +266,7 @@ def test_a_file_of_somebody_else_is_not_taken_in(slack, convenor):
     assert drafts(convenor) == ()
 
 
-def test_a_file_outside_slack_is_not_fetched_with_the_token(slack, convenor):
+def test_external_file_is_not_downloaded(slack, convenor):
     member = slack.person("UMEMBER")
     file = member.new_file("form.md", FORM)
     file.base_url = "http://evil.example"
@@ -281,7 +281,7 @@ def test_a_file_outside_slack_is_not_fetched_with_the_token(slack, convenor):
     slack.wait_until(lambda: direct(member, "This file is stored outside Slack"))
 
 
-def test_who_may_not_submit_or_is_new_hears_why(slack, convenor):
+def test_observer_newcomer_and_guest_are_told_why_not(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.OBSERVER)
 
     share(slack, slack.person("UOTHER"), answer="can submit a practice")
@@ -289,7 +289,7 @@ def test_who_may_not_submit_or_is_new_hears_why(slack, convenor):
     share(slack, slack.person("UGUEST"), answer="Guests need an invitation")
 
 
-def test_somebody_new_comes_in_by_the_command(slack, convenor):
+def test_newcomer_joins_through_import_command(slack, convenor):
     newcomer = slack.person("UNEW")
 
     assert add(slack, newcomer).errors == {}
@@ -297,7 +297,7 @@ def test_somebody_new_comes_in_by_the_command(slack, convenor):
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "*form.md*: 1 practice"))
 
 
-def test_who_is_in_two_groups_is_asked_which(slack, convenor):
+def test_member_of_two_groups_is_asked_which(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, sig.id, team_id=TEAM, channel_id="CELSE")
@@ -310,7 +310,7 @@ def test_who_is_in_two_groups_is_asked_which(slack, convenor):
     slack.wait_until(lambda: direct(member, "*form.md*: 1 practice"))
 
 
-def test_hostile_files_at_once_do_not_stop_the_bot(slack, convenor):
+def test_flood_of_errors_is_truncated(slack, convenor):
     member = slack.person("UMEMBER")
     wide = b"## Title\n" * 20_000
 
@@ -320,19 +320,19 @@ def test_hostile_files_at_once_do_not_stop_the_bot(slack, convenor):
 
 
 def hostile():
-    """Return the hostile values of practices, each as an answer that fits."""
+    """Yield the hostile practice values, each cut to its field's limit."""
     path = DATA / "adversarial.json"
     for entry in json.loads(path.read_text("utf-8"))["entries"]:
-        for each in entry["inputs"]:
-            kind, _, name = each["target"].partition(".")
+        for case in entry["inputs"]:
+            kind, _, name = case["target"].partition(".")
             if kind == "practice" and name in TEXTS:
-                yield {name: each["value"][: LIMITS[name] - 1]}
+                yield {name: case["value"][: LIMITS[name] - 1]}
 
 
-def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
+def test_hostile_answers_are_never_rendered_as_markup(slack, convenor):
     member = slack.person("UMEMBER")
-    answers = [ANSWERS | each for each in hostile()]
-    files = [answers[at : at + 20] for at in range(0, len(answers), 20)]
+    answers = [ANSWERS | answer for answer in hostile()]
+    files = [answers[start : start + 20] for start in range(0, len(answers), 20)]
 
     for number, part in enumerate(files):
         name = f"hostile-{number}.csv"
@@ -346,7 +346,7 @@ def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
     member.command("/practice", "list mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, f"*{len(answers)} practices*"))
 
-    shown = "\n".join(
+    rendered = "\n".join(
         message.text + str(message.blocks)
         for channel in (CHANNEL, slack.workspace.direct_channel(member.id).id)
         for message in member.messages(channel)
@@ -360,5 +360,5 @@ def test_hostile_answers_reach_nobody_as_markup(slack, convenor):
         "<@U",
         "<javascript",
     ):
-        assert ping not in shown
+        assert ping not in rendered
     assert slack.complaints == []

@@ -27,21 +27,21 @@ def ask(slack, person, text, *, answer):
 
 
 def direct(person, words):
-    return [m for m in person.direct_messages() if words in m.text]
+    return [message for message in person.direct_messages() if words in message.text]
 
 
 def files(person):
     return [file for message in person.direct_messages() for file in message.files]
 
 
-def test_pages_of_ten_lead_on_and_keep_the_filter(slack, convenor):
+def test_paging_keeps_filter(slack, convenor):
     member = slack.person("UMEMBER")
 
     first = ask(slack, member, "list status:accepted", answer="status: accepted, 1 to")
     total = int(first.text.split("*")[1].split()[0])
     assert first.ephemeral
     assert total > 20
-    assert len([b for b in first.blocks if b.get("accessory")]) == 10
+    assert len([block for block in first.blocks if block.get("accessory")]) == 10
 
     member.press(first, "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, "status: accepted, 11 to 20"))
@@ -52,11 +52,13 @@ def test_pages_of_ten_lead_on_and_keep_the_filter(slack, convenor):
     member.press(last, "Previous")
     slack.wait_until(lambda: seen(member, CHANNEL, "accepted, 11 to 20"))
 
-    assert len([m for m in member.messages(CHANNEL) if m.ephemeral]) == 1
+    assert (
+        len([message for message in member.messages(CHANNEL) if message.ephemeral]) == 1
+    )
     assert slack.complaints == []
 
 
-def test_each_line_names_country_and_state_and_opens(slack, convenor):
+def test_row_shows_country_and_status_and_opens_practice(slack, convenor):
     member = slack.person("UMEMBER")
 
     post = ask(
@@ -89,7 +91,7 @@ def test_each_line_names_country_and_state_and_opens(slack, convenor):
         ("export <!channel>", "“&lt;!channel&gt;”"),
     ],
 )
-def test_what_is_not_understood_gets_a_private_answer(slack, convenor, text, answer):
+def test_invalid_command_gets_ephemeral_reply(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
     post = ask(slack, member, text, answer=answer)
@@ -98,7 +100,7 @@ def test_what_is_not_understood_gets_a_private_answer(slack, convenor, text, ans
     assert member.direct_messages() == []
 
 
-def test_an_empty_group_says_how_to_begin(slack, start):
+def test_empty_list_offers_share_button(slack, start):
     start()
     post = ask(
         slack,
@@ -110,7 +112,7 @@ def test_an_empty_group_says_how_to_begin(slack, start):
     assert "Share a practice" in str(post.blocks)
 
 
-def test_a_table_comes_into_the_direct_messages(slack, convenor):
+def test_csv_export_arrives_by_dm(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     ask(slack, member, "export csv country:EE", answer="in a direct message")
@@ -125,7 +127,7 @@ def test_a_table_comes_into_the_direct_messages(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_exchange_format_names_no_author(slack, convenor):
+def test_json_export_omits_authors(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.CHAIR)
     member = slack.person("UMEMBER")
 
@@ -135,13 +137,13 @@ def test_the_exchange_format_names_no_author(slack, convenor):
     value = json.loads(member.download(files(member)[0]))
     assert value["schema_version"] == "1.0"
     assert len(value["practices"]) > 20
-    assert all("author" not in each for each in value["practices"])
+    assert all("author" not in record for record in value["practices"])
     assert {"id", "title", "country", "status", "consent"} <= set(value["practices"][0])
 
 
-def test_a_text_to_read_holds_what_the_list_holds(slack, convenor):
+def test_markdown_export_matches_list(slack, convenor):
     member = slack.person("UMEMBER")
-    listed = ask(slack, member, "list theme:ePrescription", answer="theme: ePr").text
+    listing = ask(slack, member, "list theme:ePrescription", answer="theme: ePr").text
 
     ask(
         slack,
@@ -153,11 +155,11 @@ def test_a_text_to_read_holds_what_the_list_holds(slack, convenor):
 
     text = member.download(files(member)[0]).decode()
     headings = [line for line in text.split("\n") if line.startswith("## ")]
-    assert len(headings) == len(listed.split("\n")) - 1
+    assert len(headings) == len(listing.split("\n")) - 1
     assert "(theme: ePrescription" in text
 
 
-def test_without_uploads_or_direct_messages_the_answer_says_so(slack, convenor):
+def test_export_reports_missing_upload_or_dm_permission(slack, convenor):
     member = slack.person("UMEMBER")
     slack.installation.scopes.discard("files:write")
     ask(slack, member, "export csv", answer="in a direct message")
@@ -167,7 +169,7 @@ def test_without_uploads_or_direct_messages_the_answer_says_so(slack, convenor):
     ask(slack, member, "export csv", answer="I can't send you direct messages")
 
 
-def test_the_practice_of_the_month_is_for_the_inside(slack, convenor):
+def test_suggestion_is_for_members_only(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UGUEST", Role.EXTERNAL)
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
 
@@ -179,10 +181,10 @@ def test_the_practice_of_the_month_is_for_the_inside(slack, convenor):
     slack.wait_until(lambda: member.view is not None)
 
 
-def test_a_card_says_all_of_it_to_a_screen_reader(slack, convenor):
+def test_card_fallback_text_is_complete(slack, convenor):
     member = slack.person("UMEMBER")
-    listed = ask(slack, member, "list country:EE status:accepted", answer="of ")
-    ref = listed.text.split("\n")[1].split("*")[1]
+    listing = ask(slack, member, "list country:EE status:accepted", answer="of ")
+    ref = listing.text.split("\n")[1].split("*")[1]
 
     card = ask(slack, member, f"show {ref}", answer=f"{ref} ")
 

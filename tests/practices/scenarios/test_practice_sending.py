@@ -27,14 +27,14 @@ def other(slack, convenor):
 
 
 @pytest.fixture
-def first(slack, member):
-    """P-1, of the member."""
+def existing_practice(slack, member):
+    """Submit P-1 as the member."""
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
 
 
 def to_the_end(slack, person, step_1=None, step_2=STEP_2):
-    """Fill the form as far as the last button."""
+    """Fill in both steps without submitting the second."""
     open_form(slack, person, channel=CHANNEL)
     person.fill(STEP_1 | (step_1 or {}))
     assert person.submit().errors == {}
@@ -48,8 +48,8 @@ def newest(convenor, number):
 
 def drafts(convenor, user_id):
     with convenor.deps.db.read() as session:
-        found = practices.drafts_of(session, 1, person_of(session, user_id))
-    return [each.content.title for each in found]
+        stored = practices.drafts_of(session, 1, person_of(session, user_id))
+    return [draft.content.title for draft in stored]
 
 
 def person_of(session, user_id):
@@ -60,9 +60,7 @@ def person_of(session, user_id):
 # --- contact details ----------------------------------------------------------------
 
 
-def test_contact_details_are_asked_about_once_and_nothing_is_lost(
-    slack, convenor, member
-):
+def test_contact_warning_is_shown_once_and_keeps_input(slack, convenor, member):
     problem = "Write to doctor@example.org or call +372 5123 4567."
     to_the_end(slack, member, {"problem": problem})
 
@@ -84,7 +82,7 @@ def test_contact_details_are_asked_about_once_and_nothing_is_lost(
     assert slack.complaints == []
 
 
-def test_what_is_added_after_the_question_is_asked_about_too(slack, member):
+def test_contact_added_after_warning_triggers_new_warning(slack, member):
     to_the_end(slack, member, {"problem": "Write to doctor@example.org."})
     assert member.submit().errors == {}
 
@@ -96,7 +94,7 @@ def test_what_is_added_after_the_question_is_asked_about_too(slack, member):
     assert "doctor@example.org" not in warning
 
 
-def test_the_way_back_leads_to_the_field_and_the_answer_counts(slack, convenor, member):
+def test_contact_can_be_removed_by_going_back(slack, convenor, member):
     to_the_end(slack, member, {"problem": "Write to doctor@example.org."})
     assert member.submit().errors == {}
     member.press(member.view, "Back")
@@ -109,7 +107,7 @@ def test_the_way_back_leads_to_the_field_and_the_answer_counts(slack, convenor, 
     assert newest(convenor, 1).content.problem == "Ask in the group."
 
 
-def test_an_edit_is_asked_about_only_what_is_new(slack, convenor, member, first):
+def test_edit_warns_only_about_new_contacts(slack, convenor, member, existing_practice):
     def edit(problem):
         open_form(slack, member, channel=CHANNEL, text="edit P-1")
         member.fill({"problem": problem})
@@ -127,18 +125,18 @@ def test_an_edit_is_asked_about_only_what_is_new(slack, convenor, member, first)
     assert newest(convenor, 1).revision == 3
 
 
-# --- look-alikes --------------------------------------------------------------------
+# --- duplicates ---------------------------------------------------------------------
 
 
-def test_a_look_alike_is_shown_before_it_is_sent_as_new(slack, convenor, first, other):
+def test_duplicate_can_be_submitted_as_new(slack, convenor, existing_practice, other):
     to_the_end(slack, other, LIKE)
     assert other.submit().errors == {}
 
     assert other.view["callback_id"] == "practice_alike"
-    shown = str(other.view["blocks"])
-    assert "This looks similar to *P-1*" in shown
-    assert f"“{STEP_1['title']}” (Cluster EE)" in shown
-    assert "new version" not in shown
+    blocks = str(other.view["blocks"])
+    assert "This looks similar to *P-1*" in blocks
+    assert f"“{STEP_1['title']}” (Cluster EE)" in blocks
+    assert "new version" not in blocks
     assert drafts(convenor, "UOTHER") == [LIKE["title"]]
 
     other.press(other.view, "Read P-1")
@@ -156,7 +154,7 @@ def test_a_look_alike_is_shown_before_it_is_sent_as_new(slack, convenor, first, 
     assert slack.complaints == []
 
 
-def test_closing_the_question_loses_nothing(slack, convenor, first, other):
+def test_closing_duplicate_modal_keeps_draft(slack, convenor, existing_practice, other):
     to_the_end(slack, other, LIKE)
     assert other.submit().errors == {}
     other.close_view()
@@ -170,7 +168,9 @@ def test_closing_the_question_loses_nothing(slack, convenor, first, other):
     assert typed_in(other.view, "evidence") == STEP_2["evidence"]
 
 
-def test_back_to_the_text_keeps_it_and_the_ticks(slack, convenor, first, other):
+def test_back_from_duplicate_modal_keeps_text_and_consent(
+    slack, convenor, existing_practice, other
+):
     to_the_end(slack, other, LIKE)
     assert other.submit().errors == {}
     other.press(other.view, "Back to my draft")
@@ -182,7 +182,9 @@ def test_back_to_the_text_keeps_it_and_the_ticks(slack, convenor, first, other):
     slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
 
 
-def test_an_author_makes_it_a_new_version_of_their_own(slack, convenor, member, first):
+def test_author_can_save_duplicate_as_new_version(
+    slack, convenor, member, existing_practice
+):
     to_the_end(slack, member, LIKE)
     assert member.submit().errors == {}
     member.fill({"choice": f"version:{newest(convenor, 1).id}"})
@@ -197,7 +199,7 @@ def test_an_author_makes_it_a_new_version_of_their_own(slack, convenor, member, 
     assert seen(member, CHANNEL, "P-2") == []
 
 
-def test_mine_is_discarded(slack, convenor, first, other):
+def test_duplicate_can_be_discarded(slack, convenor, existing_practice, other):
     to_the_end(slack, other, LIKE)
     assert other.submit().errors == {}
     other.fill({"choice": "discard"})
@@ -210,8 +212,8 @@ def test_mine_is_discarded(slack, convenor, first, other):
     assert seen(other, CHANNEL, "P-2") == []
 
 
-def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
-    slack, convenor, member, first
+def test_new_version_of_withdrawn_practice_fails_inline(
+    slack, convenor, member, existing_practice
 ):
     to_the_end(slack, member, LIKE)
     assert member.submit().errors == {}
@@ -231,7 +233,9 @@ def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
     slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-2"))
 
 
-def test_both_are_asked_one_after_the_other(slack, convenor, first, other):
+def test_contact_warning_precedes_duplicate_warning(
+    slack, convenor, existing_practice, other
+):
     to_the_end(slack, other, LIKE | {"problem": "Write to doctor@example.org."})
     assert other.submit().errors == {}
     assert "Please check before you continue" in str(other.view["blocks"][0])

@@ -17,7 +17,7 @@ REST = {"where": "Estonia", "result": "412 checks", "publish": ["publish"]}
 
 
 def save(slack, person, message):
-    """Choose the shortcut and wait until the form is there."""
+    """Run the message shortcut and wait for its modal."""
     assert person.message_shortcut("save_as_practice", message.channel, message.ts).ok
     slack.wait_until(lambda: person.view and person.view["callback_id"])
     return person.view
@@ -29,14 +29,14 @@ def values(person):
 
 
 def drafts(convenor, user, channel=CHANNEL):
-    """Return somebody's drafts in the group of a channel."""
+    """Return a user's drafts in the channel's group."""
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, channel)
         person = members.find_person(session, TEAM, user)
         return practice_rows.drafts_of(session, sig.id, person.id)
 
 
-def test_a_message_becomes_a_draft_and_a_practice(slack, convenor):
+def test_message_becomes_draft_then_practice(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
 
@@ -56,9 +56,7 @@ def test_a_message_becomes_a_draft_and_a_practice(slack, convenor):
     assert slack.complaints == []
 
 
-def test_the_same_message_twice_is_the_same_draft_with_what_was_typed_since(
-    slack, convenor
-):
+def test_same_message_reopens_existing_draft(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
     save(slack, member, message)
@@ -74,12 +72,12 @@ def test_the_same_message_twice_is_the_same_draft_with_what_was_typed_since(
     save(slack, other, message)
 
     assert len(drafts(convenor, "UMEMBER")) == 1
-    assert [each.content.title for each in drafts(convenor, "UOTHER")] == [
+    assert [draft.content.title for draft in drafts(convenor, "UOTHER")] == [
         "A nurse with a tablet"
     ]
 
 
-def test_chosen_twice_at_once_it_is_one_draft_and_one_form(slack, convenor):
+def test_duplicate_shortcut_delivery_creates_one_draft(slack, convenor):
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
 
@@ -90,9 +88,7 @@ def test_chosen_twice_at_once_it_is_one_draft_and_one_form(slack, convenor):
     assert seen(member, CHANNEL, "went wrong") == []
 
 
-def test_a_message_of_a_channel_without_the_bot_is_saved_without_its_address(
-    slack, convenor
-):
+def test_message_outside_bot_channels_has_no_permalink(slack, convenor):
     member = slack.person("UMEMBER")
     slack.workspace.add_channel(
         id="CSECRET", members=["UMEMBER"], private=True, bot_is_member=False
@@ -106,7 +102,7 @@ def test_a_message_of_a_channel_without_the_bot_is_saved_without_its_address(
     assert draft.content.links == ()
 
 
-def test_a_message_of_another_workspace_is_saved_with_a_neutral_name(slack, convenor):
+def test_unresolvable_mention_becomes_neutral_name(slack, convenor):
     slack.installation.methods_off.add("users.info")
     member, stranger = slack.person("UMEMBER"), slack.person("USTRANGER")
     message = stranger.say(CHANNEL, TEXT)
@@ -117,7 +113,7 @@ def test_a_message_of_another_workspace_is_saved_with_a_neutral_name(slack, conv
     assert draft.content.description == "She records an ECG. Thanks @member"
 
 
-def test_a_message_that_was_deleted_meanwhile_is_not_saved(slack, convenor):
+def test_deleted_message_is_not_saved(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
@@ -130,11 +126,11 @@ def test_a_message_that_was_deleted_meanwhile_is_not_saved(slack, convenor):
     assert drafts(convenor, "UMEMBER") == ()
 
 
-def test_a_message_of_the_bot_or_without_text_is_refused(slack, convenor):
+def test_bot_message_or_message_without_text_is_rejected(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "help", channel=CHANNEL)
-    own = convenor_says(slack, "Hello")
-    member.message_shortcut("save_as_practice", CHANNEL, own.ts)
+    bot_message = convenor_says(slack, "Hello")
+    member.message_shortcut("save_as_practice", CHANNEL, bot_message.ts)
     slack.wait_until(lambda: "one of my own messages" in str(member.view))
     member.close_view()
 
@@ -146,14 +142,17 @@ def test_a_message_of_the_bot_or_without_text_is_refused(slack, convenor):
     assert drafts(convenor, "UMEMBER") == ()
 
 
-def convenor_says(slack, words):
-    space = slack.workspace
-    return space.post(
-        space.channels[CHANNEL], user=space.bot.id, bot_id=space.bot_id, text=words
+def convenor_says(slack, text):
+    workspace = slack.workspace
+    return workspace.post(
+        workspace.channels[CHANNEL],
+        user=workspace.bot.id,
+        bot_id=workspace.bot_id,
+        text=text,
     )
 
 
-def test_a_window_closed_too_early_loses_nothing(slack, convenor):
+def test_closing_loading_modal_keeps_draft(slack, convenor):
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
     slack.faults.latency(0.3, method="chat.getPermalink")
@@ -166,7 +165,7 @@ def test_a_window_closed_too_early_loses_nothing(slack, convenor):
     assert len(drafts(convenor, "UMEMBER")) == 1
 
 
-def test_somebody_new_comes_in_first_and_then_the_message_is_saved(slack, convenor):
+def test_newcomer_joins_before_message_is_saved(slack, convenor):
     newcomer, other = slack.person("UNEW"), slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
 
@@ -179,7 +178,7 @@ def test_somebody_new_comes_in_first_and_then_the_message_is_saved(slack, conven
     assert draft.content.title == "A nurse with a tablet"
 
 
-def test_who_may_not_submit_hears_why(slack, convenor):
+def test_observer_is_told_why_they_cannot_submit(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.OBSERVER)
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
@@ -189,7 +188,7 @@ def test_who_may_not_submit_hears_why(slack, convenor):
     slack.wait_until(lambda: "can submit a practice" in str(member.view))
 
 
-def test_a_submitted_practice_opens_again_from_its_message(slack, convenor):
+def test_submitted_practice_reopens_from_its_message(slack, convenor):
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
     save(slack, member, message)
@@ -206,7 +205,7 @@ def test_a_submitted_practice_opens_again_from_its_message(slack, convenor):
     slack.wait_until(lambda: member.view["title"]["text"] == "Edit P-1")
 
 
-def test_proposing_opens_the_form_of_the_only_group(slack, convenor):
+def test_propose_opens_form_in_only_group(slack, convenor):
     member = slack.person("UMEMBER")
 
     assert member.shortcut("propose_practice").ok
@@ -218,7 +217,7 @@ def test_proposing_opens_the_form_of_the_only_group(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
 
 
-def test_who_is_in_no_group_is_shown_the_way(slack, convenor):
+def test_user_without_group_gets_instructions(slack, convenor):
     newcomer = slack.person("UNEW")
 
     newcomer.shortcut("propose_practice")
@@ -240,7 +239,7 @@ def two_groups(convenor):
     return sig
 
 
-def test_who_is_in_two_groups_is_asked_which(slack, convenor, two_groups):
+def test_member_of_two_groups_is_asked_which(slack, convenor, two_groups):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
 
     member.shortcut("propose_practice")
@@ -263,9 +262,7 @@ def test_who_is_in_two_groups_is_asked_which(slack, convenor, two_groups):
     assert other.view["callback_id"] == "practice_idea"
 
 
-def test_a_message_from_elsewhere_asks_which_group_and_keeps_the_text(
-    slack, convenor, two_groups
-):
+def test_group_choice_keeps_message_text(slack, convenor, two_groups):
     member = slack.person("UMEMBER")
     slack.workspace.add_channel(id="COPEN", members=["UMEMBER"])
     message = member.say("COPEN", TEXT)
@@ -285,7 +282,7 @@ def test_a_message_from_elsewhere_asks_which_group_and_keeps_the_text(
     assert slack.complaints == []
 
 
-def test_a_message_of_a_groups_channel_is_for_that_group(slack, convenor, two_groups):
+def test_message_in_group_channel_goes_to_that_group(slack, convenor, two_groups):
     member = slack.person("UMEMBER")
 
     assert save(slack, member, member.say(ELSEWHERE, TEXT))["callback_id"] == (

@@ -16,7 +16,7 @@ def database_url(request):
     return request.getfixturevalue(f"{request.param}_url")
 
 
-def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
+def test_practice_goes_from_form_to_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     share(slack, member, channel=CHANNEL)
@@ -35,12 +35,14 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "(Estonia) has been accepted"))
 
     assert "has been accepted. Thank you!" in member.direct_messages()[0].text
-    (announcement,) = (e for e in seen(member, CHANNEL, "*P-1*") if not e.ephemeral)
+    (announcement,) = (
+        message for message in seen(member, CHANNEL, "*P-1*") if not message.ephemeral
+    )
     assert "Accept" not in str(announcement.blocks)
     assert slack.complaints == []
 
 
-def test_an_error_stands_beside_its_field_and_keeps_what_was_typed(slack, convenor):
+def test_error_is_shown_inline_and_input_is_kept(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"start": "2024-13"})
@@ -58,7 +60,7 @@ def test_an_error_stands_beside_its_field_and_keeps_what_was_typed(slack, conven
     assert "2 of 2" in str(member.view["blocks"][0])
 
 
-def test_consent_is_asked_for_beside_its_box(slack, convenor):
+def test_missing_consent_is_reported_inline(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -84,7 +86,7 @@ def test_consent_is_asked_for_beside_its_box(slack, convenor):
     assert member.submit().errors == {}
 
 
-def test_the_same_submission_delivered_twice_is_one_practice(slack, convenor):
+def test_redelivered_submission_creates_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
@@ -98,7 +100,7 @@ def test_the_same_submission_delivered_twice_is_one_practice(slack, convenor):
     assert len(seen(member, CHANNEL, "has been submitted")) == 1
 
 
-def test_two_deliveries_at_the_same_moment_are_one_practice(slack, convenor):
+def test_concurrent_deliveries_create_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -115,7 +117,7 @@ def test_two_deliveries_at_the_same_moment_are_one_practice(slack, convenor):
     assert seen(member, CHANNEL, "P-2") == []
 
 
-def test_what_was_saved_for_later_waits_on_any_device(slack, convenor):
+def test_saved_draft_can_be_resumed(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     half = {
@@ -133,15 +135,15 @@ def test_what_was_saved_for_later_waits_on_any_device(slack, convenor):
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Your practices: 1"))
-    (listed,) = seen(member, CHANNEL, "Your practices: 1")
-    assert listed.ephemeral
-    member.press(listed, "Continue")
+    (listing,) = seen(member, CHANNEL, "Your practices: 1")
+    assert listing.ephemeral
+    member.press(listing, "Continue")
     slack.wait_until(lambda: member.view is not None)
 
     assert {name: typed_in(member.view, name) for name in half} == half
 
 
-def test_going_back_loses_nothing_of_the_second_step(slack, convenor):
+def test_back_keeps_step_2_input(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -156,7 +158,7 @@ def test_going_back_loses_nothing_of_the_second_step(slack, convenor):
     assert typed_in(member.view, "difficulties") == "The first winter."
 
 
-def test_a_draft_is_nobody_elses(slack, convenor):
+def test_draft_is_private(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Secret so far"})
@@ -168,11 +170,11 @@ def test_a_draft_is_nobody_elses(slack, convenor):
     other.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(other, CHANNEL, "No one has shared a practice yet"))
 
-    shown = [message.text for message in other.messages(CHANNEL)]
-    assert not any("Secret" in text for text in shown)
+    texts = [message.text for message in other.messages(CHANNEL)]
+    assert not any("Secret" in text for text in texts)
 
 
-def test_a_draft_is_thrown_away_for_good(slack, convenor):
+def test_draft_can_be_discarded(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Never mind"})
@@ -193,7 +195,7 @@ def test_a_draft_is_thrown_away_for_good(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
 
 
-def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor):
+def test_withdrawal_removes_title_from_channel(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(other, CHANNEL, STEP_1["title"]))
@@ -211,11 +213,13 @@ def test_an_author_withdraws_and_the_channel_no_longer_names_it(slack, convenor)
     )
     slack.wait_until(lambda: seen(other, CHANNEL, "*P-1* has been withdrawn."))
 
-    shown = [m.text for m in other.messages(CHANNEL) if not m.ephemeral]
-    assert not any(STEP_1["title"] in text for text in shown)
+    texts = [
+        message.text for message in other.messages(CHANNEL) if not message.ephemeral
+    ]
+    assert not any(STEP_1["title"] in text for text in texts)
 
 
-def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor):
+def test_duplicate_button_presses_cause_no_messages(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -245,7 +249,7 @@ def test_pressing_twice_while_the_form_is_open_says_nothing_odd(slack, convenor)
         ("accept A-1", "Use its number, such as P-7"),
     ],
 )
-def test_every_word_gets_a_private_answer(slack, convenor, text, answer):
+def test_any_subcommand_gets_ephemeral_reply(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
     member.command("/practice", text, channel=CHANNEL)
@@ -255,19 +259,19 @@ def test_every_word_gets_a_private_answer(slack, convenor, text, answer):
     assert slack.said("<!channel") == []
 
 
-def test_twenty_submissions_at_once_get_twenty_numbers_without_gaps(slack, convenor):
+def test_concurrent_submissions_get_consecutive_numbers(slack, convenor):
     people = [another(slack, number) for number in range(20)]
     onboard(convenor.deps.db, CHANNEL, *(person.id for person in people))
     for person in people:
         open_form(slack, person, channel=CHANNEL)
-        number = secrets.token_hex(8)  # or they would look like one another
-        about = {"title": number, "summary": number[::-1]}
-        person.fill(STEP_1 | about)
+        number = secrets.token_hex(8)  # otherwise they would be flagged as duplicates
+        values = {"title": number, "summary": number[::-1]}
+        person.fill(STEP_1 | values)
         assert person.submit().errors == {}
         person.fill(STEP_2)
 
-    with ThreadPoolExecutor(20) as crowd:
-        list(crowd.map(submit_until_saved, people))
+    with ThreadPoolExecutor(20) as pool:
+        list(pool.map(submit_until_saved, people))
 
     chair = slack.person("UCHAIR")
     slack.wait_until(lambda: len(seen(chair, CHANNEL, "has been submitted")) == 20)
@@ -279,9 +283,9 @@ def test_twenty_submissions_at_once_get_twenty_numbers_without_gaps(slack, conve
 
 
 def submit_until_saved(person):
-    """Press Submit; on a slow machine the form may say to try again, and one does."""
-    while said := " ".join(person.submit().errors.values()):
-        assert "the database is busy. Please try again" in said
+    """Submit the form, retrying while a slow machine reports a busy database."""
+    while errors := " ".join(person.submit().errors.values()):
+        assert "the database is busy. Please try again" in errors
 
 
 def another(slack, number):

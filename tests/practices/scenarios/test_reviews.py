@@ -1,4 +1,4 @@
-"""Four people and a practice: reviewed, changed, accepted, edited, withdrawn."""
+"""Reviewing, revising, accepting and withdrawing a practice through Slack."""
 
 from datetime import timedelta
 
@@ -27,7 +27,7 @@ DECLINE = LOOKED_AT | {"verdict": "decline", "comment": "It is an advertisement.
 
 
 @pytest.fixture
-def board(slack, convenor):
+def people(slack, convenor):
     return the_board(slack, convenor)
 
 
@@ -48,10 +48,12 @@ def draft_resume_and_submit(slack, author):
 
 
 def change_what_was_asked(slack, author, evidence):
-    """Open the form from the message of the reviewers and send the new text."""
+    """Open the form from the change request and submit the new text."""
     author.press(told(author, "have requested changes")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
-    field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
+    field = next(
+        block for block in author.view["blocks"] if block["block_id"] == "evidence"
+    )
     assert "Reviewer's comment: Since when?" in field["hint"]["text"]
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
@@ -64,8 +66,8 @@ def withdraw(slack, person):
     slack.wait_until(lambda: seen(person, CHANNEL, "*P-1* has been withdrawn"))
 
 
-def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
-    chair, author, denmark, portugal = board
+def test_full_lifecycle_from_draft_to_withdrawal(slack, convenor, people):
+    chair, author, denmark, portugal = people
     draft_resume_and_submit(slack, author)
     slack.wait_until(lambda: seen(author, CHANNEL, "sent for review", "P-1"))
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers: Denmark, Portugal."))
@@ -110,31 +112,31 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     assert slack.complaints == []
 
 
-def test_who_has_a_part_in_it_does_not_review(slack, convenor, board):
-    _, author, denmark, _ = board
+def test_author_colleague_and_guests_cannot_review(slack, convenor, people):
+    _, author, denmark, _ = people
     slack.workspace.add_user(id="UESTONIA", name="estonia")
     slack.workspace.channels[CHANNEL].members.append("UESTONIA")
     seat(convenor.deps.db, CHANNEL, "UESTONIA", Role.REVIEWER, "EE")
-    same, other = slack.person("UESTONIA"), slack.person("UOTHER")
+    colleague, other = slack.person("UESTONIA"), slack.person("UOTHER")
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: seen(denmark, CHANNEL, "has been submitted"))
     (announcement,) = seen(denmark, CHANNEL, "has been submitted")
 
-    for person in (author, same, other, guest, stranger):
+    for person in (author, colleague, other, guest, stranger):
         person.press(announcement, "Review")
-    slack.wait_until(lambda: seen(same, CHANNEL, "is from your own cluster"))
+    slack.wait_until(lambda: seen(colleague, CHANNEL, "is from your own cluster"))
     slack.wait_until(lambda: seen(other, CHANNEL, "can review a practice"))
     slack.wait_until(lambda: seen(author, CHANNEL, "can review a practice"))
     slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
     slack.wait_until(lambda: seen(stranger, CHANNEL, "Guests need an invitation"))
 
     assert stored(convenor, 1).status is PracticeStatus.SUBMITTED
-    assert same.view is None
+    assert colleague.view is None
 
 
-def test_withdrawn_while_somebody_reviews(slack, convenor, board):
-    _, author, denmark, _ = board
+def test_withdrawal_during_review_shows_entered_text(slack, convenor, people):
+    _, author, denmark, _ = people
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: told(denmark, "Could you review"))
     denmark.press(told(denmark, "Could you review")[0], "Review")
@@ -153,8 +155,8 @@ def test_withdrawn_while_somebody_reviews(slack, convenor, board):
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 
-def test_the_author_changes_it_while_somebody_reviews(slack, convenor, board):
-    _, author, denmark, _ = board
+def test_edit_during_review_reopens_form_with_answers(slack, convenor, people):
+    _, author, denmark, _ = people
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: told(denmark, "Could you review"))
     denmark.press(told(denmark, "Could you review")[0], "Review")
@@ -179,23 +181,34 @@ def test_the_author_changes_it_while_somebody_reviews(slack, convenor, board):
     assert stored(convenor, 1).status is PracticeStatus.UNDER_REVIEW
 
 
-def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
-    chair, author, denmark, portugal = board
+def test_disagreement_goes_to_referee(slack, convenor, people):
+    chair, author, denmark, portugal = people
     slack.workspace.add_user(id="UFRANCE", name="france")
     slack.workspace.channels[CHANNEL].members.append("UFRANCE")
     seat(convenor.deps.db, CHANNEL, "UFRANCE", Role.EDITOR, "FR")
     france = slack.person("UFRANCE")
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers:"))
-    asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
+    reviewers = [
+        person
+        for person in (denmark, portugal, france)
+        if told(person, "Could you review")
+    ]
     slack.wait_until(
-        lambda: sum(bool(told(p, "Could")) for p in (denmark, portugal, france)) == 2
+        lambda: (
+            sum(bool(told(person, "Could")) for person in (denmark, portugal, france))
+            == 2
+        )
     )
-    asked = [p for p in (denmark, portugal, france) if told(p, "Could you review")]
-    (third,) = {denmark, portugal, france} - set(asked)
+    reviewers = [
+        person
+        for person in (denmark, portugal, france)
+        if told(person, "Could you review")
+    ]
+    (third,) = {denmark, portugal, france} - set(reviewers)
 
-    review(slack, asked[0], ACCEPT)
-    review(slack, asked[1], DECLINE)
+    review(slack, reviewers[0], ACCEPT)
+    review(slack, reviewers[1], DECLINE)
     slack.wait_until(lambda: told(third, "disagree. Could you give a third opinion?"))
     assert not told(author, "advertisement")
     review(slack, third, DECLINE, "disagree. Could you")
@@ -214,8 +227,8 @@ def test_where_reviewers_disagree_a_third_decides(slack, convenor, board):
     slack.wait_until(lambda: seen(author, CHANNEL, "*P-1* has been rejected."))
 
 
-def test_the_chair_may_rule_and_replace(slack, convenor, board):
-    chair, author, denmark, _ = board
+def test_chair_can_accept_directly_and_supersede(slack, convenor, people):
+    chair, author, denmark, _ = people
     share(slack, author, channel=CHANNEL)
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: len(seen(chair, CHANNEL, "has been submitted")) == 2)
@@ -247,8 +260,8 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     slack.wait_until(lambda: seen(author, CHANNEL, "has been replaced by P-2."))
 
 
-def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
-    chair, author, _, _ = board
+def test_stale_button_refreshes_its_message(slack, convenor, people):
+    chair, author, _, _ = people
     share(slack, author, channel=CHANNEL)
     chair.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, f"P-1 {STEP_1['title']}"))
@@ -263,15 +276,15 @@ def test_an_old_button_brings_its_message_up_to_date(slack, convenor, board):
     assert stored(convenor, 1).status is PracticeStatus.WITHDRAWN
 
 
-def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
-    slack, convenor
-):
+def test_click_repairs_announcement_that_missed_refresh(slack, convenor):
     author, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     slack.faults.refuse("message_not_found", method="chat.update")
     withdraw(slack, author)
-    slack.wait_until(lambda: [c for c in slack.calls if c.method == "chat.update"])
+    slack.wait_until(
+        lambda: [call for call in slack.calls if call.method == "chat.update"]
+    )
     (announcement,) = seen(chair, CHANNEL, "has been submitted")
 
     chair.press(announcement, "Accept")
@@ -281,8 +294,8 @@ def test_an_announcement_that_missed_its_refresh_gets_it_with_the_next_click(
     assert seen(author, CHANNEL, "*P-1* has been withdrawn.")
 
 
-def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):
-    _, author, denmark, _ = board
+def test_queue_lists_pending_reviews_and_opens_form(slack, convenor, people):
+    _, author, denmark, _ = people
     for title in ("First one", "Second one"):
         share(slack, author, channel=CHANNEL, step_1=STEP_1 | {"title": title})
     slack.wait_until(lambda: len(told(denmark, "Could you review")) == 2)
@@ -303,27 +316,27 @@ def test_the_queue_lists_what_waits_and_opens_the_form(slack, convenor, board):
     slack.wait_until(lambda: seen(author, CHANNEL, "can review a practice"))
 
 
-def test_nudges_wait_for_the_morning_and_stop_when_the_review_is_there(
-    slack, convenor, board
-):
-    _, author, denmark, _ = board
+def test_reminders_are_scheduled_and_cancelled_by_review(slack, convenor, people):
+    _, author, denmark, _ = people
     share(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: told(denmark, "Could you review"))
 
-    def nudges(state):
+    def reminders(state):
         with convenor.deps.db.read() as session:
             rows = session.connection().exec_driver_sql(
                 "SELECT due_at, state FROM outbox WHERE kind = 'review_nudge'"
             )
-            return sorted(str(due) for due, found in rows if found == state)
+            return sorted(str(due) for due, row_state in rows if row_state == state)
 
-    planned = nudges("pending")
+    planned = reminders("pending")
     assert len(planned) == 4
-    after = [str((system_clock() + timedelta(days=d)).date()) for d in (7, 21)]
-    soon = {str((system_clock() + timedelta(days=d)).date()) for d in (7, 8, 21, 22)}
-    assert {each[:10] for each in planned} <= soon | set(after)
+    after = [str((system_clock() + timedelta(days=days)).date()) for days in (7, 21)]
+    soon = {
+        str((system_clock() + timedelta(days=days)).date()) for days in (7, 8, 21, 22)
+    }
+    assert {due[:10] for due in planned} <= soon | set(after)
 
     review(slack, denmark, ACCEPT)
     slack.wait_until(lambda: told(denmark, "Thank you for reviewing"))
 
-    assert len(nudges("cancelled")) == 2
+    assert len(reminders("cancelled")) == 2

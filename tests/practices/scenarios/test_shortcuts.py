@@ -39,7 +39,7 @@ def opened(slack, person, callback_id):
     return str(person.view["blocks"])
 
 
-def test_the_next_meeting_is_shown_and_answered(slack, convenor, sig):
+def test_next_meeting_shortcut_shows_meeting_and_takes_rsvp(slack, convenor, sig):
     plan(convenor.deps.db, sig.id, now=convenor.deps.clock())
     member = slack.person("UMEMBER")
 
@@ -51,7 +51,7 @@ def test_the_next_meeting_is_shown_and_answered(slack, convenor, sig):
     assert slack.complaints == []
 
 
-def test_a_new_action_is_written_down(slack, sig):
+def test_new_action_shortcut_opens_form(slack, sig):
     member = slack.person("UMEMBER")
 
     assert member.shortcut("new_action").ok
@@ -62,7 +62,7 @@ def test_a_new_action_is_written_down(slack, sig):
     assert slack.complaints == []
 
 
-def test_somebody_in_several_groups_chooses_first(slack, convenor, sig):
+def test_member_of_several_groups_chooses_first(slack, convenor, sig):
     second = second_group(convenor, "UMEMBER")
     plan(convenor.deps.db, second.id, now=convenor.deps.clock(), title="Of the second")
     member = slack.person("UMEMBER")
@@ -71,14 +71,14 @@ def test_somebody_in_several_groups_chooses_first(slack, convenor, sig):
         opened(slack, member, "home_which_group")
         member.fill({"group": str(second.id)})
         assert member.submit().errors == {}
-        shown = opened(slack, member, view)
-        assert view == "action_new" or "Of the second" in shown
+        blocks = opened(slack, member, view)
+        assert view == "action_new" or "Of the second" in blocks
         member.close_view()
     assert slack.complaints == []
 
 
 @pytest.mark.parametrize("callback_id", ["next_meeting", "new_action"])
-def test_somebody_in_no_group_is_told_how_to_get_into_one(slack, sig, callback_id):
+def test_user_without_group_gets_instructions(slack, sig, callback_id):
     newcomer = slack.person("UNEW")
 
     assert newcomer.shortcut(callback_id).ok
@@ -87,7 +87,7 @@ def test_somebody_in_no_group_is_told_how_to_get_into_one(slack, sig, callback_i
     assert "You're not in a group yet." in newcomer.direct_messages()[-1].text
 
 
-def test_no_meeting_is_planned(slack, sig):
+def test_next_meeting_shortcut_reports_no_meeting(slack, sig):
     member = slack.person("UMEMBER")
 
     assert member.shortcut("next_meeting").ok

@@ -30,10 +30,10 @@ from support.people import CHAIR, EXTERNAL, MEMBER, Group
 
 @pytest.fixture
 def group(database):
-    made = Group(database)
+    created = Group(database)
     with database.begin() as session:
-        themes.ensure_themes(session, made.sig.id, DEFAULT_THEMES)
-    return made
+        themes.ensure_themes(session, created.sig.id, DEFAULT_THEMES)
+    return created
 
 
 @pytest.fixture
@@ -55,12 +55,12 @@ def stored(group):
         return len(session.exec(select(PracticeRow)).all())
 
 
-def test_a_message_is_a_draft_of_its_cluster_once(group, member):
+def test_same_text_creates_one_draft_for_cluster(group, member):
     first = collect(group, member, title="First")
-    again = collect(group, member, title="Typed anew")
+    repeated = collect(group, member, title="Typed anew")
 
-    assert (first.is_new, again.is_new) == (True, False)
-    assert again.practice == first.practice
+    assert (first.is_new, repeated.is_new) == (True, False)
+    assert repeated.practice == first.practice
     assert first.practice.status is PracticeStatus.DRAFT
     assert first.practice.cluster_id == group.estonia.id
     assert first.practice.content.title == "First"
@@ -68,23 +68,23 @@ def test_a_message_is_a_draft_of_its_cluster_once(group, member):
     assert group.messages() == []
 
 
-def test_collected_at_the_same_moment_it_is_one_draft(group, member):
-    with ThreadPoolExecutor(4) as crowd:
-        found = list(crowd.map(lambda _: collect(group, member), range(4)))
+def test_concurrent_saves_create_one_draft(group, member):
+    with ThreadPoolExecutor(4) as pool:
+        results = list(pool.map(lambda _: collect(group, member), range(4)))
 
-    assert len({kept.practice.id for kept in found}) == 1
+    assert len({result.practice.id for result in results}) == 1
     assert stored(group) == 1
     assert group.log() == ["collected"]
 
 
-def test_a_discarded_draft_can_be_collected_again(group, member):
+def test_discarded_draft_can_be_created_again(group, member):
     draft = collect(group, member).practice
     group.do(practices.discard, member, nonce=draft.nonce)
 
     assert collect(group, member).is_new
 
 
-def test_a_draft_is_nobody_elses(group, member):
+def test_drafts_are_separate_per_person(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
     draft = collect(group, member).practice
 
@@ -93,7 +93,7 @@ def test_a_draft_is_nobody_elses(group, member):
         group.do(practices.discard, other, nonce=draft.nonce)
 
 
-def test_what_is_too_long_is_refused_and_nothing_saved(group, member):
+def test_overlong_content_saves_nothing(group, member):
     with pytest.raises(InvalidInputError):
         collect(group, member, title="x" * 101)
 
@@ -101,7 +101,7 @@ def test_what_is_too_long_is_refused_and_nothing_saved(group, member):
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER])
-def test_who_may_not_submit_collects_and_imports_nothing(group, role):
+def test_observer_cannot_save_or_import(group, role):
     caller = group.add(role, "UOBSERVER")
 
     with pytest.raises(NotAllowedError):
@@ -111,31 +111,33 @@ def test_who_may_not_submit_collects_and_imports_nothing(group, role):
     assert stored(group) == 0
 
 
-def test_an_external_imports_for_their_sponsor(group):
+def test_guest_imports_for_sponsoring_cluster(group):
     guest = group.add(EXTERNAL, "UGUEST", sponsor_cluster_id=group.latvia.id)
 
-    (kept,) = group.do(practices.import_form, guest, reading=a_reading())
+    (result,) = group.do(practices.import_form, guest, reading=a_reading())
 
-    assert kept.practice.cluster_id == group.latvia.id
+    assert result.practice.cluster_id == group.latvia.id
 
 
-def test_a_form_is_taken_in_whole_and_once(group, member):
-    reading = a_reading(ANSWERS, ANSWERS | {"title": "Second"})
+def test_form_import_is_complete_and_idempotent(group, member):
+    form = a_reading(ANSWERS, ANSWERS | {"title": "Second"})
 
-    first = group.do(practices.import_form, member, reading=reading)
-    again = group.do(practices.import_form, member, reading=reading)
+    first = group.do(practices.import_form, member, reading=form)
+    repeated = group.do(practices.import_form, member, reading=form)
 
-    assert [kept.practice.content.title for kept in first] == [
+    assert [result.practice.content.title for result in first] == [
         ANSWERS["title"],
         "Second",
     ]
-    assert [kept.practice for kept in again] == [kept.practice for kept in first]
-    assert not any(kept.is_new for kept in again)
+    assert [result.practice for result in repeated] == [
+        result.practice for result in first
+    ]
+    assert not any(result.is_new for result in repeated)
     assert stored(group) == 2
     assert first[0].practice.content.themes == ("telehealth",)
 
 
-def test_each_who_brings_a_form_has_their_own_draft(group, member):
+def test_each_importer_gets_own_draft(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
 
     (mine,) = group.do(practices.import_form, member, reading=a_reading())
@@ -145,58 +147,58 @@ def test_each_who_brings_a_form_has_their_own_draft(group, member):
     assert theirs.practice.author_id == other.person.id
 
 
-def test_a_form_with_a_problem_is_not_taken_in(group, member):
-    reading = a_reading(ANSWERS, ANSWERS | {"country": "Narnia"})
+def test_form_with_errors_is_not_imported(group, member):
+    form = a_reading(ANSWERS, ANSWERS | {"country": "Narnia"})
 
     with pytest.raises(
         InvalidInputError, match="This form has errors that need correcting"
     ):
-        group.do(practices.import_form, member, reading=reading)
+        group.do(practices.import_form, member, reading=form)
     assert stored(group) == 0
 
 
-def test_what_fails_in_the_middle_leaves_nothing(group, member):
-    """A theme went between the preview and the import."""
+def test_failed_import_is_rolled_back(group, member):
+    """A theme is removed between the preview and the import."""
     with group.database.begin() as session:
-        gone = themes.themes(session, group.sig.id)
-        (skills,) = [theme for theme in gone if theme.slug == "skills"]
+        group_themes = themes.themes(session, group.sig.id)
+        (skills,) = [theme for theme in group_themes if theme.slug == "skills"]
         themes.remove(session, skills)
-    reading = a_reading(ANSWERS, ANSWERS | {"themes": "Skills and workforce"})
+    form = a_reading(ANSWERS, ANSWERS | {"themes": "Skills and workforce"})
 
     with pytest.raises(InvalidInputError):
-        group.do(practices.import_form, member, reading=reading)
+        group.do(practices.import_form, member, reading=form)
     assert stored(group) == 0
 
 
-# --- The operator ---------------------------------------------------------------------
+# --- command line ---------------------------------------------------------------------
 
 
-def take_in_for(group, cluster="Estonia", reading=None):
+def take_in_for(group, cluster="Estonia", form=None):
     return practices.import_form_for(
         group.database,
         group.clock,
         sig=group.sig,
         cluster=cluster,
-        reading=reading or a_reading(),
+        reading=form or a_reading(),
     )
 
 
-def test_the_voice_of_a_cluster_is_told_of_a_draft_once(group, member):
+def test_sponsor_is_notified_once(group, member):
     group.add(Role.ALTERNATE, "UALTERNATE", group.estonia)
 
-    (kept,) = take_in_for(group)
-    (again,) = take_in_for(group, "EE")
+    (result,) = take_in_for(group)
+    (repeated,) = take_in_for(group, "EE")
 
-    assert kept.practice.author_id == member.person.id
-    assert (kept.is_new, again.is_new) == (True, False)
+    assert result.practice.author_id == member.person.id
+    assert (result.is_new, repeated.is_new) == (True, False)
     (message,) = group.messages(MessageKind.PRACTICE_IMPORTED)
     assert message.recipient == "UMEMBER"
-    assert message.object_id == kept.practice.id
+    assert message.object_id == result.practice.id
     assert group.log() == ["collected"]
 
 
-def test_the_message_is_given_up_when_its_sponsor_went_on_without(group, member):
-    (kept,) = take_in_for(group)
+def test_sponsor_message_is_obsolete_after_discard(group, member):
+    (result,) = take_in_for(group)
     (row,) = group.messages(MessageKind.PRACTICE_IMPORTED)
     message = OutboxMessage(
         key=row.key,
@@ -208,13 +210,13 @@ def test_the_message_is_given_up_when_its_sponsor_went_on_without(group, member)
     )
     find = practices.imported_for_message
 
-    assert find(group.database, message) == kept.practice
-    group.do(practices.discard, member, nonce=kept.practice.nonce)
+    assert find(group.database, message) == result.practice
+    group.do(practices.discard, member, nonce=result.practice.nonce)
     assert find(group.database, message) is None
 
 
 @pytest.mark.parametrize(
-    ("cluster", "words"),
+    ("cluster", "message"),
     [
         (
             "Atlantis",
@@ -224,65 +226,67 @@ def test_the_message_is_given_up_when_its_sponsor_went_on_without(group, member)
         ("Latvia", "Latvia has no representative in Slack yet."),
     ],
 )
-def test_without_a_sponsor_nothing_is_taken_in(group, member, cluster, words):
-    with pytest.raises(NotFoundError, match="(?s)" + words[:40].replace("?", ".")):
+def test_import_without_valid_sponsor_fails(group, member, cluster, message):
+    with pytest.raises(NotFoundError, match="(?s)" + message[:40].replace("?", ".")):
         practices.sponsor(group.database, group.sig, cluster)
-    with pytest.raises(NotFoundError) as refused:
+    with pytest.raises(NotFoundError) as caught:
         take_in_for(group, cluster)
-    assert words in str(refused.value)
+    assert message in str(caught.value)
     assert stored(group) == 0
 
 
-# --- Which group, which form ----------------------------------------------------------
+# --- choosing the group and form ------------------------------------------------------
 
 
-def test_the_channels_group_goes_before_those_of_the_person(group, member):
+def test_channel_group_takes_precedence_over_memberships(group, member):
     with group.database.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         second = sigs.bind(session, second.id, team_id=TEAM, channel_id="CTWO")
     a_caller(group.database, second, Role.MEMBER, "UBOTH")
     origin = group.origin("UMEMBER")
 
-    def found(**changes):
-        changed = {"team_id": TEAM, "user_id": "UMEMBER", "channel_id": None} | changes
-        where = type(origin)(**changed)
+    def group_names(**changes):
+        values = {"team_id": TEAM, "user_id": "UMEMBER", "channel_id": None} | changes
+        where = type(origin)(**values)
         return [sig.name for sig in practices.groups(group.database, where)]
 
-    assert found() == ["Digitalisation"]
-    assert found(channel_id="CTWO") == ["Second"]
-    assert found(channel_id="CUNKNOWN") == ["Digitalisation"]
-    assert found(user_id="UBOTH") == ["Second"]
+    assert group_names() == ["Digitalisation"]
+    assert group_names(channel_id="CTWO") == ["Second"]
+    assert group_names(channel_id="CUNKNOWN") == ["Digitalisation"]
+    assert group_names(user_id="UBOTH") == ["Second"]
     with pytest.raises(SetupNeededError, match="You haven't joined a group yet"):
-        found(user_id="UNOBODY")
+        group_names(user_id="UNOBODY")
     with pytest.raises(SetupNeededError):
-        found(team_id="TOTHER")
+        group_names(team_id="TOTHER")
 
 
-def test_a_form_has_the_themes_of_its_group(group):
+def test_offline_form_uses_group_themes(group):
     with group.database.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
 
-    known, sig = practices.form_for(group.database, group.sig.id)
+    form_themes, sig = practices.form_for(group.database, group.sig.id)
 
-    assert [theme.slug for theme in known] == [theme.slug for theme in DEFAULT_THEMES]
+    assert [theme.slug for theme in form_themes] == [
+        theme.slug for theme in DEFAULT_THEMES
+    ]
     assert sig.name == "Digitalisation"
     assert practices.form_for(group.database, second.id)[0] == ()
     with pytest.raises(NotFoundError, match="choose one with --sig"):
         practices.form_for(group.database, None)
 
 
-def test_a_shared_file_is_news_once(group):
+def test_file_event_is_claimed_once(group):
     def is_new(file_id):
         return practices.is_first_sight(group.database, group.clock, file_id=file_id)
 
     assert [is_new("F1"), is_new("F1"), is_new("F2")] == [True, False, True]
 
 
-def test_a_chair_finds_their_own_drafts_in_the_list(group):
+def test_chair_owns_imported_draft(group):
     chair = group.add(CHAIR, "UCHAIR")
-    (kept,) = group.do(practices.import_form, chair, reading=a_reading())
+    (result,) = group.do(practices.import_form, chair, reading=a_reading())
 
     with group.database.read() as session:
         assert practice_rows.drafts_of(session, group.sig.id, chair.person.id) == (
-            kept.practice,
+            result.practice,
         )

@@ -1,7 +1,6 @@
-"""Every hostile text, typed into every field of the form, read in the paper and Slack.
+"""Hostile text in every field of the form stays text in the paper and in Slack.
 
-Each is typed twice: as it is, and in bold and as an item of a list where the field is
-an editor.
+Each text is entered twice: plain, and as a bold list item in rich text fields.
 """
 
 import re
@@ -27,33 +26,33 @@ from support.hostile_texts import (
 )
 from support.review_board import DECLARED, Board
 
-# What can be anything; dates, codes and links are checked by their own rules.
+# Dates, codes, links and amounts have their own validation.
 NOT_TEXTS = {"start", "end", "valid_as_of", "links", "nuts", "printed_name"}
 NOT_TEXTS |= {"funding_total", "funding_eu"}
 
 
 def views(content, themes):
-    about, choices = (
+    state, context = (
         PracticeModalState(nonce="n"),
         PracticeFormContext(themes=themes, declared=DECLARED),
     )
     return (
-        form.step_1(about, content, choices),
-        form.step_2(about, content, choices),
-        form.details_view(about, content),
+        form.step_1(state, content, context),
+        form.step_2(state, content, context),
+        form.details_view(state, content),
     )
 
 
 @cache
 def shown_for(content, themes):
-    """Return the views as Slack gets them, once: every text is typed into these."""
+    """Return the serialised views, cached because every text is entered into them."""
     return [view.to_dict() for view in views(content, themes)]
 
 
-def filled(shown, text, *, styled):
-    """Return what Slack sends when somebody types this into every text of a view."""
+def filled(view, text, *, styled):
+    """Return what Slack submits when every text input of a view holds this text."""
     values = {}
-    for block in shown["blocks"]:
+    for block in view["blocks"]:
         element = block.get("element") or {}
         name, kind = block.get("block_id"), element.get("type")
         if kind == "rich_text_input":
@@ -70,11 +69,11 @@ def filled(shown, text, *, styled):
         else:
             continue
         values[name] = {element["action_id"]: {"type": kind} | state}
-    return shown | {"state": {"values": values}}
+    return view | {"state": {"values": values}}
 
 
 def _on_one_line(text):
-    """Return a text as a field of one line takes it when it is pasted."""
+    """Return a text as a single-line input receives it when pasted."""
     return re.sub(r"[\r\n\t ]+", " ", text).strip()
 
 
@@ -91,12 +90,12 @@ def rich(text, *, styled):
     return {"type": "rich_text", "elements": [bold, items]}
 
 
-def typed(board, text, *, styled):
-    """Return what the form makes of it, without the texts that do not fit."""
-    themes = practices.choices(board.database, board.clock, board.people["author"])
+def typed(group, text, *, styled):
+    """Return the content after entering the text, and the fields that rejected it."""
+    themes = practices.choices(group.database, group.clock, group.people["author"])
     content = a_content(country="EE")
-    for shown in shown_for(content, themes.themes):
-        state = filled(shown, text, styled=styled)
+    for view in shown_for(content, themes.themes):
+        state = filled(view, text, styled=styled)
         content = form.read_answers(state).onto(content)
     content = tidy(content)
     refused = check_lengths(content) | check_details(content)
@@ -111,58 +110,58 @@ def typed(board, text, *, styled):
 
 
 def replaced(content, **changes):
-    formatted = tuple(each for each in content.formatted if each not in changes)
+    formatted = tuple(name for name in content.formatted if name not in changes)
     values = {name: getattr(content, name) for name in content.__dataclass_fields__} | {
         "formatted": formatted
     }
     return type(content)(**(values | changes))
 
 
-def submit(board, number, content):
+def submit(group, number, content):
     practice = practices.submit(
-        board.database,
-        board.clock,
-        caller=board.people["author"],
+        group.database,
+        group.clock,
+        caller=group.people["author"],
         nonce=f"hostile-{number}",
         change=lambda _: content,
         declaration=DECLARED,
     )
-    return board.decide(practices.accept, "chair", practice)
+    return group.decide(practices.accept, "chair", practice)
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
-def test_hostile_texts_in_every_field_reach_the_paper_as_text(board):
-    board.decide(practices.accept, "chair", board.submit(description=SENTINEL))
-    bare = whitepaper.snapshot_for_operator(board.database, board.sig.id)
+def test_hostile_text_in_every_field_stays_text(group):
+    group.decide(practices.accept, "chair", group.submit(description=SENTINEL))
+    bare = whitepaper.snapshot_for_operator(group.database, group.sig.id)
     printed = []
     for number, text in enumerate(TEXTS):
         for styled in (False, True):
-            content, refused = typed(board, text, styled=styled)
+            content, refused = typed(group, text, styled=styled)
             if not normalise(text):
                 continue
-            practice = submit(board, f"{number}-{styled}", content)
+            practice = submit(group, f"{number}-{styled}", content)
             printed.append((text, PRINTED - refused))
             assert_slack_shows_text(
                 views=[cards.reading_view(practice)], posts=[cards.card(practice)]
             )
-    board.decide(practices.accept, "chair", board.submit(description=SENTINEL))
+    group.decide(practices.accept, "chair", group.submit(description=SENTINEL))
 
-    snapshot = whitepaper.snapshot_for_operator(board.database, board.sig.id)
+    snapshot = whitepaper.snapshot_for_operator(group.database, group.sig.id)
     assert_paper_holds(snapshot, bare=bare, as_of=NOW.date(), printed=printed)
 
 
-def test_nothing_typed_is_lost_between_the_form_and_the_database(board):
+def test_hostile_text_round_trips_through_database(group):
     for number, text in enumerate(TEXTS):
-        content, _ = typed(board, text, styled=True)
+        content, _ = typed(group, text, styled=True)
 
         draft = practices.save_draft(
-            board.database,
-            board.clock,
-            caller=board.people["author"],
+            group.database,
+            group.clock,
+            caller=group.people["author"],
             nonce=f"kept-{number}",
             change=lambda _, content=content: content,
         )
@@ -171,7 +170,7 @@ def test_nothing_typed_is_lost_between_the_form_and_the_database(board):
 
 
 @pytest.mark.parametrize("text", TEXTS)
-def test_codes_dates_and_amounts_refuse_it_or_read_it(text):
+def test_hostile_region_is_name_or_invalid_code(text):
     line = " ".join(text.split())
     state = {"state": {"values": {"nuts": {"value": {"value": line}}}}}
     answers = form.read_answers(state | {"callback_id": form.DETAILS})

@@ -20,7 +20,7 @@ from support import moments
 from support.filled_forms import ANSWERS, as_markdown, as_table
 from support.groups import TEAM, seat
 
-# The sample group calls its themes differently; their short names are the same.
+# The sample group's themes have other labels but the same slugs.
 FILLED = ANSWERS | {"themes": "telehealth"}
 
 
@@ -28,10 +28,10 @@ FILLED = ANSWERS | {"themes": "telehealth"}
 def run(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
-    def call(*arguments, typed=None):
-        words = [str(each) for each in arguments]
+    def call(*arguments, stdin=None):
+        argv = [str(argument) for argument in arguments]
         runner = CliRunner()
-        return runner.invoke(app, [*words, "--database-url", url], input=typed)
+        return runner.invoke(app, [*argv, "--database-url", url], input=stdin)
 
     call.url = url
     return call
@@ -39,15 +39,15 @@ def run(tmp_path):
 
 @pytest.fixture
 def database(run, sample_sqlite, tmp_path):
-    """The sample group, where somebody speaks for its Estonian cluster."""
+    """The sample group, with a representative for its Estonian cluster."""
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
-    opened = open_database(run.url)
-    with opened.begin() as session:
+    db = open_database(run.url)
+    with db.begin() as session:
         (sig,) = sigs.all_sigs(session)
         sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
-    seat(opened, "CSIG", "UESTONIA", Role.MEMBER, "EE")
-    yield opened
-    opened.close()
+    seat(db, "CSIG", "UESTONIA", Role.MEMBER, "EE")
+    yield db
+    db.close()
 
 
 @pytest.fixture
@@ -61,11 +61,11 @@ def imported(database):
     with database.read() as session:
         drafts = session.exec(select(PracticeRow).where(PracticeRow.status == "draft"))
         kind = OutboxRow.kind == MessageKind.PRACTICE_IMPORTED
-        told = session.exec(select(OutboxRow).where(kind))
-        return len(drafts.all()), [row.recipient for row in told]
+        messages = session.exec(select(OutboxRow).where(kind))
+        return len(drafts.all()), [row.recipient for row in messages]
 
 
-def test_a_form_is_printed_without_any_group(run):
+def test_form_is_printed_without_group(run):
     text, table = run("practice", "form"), run("practice", "form", "--csv")
 
     assert text.stdout.startswith("# Practice\n\n> Help: Thank you for sharing")
@@ -73,7 +73,7 @@ def test_a_form_is_printed_without_any_group(run):
     assert table.stdout_bytes.startswith(b"\xef\xbb\xbfQuestion;Help;Answer\r\n")
 
 
-def test_a_form_has_the_themes_of_the_group(run, database):
+def test_form_uses_group_themes(run, database):
     with database.begin() as session:
         session.connection().exec_driver_sql(
             "UPDATE theme SET label = 'Our own theme' WHERE slug = 'ai'"
@@ -83,13 +83,13 @@ def test_a_form_has_the_themes_of_the_group(run, database):
     assert run("practice", "form", "--sig", "99").exit_code == 1
 
 
-def test_a_real_shell_gets_the_bytes(tmp_path):
+def test_csv_form_is_written_to_stdout_as_bytes(tmp_path):
     path = tmp_path / "form.csv"
     url = f"sqlite:///{tmp_path / 'none.db'}"
-    words = ["-m", "bot", "practice", "form", "--csv", "--database-url", url]
+    argv = ["-m", "bot", "practice", "form", "--csv", "--database-url", url]
     with path.open("wb") as out:
         subprocess.run(  # noqa: S603 - our own command line
-            [sys.executable, *words],
+            [sys.executable, *argv],
             env=os.environ | moments.handed_over(),
             stdout=out,
             check=True,
@@ -99,10 +99,10 @@ def test_a_real_shell_gets_the_bytes(tmp_path):
     assert not (tmp_path / "none.db").exists()
 
 
-def test_a_form_is_imported_for_a_cluster_after_a_question(run, database, form):
-    no = run("practice", "import", form, "--sponsor", "cl-ee", typed="n\n")
+def test_import_asks_for_confirmation(run, database, form):
+    no = run("practice", "import", form, "--sponsor", "cl-ee", stdin="n\n")
     assert imported(database) == (0, [])
-    yes = run("practice", "import", form, "--sponsor", "cl-ee", typed="y\n")
+    yes = run("practice", "import", form, "--sponsor", "cl-ee", stdin="y\n")
 
     assert "form.md: 1 practice, no problems" in no.stdout
     assert "Nothing was imported." in no.stdout
@@ -110,16 +110,16 @@ def test_a_form_is_imported_for_a_cluster_after_a_question(run, database, form):
     assert imported(database) == (1, ["UESTONIA"])
 
 
-def test_the_same_form_twice_is_the_same_draft(run, database, form):
+def test_repeated_import_is_idempotent(run, database, form):
     run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
 
-    again = run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
+    repeated = run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
 
-    assert "Already imported from this file:" in again.stdout
+    assert "Already imported from this file:" in repeated.stdout
     assert imported(database) == (1, ["UESTONIA"])
 
 
-def test_problems_are_listed_and_nothing_is_imported(run, database, tmp_path):
+def test_errors_are_listed_and_nothing_is_imported(run, database, tmp_path):
     path = tmp_path / "form.csv"
     text = as_table(FILLED, FILLED | {"country": "Narnia", "start": "soon"})
     path.write_bytes(text.encode("utf-16"))
@@ -133,7 +133,7 @@ def test_problems_are_listed_and_nothing_is_imported(run, database, tmp_path):
     assert imported(database) == (0, [])
 
 
-def test_what_is_still_needed_is_listed(run, database, tmp_path):
+def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
     path = tmp_path / "half.txt"
     path.write_bytes("## Title\nPôle santé".encode("cp1252"))
 
@@ -147,29 +147,27 @@ def test_what_is_still_needed_is_listed(run, database, tmp_path):
     assert imported(database) == (1, ["UESTONIA"])
 
 
-def test_letters_that_can_be_read_in_two_ways_are_chosen_by_an_option(
-    run, database, tmp_path
-):
+def test_ambiguous_encoding_needs_option(run, database, tmp_path):
     path = tmp_path / "form.md"
     path.write_bytes("## Title\nSainte-Hélène".encode("cp1252"))
-    words = ("practice", "import", path, "--sponsor", "cl-ee", "--yes")
+    argv = ("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
-    asked = run(*words)
-    chosen = run(*words, "--encoding", "cp1252")
+    ambiguous = run(*argv)
+    explicit = run(*argv, "--encoding", "cp1252")
 
-    assert asked.exit_code == 1
-    assert "“Sainte-Hélène”: --encoding cp1252" in asked.output
-    assert "Draft saved: Sainte-Hélène" in chosen.stdout
+    assert ambiguous.exit_code == 1
+    assert "“Sainte-Hélène”: --encoding cp1252" in ambiguous.output
+    assert "Draft saved: Sainte-Hélène" in explicit.stdout
 
 
-def test_what_cannot_be_done_is_said_in_a_sentence(run, form, sample_sqlite, tmp_path):
-    words = ("practice", "import", form, "--sponsor", "cl-ee", "--yes")
-    assert "There is no group yet." in run(*words).output
+def test_failures_are_explained(run, form, sample_sqlite, tmp_path):
+    argv = ("practice", "import", form, "--sponsor", "cl-ee", "--yes")
+    assert "There is no group yet." in run(*argv).output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
 
     assert (
         "Connected-health cluster, Estonia has no representative in Slack yet."
-        in run(*words).output
+        in run(*argv).output
     )
     unknown = run("practice", "import", form, "--sponsor", "Atlantis", "--yes")
     assert "“Atlantis” is not a cluster in this group." in unknown.output
@@ -182,23 +180,23 @@ def test_what_cannot_be_done_is_said_in_a_sentence(run, form, sample_sqlite, tmp
 
 
 @pytest.mark.parametrize("kind", ["md", "csv"])
-def test_the_import_of_groups_takes_a_form_too(run, database, tmp_path, kind):
+def test_top_level_import_accepts_form(run, database, tmp_path, kind):
     path = tmp_path / f"form.{kind}"
     text = as_markdown(FILLED) if kind == "md" else as_table(FILLED)
     path.write_text(text, "utf-8")
 
-    no = run("import", path, "--sponsor", "cl-ee", typed="n\n")
+    no = run("import", path, "--sponsor", "cl-ee", stdin="n\n")
     assert imported(database) == (0, [])
     first = run("import", path, "--sponsor", "cl-ee", "--yes")
-    again = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
+    repeated = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
     assert "Nothing was imported." in no.stdout
     assert f"Draft saved: {ANSWERS['title']}" in first.stdout
-    assert "Already imported from this file" in again.stdout
+    assert "Already imported from this file" in repeated.stdout
     assert imported(database) == (1, ["UESTONIA"])
 
 
-def test_without_a_sponsor_the_clusters_are_listed(run, database, form):
+def test_missing_sponsor_lists_clusters(run, database, form):
     result = run("import", form)
 
     assert result.exit_code == 1
@@ -207,7 +205,7 @@ def test_without_a_sponsor_the_clusters_are_listed(run, database, form):
     assert imported(database) == (0, [])
 
 
-def test_what_is_no_form_is_sent_the_right_way(run, database, tmp_path):
+def test_non_form_file_points_to_right_command(run, database, tmp_path):
     paper = tmp_path / "paper.md"
     paper.write_text("<!-- sig:begin foreword rev=1 sha=ab12cd34 -->", "utf-8")
     group = tmp_path / "group.json"
@@ -221,7 +219,7 @@ def test_what_is_no_form_is_sent_the_right_way(run, database, tmp_path):
     assert "There is no file" in run("import", tmp_path / "none.csv").output
 
 
-def test_a_form_with_problems_is_refused_by_the_import_of_groups(run, database, form):
+def test_top_level_import_rejects_form_with_errors(run, database, form):
     form.write_text(as_markdown(FILLED | {"country": "Narnia"}), "utf-8")
 
     result = run("import", form, "--sponsor", "cl-ee", "--yes")

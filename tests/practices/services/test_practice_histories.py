@@ -17,12 +17,12 @@ from support.review_board import ACCEPT, CAST, CHANGES, DECLINE, Board
 GROUPS = count(1)
 
 
-def printable(board):
-    with board.database.read() as session:
+def printable(group):
+    with group.database.read() as session:
         return {
-            each.number: each
-            for each in practice_rows.numbered(session, board.sig.id)
-            if each.is_printable
+            practice.number: practice
+            for practice in practice_rows.numbered(session, group.sig.id)
+            if practice.is_printable
         }
 
 
@@ -34,7 +34,7 @@ STEPS = st.tuples(
     st.sampled_from(["submit", "edit", *sorted(VERDICTS), *DECISIONS]),
     st.integers(1, 2),
 )
-# Where the author and two reviewers do what they should, much more happens.
+# Steps that usually succeed, so that random sequences reach later statuses.
 USUAL = st.sampled_from(
     [
         ("author", "submit", 1),
@@ -52,59 +52,59 @@ USUAL = st.sampled_from(
 REPLACED = [
     ("author", "submit", 1),
     ("chair", "accept", 1),
-    ("chair", "supersede", 1),  # not yet: the newer one waits itself
+    ("chair", "supersede", 1),  # refused: the newer one is not accepted yet
     ("chair", "accept", 2),
     ("author", "edit", 1),
-    ("france", "supersede", 1),  # not now: a new text waits
+    ("france", "supersede", 1),  # refused: a new revision is pending
     ("chair", "accept", 1),
     ("chair", "publish", 1),
-    ("member", "supersede", 1),  # not by a member
+    ("member", "supersede", 1),  # refused: members lack permission
     ("france", "supersede", 1),
-    ("chair", "supersede", 2),  # not by one that is replaced itself
+    ("chair", "supersede", 2),  # refused: the successor is superseded itself
     ("chair", "accept", 1),
     ("author", "withdraw", 2),
 ]
 
 
 class History:
-    """What happened in a group, and what must hold after each step."""
+    """Runs steps in a group and checks the invariants after each."""
 
-    def __init__(self, board):
-        self.board = board
+    def __init__(self, group):
+        self.board = group
         self.numbers = {}
         self.accepted = {}
 
-    def step(self, name, what, number):
-        """Do it; whoever may not, or at the wrong time, is told and changes nothing."""
+    def step(self, name, action, number):
+        """Run a step; one that is refused must change nothing."""
         before = self._all()
         try:
-            self._do(name, what, number)
+            self._do(name, action, number)
         except ConvenorError:
             assert self._all() == before
         self._check()
 
-    def _do(self, name, what, number):
-        board = self.board
-        if what == "submit":
-            board.submit(name)
+    def _do(self, name, action, number):
+        group = self.board
+        if action == "submit":
+            group.submit(name)
             return
-        practice = board.now(self._one(number))
-        if what == "edit":
-            board.edit(name, practice, title=f"Version {practice.version}")
-        elif what in VERDICTS:
-            board.review(name, practice, VERDICTS[what])
-        elif what == "supersede":
-            board.decide(practices.supersede, name, practice, newer=3 - number)
-        elif what == "publish":
-            sig, now = board.sig, board.moment
-            with board.database.begin() as session:
+        practice = group.now(self._one(number))
+        if action == "edit":
+            group.edit(name, practice, title=f"Version {practice.version}")
+        elif action in VERDICTS:
+            group.review(name, practice, VERDICTS[action])
+        elif action == "supersede":
+            group.decide(practices.supersede, name, practice, newer=3 - number)
+        elif action == "publish":
+            sig, now = group.sig, group.moment
+            with group.database.begin() as session:
                 practices.publish(
                     UnitOfWork(session=session, sig=sig, now=now), practice.id
                 )
         else:
-            act = getattr(practices, what)
-            more = {"reason": "Because."} if what == "reject" else {}
-            board.decide(act, name, practice, **more)
+            use_case = getattr(practices, action)
+            arguments = {"reason": "Because."} if action == "reject" else {}
+            group.decide(use_case, name, practice, **arguments)
 
     def _one(self, number):
         for practice in self._all():
@@ -114,25 +114,29 @@ class History:
 
     def _all(self):
         with self.board.database.read() as session:
-            shown = practice_rows.numbered(session, self.board.sig.id)
-            return tuple(practice_rows.by_id(session, each.id) for each in shown)
+            numbered = practice_rows.numbered(session, self.board.sig.id)
+            return tuple(
+                practice_rows.by_id(session, practice.id) for practice in numbered
+            )
 
     def _check(self):
-        board = self.board
+        group = self.board
         for practice in self._all():
-            known = self.numbers.setdefault(practice.number, practice.id)
-            assert known == practice.id
+            first_id = self.numbers.setdefault(practice.number, practice.id)
+            assert first_id == practice.id
             if practice.status in DECIDED:
                 texts = self.accepted.setdefault(practice.id, [])
                 if practice.content not in texts:
                     texts.append(practice.content)
-            found = board.rows("SELECT object_kind, object_id, verb FROM audit_event")
+            events = group.rows("SELECT object_kind, object_id, verb FROM audit_event")
             verbs = [
-                v for kind, i, v in found if (kind, i) == ("practice", practice.id)
+                verb
+                for kind, object_id, verb in events
+                if (kind, object_id) == ("practice", practice.id)
             ]
-            # One change of the row, one event; the draft was the first version.
+            # One audit event per row version after the draft.
             assert len(verbs) == practice.version - 1
-            assert set(verbs) <= {each.value.verb for each in PracticeEvent}
+            assert set(verbs) <= {event.value.verb for event in PracticeEvent}
             is_replaced = practice.status is PracticeStatus.SUPERSEDED
             assert (practice.superseded_by is not None) == is_replaced
             assert practice.superseded_by != practice.number
@@ -141,7 +145,7 @@ class History:
         self._check_reviewers()
 
     def _check_printed(self):
-        by_number = {each.number: each for each in self._all()}
+        by_number = {practice.number: practice for practice in self._all()}
         for number, printed in printable(self.board).items():
             assert printed.content in self.accepted[printed.id]
             newest = by_number[number]
@@ -168,11 +172,11 @@ class History:
 )
 @given(steps=st.lists(st.one_of(USUAL, USUAL, STEPS), max_size=16))
 @example(steps=REPLACED)
-def test_whatever_happens_in_whatever_order_these_things_hold(sqlite_database, steps):
-    board = Board(sqlite_database, f"C{next(GROUPS)}")
-    history = History(board)
+def test_invariants_hold_for_any_operation_sequence(sqlite_database, steps):
+    group = Board(sqlite_database, f"C{next(GROUPS)}")
+    history = History(group)
     for step in [("author", "submit", 1), *steps]:
         history.step(*step)
     if steps == REPLACED:
-        states = [each.status for each in history._all()]
+        states = [practice.status for practice in history._all()]
         assert states == [PracticeStatus.SUPERSEDED, PracticeStatus.WITHDRAWN]

@@ -26,15 +26,15 @@ IDEA = {
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
-def complete(board, name, practice, declaration=None):
+def complete(group, name, practice, declaration=None):
     return practices.edit(
-        board.database,
-        board.clock,
-        board.people[name],
+        group.database,
+        group.clock,
+        group.people[name],
         practice_id=practice.id,
         revision=practice.revision,
         change=lambda _: a_content(),
@@ -42,36 +42,36 @@ def complete(board, name, practice, declaration=None):
     )
 
 
-def test_an_idea_is_numbered_announced_and_read_by_the_group(board):
-    idea = board.share(**IDEA)
+def test_idea_is_numbered_announced_and_readable(group):
+    idea = group.share(**IDEA)
 
     assert (idea.number, idea.status) == (1, PracticeStatus.IDEA)
     assert idea.content.organisation == "Cluster EE"
-    with board.database.read() as session:
-        said = outbox.by_key(session, f"practice:{idea.id}:submitted:channel")
-    assert said.recipient == "CSIG"
-    given = board.database, board.clock, board.people["observer"]
-    assert practices.listed(*given) == (idea,)
-    (hit,) = search(*given, words="patient").hits
+    with group.database.read() as session:
+        announcement = outbox.by_key(session, f"practice:{idea.id}:submitted:channel")
+    assert announcement.recipient == "CSIG"
+    args = group.database, group.clock, group.people["observer"]
+    assert practices.listed(*args) == (idea,)
+    (hit,) = search(*args, words="patient").hits
     assert hit.record.practice == idea
-    assert practices.chosen(*given, filters="status:idea").practices == (idea,)
+    assert practices.chosen(*args, filters="status:idea").practices == (idea,)
 
 
-def test_an_external_does_not_read_ideas_of_others(board):
-    idea = board.share(**IDEA)
+def test_guest_cannot_read_ideas_of_others(group):
+    idea = group.share(**IDEA)
 
     with pytest.raises(NotAllowedError):
         practices.read(
-            board.database, board.clock, board.people["external"], practice_id=idea.id
+            group.database, group.clock, group.people["external"], practice_id=idea.id
         )
 
 
-def test_the_same_form_twice_is_one_idea_and_takes_one_number(board):
+def test_concurrent_shares_create_one_idea(group):
     def share(_):
         return practices.share(
-            board.database,
-            board.clock,
-            board.people["author"],
+            group.database,
+            group.clock,
+            group.people["author"],
             nonce="one",
             idea=ShortFormAnswers(**IDEA),
         )
@@ -80,35 +80,37 @@ def test_the_same_form_twice_is_one_idea_and_takes_one_number(board):
         ideas = list(pool.map(share, range(4)))
 
     assert {idea.id for idea in ideas} == {ideas[0].id}
-    assert board.share(**IDEA).number == 2
+    assert group.share(**IDEA).number == 2
 
 
-def test_everything_that_busy_people_type_is_an_idea(board):
-    for number, typed in enumerate(TYPED, start=1):
-        idea = board.share(what=typed.what, where=typed.where, result=typed.result)
+def test_hurried_answers_become_ideas(group):
+    for number, example in enumerate(TYPED, start=1):
+        idea = group.share(
+            what=example.what, where=example.where, result=example.result
+        )
 
-        assert (idea.number, idea.content.title) == (number, typed.title)
+        assert (idea.number, idea.content.title) == (number, example.title)
 
 
-def test_an_idea_without_words_takes_no_number(board):
+def test_empty_idea_uses_no_number(group):
     with pytest.raises(InvalidInputError) as caught:
-        board.share(**IDEA | {"what": " \n"})
+        group.share(**IDEA | {"what": " \n"})
 
     assert list(caught.value.fields) == ["what"]
-    assert board.share(**IDEA).number == 1
+    assert group.share(**IDEA).number == 1
 
 
-def test_an_idea_is_not_in_the_paper(board):
-    board.share(**IDEA)
+def test_idea_is_not_in_paper(group):
+    group.share(**IDEA)
 
-    with board.database.read() as session:
-        assert papers.snapshot(session, board.sig.id).practices == ()
+    with group.database.read() as session:
+        assert papers.snapshot(session, group.sig.id).practices == ()
 
 
-def test_its_author_completes_an_idea_which_is_submitted_then(board):
-    idea = board.share(**IDEA)
+def test_idea_completed_by_author_is_submitted(group):
+    idea = group.share(**IDEA)
 
-    edited = complete(board, "author", idea, DECLARED)
+    edited = complete(group, "author", idea, DECLARED)
 
     assert edited.is_submitted
     assert edited.practice.number == idea.number
@@ -117,20 +119,20 @@ def test_its_author_completes_an_idea_which_is_submitted_then(board):
     assert edited.practice.submitted_at == idea.submitted_at
 
 
-def test_those_who_decide_hear_of_an_idea_that_nobody_reviews(database):
+def test_leaders_are_notified_without_reviewers(database):
     cast = {name: CAST[name] for name in ("chair", "author")}
-    board = Board(database, cast=cast)
+    group = Board(database, cast=cast)
 
-    complete(board, "author", board.share(**IDEA), DECLARED)
+    complete(group, "author", group.share(**IDEA), DECLARED)
 
-    chair = board.people["chair"].person.user_id
+    chair = group.people["chair"].person.user_id
     with database.read() as session:
         query = select(OutboxRow.kind).where(OutboxRow.recipient == chair)
         assert session.exec(query).all() == [MessageKind.REVIEW_MISSING]
 
 
-def test_an_editor_completes_an_idea_which_stays_one(board):
-    edited = complete(board, "france", board.share(**IDEA))
+def test_idea_completed_by_editor_stays_idea(group):
+    edited = complete(group, "france", group.share(**IDEA))
 
     assert not edited.is_submitted
     assert edited.practice.status is PracticeStatus.IDEA

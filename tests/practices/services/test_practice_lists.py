@@ -1,4 +1,4 @@
-"""Lists with filters, files and the practice of the month, on both databases."""
+"""Filtered lists, exports and the practice of the month, on both databases."""
 
 import pytest
 from sqlmodel import select
@@ -30,8 +30,8 @@ def chosen(database, caller, filters=""):
     return practices.chosen(database, lambda: NOW, caller=caller, filters=filters)
 
 
-def refs(found):
-    return [each.ref for each in found.practices]
+def refs(result):
+    return [practice.ref for practice in result.practices]
 
 
 def a_draft(database, caller, title="Mine"):
@@ -44,32 +44,38 @@ def a_draft(database, caller, title="Mine"):
     )
 
 
-def test_a_member_lists_by_any_mix_of_filters(database, member):
+def test_filters_can_be_combined(database, member):
     everything = chosen(database, member)
     estonian = chosen(database, member, "country:Estonia")
     both = chosen(database, member, "status:accepted country:EE country:DK")
 
     assert len(everything.practices) == everything.total
     assert estonian.practices
-    assert {each.content.country for each in estonian.practices} == {"EE"}
+    assert {practice.content.country for practice in estonian.practices} == {"EE"}
     assert estonian.total == everything.total
     assert set(refs(estonian)) <= set(refs(both))
-    assert {each.content.country for each in both.practices} == {"EE", "DK"}
-    assert {str(each.status) for each in both.practices} == {"accepted"}
+    assert {practice.content.country for practice in both.practices} == {"EE", "DK"}
+    assert {str(practice.status) for practice in both.practices} == {"accepted"}
 
 
-def test_a_cluster_and_a_theme_are_found_by_name(database, sig, member):
-    known = next(each for each in chosen(database, member).practices if each.cluster_id)
+def test_cluster_and_theme_filters_accept_names(database, sig, member):
+    example = next(
+        practice
+        for practice in chosen(database, member).practices
+        if practice.cluster_id
+    )
 
-    named = chosen(database, member, f"cluster:{known.cluster_name}")
-    themed = chosen(database, member, f"theme:{known.content.themes[0]}")
+    by_cluster = chosen(database, member, f"cluster:{example.cluster_name}")
+    by_theme = chosen(database, member, f"theme:{example.content.themes[0]}")
 
-    assert known in named.practices
-    assert {each.cluster_id for each in named.practices} == {known.cluster_id}
-    assert known in themed.practices
+    assert example in by_cluster.practices
+    assert {practice.cluster_id for practice in by_cluster.practices} == {
+        example.cluster_id
+    }
+    assert example in by_theme.practices
 
 
-def test_own_drafts_are_listed_for_their_author_only(database, sig, member):
+def test_drafts_are_listed_only_for_author(database, sig, member):
     other = a_caller(database, sig, Role.CHAIR, "UOTHER")
     a_draft(database, member)
 
@@ -80,44 +86,46 @@ def test_own_drafts_are_listed_for_their_author_only(database, sig, member):
     assert "draft" not in refs(chosen(database, member))
 
 
-def test_an_external_sees_what_is_public_and_learns_of_no_other_cluster(database, sig):
+def test_guest_sees_only_public_practices_and_their_clusters(database, sig):
     external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
     chair = a_caller(database, sig, Role.CHAIR, "UCHAIR2")
     a_cluster(database, sig.id, "MT")
 
-    found = chosen(database, external)
+    result = chosen(database, external)
 
-    assert 0 < len(found.practices) < len(chosen(database, chair).practices)
-    assert {each.content.visibility for each in found.practices} == {Visibility.PUBLIC}
-    with pytest.raises(InvalidInputError) as refused:
+    assert 0 < len(result.practices) < len(chosen(database, chair).practices)
+    assert {practice.content.visibility for practice in result.practices} == {
+        Visibility.PUBLIC
+    }
+    with pytest.raises(InvalidInputError) as caught:
         chosen(database, external, "cluster:zzz")
-    named = {each.cluster_id for each in found.practices}
+    visible_ids = {practice.cluster_id for practice in result.practices}
     with database.read() as session:
-        known = clusters.clusters(session, sig.id)
-    for cluster in known:
-        assert (cluster.name in str(refused.value)) is (cluster.id in named)
-    assert {each.id for each in known} - named
+        all_clusters = clusters.clusters(session, sig.id)
+    for cluster in all_clusters:
+        assert (cluster.name in str(caught.value)) is (cluster.id in visible_ids)
+    assert {cluster.id for cluster in all_clusters} - visible_ids
 
 
-def test_groups_stay_apart(database, member):
+def test_other_groups_are_excluded(database, member):
     with database.begin() as session:
         row = session.exec(select(PracticeRow).where(PracticeRow.number == 1)).one()
         row.sig_id = sigs.add(session, Sig(name="Another")).id
         moved = row.id
 
-    assert moved not in {each.id for each in chosen(database, member).practices}
+    assert moved not in {practice.id for practice in chosen(database, member).practices}
 
 
 def export(database, caller, filters=""):
     return practices.export(database, lambda: NOW, caller=caller, filters=filters)
 
 
-def test_a_file_holds_what_its_reader_may_read_and_is_noted(database, sig, member):
+def test_export_respects_read_access_and_is_audited(database, sig, member):
     external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
 
-    found = export(database, external, "country:EE")
+    result = export(database, external, "country:EE")
 
-    assert refs(found) == refs(chosen(database, external, "country:EE"))
+    assert refs(result) == refs(chosen(database, external, "country:EE"))
     assert noted(database) == [(external.person.id, "exported", "sig", sig.id)]
 
 
@@ -131,7 +139,7 @@ def noted(database):
     ]
 
 
-def test_a_file_of_nothing_is_refused_and_drafts_are_in_none(database, member):
+def test_empty_export_fails_and_drafts_are_excluded(database, member):
     a_draft(database, member)
 
     with pytest.raises(NotFoundError, match="You have no practices to export"):
@@ -141,21 +149,21 @@ def test_a_file_of_nothing_is_refused_and_drafts_are_in_none(database, member):
     assert noted(database) == []
 
 
-def test_the_practice_of_the_month_was_in_no_meeting_yet(database, sig, member):
+def test_suggestion_was_not_presented_before(database, sig, member):
     presented = presented_in(database, MeetingStatus.HELD)
 
-    found = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggested(database, lambda: NOW, caller=member)
 
     assert presented
-    assert found.practice.id not in presented
+    assert result.practice.id not in presented
     accepted = [
-        each
-        for each in chosen(database, member).practices
-        if each.status in {"accepted", "published"}
+        practice
+        for practice in chosen(database, member).practices
+        if practice.status in {"accepted", "published"}
     ]
-    left = [each for each in accepted if each.id not in presented]
-    assert found.waiting == len(left)
-    assert found.practice.number == min(each.number for each in left)
+    remaining = [practice for practice in accepted if practice.id not in presented]
+    assert result.waiting == len(remaining)
+    assert result.practice.number == min(practice.number for practice in remaining)
 
 
 def presented_in(database, status):
@@ -163,19 +171,19 @@ def presented_in(database, status):
         query = select(AgendaItemRow.practice_id).join(
             MeetingRow, MeetingRow.id == AgendaItemRow.meeting_id
         )
-        found = session.exec(query.where(MeetingRow.status == status)).all()
-    return {each for each in found if each}
+        ids = session.exec(query.where(MeetingRow.status == status)).all()
+    return {practice_id for practice_id in ids if practice_id}
 
 
-def test_when_all_were_presented_there_is_none(database, member):
+def test_no_suggestion_when_all_were_presented(database, member):
     with database.begin() as session:
-        held = session.exec(
+        meeting_id = session.exec(
             select(MeetingRow.id).where(MeetingRow.status == MeetingStatus.HELD)
         ).first()
         for row in session.exec(select(PracticeRow)).all():
             session.add(
                 AgendaItemRow(
-                    meeting_id=held,
+                    meeting_id=meeting_id,
                     position=50 + row.id,
                     kind="practice",
                     title="",
@@ -184,27 +192,27 @@ def test_when_all_were_presented_there_is_none(database, member):
                 )
             )
 
-    found = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggested(database, lambda: NOW, caller=member)
 
-    assert (found.practice, found.waiting) == (None, 0)
+    assert (result.practice, result.waiting) == (None, 0)
 
 
-def test_a_planned_meeting_does_not_count_as_presented(database, member):
+def test_scheduled_meeting_does_not_count_as_presented(database, member):
     with database.begin() as session:
         for meeting in session.exec(select(MeetingRow)).all():
             meeting.status = MeetingStatus.SCHEDULED
 
-    found = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggested(database, lambda: NOW, caller=member)
 
     accepted = [
-        each
-        for each in chosen(database, member).practices
-        if each.status in {"accepted", "published"}
+        practice
+        for practice in chosen(database, member).practices
+        if practice.status in {"accepted", "published"}
     ]
-    assert found.waiting == len(accepted)
+    assert result.waiting == len(accepted)
 
 
-def test_externals_are_suggested_nothing(database, sig):
+def test_guest_gets_no_suggestion(database, sig):
     external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
 
     with pytest.raises(NotAllowedError):

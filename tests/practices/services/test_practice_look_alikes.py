@@ -19,82 +19,85 @@ OTHER = a_content(
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
-def alike(board, content, name="denmark", besides=None):
-    with board.database.read() as session:
-        work = UserUnitOfWork.for_caller(board.people[name], session, board.clock())
-        found = practices.possible_duplicates(work, content, besides=besides)
-    return [each.practice.ref for each in found]
+def alike(group, content, name="denmark", exclude=None):
+    with group.database.read() as session:
+        work = UserUnitOfWork.for_caller(group.people[name], session, group.clock())
+        matches = practices.possible_duplicates(work, content, besides=exclude)
+    return [match.practice.ref for match in matches]
 
 
-def test_a_new_text_is_compared_and_the_earlier_one_no_more(board):
-    practice = board.submit()
-    assert alike(board, a_content()) == ["P-1"]
-    assert alike(board, OTHER) == []
+def test_only_latest_revision_is_compared(group):
+    practice = group.submit()
+    assert alike(group, a_content()) == ["P-1"]
+    assert alike(group, OTHER) == []
 
-    board.edit("author", practice, title=OTHER.title, summary=OTHER.summary)
+    group.edit("author", practice, title=OTHER.title, summary=OTHER.summary)
 
-    assert alike(board, a_content()) == []
-    assert alike(board, OTHER) == ["P-1"]
-
-
-def test_what_one_has_read_is_not_told_to_another(board):
-    practice = board.submit()
-    assert alike(board, a_content(), "author") == ["P-1"]
-
-    assert alike(board, a_content(), "external") == []
-    board.decide(practices.accept, "chair", practice)
-    assert alike(board, a_content(), "external") == ["P-1"]
+    assert alike(group, a_content()) == []
+    assert alike(group, OTHER) == ["P-1"]
 
 
-def test_what_is_withdrawn_looks_like_nothing_any_more(board):
-    practice = board.submit()
-    assert alike(board, a_content(), besides=practice.id) == []
-    assert alike(board, a_content()) == ["P-1"]
+def test_cache_respects_read_access(group):
+    practice = group.submit()
+    assert alike(group, a_content(), "author") == ["P-1"]
 
-    board.decide(practices.withdraw, "author", practice)
+    assert alike(group, a_content(), "external") == []
+    group.decide(practices.accept, "chair", practice)
+    assert alike(group, a_content(), "external") == ["P-1"]
 
-    assert alike(board, a_content()) == []
 
+def test_withdrawn_practice_is_not_compared(group):
+    practice = group.submit()
+    assert alike(group, a_content(), exclude=practice.id) == []
+    assert alike(group, a_content()) == ["P-1"]
 
-def test_two_groups_and_two_databases_are_compared_apart(board, second_database):
-    elsewhere, group = Board(second_database), Board(board.database, channel="COTHER")
-    board.submit()
-    elsewhere.submit(**_fields(OTHER))
-    assert alike(board, a_content()) == ["P-1"]
+    group.decide(practices.withdraw, "author", practice)
 
-    assert alike(elsewhere, a_content()) == []
-    assert alike(elsewhere, OTHER) == ["P-1"]
     assert alike(group, a_content()) == []
 
 
-def test_more_texts_than_are_kept_are_compared_all_the_same(board, monkeypatch):
+def test_groups_and_databases_are_isolated(group, second_database):
+    elsewhere, other_group = (
+        Board(second_database),
+        Board(group.database, channel="COTHER"),
+    )
+    group.submit()
+    elsewhere.submit(**_fields(OTHER))
+    assert alike(group, a_content()) == ["P-1"]
+
+    assert alike(elsewhere, a_content()) == []
+    assert alike(elsewhere, OTHER) == ["P-1"]
+    assert alike(other_group, a_content()) == []
+
+
+def test_comparison_works_beyond_cache_size(group, monkeypatch):
     monkeypatch.setattr(duplicates, "_MAX_CACHED", 2)
     for _ in range(4):
-        board.submit()
+        group.submit()
 
-    assert alike(board, a_content()) == ["P-1", "P-2", "P-3"]
-    board.submit(**_fields(OTHER))
-    assert alike(board, OTHER) == ["P-5"]
-    assert alike(board, a_content()) == ["P-1", "P-2", "P-3"]
+    assert alike(group, a_content()) == ["P-1", "P-2", "P-3"]
+    group.submit(**_fields(OTHER))
+    assert alike(group, OTHER) == ["P-5"]
+    assert alike(group, a_content()) == ["P-1", "P-2", "P-3"]
 
 
-def test_after_a_start_the_texts_are_read_before_the_first_form_comes(board):
-    board.submit()
-    practices.remember(board.database)
-    asked = []
-    with board.database.read() as session:
+def test_warmed_cache_avoids_loading_texts(group):
+    group.submit()
+    practices.remember(group.database)
+    statements = []
+    with group.database.read() as session:
         engine = session.get_bind()
-    note = lambda *event: asked.append(event[2])  # noqa: E731 - the statement
+    note = lambda *event: statements.append(event[2])  # noqa: E731 - the statement
     sa.event.listen(engine, "before_cursor_execute", note)
 
-    assert alike(board, OTHER) == []
+    assert alike(group, OTHER) == []
     sa.event.remove(engine, "before_cursor_execute", note)
-    assert asked
-    assert not [statement for statement in asked if "summary" in statement]
+    assert statements
+    assert not [statement for statement in statements if "summary" in statement]
 
 
 def _fields(content):

@@ -1,4 +1,4 @@
-"""Follow-up questions and the request to print: asked sparingly, answered, sent."""
+"""Scheduling and answering follow-up questions and requests for permission."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -32,181 +32,185 @@ REST = {
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
 @pytest.fixture
-def idea(board):
-    return board.share(what="We call every patient.", result="Fewer come back")
+def idea(group):
+    return group.share(what="We call every patient.", result="Fewer come back")
 
 
-def run(board, use_case, idea, by="author", **said):
-    given = board.database, board.clock, board.people[by]
-    return use_case(*given, practice_id=idea.id, **said)
+def run(group, use_case, idea, by="author", **values):
+    args = group.database, group.clock, group.people[by]
+    return use_case(*args, practice_id=idea.id, **values)
 
 
-def answer(board, idea, **said):
-    return run(board, practices.answer, idea, change=lambda c: replace(c, **said))
+def answer(group, idea, **values):
+    return run(
+        group, practices.answer, idea, change=lambda content: replace(content, **values)
+    )
 
 
-def planned(board, of_kind=MessageKind.PRACTICE_QUESTION):
-    with board.database.read() as session:
-        kind = OutboxRow.kind == of_kind
+def planned(group, message_kind=MessageKind.PRACTICE_QUESTION):
+    with group.database.read() as session:
+        kind = OutboxRow.kind == message_kind
         keys = session.exec(select(OutboxRow.key).where(kind)).all()
         return [outbox.by_key(session, key) for key in sorted(keys)]
 
 
-def test_however_many_ideas_somebody_has_one_question_comes_a_week(board, idea):
-    board.share(what="Another idea")
+def test_author_gets_one_question_per_week(group, idea):
+    group.share(what="Another idea")
     for _ in range(4 * 7):
-        practices.ask_all(board.database, board.clock)
-        board.moment += WEEK / 7
-    practices.ask_all(board.database, board.clock)
+        practices.ask_all(group.database, group.clock)
+        group.moment += WEEK / 7
+    practices.ask_all(group.database, group.clock)
 
-    sent = planned(board)
+    sent = planned(group)
 
     assert len(sent) == 4
-    assert {each.recipient for each in sent} == {board.people["author"].person.user_id}
-    for one, next_one in pairwise(sent):
-        assert next_one.due_at - one.due_at >= WEEK - timedelta(hours=1)
+    assert {message.recipient for message in sent} == {
+        group.people["author"].person.user_id
+    }
+    for earlier, later in pairwise(sent):
+        assert later.due_at - earlier.due_at >= WEEK - timedelta(hours=1)
     # The first week belongs to the request for permission.
-    assert practices.question_of(board.database, sent[0]) is None
-    assert practices.question_of(board.database, sent[1]).name == "resources"
+    assert practices.question_of(group.database, sent[0]) is None
+    assert practices.question_of(group.database, sent[1]).name == "resources"
 
 
-def pass_weeks(board, weeks):
+def pass_weeks(group, weeks):
     """Let time pass, and return the questions that went out."""
-    asked = []
+    names = []
     for _ in range(7 * weeks):
-        practices.ask_all(board.database, board.clock)
-        board.moment += WEEK / 7
-        for each in planned(board):
-            if each.state is MessageState.PENDING and each.due_at <= board.moment:
-                question = practices.question_of(board.database, each)
+        practices.ask_all(group.database, group.clock)
+        group.moment += WEEK / 7
+        for message in planned(group):
+            if message.state is MessageState.PENDING and message.due_at <= group.moment:
+                question = practices.question_of(group.database, message)
                 state = MessageState.SENT if question else MessageState.CANCELLED
-                with board.database.begin() as session:
-                    update_rows(session, OutboxRow, {"state": state}, id=each.id)
-                asked += [question.name] if question else []
-    return asked
+                with group.database.begin() as session:
+                    update_rows(session, OutboxRow, {"state": state}, id=message.id)
+                names += [question.name] if question else []
+    return names
 
 
-def test_questions_stop_after_two_go_unanswered_and_resume_with_an_answer(board, idea):
-    assert pass_weeks(board, 6) == ["resources", "resources"]
+def test_questions_stop_after_two_unanswered_and_resume(group, idea):
+    assert pass_weeks(group, 6) == ["resources", "resources"]
 
-    answer(board, idea, resources="Two people")
+    answer(group, idea, resources="Two people")
 
-    assert pass_weeks(board, 4) == ["transfer", "transfer"]
-
-
-def test_however_old_an_idea_is_permission_is_asked_for_once(board, idea):
-    board.moment += 60 * WEEK
-
-    assert pass_weeks(board, 3) == []
-
-    (request,) = planned(board, MessageKind.PRACTICE_PERMISSION)
-    assert practices.permission_of(board.database, request).practice.id == idea.id
-    run(board, practices.confirm, idea, revision=1)
-    assert practices.permission_of(board.database, request) is None
+    assert pass_weeks(group, 4) == ["transfer", "transfer"]
 
 
-def test_an_answer_about_a_printed_practice_leaves_it_printed(board):
-    said = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
-    practice = board.decide(practices.accept, "chair", board.share(**said))
-    assert pass_weeks(board, 2)[0] == "resources"
+def test_permission_is_requested_once_for_old_idea(group, idea):
+    group.moment += 60 * WEEK
 
-    after = answer(board, practice, resources="Two people").practice
+    assert pass_weeks(group, 3) == []
+
+    (request,) = planned(group, MessageKind.PRACTICE_PERMISSION)
+    assert practices.permission_of(group.database, request).practice.id == idea.id
+    run(group, practices.confirm, idea, revision=1)
+    assert practices.permission_of(group.database, request) is None
+
+
+def test_answer_keeps_accepted_revision(group):
+    values = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
+    practice = group.decide(practices.accept, "chair", group.share(**values))
+    assert pass_weeks(group, 2)[0] == "resources"
+
+    after = answer(group, practice, resources="Two people").practice
 
     assert (after.accepted_revision, after.revision) == (1, 2)
 
 
-def test_the_chair_asks_an_author_at_most_once_a_week(board, idea):
+def test_chair_reminds_author_at_most_weekly(group, idea):
     for _ in range(2):
-        run(board, practices.remind_author, idea, "chair")
+        run(group, practices.remind_author, idea, "chair")
 
-    assert len(planned(board, MessageKind.PRACTICE_PERMISSION)) == 1
-
-
-def test_answers_lead_from_question_to_question_and_then_it_is_sent(board, idea):
-    found = answer(board, idea, resources="Two people")
-    for name, said in REST.items():
-        assert found.name == name
-        found = answer(board, idea, **{name: said})
-    assert found.name is None
-
-    revision = found.practice.revision
-    sent = run(board, practices.confirm, idea, revision=revision)
-    again = run(board, practices.confirm, idea, revision=revision)
-
-    assert sent.status is PracticeStatus.SUBMITTED
-    assert sent.consent.publish
-    assert sent.consent.names_no_patient
-    assert again == sent
+    assert len(planned(group, MessageKind.PRACTICE_PERMISSION)) == 1
 
 
-def test_what_somebody_does_not_know_is_never_asked_again(board, idea):
-    asked = []
-    found = run(board, practices.leave_open, idea, field="resources")
-    while found.name:
-        asked.append(found.name)
-        found = run(board, practices.leave_open, idea, field=found.name)
+def test_answers_chain_to_next_question_and_submission(group, idea):
+    question = answer(group, idea, resources="Two people")
+    for name, value in REST.items():
+        assert question.name == name
+        question = answer(group, idea, **{name: value})
+    assert question.name is None
 
-    assert asked == list(REST)
-    assert pass_weeks(board, 3) == []
+    revision = question.practice.revision
+    submitted = run(group, practices.confirm, idea, revision=revision)
+    repeated = run(group, practices.confirm, idea, revision=revision)
+
+    assert submitted.status is PracticeStatus.SUBMITTED
+    assert submitted.consent.publish
+    assert submitted.consent.names_no_patient
+    assert repeated == submitted
+
+
+def test_skipped_question_is_never_repeated(group, idea):
+    names = []
+    question = run(group, practices.leave_open, idea, field="resources")
+    while question.name:
+        names.append(question.name)
+        question = run(group, practices.leave_open, idea, field=question.name)
+
+    assert names == list(REST)
+    assert pass_weeks(group, 3) == []
     with pytest.raises(InvalidInputError):
-        run(board, practices.leave_open, idea, field="anything")
+        run(group, practices.leave_open, idea, field="anything")
 
 
-def test_an_answer_also_stands_in_the_form_that_somebody_has_begun(board, idea):
+def test_answer_is_applied_to_working_copy(group, idea):
     def keep(content):
         return replace(content, summary="Begun in the form")
 
-    run(board, practices.keep_edit, idea, revision=1, change=keep)
-    answer(board, idea, transfer="The list")
+    run(group, practices.keep_edit, idea, revision=1, change=keep)
+    answer(group, idea, transfer="The list")
 
-    kept = run(board, practices.resume, idea)
+    resumed = run(group, practices.resume, idea)
 
-    assert (kept.content.summary, kept.content.transfer) == (
+    assert (resumed.content.summary, resumed.content.transfer) == (
         "Begun in the form",
         "The list",
     )
-    assert kept.others == ()
+    assert resumed.others == ()
 
 
-def test_only_its_author_answers_and_sends_an_idea(board, idea):
+def test_only_author_can_skip_and_confirm(group, idea):
     for other in ("chair", "member"):
         with pytest.raises(NotAllowedError):
-            run(board, practices.confirm, idea, other, revision=1)
+            run(group, practices.confirm, idea, other, revision=1)
         with pytest.raises(NotAllowedError):
-            run(board, practices.leave_open, idea, other, field="problem")
+            run(group, practices.leave_open, idea, other, field="problem")
 
 
-def test_an_author_says_yes_to_the_text_they_read(board):
-    idea = board.share(what="We call every patient.")
+def test_confirm_requires_current_revision(group):
+    idea = group.share(what="We call every patient.")
 
     def complete(_):
         return a_content()
 
     with pytest.raises(InvalidInputError):
-        run(board, practices.confirm, idea, revision=1)
-    run(board, practices.edit, idea, "france", revision=1, change=complete)
+        run(group, practices.confirm, idea, revision=1)
+    run(group, practices.edit, idea, "france", revision=1, change=complete)
     with pytest.raises(StaleVersionError):
-        run(board, practices.confirm, idea, revision=1)
+        run(group, practices.confirm, idea, revision=1)
 
-    with board.database.read() as session:
+    with group.database.read() as session:
         kind = OutboxRow.kind == MessageKind.PRACTICE_EDITED
         key = session.exec(select(OutboxRow.key).where(kind)).one()
         message = outbox.by_key(session, key)
-    found = practices.completed(board.database, message)
-    assert (found.name, found.practice.revision) == (None, 2)
-    sent = run(board, practices.confirm, idea, revision=2)
-    assert sent.status is PracticeStatus.SUBMITTED
-    assert practices.completed(board.database, message) is None
+    question = practices.completed(group.database, message)
+    assert (question.name, question.practice.revision) == (None, 2)
+    submitted = run(group, practices.confirm, idea, revision=2)
+    assert submitted.status is PracticeStatus.SUBMITTED
+    assert practices.completed(group.database, message) is None
 
 
-def test_a_question_about_what_was_sent_meanwhile_can_still_be_answered(board, idea):
+def test_question_can_be_answered_after_submission(group, idea):
     run(
-        board,
+        group,
         practices.edit,
         idea,
         revision=1,
@@ -214,7 +218,7 @@ def test_a_question_about_what_was_sent_meanwhile_can_still_be_answered(board, i
         declaration=DECLARED,
     )
 
-    answer(board, idea, transfer="Late")
+    answer(group, idea, transfer="Late")
 
-    assert board.now(idea).content.transfer == "Late"
-    assert board.now(idea).status is PracticeStatus.SUBMITTED
+    assert group.now(idea).content.transfer == "Late"
+    assert group.now(idea).status is PracticeStatus.SUBMITTED

@@ -24,74 +24,74 @@ from support.review_board import ACCEPT, CHANGES, DECLARED, Board
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
-def accepted(board, **content):
-    practice = board.submit(**content)
-    return board.decide(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
+def accepted(group, **content):
+    practice = group.submit(**content)
+    return group.decide(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
 
 
-def printable(board):
-    with board.database.read() as session:
+def printable(group):
+    with group.database.read() as session:
         return {
-            each.number: each
-            for each in practice_rows.numbered(session, board.sig.id)
-            if each.is_printable
+            practice.number: practice
+            for practice in practice_rows.numbered(session, group.sig.id)
+            if practice.is_printable
         }
 
 
-def test_an_accepted_text_is_printed_until_the_next_one_is_accepted(board):
-    practice = accepted(board, title="First")
-    edited = board.edit("author", practice, title="Second", declaration=DECLARED)
+def test_accepted_revision_is_printed_until_next_is_accepted(group):
+    practice = accepted(group, title="First")
+    edited = group.edit("author", practice, title="Second", declaration=DECLARED)
 
     assert edited.practice.status is PracticeStatus.SUBMITTED
     assert edited.practice.has_pending_revision
-    assert printable(board)[1].content.title == "First"
+    assert printable(group)[1].content.title == "First"
 
-    board.review("portugal", practice, ACCEPT)
-    assert printable(board)[1].content.title == "First"
-    board.review("denmark", practice, ACCEPT)
-    assert printable(board)[1].content.title == "Second"
+    group.review("portugal", practice, ACCEPT)
+    assert printable(group)[1].content.title == "First"
+    group.review("denmark", practice, ACCEPT)
+    assert printable(group)[1].content.title == "Second"
 
 
-def test_a_refused_new_text_leaves_the_accepted_one_in_place(board):
-    practice = accepted(board, title="First")
-    board.edit("author", practice, title="Second")
+def test_rejected_revision_keeps_accepted_one(group):
+    practice = accepted(group, title="First")
+    group.edit("author", practice, title="Second")
 
-    after = board.decide(practices.reject, "chair", practice, reason="Too short.")
+    after = group.decide(practices.reject, "chair", practice, reason="Too short.")
 
     assert after.status is PracticeStatus.ACCEPTED
     assert after.content.title == "First"
     assert after.label is PracticeLabel.GOOD
-    assert printable(board)[1].content.title == "First"
-    assert board.messages("practice_rejected") == ["author"]
-    compared = board.decide(practices.compare, "author", practice, version=2)
-    assert (compared.before.title, compared.after.title) == ("Second", "First")
+    assert printable(group)[1].content.title == "First"
+    assert group.messages("practice_rejected") == ["author"]
+    comparison = group.decide(practices.compare, "author", practice, version=2)
+    assert (comparison.before.title, comparison.after.title) == ("Second", "First")
 
 
-def test_of_two_who_edit_the_same_version_one_is_told_and_both_texts_are_kept(board):
-    practice = board.submit(title="Before")
-    first = board.edit("author", practice, revision=1, title="Of the author")
-    second = board.edit("france", practice, revision=1, title="Of the editor")
+def test_concurrent_edit_reports_conflict_and_keeps_both(group):
+    practice = group.submit(title="Before")
+    first = group.edit("author", practice, revision=1, title="Of the author")
+    second = group.edit("france", practice, revision=1, title="Of the editor")
 
     assert first.is_saved
     assert not second.is_saved
     assert second.others == ("title",)
-    assert board.now(practice).content.title == "Of the author"
-    resumed = board.decide(practices.resume, "france", practice)
+    assert group.now(practice).content.title == "Of the author"
+    resumed = group.decide(practices.resume, "france", practice)
     assert resumed.content.title == "Of the editor"
     assert resumed.practice.revision == 2
-    again = board.edit("france", practice, revision=2, title="Of the editor")
-    assert again.is_saved
-    compared = board.decide(practices.compare, "author", practice)
-    assert compared.before.title == "Of the author"
+    repeated = group.edit("france", practice, revision=2, title="Of the editor")
+    assert repeated.is_saved
+    comparison = group.decide(practices.compare, "author", practice)
+    assert comparison.before.title == "Of the author"
 
 
-def test_what_is_being_written_is_seen_by_its_writer_only(board):
-    practice = board.submit()
-    board.decide(
+def test_working_copy_is_private(group):
+    practice = group.submit()
+    group.decide(
         practices.keep_edit,
         "author",
         practice,
@@ -99,101 +99,101 @@ def test_what_is_being_written_is_seen_by_its_writer_only(board):
         change=lambda before: replace(before, title="Half a ti"),
     )
 
-    assert board.now(practice).content.title == a_content().title
+    assert group.now(practice).content.title == a_content().title
     for name, title in [("author", "Half a ti"), ("france", a_content().title)]:
-        assert board.decide(practices.resume, name, practice).content.title == title
-    edited = board.edit("author", practice, evidence="500.")
+        assert group.decide(practices.resume, name, practice).content.title == title
+    edited = group.edit("author", practice, evidence="500.")
     assert edited.practice.content.title == "Half a ti"
-    resumed = board.decide(practices.resume, "author", practice)
+    resumed = group.decide(practices.resume, "author", practice)
     assert resumed.content == edited.practice.content
 
 
-def test_saving_what_is_there_already_is_no_new_version(board):
-    practice = accepted(board)
+def test_unchanged_save_creates_no_revision(group):
+    practice = accepted(group)
 
-    edited = board.edit("author", practice, declaration=DECLARED)
+    edited = group.edit("author", practice, declaration=DECLARED)
 
     assert edited.is_saved
     assert edited.practice.status is PracticeStatus.ACCEPTED
     assert edited.practice.revision == 1
 
 
-def test_an_author_may_send_a_text_back_unchanged(board):
-    practice = board.submit()
-    board.review("denmark", practice, CHANGES)
+def test_author_can_resubmit_unchanged(group):
+    practice = group.submit()
+    group.review("denmark", practice, CHANGES)
 
-    edited = board.edit("author", practice)
+    edited = group.edit("author", practice)
 
     assert edited.practice.status is PracticeStatus.SUBMITTED
     assert edited.practice.revision == 2
 
 
-def test_an_editor_who_changes_the_text_tells_its_author(board):
-    practice = board.submit()
-    board.edit("author", practice, title="Mine")
-    assert board.messages("practice_edited") == []
+def test_editor_change_notifies_author(group):
+    practice = group.submit()
+    group.edit("author", practice, title="Mine")
+    assert group.messages("practice_edited") == []
 
-    board.edit("france", practice, title="Clearer")
+    group.edit("france", practice, title="Clearer")
 
-    assert board.messages("practice_edited") == ["author"]
+    assert group.messages("practice_edited") == ["author"]
 
 
 @pytest.mark.parametrize("name", ["member", "colleague", "observer", "external"])
-def test_a_stranger_to_a_practice_changes_nothing_of_it(board, name):
-    practice = board.submit()
+def test_unrelated_user_cannot_edit_or_withdraw(group, name):
+    practice = group.submit()
 
     with pytest.raises(NotAllowedError):
-        board.edit(name, practice, title="Mine now")
+        group.edit(name, practice, title="Mine now")
     with pytest.raises(NotAllowedError):
-        board.decide(practices.resume, name, practice)
+        group.decide(practices.resume, name, practice)
     with pytest.raises(NotAllowedError):
-        board.decide(practices.withdraw, name, practice)
-    assert board.now(practice) == practice
+        group.decide(practices.withdraw, name, practice)
+    assert group.now(practice) == practice
 
 
 @pytest.mark.parametrize("name", ["author", "denmark", "france", "member"])
-def test_only_those_who_lead_refuse_and_they_say_why(board, name):
-    practice = board.submit()
+def test_reject_needs_leader_and_reason(group, name):
+    practice = group.submit()
 
     with pytest.raises(NotAllowedError):
-        board.decide(practices.reject, name, practice, reason="No.")
+        group.decide(practices.reject, name, practice, reason="No.")
     for reason in (" \u200b", "x" * 501):
         with pytest.raises(InvalidInputError) as caught:
-            board.decide(practices.reject, "chair", practice, reason=reason)
+            group.decide(practices.reject, "chair", practice, reason=reason)
         assert list(caught.value.fields) == ["reason"]
-    first = board.decide(practices.reject, "chair", practice, reason="An advert.")
-    again = board.decide(practices.reject, "chair", practice, reason="An advert.")
-    assert first == again
-    assert board.messages("practice_rejected") == ["author"]
+    first = group.decide(practices.reject, "chair", practice, reason="An advert.")
+    repeated = group.decide(practices.reject, "chair", practice, reason="An advert.")
+    assert first == repeated
+    assert group.messages("practice_rejected") == ["author"]
 
 
-def test_a_newer_practice_takes_the_place_of_an_older_one(board):
-    old, new = accepted(board), accepted(board)
-    waiting = board.submit()
+def test_supersede_needs_other_accepted_practice(group):
+    old, new = accepted(group), accepted(group)
+    waiting = group.submit()
 
-    def replaced(name, by):
-        return board.decide(practices.supersede, name, old, newer=by)
+    def supersede(name, by):
+        return group.decide(practices.supersede, name, old, newer=by)
 
     with pytest.raises(NotAllowedError):
-        replaced("author", new.number)
+        supersede("author", new.number)
     with pytest.raises(InvalidInputError, match="A practice can't replace itself"):
-        replaced("france", old.number)
+        supersede("france", old.number)
     with pytest.raises(
         InvalidInputError,
         match="P-3 hasn't been accepted, so it can't replace another practice yet",
     ):
-        replaced("france", waiting.number)
+        supersede("france", waiting.number)
     with pytest.raises(NotFoundError):
-        replaced("france", 99)
-    after = replaced("france", new.number)
-    assert replaced("france", new.number) == after
+        supersede("france", 99)
+    after = supersede("france", new.number)
+    assert supersede("france", new.number) == after
     assert (after.status, after.superseded_by) == (PracticeStatus.SUPERSEDED, 2)
-    assert set(printable(board)) == {2}
+    assert set(printable(group)) == {2}
 
 
-def test_a_draft_is_thrown_away_by_its_author_alone(board):
-    database, clock = board.database, board.clock
-    author, chair = board.people["author"], board.people["chair"]
+def test_only_author_can_discard_draft(group):
+    database, clock = group.database, group.clock
+    author, chair = group.people["author"], group.people["chair"]
     practices.save_draft(
         database, clock, caller=author, nonce="n", change=lambda _: a_content()
     )
@@ -204,48 +204,48 @@ def test_a_draft_is_thrown_away_by_its_author_alone(board):
     practices.discard(database, clock, caller=author, nonce="n")
 
     assert practices.mine(database, clock, caller=author) == ()
-    submitted = board.submit()
+    submitted = group.submit()
     with pytest.raises(InvalidTransitionError, match="P-1 has already been submitted"):
         practices.discard(database, clock, caller=author, nonce=submitted.nonce)
 
 
-def test_an_edition_that_is_published_publishes_what_it_prints(board):
-    practice = accepted(board)
-    hidden = accepted(board, visibility=Visibility.SIG_ONLY)
+def test_publishing_edition_publishes_its_practices(group):
+    practice = accepted(group)
+    hidden = accepted(group, visibility=Visibility.SIG_ONLY)
     edition = Edition(
         version="1.0",
-        as_of=board.moment.date(),
+        as_of=group.moment.date(),
         sha256="0" * 64,
         fingerprint="0" * 64,
         markdown="",
     )
     draft = replace(edition, version="0.9", sha256="1" * 64)
-    by_chair = {"caller": board.people["chair"]}
+    by_chair = {"caller": group.people["chair"]}
 
-    whitepaper.save_edition(board.database, board.clock, **by_chair, edition=draft)
-    assert board.now(practice).status == "accepted"
+    whitepaper.save_edition(group.database, group.clock, **by_chair, edition=draft)
+    assert group.now(practice).status == "accepted"
     publication = PublishRequest(edition=edition, practices={1})
-    publishing.publish(board.database, board.clock, **by_chair, publication=publication)
+    publishing.publish(group.database, group.clock, **by_chair, publication=publication)
 
-    assert board.now(practice).status == "published"
-    assert board.now(hidden).status is PracticeStatus.ACCEPTED
-    assert board.messages("practice_published") == ["author"]
-    board.edit("author", practice, title="Newer")
-    assert set(printable(board)) == {1}
+    assert group.now(practice).status == "published"
+    assert group.now(hidden).status is PracticeStatus.ACCEPTED
+    assert group.messages("practice_published") == ["author"]
+    group.edit("author", practice, title="Newer")
+    assert set(printable(group)) == {1}
 
 
-def test_versions_are_compared_by_those_who_may_read_them(board):
-    practice = board.submit(title="One")
+def test_compare_needs_versions_and_read_access(group):
+    practice = group.submit(title="One")
     with pytest.raises(
         InvalidInputError,
         match="P-1 only has one version, so there's nothing to compare",
     ):
-        board.decide(practices.compare, "member", practice)
-    board.edit("author", practice, title="Two")
-    board.edit("author", practice, title="Three")
+        group.decide(practices.compare, "member", practice)
+    group.edit("author", practice, title="Two")
+    group.edit("author", practice, title="Three")
 
-    last = board.decide(practices.compare, "member", practice)
-    first = board.decide(practices.compare, "member", practice, version=1)
+    last = group.decide(practices.compare, "member", practice)
+    first = group.decide(practices.compare, "member", practice, version=1)
 
     assert (last.before.title, last.after.title, last.fields) == (
         "Two",
@@ -253,36 +253,36 @@ def test_versions_are_compared_by_those_who_may_read_them(board):
         ("title",),
     )
     assert first.before.title == "One"
-    for wrong in (3, 4, 99):
+    for version in (3, 4, 99):
         with pytest.raises(ConvenorError, match=r"3 is the latest|latest is 3"):
-            board.decide(practices.compare, "member", practice, version=wrong)
-    board.decide(practices.accept, "chair", practice)
+            group.decide(practices.compare, "member", practice, version=version)
+    group.decide(practices.accept, "chair", practice)
     with pytest.raises(NotAllowedError):
-        board.decide(practices.compare, "external", practice)
+        group.decide(practices.compare, "external", practice)
 
 
-def test_a_button_is_out_of_date_when_the_state_or_the_text_moved_on(board):
-    practice = board.submit()
-    chair = board.people["chair"]
+def test_button_is_stale_after_status_or_revision_change(group):
+    practice = group.submit()
+    chair = group.people["chair"]
 
-    def moved(event, revision=None):
-        found = practices.if_stale(
-            board.database,
-            board.clock,
+    def is_stale(event, revision=None):
+        stale = practices.if_stale(
+            group.database,
+            group.clock,
             caller=chair,
             practice_id=practice.id,
             event=event,
             revision=revision,
         )
-        return found is not None
+        return stale is not None
 
-    assert not moved(PracticeEvent.RULE, 1)
-    board.edit("author", practice, title="Other")
-    assert moved(PracticeEvent.RULE, 1)
-    assert not moved(PracticeEvent.RULE, 2)
-    board.decide(practices.accept, "chair", practice)
-    assert not moved(PracticeEvent.RULE, 2)
-    assert moved(PracticeEvent.REJECT)
-    board.decide(practices.withdraw, "chair", practice)
-    assert moved(PracticeEvent.RULE, 2)
-    assert not moved(PracticeEvent.WITHDRAW)
+    assert not is_stale(PracticeEvent.RULE, 1)
+    group.edit("author", practice, title="Other")
+    assert is_stale(PracticeEvent.RULE, 1)
+    assert not is_stale(PracticeEvent.RULE, 2)
+    group.decide(practices.accept, "chair", practice)
+    assert not is_stale(PracticeEvent.RULE, 2)
+    assert is_stale(PracticeEvent.REJECT)
+    group.decide(practices.withdraw, "chair", practice)
+    assert is_stale(PracticeEvent.RULE, 2)
+    assert not is_stale(PracticeEvent.WITHDRAW)

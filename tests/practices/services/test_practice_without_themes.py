@@ -13,16 +13,16 @@ from support.review_board import DECLARED, Board
 
 
 @pytest.fixture
-def board(database):
-    board = Board(database)
+def group(database):
+    group = Board(database)
     with database.begin() as session:
         session.connection().exec_driver_sql("DELETE FROM theme")
-    return board
+    return group
 
 
-def test_the_form_opens_and_says_why_there_is_no_menu(board):
-    found = practices.choices(board.database, board.clock, board.people["author"])
-    assert found.themes == ()
+def test_form_explains_missing_theme_menu(group):
+    options = practices.choices(group.database, group.clock, group.people["author"])
+    assert options.themes == ()
 
     view = form.step_1(
         PracticeModalState(nonce="n"), a_content(), PracticeFormContext(themes=())
@@ -34,21 +34,21 @@ def test_the_form_opens_and_says_why_there_is_no_menu(board):
     assert offline_form.markdown(offline_form.questions(()), group="Group")
 
 
-def test_a_practice_without_a_theme_goes_all_the_way(board):
-    author = board.people["author"]
+def test_practice_without_theme_can_be_accepted(group):
+    author = group.people["author"]
     content = a_content(themes=())
-    who = {"db": board.database, "clock": board.clock, "caller": author}
-    asked = practices.submission_warnings(
-        **who, nonce="n", change=lambda _: content, declaration=DECLARED
+    arguments = {"db": group.database, "clock": group.clock, "caller": author}
+    warnings = practices.submission_warnings(
+        **arguments, nonce="n", change=lambda _: content, declaration=DECLARED
     )
-    assert not asked
+    assert not warnings
 
-    practice = board.submit(themes=())
-    edited = board.edit("author", practice, title="Another title")
+    practice = group.submit(themes=())
+    edited = group.edit("author", practice, title="Another title")
 
     assert edited.practice.content.title == "Another title"
-    board.decide(practices.accept, "chair", practice)
+    group.decide(practices.accept, "chair", practice)
 
 
-def test_where_there_are_themes_they_are_optional(database):
+def test_themes_are_optional(database):
     assert Board(database).submit(themes=()).number == 1

@@ -41,13 +41,14 @@ def a_sig(database, channel):
         return sig_rows.bind(session, sig.id, team_id=TEAM, channel_id=channel)
 
 
-def a_caller(database, sig, role, user=None, **place):
-    """Put somebody into the group and return them as a caller."""
+def a_caller(database, sig, role, user=None, **membership):
+    """Add a member to the group and return them as a caller."""
     user = user or f"U{role.value.upper()}"
     with database.begin() as session:
         person = member_rows.add_person(session, Person(team_id=TEAM, user_id=user))
         member_rows.set_membership(
-            session, Membership(sig_id=sig.id, person_id=person.id, role=role, **place)
+            session,
+            Membership(sig_id=sig.id, person_id=person.id, role=role, **membership),
         )
     return members.find(
         database, Origin(team_id=TEAM, user_id=user, channel_id=sig.channel_id)
@@ -74,21 +75,21 @@ def read(database, caller, practice):
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
-def test_who_may_not_submit_saves_nothing_either(database, sig, role):
+def test_caller_without_permission_cannot_save_or_submit(database, sig, role):
     caller = a_caller(database, sig, role, may_submit=False)
 
     with pytest.raises(NotAllowedError):
         a_submitted(database, caller)
     with pytest.raises(NotAllowedError):
         practices.save_draft(
-            database, clock, caller=caller, nonce="n", change=lambda c: c
+            database, clock, caller=caller, nonce="n", change=lambda content: content
         )
     with pytest.raises(NotAllowedError):
         practices.choices(database, clock, caller)
     assert practices.mine(database, clock, caller=caller) == ()
 
 
-def test_an_external_reads_what_is_public_and_their_own(database, sig):
+def test_guest_reads_only_public_and_own_practices(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
     chair = a_caller(database, sig, Role.CHAIR)
     external = a_caller(
@@ -105,11 +106,11 @@ def test_an_external_reads_what_is_public_and_their_own(database, sig):
     for hidden in (secret, waiting):
         with pytest.raises(NotAllowedError):
             read(database, external, hidden)
-    listed = practices.listed(database, clock, caller=external)
-    assert [each.id for each in listed] == [public.id, own.id]
+    readable = practices.listed(database, clock, caller=external)
+    assert [practice.id for practice in readable] == [public.id, own.id]
 
 
-def test_somebody_elses_draft_does_not_exist_for_anybody(database, sig):
+def test_draft_of_other_user_is_not_found(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
     chair = a_caller(database, sig, Role.CHAIR)
     draft = practices.save_draft(
@@ -125,23 +126,23 @@ def test_somebody_elses_draft_does_not_exist_for_anybody(database, sig):
     assert read(database, member, draft).number is None
 
 
-def test_a_practice_of_another_group_does_not_exist(database, sig):
+def test_practice_of_other_group_is_not_found(database, sig):
     other = a_sig(database, "COTHER")
-    there = a_caller(database, other, Role.CHAIR, user="UTHERE")
-    here = a_caller(database, sig, Role.CHAIR, user="UHERE")
-    practice = a_submitted(database, there)
+    other_chair = a_caller(database, other, Role.CHAIR, user="UTHERE")
+    chair = a_caller(database, sig, Role.CHAIR, user="UHERE")
+    practice = a_submitted(database, other_chair)
 
     with pytest.raises(NotFoundError):
-        read(database, here, practice)
+        read(database, chair, practice)
     with pytest.raises(NotFoundError):
-        accept(database, here, practice)
+        accept(database, chair, practice)
     with pytest.raises(NotFoundError):
-        practices.find(database, clock, caller=here, number=1)
-    assert practices.listed(database, clock, caller=here) == ()
-    assert a_submitted(database, here, "nonce").number == 1
+        practices.find(database, clock, caller=chair, number=1)
+    assert practices.listed(database, clock, caller=chair) == ()
+    assert a_submitted(database, chair, "nonce").number == 1
 
 
-def test_the_cluster_is_asked_once_and_remembered(database, sig):
+def test_chosen_cluster_is_remembered(database, sig):
     with database.begin() as session:
         cluster = cluster_rows.add_cluster(
             session, sig.id, Cluster(key="cl-ee", name="Estonia", country="EE")
@@ -172,7 +173,7 @@ def a_caller_again(database, caller, sig):
     return members.find(database, origin)
 
 
-def test_a_cluster_that_does_not_exist_is_refused(database, sig):
+def test_unknown_cluster_is_rejected(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
 
     with pytest.raises(InvalidInputError) as caught:
@@ -181,7 +182,7 @@ def test_a_cluster_that_does_not_exist_is_refused(database, sig):
             clock,
             caller=member,
             nonce="n",
-            change=lambda c: c,
+            change=lambda content: content,
             cluster_id=99,
         )
 
@@ -189,7 +190,7 @@ def test_a_cluster_that_does_not_exist_is_refused(database, sig):
     assert practices.mine(database, clock, caller=member) == ()
 
 
-def test_a_name_is_kept_only_when_it_is_to_be_printed(database, sig):
+def test_name_is_stored_only_if_credited(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
     declared = replace(DECLARED, printed_name="  A\u200b  name ")
 
@@ -201,7 +202,7 @@ def test_a_name_is_kept_only_when_it_is_to_be_printed(database, sig):
     assert a_caller_again(database, member, sig).person.display_name == "A name"
 
 
-def test_a_draft_may_be_unfinished_but_not_too_long(database, sig):
+def test_draft_may_be_invalid_but_not_overlong(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
 
     def save(**content):
@@ -221,11 +222,11 @@ def test_a_draft_may_be_unfinished_but_not_too_long(database, sig):
     assert (draft.content.title, draft.content.links) == ("", ("nowhere",))
 
 
-def test_a_submitted_form_that_is_saved_again_changes_nothing(database, sig):
+def test_saving_submitted_form_changes_nothing(database, sig):
     member = a_caller(database, sig, Role.MEMBER)
     practice = a_submitted(database, member, "n")
 
-    again = practices.save_draft(
+    repeated = practices.save_draft(
         database,
         clock,
         caller=member,
@@ -233,14 +234,14 @@ def test_a_submitted_form_that_is_saved_again_changes_nothing(database, sig):
         change=lambda before: replace(before, title="Too late"),
     )
 
-    assert again == practice
+    assert repeated == practice
 
 
 @pytest.mark.parametrize(
     ("role", "allowed"),
     [(Role.EDITOR, True), (Role.SECRETARIAT, True), (Role.MEMBER, False)],
 )
-def test_others_edit_only_as_editors(database, sig, role, allowed):
+def test_only_editors_may_edit_practices_of_others(database, sig, role, allowed):
     author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
     other = a_caller(database, sig, role, user="UOTHER")
     practice = a_submitted(database, author)
@@ -248,7 +249,7 @@ def test_others_edit_only_as_editors(database, sig, role, allowed):
     assert practices.may_edit(clock, other, practice) is allowed
 
 
-def test_an_edit_by_an_editor_leaves_the_consent_alone(database, sig):
+def test_editor_change_keeps_consent(database, sig):
     author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
     editor = a_caller(database, sig, Role.EDITOR)
     practice = a_submitted(database, author)
@@ -267,9 +268,7 @@ def test_an_edit_by_an_editor_leaves_the_consent_alone(database, sig):
     assert edited.author_id == practice.author_id
 
 
-def test_an_author_who_takes_the_consent_back_while_editing_is_not_printed(
-    database, sig
-):
+def test_consent_withdrawn_in_edit_prevents_printing(database, sig):
     author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
     chair = a_caller(database, sig, Role.CHAIR)
     practice = a_submitted(database, author)
@@ -290,10 +289,10 @@ def test_an_author_who_takes_the_consent_back_while_editing_is_not_printed(
     assert not accepted.consent.publish
 
 
-def test_somebody_in_two_groups_is_asked_which(database, sig):
+def test_member_of_two_groups_is_asked_which(database, sig):
     other = a_sig(database, "COTHER")
-    for each in (sig, other):
-        a_caller(database, each, Role.MEMBER, user="UBOTH")
+    for group in (sig, other):
+        a_caller(database, group, Role.MEMBER, user="UBOTH")
 
     with pytest.raises(Exception, match="You're in several groups"):
         members.find(database, Origin(team_id=TEAM, user_id="UBOTH"))

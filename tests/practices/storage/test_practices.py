@@ -121,22 +121,22 @@ def submitted(database, sig, nonce="n1", **changes):
         return practices.submit(session, draft.submit(number, NOW), nonce)
 
 
-def test_every_field_of_a_text_comes_back(database, sig):
+def test_every_content_field_round_trips(database, sig):
     draft = a_draft(database, sig)
 
     with database.read() as session:
         assert practices.by_id(session, draft.id).content == FULL
     assert draft.content == FULL
     empty = PracticeContent()
-    not_tried = [
-        each.name
-        for each in fields(FULL)
-        if getattr(FULL, each.name) == getattr(empty, each.name)
+    untested = [
+        field.name
+        for field in fields(FULL)
+        if getattr(FULL, field.name) == getattr(empty, field.name)
     ]
-    assert not not_tried
+    assert not untested
 
 
-def test_an_empty_draft_can_be_kept(database, sig):
+def test_empty_draft_can_be_stored(database, sig):
     draft = a_draft(database, sig, content=PracticeContent())
 
     assert draft.content == PracticeContent()
@@ -144,14 +144,14 @@ def test_an_empty_draft_can_be_kept(database, sig):
     assert draft.ref == "draft"
 
 
-def test_the_same_nonce_is_the_same_draft(database, sig):
+def test_same_nonce_returns_same_draft(database, sig):
     first = a_draft(database, sig)
-    again = a_draft(database, sig, content=PracticeContent(title="Other"))
+    repeated = a_draft(database, sig, content=PracticeContent(title="Other"))
 
-    assert again == first
+    assert repeated == first
 
 
-def test_a_saved_draft_has_a_new_version_and_no_new_revision(database, sig):
+def test_saving_draft_bumps_version_but_not_revision(database, sig):
     draft = a_draft(database, sig)
     with database.begin() as session:
         content = replace(FULL, title="Changed", themes=("ai",), networks=())
@@ -161,7 +161,7 @@ def test_a_saved_draft_has_a_new_version_and_no_new_revision(database, sig):
     assert (saved.version, saved.revision) == (draft.version + 1, draft.revision)
 
 
-def test_a_draft_saved_by_somebody_else_is_not_overwritten(database, sig):
+def test_stale_draft_save_raises(database, sig):
     draft = a_draft(database, sig)
     with database.begin() as session:
         practices.save_draft(session, draft)
@@ -174,7 +174,7 @@ def test_a_draft_saved_by_somebody_else_is_not_overwritten(database, sig):
         save_again()
 
 
-def test_an_unknown_theme_is_refused_and_nothing_kept(database, sig, author):
+def test_unknown_theme_is_rejected_and_rolled_back(database, sig, author):
     with pytest.raises(InvalidInputError, match="I can't find the theme alchemy"):
         a_draft(
             database,
@@ -186,19 +186,19 @@ def test_an_unknown_theme_is_refused_and_nothing_kept(database, sig, author):
         assert practices.drafts_of(session, sig.id, author.id) == ()
 
 
-def test_drafts_belong_to_their_authors(database, sig, author):
+def test_drafts_of_returns_only_own_drafts(database, sig, author):
     mine = a_draft(database, sig, "n1", author_id=author.id)
     a_draft(database, sig, "n2")
     submitted(database, sig, "n3", author_id=author.id)
 
     with database.read() as session:
-        found = practices.drafts_of(session, sig.id, author.id)
-    assert found == (mine,)
-    assert found[0].author_name == "cluster manager"
-    assert found[0].author_user_id == "U1"
+        loaded = practices.drafts_of(session, sig.id, author.id)
+    assert loaded == (mine,)
+    assert loaded[0].author_name == "cluster manager"
+    assert loaded[0].author_user_id == "U1"
 
 
-def test_a_submitted_practice_is_found_by_number_and_by_nonce(database, sig):
+def test_practice_is_found_by_number_and_nonce(database, sig):
     practice = submitted(database, sig)
 
     with database.read() as session:
@@ -211,7 +211,7 @@ def test_a_submitted_practice_is_found_by_number_and_by_nonce(database, sig):
     assert practice.submitted_at == NOW
 
 
-def test_a_practice_can_be_submitted_without_a_draft(database, sig):
+def test_practice_can_be_submitted_without_draft(database, sig):
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         new = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
@@ -221,32 +221,30 @@ def test_a_practice_can_be_submitted_without_a_draft(database, sig):
     assert practice.content == FULL
 
 
-def test_a_form_that_was_saved_before_is_submitted_onto_its_draft(database, sig):
+def test_submission_reuses_saved_draft(database, sig):
     draft = a_draft(database, sig, content=PracticeContent(title="Half"))
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
-        whole = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
-        practice = practices.submit(session, whole, "n1")
+        complete = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
+        practice = practices.submit(session, complete, "n1")
 
     assert (practice.id, practice.number) == (draft.id, 1)
     assert practice.content == FULL
 
 
-def test_the_same_submission_again_returns_the_first_and_gives_the_number_back(
-    database, sig
-):
+def test_repeated_submission_returns_first_and_releases_number(database, sig):
     first = submitted(database, sig)
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         new = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
-        again = practices.submit(session, new, "n1")
+        repeated = practices.submit(session, new, "n1")
 
-    assert again == first
+    assert repeated == first
     with database.begin() as session:
         assert sigs.next_number(session, sig.id, RecordKind.PRACTICE) == 2
 
 
-def test_a_submitted_text_is_never_changed_in_place(database, sig):
+def test_submitted_revision_is_immutable(database, sig):
     practice = submitted(database, sig)
     with database.begin() as session:
         edited = practices.save_draft(
@@ -262,7 +260,7 @@ def test_a_submitted_text_is_never_changed_in_place(database, sig):
         assert texts.fetchall() == [(1, FULL.title), (2, "Edited")]
 
 
-def test_a_change_of_state_is_refused_when_somebody_was_faster(database, sig):
+def test_stale_status_change_raises(database, sig):
     practice = submitted(database, sig)
     accepted = practice.accept(NOW)
     with database.begin() as session:
@@ -276,7 +274,7 @@ def test_a_change_of_state_is_refused_when_somebody_was_faster(database, sig):
         accept_again()
 
 
-def test_an_accepted_text_is_printed_until_the_next_one_is_accepted(database, sig):
+def test_accepted_revision_is_listed_until_next_is_accepted(database, sig):
     practice = submitted(database, sig)
     with database.begin() as session:
         practice = practices.change_status(session, practice, practice.accept(NOW))
@@ -298,22 +296,20 @@ def test_an_accepted_text_is_printed_until_the_next_one_is_accepted(database, si
     assert (printed_later.content.title, printed_later.revision) == ("Newer", 2)
 
 
-def test_a_withdrawn_practice_is_not_printed_whatever_was_accepted(database, sig):
+def test_withdrawn_practice_is_not_printable(database, sig):
     practice = submitted(database, sig)
     with database.begin() as session:
         practice = practices.change_status(session, practice, practice.accept(NOW))
-        gone = replace(practice, status=PracticeStatus.WITHDRAWN)
-        practices.change_status(session, practice, gone)
+        withdrawn = replace(practice, status=PracticeStatus.WITHDRAWN)
+        practices.change_status(session, practice, withdrawn)
 
     with database.read() as session:
-        (found,) = practices.numbered(session, sig.id)
-    assert found.status is PracticeStatus.WITHDRAWN
-    assert not found.is_printable
+        (loaded,) = practices.numbered(session, sig.id)
+    assert loaded.status is PracticeStatus.WITHDRAWN
+    assert not loaded.is_printable
 
 
-def test_numbered_practices_come_in_order_with_a_constant_number_of_queries(
-    database, sig
-):
+def test_listing_is_ordered_and_uses_constant_queries(database, sig):
     for index in range(3):
         submitted(database, sig, f"n{index}")
     few = count_queries(database, lambda session: practices.numbered(session, sig.id))
@@ -322,8 +318,8 @@ def test_numbered_practices_come_in_order_with_a_constant_number_of_queries(
     many = count_queries(database, lambda session: practices.numbered(session, sig.id))
 
     with database.read() as session:
-        found = practices.numbered(session, sig.id)
-    assert [each.number for each in found] == list(range(1, 13))
+        loaded = practices.numbered(session, sig.id)
+    assert [practice.number for practice in loaded] == list(range(1, 13))
     assert few == many <= 3
 
 
@@ -336,30 +332,30 @@ def count_queries(database, work):
     return len(seen)
 
 
-def test_consent_is_kept_with_its_history(database, sig, author):
+def test_consent_history_is_kept(database, sig, author):
     practice = submitted(database, sig, author_id=author.id)
-    word = PublicationConsent(
+    consent = PublicationConsent(
         publish=True,
         licence="CC-BY-4.0",
         attribution=Attribution.ORGANISATION,
         policy_version="2026-11",
         given_on=TODAY,
     )
-    again = replace(word, given_on=date(2026, 12, 1))
-    withdrawn = replace(word, withdrawn_on=date(2026, 11, 25))
+    renewed = replace(consent, given_on=date(2026, 12, 1))
+    withdrawn = replace(consent, withdrawn_on=date(2026, 11, 25))
     seen = []
-    for each in (word, word, withdrawn, again):
+    for value in (consent, consent, withdrawn, renewed):
         with database.begin() as session:
-            practices.set_consent(session, practice.id, author.id, each)
+            practices.set_consent(session, practice.id, author.id, value)
             seen.append(practices.by_id(session, practice.id).consent)
 
-    assert seen == [word, word, withdrawn, again]
+    assert seen == [consent, consent, withdrawn, renewed]
     with database.read() as session:
-        kept = session.connection().exec_driver_sql("SELECT count(*) FROM consent")
-        assert kept.scalar() == 2
+        count = session.connection().exec_driver_sql("SELECT count(*) FROM consent")
+        assert count.scalar() == 2
 
 
-def test_the_cluster_comes_with_key_and_name(database, sig):
+def test_cluster_key_and_name_are_loaded(database, sig):
     with database.begin() as session:
         cluster = clusters.add_cluster(
             session, sig.id, Cluster(key="cl-ee", name="Cluster, Estonia", country="EE")
@@ -382,7 +378,7 @@ _TEXTS = st.text(
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(title=_TEXTS, summary=_TEXTS, links=st.lists(_TEXTS, max_size=3))
-def test_any_text_comes_back_as_it_was_stored(database, sig, title, summary, links):
+def test_any_text_round_trips(database, sig, title, summary, links):
     content = PracticeContent(title=title, summary=summary, links=tuple(links))
     with database.begin() as session:
         practice = Practice(sig_id=sig.id, content=content)

@@ -1,4 +1,4 @@
-"""Storage of reviews and draft revisions."""
+"""Storage of reviews, working copies and earlier revisions."""
 
 from dataclasses import fields, replace
 from datetime import timedelta
@@ -66,7 +66,7 @@ FULL = a_content(
 
 
 @pytest.fixture
-def board(database):
+def group(database):
     return Board(database)
 
 
@@ -81,26 +81,28 @@ def an_edit(practice, person_id, **changes):
     return stored.WorkingCopy(**(values | changes))
 
 
-def test_every_field_of_an_unfinished_text_comes_back(board):
-    practice = board.submit()
-    author = board.people["author"].person.id
-    with board.database.begin() as session:
+def test_every_working_copy_field_round_trips(group):
+    practice = group.submit()
+    author = group.people["author"].person.id
+    with group.database.begin() as session:
         stored.save_working_copy(session, an_edit(practice, author))
-    with board.database.read() as session:
-        kept = stored.working_copy(session, practice.id, author)
+    with group.database.read() as session:
+        loaded = stored.working_copy(session, practice.id, author)
 
-    assert kept.content == FULL
+    assert loaded.content == FULL
     empty = PracticeContent()
-    same = [
-        f.name for f in fields(FULL) if getattr(FULL, f.name) == getattr(empty, f.name)
+    untested = [
+        field.name
+        for field in fields(FULL)
+        if getattr(FULL, field.name) == getattr(empty, field.name)
     ]
-    assert same == []
+    assert untested == []
 
 
-def test_an_unfinished_text_belongs_to_one_person_and_the_last_one_counts(board):
-    practice = board.submit()
-    author, editor = (board.people[name].person.id for name in ("author", "france"))
-    with board.database.begin() as session:
+def test_working_copy_is_per_person_and_replaced_on_save(group):
+    practice = group.submit()
+    author, editor = (group.people[name].person.id for name in ("author", "france"))
+    with group.database.begin() as session:
         stored.save_working_copy(session, an_edit(practice, author))
         newer = an_edit(practice, author, revision=2, content=PracticeContent())
         stored.save_working_copy(session, newer)
@@ -110,10 +112,10 @@ def test_an_unfinished_text_belongs_to_one_person_and_the_last_one_counts(board)
         assert stored.working_copy(session, practice.id, author) is None
 
 
-def test_an_earlier_text_is_read_with_its_themes(board):
-    practice = board.submit(themes=("telehealth", "ai"))
-    board.edit("author", practice, title="Other", themes=("funding",))
-    with board.database.read() as session:
+def test_earlier_revision_is_loaded_with_its_themes(group):
+    practice = group.submit(themes=("telehealth", "ai"))
+    group.edit("author", practice, title="Other", themes=("funding",))
+    with group.database.read() as session:
         newest = practice_rows.by_id(session, practice.id)
         first = practice_queries.text(session, newest, 1)
         with pytest.raises(
@@ -125,69 +127,72 @@ def test_an_earlier_text_is_read_with_its_themes(board):
     assert first.title == a_content().title
 
 
-def the_review(board, practice, name="denmark"):
-    with board.database.read() as session:
-        for each in reviews.of_revision(session, practice.id, 1):
-            if each.reviewer_id == board.people[name].person.id:
-                return each
+def the_review(group, practice, name="denmark"):
+    with group.database.read() as session:
+        for review in reviews.of_revision(session, practice.id, 1):
+            if review.reviewer_id == group.people[name].person.id:
+                return review
     return None
 
 
-def test_what_a_reviewer_says_comes_back(board):
-    review = the_review(board, board.submit())
-    said = replace(
+def test_review_round_trips(group):
+    review = the_review(group, group.submit())
+    submitted = replace(
         review,
         opinion=replace(ACCEPT, remarks={"title": "«Shorter»"}, comment="Fine."),
         state=ReviewState.GIVEN,
         given_at=NOW,
     )
-    with board.database.begin() as session:
-        saved = reviews.save(session, said)
-        found = reviews.get(session, board.sig.id, review.id)
+    with group.database.begin() as session:
+        saved = reviews.save(session, submitted)
+        loaded = reviews.get(session, group.sig.id, review.id)
         with pytest.raises(NotFoundError):
-            reviews.get(session, board.sig.id + 1, review.id)
+            reviews.get(session, group.sig.id + 1, review.id)
 
-    assert found == saved == replace(said, version=review.version + 1)
+    assert loaded == saved == replace(submitted, version=review.version + 1)
 
 
-def test_of_two_devices_one_is_told(board):
-    review = the_review(board, board.submit())
-    with board.database.begin() as session:
+def test_stale_review_save_raises(group):
+    review = the_review(group, group.submit())
+    with group.database.begin() as session:
         reviews.save(session, review)
 
     def save_again():
-        with board.database.begin() as session:
+        with group.database.begin() as session:
             reviews.save(session, review)
 
     with pytest.raises(StaleVersionError, match="Please open it again"):
         save_again()
 
 
-def test_somebody_is_asked_once_about_a_text(board):
-    practice = board.submit()
-    review = the_review(board, practice)
-    again = Review(
-        sig_id=board.sig.id,
+def test_reviewer_is_added_once_per_revision(group):
+    practice = group.submit()
+    review = the_review(group, practice)
+    repeated = Review(
+        sig_id=group.sig.id,
         practice_id=practice.id,
         revision=1,
         reviewer_id=review.reviewer_id,
         asked_at=NOW + timedelta(days=1),
     )
-    with board.database.begin() as session:
-        assert reviews.add(session, again) == review
+    with group.database.begin() as session:
+        assert reviews.add(session, repeated) == review
 
 
-def test_candidates_come_with_what_they_did(board):
-    practice = board.submit()
-    board.moment = NOW + timedelta(days=1)
-    board.submit()
-    board.review("denmark", practice, ACCEPT)
+def test_candidates_include_workload(group):
+    practice = group.submit()
+    group.moment = NOW + timedelta(days=1)
+    group.submit()
+    group.review("denmark", practice, ACCEPT)
     roles = {Role.REVIEWER, Role.EDITOR}
-    with board.database.read() as session:
-        found = reviews.candidates(session, board.sig.id, roles)
-        other = reviews.candidates(session, board.sig.id + 1, roles)
+    with group.database.read() as session:
+        candidates = reviews.candidates(session, group.sig.id, roles)
+        other = reviews.candidates(session, group.sig.id + 1, roles)
 
-    by_name = {each.user_id.removeprefix(f"U{board.sig.id}"): each for each in found}
+    by_name = {
+        candidate.user_id.removeprefix(f"U{group.sig.id}"): candidate
+        for candidate in candidates
+    }
     assert sorted(by_name) == [
         "COLLEAGUE",
         "DENMARK",

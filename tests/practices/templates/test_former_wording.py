@@ -33,7 +33,9 @@ CONTENT = PracticeContent(
 
 def filled_markdown() -> bytes:
     sections = (FORMS / "form.md").read_text("utf-8").split("\n## ")
-    filled = [each + ANSWERS.get(each.partition("\n")[0], "") for each in sections]
+    filled = [
+        section + ANSWERS.get(section.partition("\n")[0], "") for section in sections
+    ]
     return "\n## ".join(filled).encode()
 
 
@@ -50,14 +52,14 @@ def filled_table() -> bytes:
 @pytest.mark.parametrize(
     ("name", "fill"), [("form.md", filled_markdown), ("form.csv", filled_table)]
 )
-def test_an_earlier_form_is_read(name, fill):
-    reading = offline_form.read(name, fill(), QUESTIONS)
+def test_form_of_earlier_release_is_read(name, fill):
+    form = offline_form.read(name, fill(), QUESTIONS)
 
-    assert reading.problems == ()
-    assert [each.content for each in reading.practices] == [CONTENT]
+    assert form.problems == ()
+    assert [practice.content for practice in form.practices] == [CONTENT]
 
 
-def test_an_earlier_export_changes_only_the_edited_cell():
+def test_earlier_export_changes_only_edited_cell():
     practice = Practice(
         sig_id=1, number=1, status=PracticeStatus.SUBMITTED, content=CONTENT
     )
@@ -77,7 +79,7 @@ def test_an_earlier_export_changes_only_the_edited_cell():
     assert not result.problems
 
 
-def test_an_earlier_status_label_still_filters():
+def test_former_status_label_still_filters():
     assert parse("status:not accepted", FilterOptions()).statuses == (
         PracticeStatus.REJECTED,
     )

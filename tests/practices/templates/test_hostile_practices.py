@@ -1,8 +1,7 @@
-"""Hostile text through every other practice input and every output.
+"""Hostile text through every practice input other than the form, to every output.
 
-The ways beside the form: a form file from outside as text and as table, a text file
-for the description, a message of the channel. What goes out: the paper, cards and
-messages, the comparison of versions, search, lists, and the exported files.
+Inputs: an offline form as Markdown and CSV, a description file and a channel message.
+Outputs: the paper, cards, messages, comparisons, search, lists and exports.
 """
 
 import csv
@@ -51,39 +50,39 @@ from support.paper_readers import READERS, folded
 from support.search_pages import a_page
 
 THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
-KINDS = {each.name: each.kind for each in QUESTIONS}
+KINDS = {question.name: question.kind for question in QUESTIONS}
 LINES = {name for name in LIMITS if KINDS.get(name) == "line"}
 TYPED = [name for name in LABELS if name in LIMITS]
 MONEY = ("funding_programme", "funding_grant")
 
 
 def answers(text, refused=frozenset()):
-    """Return a form in which every field of text says the same."""
+    """Return form answers with this text in every text field."""
     line = " ".join(text.split())
-    said = {name: line if name in LINES else text for name in TYPED}
-    said |= dict.fromkeys(MONEY, line)
+    values = {name: line if name in LINES else text for name in TYPED}
+    values |= dict.fromkeys(MONEY, line)
     return ANSWERS | {
         name: "Shortened by its author" if name in refused else value
-        for name, value in said.items()
+        for name, value in values.items()
     }
 
 
 def from_form(name, write, text):
-    """Return what a form file makes of a text, without the fields that refuse it."""
-    if "\0" in text:  # that is no file of text
+    """Return the content parsed from a form, and the fields that accepted the text."""
+    if "\0" in text:  # not a text file
         return None, set()
-    found = read(name, as_bytes(write(answers(text))), QUESTIONS)
+    form = read(name, as_bytes(write(answers(text))), QUESTIONS)
     refused = {
         field
         for field, label in LABELS.items()
-        if label in {problem.field for problem in found.problems}
+        if label in {problem.field for problem in form.problems}
     }
     if refused:
-        filled = write(answers(text, refused))
-        found = read(name, as_bytes(filled), QUESTIONS)
-    assert found.is_valid, [str(problem) for problem in found.problems]
+        document = write(answers(text, refused))
+        form = read(name, as_bytes(document), QUESTIONS)
+    assert form.is_valid, [str(problem) for problem in form.problems]
     assert all(len(normalise(text)) > LIMITS.get(field, 20) for field in refused)
-    (practice,) = found.practices
+    (practice,) = form.practices
     return practice.content, set(TYPED) - refused
 
 
@@ -91,7 +90,7 @@ def from_file(name, _write, text):
     try:
         document = read_text_file(name, as_bytes(text))
     except InvalidInputError:
-        assert "\0" in text or len(text) > LIMITS["description"]  # else it is text
+        assert "\0" in text or len(text) > LIMITS["description"]  # the only reasons
         return None, set()
     content = with_document(a_content(), "description", document)
     return content, {"description"} if name.endswith(".txt") else set()
@@ -134,40 +133,40 @@ WAYS = {
 
 
 @pytest.fixture(scope="module", params=sorted(WAYS))
-def arrived(request):
-    """Return (text, practice, fields that say it) for every text of this way."""
-    read_in, name, write = WAYS[request.param]
-    found = []
+def imported(request):
+    """Return (text, practice, fields holding it) for each text through one input."""
+    parse, name, write = WAYS[request.param]
+    cases = []
     for text in TEXTS + MORE_TEXTS:
         if not normalise(text):
             continue
-        content, fields = read_in(name, write, text)
+        content, fields = parse(name, write, text)
         if content is None:
             continue
         content = replace(tidy(content), themes=("one",))
         assert check_details(content) == {}
-        practice = a_practice(len(found) + 2, id=len(found) + 2)
-        found.append((text, replace(practice, content=content), fields))
-    assert len(found) > 30
-    return found
+        practice = a_practice(len(cases) + 2, id=len(cases) + 2)
+        cases.append((text, replace(practice, content=content), fields))
+    assert len(cases) > 30
+    return cases
 
 
-def test_the_paper_holds(arrived):
+def test_paper_shows_hostile_text_literally(imported):
     first = a_practice(1, description=SENTINEL)
-    last = a_practice(len(arrived) + 2, description=SENTINEL)
-    practices = (first, *(practice for _, practice, _ in arrived), last)
+    last = a_practice(len(imported) + 2, description=SENTINEL)
+    practices = (first, *(practice for _, practice, _ in imported), last)
     themes = (Theme(slug="one", label="Theme one", position=1),)
 
     assert_paper_holds(
         a_snapshot(practices=practices, themes=themes),
         bare=a_snapshot(practices=(first, last), themes=themes),
         as_of=AS_OF,
-        printed=[(text, fields) for text, _, fields in arrived],
+        printed=[(text, fields) for text, _, fields in imported],
     )
 
 
-def test_slack_shows_text(arrived):
-    for text, practice, _ in arrived:
+def test_slack_shows_hostile_text_literally(imported):
+    for text, practice, _ in imported:
         before = a_content(summary=text[:160])
         fields = changed_fields(before, practice.content)
         draft = replace(practice, number=None, status=PracticeStatus.DRAFT)
@@ -212,8 +211,8 @@ def found_by(text, practice):
     return search.results(a_page(" ".join(text[:150].split()[:12]), practice))
 
 
-def test_no_cell_of_the_table_is_a_formula_and_every_row_is_whole(arrived):
-    practices = [replace(each, cluster_name=text) for text, each, _ in arrived]
+def test_csv_export_has_no_formulas_or_broken_rows(imported):
+    practices = [replace(practice, cluster_name=text) for text, practice, _ in imported]
 
     table = exports.to_csv(practices, THEMES).decode("utf-8-sig")
 
@@ -224,38 +223,40 @@ def test_no_cell_of_the_table_is_a_formula_and_every_row_is_whole(arrived):
     assert not [cell for cell in cells if cell[0] in "=+-@\t\r\uff1d\uff0b\uff0d\uff20"]
     title = head.index(LABELS["title"])
     for row, practice in zip(rows, practices, strict=True):
-        # An apostrophe stands before what may be a formula.
+        # Possible formulas are prefixed with an apostrophe.
         assert row[title].replace("'", "") == practice.content.title.replace("'", "")
 
 
-def test_the_exported_text_has_no_heading_or_element_of_its_own(arrived):
-    practices = [practice for _, practice, _ in arrived]
+def test_markdown_export_has_no_injected_elements(imported):
+    practices = [practice for _, practice, _ in imported]
 
-    written = exports.to_markdown(
+    exported = exports.to_markdown(
         practices, group="Group", filters=PracticeFilters(), themes=THEMES
     ).decode()
 
-    expected = ["Group"] + [f"{each.ref} {each.content.title}" for each in practices]
+    expected = ["Group"] + [
+        f"{practice.ref} {practice.content.title}" for practice in practices
+    ]
     for read_page in READERS.values():
-        page = read_page(written)
+        page = read_page(exported)
         lines = [line for _, line in page.outline]
         assert lines == [folded(line) for line in expected]
         assert not OUTSIDERS & set(page.elements)
         assert not page.tables
 
 
-def test_the_exchange_file_says_every_text_as_it_is(arrived):
-    practices = [practice for _, practice, _ in arrived]
+def test_json_export_keeps_text_verbatim(imported):
+    practices = [practice for _, practice, _ in imported]
 
-    written = json.loads(exports.to_json(practices))["practices"]
+    exported = json.loads(exports.to_json(practices))["practices"]
 
-    for record, practice in zip(written, practices, strict=True):
+    for record, practice in zip(exported, practices, strict=True):
         for name in PRINTED:
             assert (record.get(name) or "") == (getattr(practice.content, name) or "")
             assert is_normalized("NFC", record.get(name) or "")
 
 
-def test_links_and_target_groups_are_written_as_they_are():
+def test_csv_export_writes_links_and_target_groups_readably():
     link = "https://example.org/a_b?c_d=1"
     content = a_content(links=(link,), target_groups=("citizens_patients", "smes"))
     practice = a_practice(1, id=1)

@@ -17,46 +17,46 @@ ASKED = (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
 
 
 @pytest.mark.parametrize("name", [name for name in ASKED if name in LIMITS])
-def test_a_text_that_is_asked_for_can_be_read_everywhere(name):
+def test_every_form_text_appears_in_views_and_exports(name):
     practice = a_practice(content=a_content(**{name: "Zebra"}), key="P-7")
 
     assert "Zebra" in str(cards.reading_view(practice).to_dict())
     assert b"Zebra" in exports.to_csv([practice], {})
     assert b"Zebra" in exports.to_json([practice])
-    read = exports.to_markdown(
+    markdown = exports.to_markdown(
         [practice], group="Group", filters=PracticeFilters(), themes={}
     )
-    assert b"Zebra" in read
+    assert b"Zebra" in markdown
 
 
-def test_people_without_slack_are_asked_for_the_same():
-    asked = {question.name for question in offline_form.questions(())}
+def test_offline_form_asks_same_fields():
+    names = {question.name for question in offline_form.questions(())}
 
-    assert {*ASKED} - asked == {"cluster", "nuts", "funding"}
-    assert {"funding_total", "funding_currency"} < asked
+    assert {*ASKED} - names == {"cluster", "nuts", "funding"}
+    assert {"funding_total", "funding_currency"} < names
 
 
 @pytest.mark.parametrize(
-    ("notes", "form"),
+    ("annotations", "form"),
     [
         ('FieldLabel("Training")', "DETAIL_FIELDS"),
         ('FieldLabel("Training"), FormOptions(first=True)', "STEP_2_FIELDS"),
         ('FieldLabel("Training", needed="its training")', "STEP_2_FIELDS"),
     ],
 )
-def test_a_new_field_is_asked_and_shown_by_its_declaration(tmp_path, notes, form):
-    new = f"    training: Annotated[str | None, LongText(500), {notes}] = None\n"
+def test_new_field_is_asked_and_shown_from_its_declaration(tmp_path, annotations, form):
+    new = f"    training: Annotated[str | None, LongText(500), {annotations}] = None\n"
     source = Path(content.__file__).read_text("utf-8")
-    grown = tmp_path / "values.py"
-    grown.write_text(
+    module_path = tmp_path / "values.py"
+    module_path.write_text(
         source.replace("    formatted: ", f"{new}    formatted: "), "utf-8"
     )
 
-    found = runpy.run_path(str(grown), {"FormOptions": FormOptions})
+    namespace = runpy.run_path(str(module_path), {"FormOptions": FormOptions})
 
     lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "SECTION_FIELDS")
-    assert [name for name in lists if "training" in found[name]] == [
+    assert [name for name in lists if "training" in namespace[name]] == [
         form,
         "SECTION_FIELDS",
     ]
-    assert ("training" in found["FOLLOW_UP_FIELDS"]) is ("needed" in notes)
+    assert ("training" in namespace["FOLLOW_UP_FIELDS"]) is ("needed" in annotations)

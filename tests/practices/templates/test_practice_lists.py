@@ -1,4 +1,4 @@
-"""Lists, files and imports of practices fit into Slack, whatever was typed."""
+"""Lists, exports and import previews stay within Slack's limits for any input."""
 
 import csv
 import io
@@ -54,30 +54,30 @@ def show(practices, filters=None, *, offset=0):
 
 
 @pytest.mark.parametrize("count", [0, 1, 10, 11, 200])
-def test_lists_of_any_length_fit(count):
+def test_list_of_any_length_is_valid(count):
     many = [
         a_practice(id=n, number=n, content=WORST, cluster_name="*" * 200)
         for n in range(1, count + 1)
     ]
-    every = parse(
+    all_themes = parse(
         " ".join(f"theme:{slug}" for slug in THEMES),
         FilterOptions(themes=DEFAULT_THEMES),
     )
 
     for offset in range(0, max(count, 1), 10):
-        for filters in (PracticeFilters(), every):
+        for filters in (PracticeFilters(), all_themes):
             post_is_fine(show(many, filters, offset=offset))
 
 
 def pages(post):
     last = post.blocks[-1].to_dict()
     return [
-        (e["text"]["text"], practice_lists.read_place(e["value"]))
-        for e in last.get("elements", [])
+        (element["text"]["text"], practice_lists.read_place(element["value"]))
+        for element in last.get("elements", [])
     ]
 
 
-def test_pages_lead_to_each_other_and_keep_the_filter():
+def test_paging_buttons_keep_filter():
     many = [a_practice(id=n, number=n) for n in range(1, 32)]
     filters = PracticeFilters(mine=True, countries={"EE": "Estonia"})
     text = "mine country:EE"
@@ -93,7 +93,7 @@ def test_pages_lead_to_each_other_and_keep_the_filter():
     assert practice_lists.read_place("15") == ("", 15)
 
 
-def test_the_heading_counts_and_says_what_was_asked():
+def test_heading_shows_count_and_filters():
     filters = PracticeFilters(
         countries={"EE": "Estonia"}, statuses=(PracticeStatus.ACCEPTED,)
     )
@@ -106,7 +106,7 @@ def test_the_heading_counts_and_says_what_was_asked():
     )
 
 
-def test_a_draft_in_the_list_goes_on():
+def test_draft_row_has_continue_button():
     draft = a_practice(number=None, status=PracticeStatus.DRAFT)
 
     row = show([draft]).blocks[1].to_dict()
@@ -115,14 +115,14 @@ def test_a_draft_in_the_list_goes_on():
 
 
 @pytest.mark.parametrize(
-    ("code", "shown"),
+    ("code", "label"),
     [("EE", "🇪🇪 Estonia"), (None, "no country"), ("XX", "XX"), ("<!", "<!")],
 )
-def test_a_country_has_its_flag_and_its_name(code, shown):
-    assert labels.country(code) == shown
+def test_country_label_has_flag_and_name(code, label):
+    assert labels.country(code) == label
 
 
-def test_a_suggestion_says_why():
+def test_suggestion_gives_reason():
     post_is_fine(practice_lists.suggestion(None, waiting=0))
     post = practice_lists.suggestion(a_practice(cluster_name="<!here>"), waiting=3)
 
@@ -131,7 +131,7 @@ def test_a_suggestion_says_why():
     assert "<!" not in post.text
 
 
-def test_a_card_tells_a_screen_reader_all_of_it():
+def test_card_fallback_text_is_complete():
     practice = a_practice(
         cluster_name="Connected Health", content=a_content(valid_as_of="2021-03-01")
     )
@@ -150,7 +150,7 @@ def test_a_card_tells_a_screen_reader_all_of_it():
 
 
 @pytest.mark.parametrize(
-    ("typed", "words"),
+    ("raw_text", "expected"),
     [
         ("2021", "correct as of 2021 "),
         ("2021-03", "correct as of March 2021 "),
@@ -158,11 +158,11 @@ def test_a_card_tells_a_screen_reader_all_of_it():
         ("2021-00-<", "correct as of 2021-00-&lt; "),
     ],
 )
-def test_a_date_reads_as_exactly_as_it_is_known(typed, words):
-    post = cards.card(a_practice(content=a_content(valid_as_of=typed)))
+def test_as_of_date_is_shown_at_its_precision(raw_text, expected):
+    post = cards.card(a_practice(content=a_content(valid_as_of=raw_text)))
 
     post_is_fine(post)
-    assert words in post.text
+    assert expected in post.text
 
 
 # --- Files ----------------------------------------------------------------------------
@@ -180,7 +180,7 @@ def rows_of(data):
     return list(csv.DictReader(io.StringIO(text, newline="")))
 
 
-def test_a_table_has_words_and_no_formula():
+def test_csv_uses_labels_and_escapes_formulas():
     content = a_content(
         title="=cmd|' /C calc'!A0",
         summary="+1",
@@ -202,7 +202,7 @@ def test_a_table_has_words_and_no_formula():
 
 @settings(max_examples=40)
 @given(st.text(max_size=60), st.text(max_size=60))
-def test_no_cell_is_ever_a_formula(title, cluster):
+def test_no_csv_cell_is_formula(title, cluster):
     practice = a_practice(content=a_content(title=title), cluster_name=cluster)
 
     (row,) = rows_of(made(ExportFormat.CSV, practice))
@@ -211,7 +211,7 @@ def test_no_cell_is_ever_a_formula(title, cluster):
         assert not re.match(r"\s*[=+\-@\t\r]", value)
 
 
-def test_the_exchange_format_has_no_author_and_no_draft_number():
+def test_json_export_omits_author():
     value = json.loads(made(ExportFormat.JSON, a_practice(author_name="Somebody")))
 
     (record,) = value["practices"]
@@ -221,12 +221,14 @@ def test_the_exchange_format_has_no_author_and_no_draft_number():
     assert "Somebody" not in json.dumps(value)
 
 
-@pytest.mark.parametrize("entry", ADVERSARIAL, ids=[e["id"] for e in ADVERSARIAL])
-def test_hostile_text_stays_text_in_every_file(entry):
+@pytest.mark.parametrize(
+    "entry", ADVERSARIAL, ids=[element["id"] for element in ADVERSARIAL]
+)
+def test_hostile_text_stays_text_in_every_export(entry):
     values = [
-        decode_slack(each["value"]) if each["source"] == "command" else each["value"]
-        for each in entry["inputs"]
-        if each["target"].startswith("practice.")
+        decode_slack(case["value"]) if case["source"] == "command" else case["value"]
+        for case in entry["inputs"]
+        if case["target"].startswith("practice.")
     ]
     practices = [
         a_practice(id=n, number=n, content=a_content(title=value, description=value))
@@ -247,15 +249,15 @@ def test_hostile_text_stays_text_in_every_file(entry):
     assert len(headings) == len(practices)
 
 
-def test_what_is_said_about_files_fits():
+def test_export_messages_are_valid():
     for kind in ExportFormat:
         post_is_fine(paragraph(exports.sending(kind, 1).making))
         post_is_fine(paragraph(exports.sending(kind, 24).coming))
         for upload in UploadOutcome:
             post_is_fine(exports.sending(kind, 24).delivered(upload))
-    for typed in ("", "<!channel>" * 99):
-        post_is_fine(exports.format_prompt(typed))
-        assert "<!" not in exports.format_prompt(typed).text
+    for raw_text in ("", "<!channel>" * 99):
+        post_is_fine(exports.format_prompt(raw_text))
+        assert "<!" not in exports.format_prompt(raw_text).text
 
 
 # --- Imports and messages -------------------------------------------------------------
@@ -274,23 +276,23 @@ def a_reading(*answers):
         [{"trl": "x"}] * 20,
     ],
 )
-def test_previews_of_any_form_fit_and_ping_nobody(answers):
-    reading = a_reading(*answers)
+def test_preview_is_valid_and_mentions_nobody(answers):
+    form = a_reading(*answers)
 
-    post = imports.preview("<!here>.md", reading, ImportTarget("F" * 20, 1))
+    post = imports.preview("<!here>.md", form, ImportTarget("F" * 20, 1))
 
     post_is_fine(post)
     assert "<!" not in post.text
     assert "<@" not in post.text
-    assert ("Import" in str(post.content()["blocks"])) is reading.is_valid
+    assert ("Import" in str(post.content()["blocks"])) is form.is_valid
 
 
-def test_what_is_said_about_imports_fits():
+def test_import_messages_are_valid():
     view_is_fine(imports.import_modal(1))
     many = [a_practice(id=n, number=None, content=WORST) for n in range(1, 21)]
-    for were_there in (True, False):
-        post_is_fine(imports.imported(many, were_there=were_there))
-        post_is_fine(imports.imported(many[:1], were_there=were_there))
+    for is_repeat in (True, False):
+        post_is_fine(imports.imported(many, were_there=is_repeat))
+        post_is_fine(imports.imported(many[:1], were_there=is_repeat))
     post_is_fine(imports.for_sponsor(many[0]))
     groups, source = [Sig(name="<!here>" * 20)] * 30, ContentSource(file_id="F1")
     post_is_fine(uploads.group_prompt(groups, source))
@@ -299,7 +301,7 @@ def test_what_is_said_about_imports_fits():
         post_is_fine(imports.SENDING.delivered(upload))
 
 
-def test_asking_for_a_group_keeps_the_message():
+def test_group_modal_carries_message():
     document = plain_document("One\n\nTwo")
     groups = [Sig(id=n, name="&" * 200) for n in range(1, 150)]
 
@@ -319,7 +321,7 @@ def test_asking_for_a_group_keeps_the_message():
             }
         },
     }
-    asked = imports.read_group_choice(view.to_dict() | {"state": {"values": state}})
-    assert asked == imports.GroupChoice(
+    choice = imports.read_group_choice(view.to_dict() | {"state": {"values": state}})
+    assert choice == imports.GroupChoice(
         sig_id=3, document=document, permalink="https://a.b"
     )

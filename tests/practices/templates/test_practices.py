@@ -1,4 +1,4 @@
-"""Views of practices fit into Slack, whatever was typed."""
+"""Practice views stay within Slack's limits for any input."""
 
 import re
 from dataclasses import replace
@@ -130,7 +130,7 @@ def test_any_text_makes_valid_views_and_messages(content):
 
 
 @pytest.mark.parametrize("count", [0, 1, 15, 16, 200])
-def test_lists_of_any_length_fit(count):
+def test_own_list_of_any_length_is_valid(count):
     worst = a_content(title="&" * 100, organisation="<" * 150)
     many = [a_practice(id=n, number=n, content=worst) for n in range(1, count + 1)]
 
@@ -138,30 +138,30 @@ def test_lists_of_any_length_fit(count):
 
 
 def state_of(view):
-    """Return what Slack would send for a form that nobody touched."""
+    """Return what Slack submits for an untouched form."""
     values = {}
     for block in view["blocks"]:
         element = block.get("element")
         if element is None:
             continue
-        typed = {"type": element["type"]}
+        state = {"type": element["type"]}
         if "multi" in element["type"] or element["type"] == "checkboxes":
-            typed["selected_options"] = element.get("initial_options", [])
+            state["selected_options"] = element.get("initial_options", [])
         elif "select" in element["type"] or element["type"] == "radio_buttons":
-            typed["selected_option"] = element.get("initial_option")
+            state["selected_option"] = element.get("initial_option")
         elif element["type"] == "rich_text_input":
-            typed["rich_text_value"] = element.get("initial_value")
+            state["rich_text_value"] = element.get("initial_value")
         else:
-            typed["value"] = element.get("initial_value")
-        values[block["block_id"]] = {element["action_id"]: typed}
+            state["value"] = element.get("initial_value")
+        values[block["block_id"]] = {element["action_id"]: state}
     return view | {"state": {"values": values}}
 
 
 @settings(max_examples=30)
 @given(CONTENTS)
-def test_an_untouched_form_gives_back_what_it_showed(content):
+def test_untouched_form_round_trips(content):
     content = replace(content, stage="pilot", start="2024", **DETAILS)
-    read = replace(PracticeContent(), nuts_name="Eesti", nuts="EE00")
+    parsed = replace(PracticeContent(), nuts_name="Eesti", nuts="EE00")
     views = (
         form.step_1(ABOUT, content, CHOICES),
         form.step_2(ABOUT, content, CHOICES),
@@ -170,13 +170,13 @@ def test_an_untouched_form_gives_back_what_it_showed(content):
     for view in views:
         state = state_of(view.to_dict())
         assert form.read_form(state) == ABOUT
-        read = form.read_answers(state).onto(read)
+        parsed = form.read_answers(state).onto(parsed)
 
-    assert without_doubled_spaces(tidy(read)) == without_doubled_spaces(content)
+    assert without_doubled_spaces(tidy(parsed)) == without_doubled_spaces(content)
 
 
 def without_doubled_spaces(content):
-    """An editor keeps no white space that nobody sees."""
+    """Normalise whitespace as the rich text editor does."""
     texts = {
         name: re.sub(r"\s*\n\s*\n\s*|[^\S\n]*\n[^\S\n]*|[^\S\n]+", folded, text)
         for name in FORMATTABLE
@@ -190,7 +190,7 @@ def folded(match):
     return "\n\n" if lines > 1 else "\n" if lines else " "
 
 
-def test_who_is_not_the_author_is_not_asked_about_printing():
+def test_editor_is_not_asked_for_consent():
     editor = replace(CHOICES, declared=None)
     view = state_of(form.step_2(ABOUT, a_content(), editor).to_dict())
 
@@ -200,7 +200,7 @@ def test_who_is_not_the_author_is_not_asked_about_printing():
     assert not {"attribution", "visibility"} & set(answers.content)
 
 
-def test_the_channel_does_not_read_what_is_for_members():
+def test_announcement_hides_members_only_title():
     secret = a_content(title="Secret", visibility=Visibility.SIG_ONLY)
     practice = a_practice(content=secret, status=PracticeStatus.SUBMITTED)
 
@@ -208,7 +208,7 @@ def test_the_channel_does_not_read_what_is_for_members():
 
 
 @pytest.mark.parametrize(
-    ("changes", "words"),
+    ("changes", "expected"),
     [
         ({}, "credited to National health insurance fund"),
         ({"attribution": Attribution.ANONYMOUS}, "without naming a contributor"),
@@ -219,7 +219,7 @@ def test_the_channel_does_not_read_what_is_for_members():
         ({"visibility": Visibility.SIG_ONLY}, "It won't be published"),
     ],
 )
-def test_the_author_is_told_what_is_printed(changes, words):
+def test_confirmation_explains_attribution(changes, expected):
     practice = a_practice(content=a_content(**changes))
 
-    assert words in practice_notifications.submitted_for_author(practice).text
+    assert expected in practice_notifications.submitted_for_author(practice).text

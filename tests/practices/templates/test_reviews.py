@@ -1,4 +1,4 @@
-"""Views of reviews and of two versions fit into Slack, whatever was typed."""
+"""Review and comparison views stay within Slack's limits for any input."""
 
 from dataclasses import replace
 
@@ -73,10 +73,12 @@ def post_is_fine(post):
 
 @settings(max_examples=25)
 @given(NASTY, NASTY)
-def test_any_text_makes_valid_views_and_messages(typed, other):
-    title = typed[:100]
-    practice = a_practice(content=a_content(title=title), revision=2, reason=typed)
-    opinion = replace(FULL, remarks=dict.fromkeys(REMARKABLE, other), comment=typed * 3)
+def test_any_text_makes_valid_views_and_messages(raw_text, other):
+    title = raw_text[:100]
+    practice = a_practice(content=a_content(title=title), revision=2, reason=raw_text)
+    opinion = replace(
+        FULL, remarks=dict.fromkeys(REMARKABLE, other), comment=raw_text * 3
+    )
     review = a_review(opinion=opinion, revision=2)
     cluster = Cluster(id=4, key="cl", name=other[:150], country="DK")
 
@@ -86,8 +88,8 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
     view_is_fine(review_form.step_2(practice, a_review(id=3, opinion=opinion)))
     view_is_fine(review_form.not_needed(practice, opinion))
     view_is_fine(review_form.reviews_modal(practice, [review] * 3, {4: cluster}))
-    view_is_fine(practice_modals.reject_form(practice, reason=typed * 3))
-    view_is_fine(practice_modals.supersede_form(practice, newer=typed))
+    view_is_fine(practice_modals.reject_form(practice, reason=raw_text * 3))
+    view_is_fine(practice_modals.supersede_form(practice, newer=raw_text))
     for post in (
         review_form.review_request(practice, review),
         review_form.review_request(practice, replace(review, kind=ReviewKind.REFEREE)),
@@ -98,7 +100,7 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
         review_form.thanks(practice, review),
         review_form.queue([(practice, review)] * 60),
         practice_notifications.changes_requested(
-            practice, dict.fromkeys(REMARKABLE, (other, typed))
+            practice, dict.fromkeys(REMARKABLE, (other, raw_text))
         ),
         practice_notifications.rejected(practice),
         cards.announcement(practice, [cluster]),
@@ -108,7 +110,7 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
 
 @settings(max_examples=25)
 @given(st.lists(NASTY, min_size=8, max_size=8))
-def test_any_two_versions_can_be_shown(texts):
+def test_any_two_versions_make_valid_comparison(texts):
     names = ("title", "summary", "problem", "description")
     before = a_content(**dict(zip(names, texts[:4], strict=True)))
     practice = a_practice(
@@ -126,7 +128,7 @@ def test_any_two_versions_can_be_shown(texts):
 
 
 def texts_of(view):
-    """Return the pieces of the differences with their styles."""
+    """Return the diff's pieces with their styles."""
     return [
         (element["text"], tuple(element.get("style") or ()))
         for block in view.to_dict()["blocks"]
@@ -147,7 +149,7 @@ def compared(old, new):
     )
 
 
-def test_what_went_is_struck_through_and_what_came_is_bold():
+def test_deletions_are_struck_and_additions_bold():
     view = compared("The nurse comes weekly.", "The nurse comes daily.")
 
     assert texts_of(view) == [
@@ -158,22 +160,22 @@ def test_what_went_is_struck_through_and_what_came_is_bold():
     ]
 
 
-def test_long_passages_that_stayed_are_cut():
+def test_long_unchanged_text_is_elided():
     middle = "word " * 200
     view = compared(f"old {middle}end", f"new {middle}end")
 
-    shown = "".join(text for text, _ in texts_of(view))
-    assert len(shown) < 300
-    assert "…" in shown
+    rendered = "".join(text for text, _ in texts_of(view))
+    assert len(rendered) < 300
+    assert "…" in rendered
 
 
-def test_texts_with_nothing_in_common_stand_one_after_the_other():
+def test_heavily_changed_text_shows_old_then_new():
     view = compared("a b " * 300, "c b " * 300)
 
     assert len(texts_of(view)) == 3
 
 
-def test_pages_of_changes_lead_to_each_other():
+def test_comparison_has_paging_buttons():
     practice = a_practice(revision=2)
     names = tuple(formatting.FIELDS)[: comparison.PAGE + 1]
 
@@ -194,24 +196,24 @@ def test_pages_of_changes_lead_to_each_other():
 
 
 @pytest.mark.parametrize(
-    ("typed", "expected"),
+    ("text", "expected"),
     [
         ("P-7", ("P-7", None)),
         ("P-7 2", ("P-7", 2)),
         ("7 version 12", ("7", 12)),
     ],
 )
-def test_a_version_may_be_named(typed, expected):
-    assert comparison.parse_arguments(typed) == expected
+def test_version_argument_is_optional(text, expected):
+    assert comparison.parse_arguments(text) == expected
 
 
-@pytest.mark.parametrize("typed", ["P-7 two", "P-7 -1", "P-7 ١", "P-7 9999999"])
-def test_a_version_is_a_number(typed):
+@pytest.mark.parametrize("text", ["P-7 two", "P-7 -1", "P-7 ١", "P-7 9999999"])
+def test_version_must_be_number(text):
     with pytest.raises(Exception, match="Enter the version as a number"):
-        comparison.parse_arguments(typed)
+        comparison.parse_arguments(text)
 
 
-def test_a_button_carries_what_was_seen_and_reads_older_ones():
+def test_button_value_round_trips_and_old_formats_decode():
     practice = a_practice(id=12, revision=3, sig_id=4)
 
     target = read_target(value_of(practice))
@@ -223,20 +225,20 @@ def test_a_button_carries_what_was_seen_and_reads_older_ones():
 
 
 def state_of(view):
-    """Return what Slack would send for a form that nobody touched."""
+    """Return what Slack submits for an untouched form."""
     values = {}
     for block in view["blocks"]:
         element = block.get("element")
         if element is None:
             continue
-        typed = {"type": element["type"]}
+        state = {"type": element["type"]}
         if "multi" in element["type"] or element["type"] == "checkboxes":
-            typed["selected_options"] = element.get("initial_options", [])
+            state["selected_options"] = element.get("initial_options", [])
         elif "select" in element["type"] or element["type"] == "radio_buttons":
-            typed["selected_option"] = element.get("initial_option")
+            state["selected_option"] = element.get("initial_option")
         else:
-            typed["value"] = element.get("initial_value")
-        values[block["block_id"]] = {element["action_id"]: typed}
+            state["value"] = element.get("initial_value")
+        values[block["block_id"]] = {element["action_id"]: state}
     return view | {"state": {"values": values}}
 
 
@@ -254,33 +256,33 @@ def state_of(view):
         ),
     ],
 )
-def test_an_untouched_form_gives_back_what_it_showed(opinion):
+def test_untouched_review_form_round_trips(opinion):
     practice = a_practice()
     first = state_of(
         review_form.step_1(practice, a_review(id=3, opinion=opinion)).to_dict()
     )
     assert review_form.read_id(first) == 3
 
-    read = review_form.read_answers(first).onto(opinion)
+    parsed = review_form.read_answers(first).onto(opinion)
     if opinion.remarks:
         second = state_of(
-            review_form.step_2(practice, a_review(id=3, opinion=read)).to_dict()
+            review_form.step_2(practice, a_review(id=3, opinion=parsed)).to_dict()
         )
-        read = review_form.read_answers(second).onto(read)
+        parsed = review_form.read_answers(second).onto(parsed)
 
-    assert tidy_opinion(read) == opinion
-    assert check_opinion(tidy_opinion(read)) == {}
+    assert tidy_opinion(parsed) == opinion
+    assert check_opinion(tidy_opinion(parsed)) == {}
 
 
-def test_every_field_that_can_be_remarked_on_has_a_hint_that_says_it():
-    choices = fields.PracticeFormContext(
+def test_remarks_appear_as_field_hints():
+    context = fields.PracticeFormContext(
         themes=(Theme(slug="one", label="Theme one", position=1),),
         remarks={name: (f"About {name}.",) for name in REMARKABLE},
     )
-    about = PracticeModalState(nonce="n", practice_id=1, number=7)
+    state = PracticeModalState(nonce="n", practice_id=1, number=7)
     hints = {}
     for step in (form.step_1, form.step_2):
-        for block in step(about, a_content(), choices).to_dict()["blocks"]:
+        for block in step(state, a_content(), context).to_dict()["blocks"]:
             if block.get("hint"):
                 hints[block["block_id"]] = block["hint"]["text"]
 
@@ -296,16 +298,16 @@ def test_every_field_that_can_be_remarked_on_has_a_hint_that_says_it():
         ({"title": ("x",), "evidence": ("y",)}, form.STEP_1),
     ],
 )
-def test_the_form_opens_where_something_should_change(remarks, step):
-    choices = fields.PracticeFormContext(themes=(), remarks=remarks)
-    about = PracticeModalState(nonce="n", practice_id=1, number=7)
+def test_form_opens_at_first_step_with_remarks(remarks, step):
+    context = fields.PracticeFormContext(themes=(), remarks=remarks)
+    state = PracticeModalState(nonce="n", practice_id=1, number=7)
 
-    view = form.initial_step(about, a_content(), choices)
+    view = form.initial_step(state, a_content(), context)
 
     assert view.to_dict()["callback_id"] == step
 
 
-def test_two_clusters_of_one_country_are_named_in_full():
+def test_clusters_of_same_country_are_named_in_full():
     danish = Cluster(id=1, key="a", name="North", country="DK")
     other = Cluster(id=2, key="b", name="South", country="DK")
     portuguese = Cluster(id=3, key="c", name="West", country="PT")
@@ -314,7 +316,7 @@ def test_two_clusters_of_one_country_are_named_in_full():
     assert formatting.clusters([danish, other, portuguese]) == "North, South, Portugal"
 
 
-def test_no_message_to_an_author_names_a_cluster_or_a_person():
+def test_change_request_does_not_name_reviewer():
     practice = a_practice(status=PracticeStatus.CHANGES_REQUESTED, cluster_name="Own")
     text = practice_notifications.changes_requested(
         practice, {"title": ("Shorter.",)}

@@ -7,11 +7,11 @@ import pytest
 from bot.domain.surveys import parse_command
 
 TODAY = date(2026, 11, 21)
-USUAL = date(2026, 12, 7)  # two weeks, and no weekend
+USUAL = date(2026, 12, 7)  # two weeks later, moved past the weekend
 
 
 @pytest.mark.parametrize(
-    ("typed", "text", "until", "is_for_practices"),
+    ("command", "text", "until", "is_for_practices"),
     [
         ("", "", USUAL, False),
         ("What next?", "What next?", USUAL, False),
@@ -22,8 +22,8 @@ USUAL = date(2026, 12, 7)  # two weeks, and no weekend
         ("What was done by 3 March 2020", None, USUAL, False),
     ],
 )
-def test_what_is_typed_fills_the_form(typed, text, until, is_for_practices):
-    found = parse_command(typed, TODAY)
+def test_command_text_prefills_form(command, text, until, is_for_practices):
+    defaults = parse_command(command, TODAY)
 
-    assert found.text == (typed if text is None else text)
-    assert (found.until, found.is_for_practices) == (until, is_for_practices)
+    assert defaults.text == (command if text is None else text)
+    assert (defaults.until, defaults.is_for_practices) == (until, is_for_practices)

@@ -28,7 +28,7 @@ ASKED, REMINDER = MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER
 
 
 class Asking:
-    """A group of two clusters, its people, and what they do with a call."""
+    """A group of two clusters, with helpers for its survey use cases."""
 
     def __init__(self, database):
         self.group = Group(database)
@@ -36,69 +36,73 @@ class Asking:
         self.one = self.group.add(Role.MEMBER, "UONE", self.group.estonia)
         self.other = self.group.add(Role.MEMBER, "UOTHER", self.group.latvia)
 
-    def do(self, use_case, who=None, **arguments):
-        return self.group.do(use_case, who or self.chair, **arguments)
+    def do(self, use_case, caller=None, **arguments):
+        return self.group.do(use_case, caller or self.chair, **arguments)
 
     def ask(self, nonce="n", **changes):
         return self.do(surveys.ask, nonce=nonce, values=FORM | changes).call
 
-    def say(self, who, call, text="Money", **more):
+    def say(self, caller, survey, text="Money", **values):
         return self.do(
-            surveys.answer, who, call_id=call.id, values={"text": text} | more
+            surveys.answer, caller, call_id=survey.id, values={"text": text} | values
         )
 
     def later(self, **time):
         self.group.clock.later(**time)
 
     def waiting(self, kind):
-        """Return who is to get it, and when."""
+        """Return the due time of each pending message of a kind, by recipient."""
         rows = self.group.messages(kind.value)
-        return {r.recipient: r.due_at for r in rows if r.state is MessageState.PENDING}
+        return {
+            row.recipient: row.due_at
+            for row in rows
+            if row.state is MessageState.PENDING
+        }
 
     def plan(self):
         surveys.plan_all(self.group.database, self.group.clock)
 
     def rendered(self, kind, user):
-        """Return what a message speaks of when it is sent; None: nothing any more."""
-        found = [r for r in self.group.messages(kind.value) if r.recipient == user]
+        """Return the data that a message would be sent with, or None if obsolete."""
+        rows = [row for row in self.group.messages(kind.value) if row.recipient == user]
         with self.group.database.read() as session:
-            message = outbox.by_key(session, found[-1].key)
+            message = outbox.by_key(session, rows[-1].key)
         return surveys.for_message(self.group.database, message)
 
 
 @pytest.fixture
-def asking(database):
+def survey_group(database):
     return Asking(database)
 
 
-def test_each_voice_is_asked_once_and_only_the_silent_are_reminded(asking):
-    call = asking.ask()
-    assert asking.waiting(ASKED).keys() == {"UONE", "UOTHER"}
+def test_representatives_are_asked_once_and_reminded_if_silent(survey_group):
+    survey = survey_group.ask()
+    assert survey_group.waiting(ASKED).keys() == {"UONE", "UOTHER"}
 
-    asking.say(asking.one, call)
-    asking.plan()
+    survey_group.say(survey_group.one, survey)
+    survey_group.plan()
 
-    assert asking.waiting(ASKED).keys() == {"UOTHER"}
-    ((who, due),) = asking.waiting(REMINDER).items()
-    assert who == "UOTHER"
-    assert timedelta(days=1) < call.closes_at - due <= timedelta(days=2)
-    assert len(asking.group.messages(REMINDER.value)) == 2
+    assert survey_group.waiting(ASKED).keys() == {"UOTHER"}
+    ((recipient, due),) = survey_group.waiting(REMINDER).items()
+    assert recipient == "UOTHER"
+    assert timedelta(days=1) < survey.closes_at - due <= timedelta(days=2)
+    assert len(survey_group.group.messages(REMINDER.value)) == 2
 
 
-def test_the_same_form_is_one_call_and_the_same_words_are_refused(asking):
-    first, again = asking.ask(), asking.ask()
-    assert first == again
+def test_same_nonce_is_idempotent_and_duplicate_text_rejected(survey_group):
+    first, repeated = survey_group.ask(), survey_group.ask()
+    assert first == repeated
 
     with pytest.raises(
         InvalidInputError, match="already an open survey with this question"
     ):
-        asking.ask(nonce="other", text="what would help you  MOST?")
+        survey_group.ask(nonce="other", text="what would help you  MOST?")
 
-    assert len(asking.do(surveys.list_surveys)) == 1
+    assert len(survey_group.do(surveys.list_surveys)) == 1
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"text": " \n"}, "Please enter your question or theme"),
         ({"text": "x" * 301}, "301 characters; the limit is 300"),
@@ -108,77 +112,79 @@ def test_the_same_form_is_one_call_and_the_same_words_are_refused(asking):
         ({"until": "soon"}, "Please enter a date, for example 2021-03-15"),
     ],
 )
-def test_what_cannot_be_asked_is_said_beside_its_field(asking, changes, said):
-    with pytest.raises(InvalidInputError, match=said) as refused:
-        asking.ask(**changes)
+def test_invalid_survey_is_reported_by_field(survey_group, changes, message):
+    with pytest.raises(InvalidInputError, match=message) as caught:
+        survey_group.ask(**changes)
 
-    assert refused.value.fields.keys() == changes.keys()
-    assert asking.group.messages() == []
-
-
-def test_the_last_word_of_a_cluster_counts_whoever_says_it(asking):
-    call = asking.ask()
-    alternate = asking.group.add(Role.ALTERNATE, "UTHIRD", asking.group.estonia)
-
-    asking.say(asking.one, call, "Money")
-    asking.later(minutes=1)
-    found = asking.say(alternate, call, "Time", name=["named"])
-
-    assert [(each.text, each.cluster) for each in found.said] == [("Time", "ee")]
-    assert found.named == {alternate.person.id: "UTHIRD"}
-    assert found.silent == ("lv",)
-    assert asking.say(alternate, call, "Time", name=["named"]) == found
+    assert caught.value.fields.keys() == changes.keys()
+    assert survey_group.group.messages() == []
 
 
-def test_no_words_are_an_answer_too(asking):
-    found = asking.say(asking.one, asking.ask(), "  ")
+def test_latest_answer_of_cluster_counts(survey_group):
+    survey = survey_group.ask()
+    alternate = survey_group.group.add(
+        Role.ALTERNATE, "UTHIRD", survey_group.group.estonia
+    )
 
-    assert len(found.said) == 1
-    assert found.own.text == ""
+    survey_group.say(survey_group.one, survey, "Money")
+    survey_group.later(minutes=1)
+    view = survey_group.say(alternate, survey, "Time", name=["named"])
+
+    assert [(answer.text, answer.cluster) for answer in view.said] == [("Time", "ee")]
+    assert view.named == {alternate.person.id: "UTHIRD"}
+    assert view.silent == ("lv",)
+    assert survey_group.say(alternate, survey, "Time", name=["named"]) == view
 
 
-def test_what_is_too_long_or_late_or_from_nobodys_voice_changes_nothing(asking):
-    call = asking.ask()
-    nobody = asking.group.add(Role.OBSERVER, "UNOBODY")
+def test_blank_text_is_valid_answer(survey_group):
+    view = survey_group.say(survey_group.one, survey_group.ask(), "  ")
+
+    assert len(view.said) == 1
+    assert view.own.text == ""
+
+
+def test_overlong_late_or_unauthorised_answer_is_rejected(survey_group):
+    survey = survey_group.ask()
+    observer = survey_group.group.add(Role.OBSERVER, "UNOBODY")
     with pytest.raises(InvalidInputError, match="3000 characters; the limit is 1000"):
-        asking.say(asking.one, call, "x" * 3000)
+        survey_group.say(survey_group.one, survey, "x" * 3000)
     with pytest.raises(
         NotAllowedError,
         match="Only cluster representatives can answer a survey for their cluster",
     ):
-        asking.say(nobody, call)
+        survey_group.say(observer, survey)
     with pytest.raises(NotAllowedError, match="cluster"):
-        asking.say(asking.chair, call)
+        survey_group.say(survey_group.chair, survey)
 
-    asking.later(days=14)
+    survey_group.later(days=14)
     with pytest.raises(InvalidTransitionError, match="This survey has closed"):
-        asking.say(asking.one, call)
+        survey_group.say(survey_group.one, survey)
 
-    assert asking.do(surveys.get_survey, call_id=call.id).said == ()
+    assert survey_group.do(surveys.get_survey, call_id=survey.id).said == ()
 
 
-def test_a_cluster_that_joins_meanwhile_is_asked_too(asking):
-    asking.ask()
-    group = asking.group
+def test_cluster_that_joins_later_is_asked(survey_group):
+    survey_group.ask()
+    group = survey_group.group
     with group.database.begin() as session:
         new = Cluster(key="fr", name="France", country="FR")
         france = clusters.add_cluster(session, group.sig.id, new)
     group.add(Role.MEMBER, "UNEW", france)
-    asking.later(days=1)
+    survey_group.later(days=1)
 
-    asking.plan()
-    asking.plan()
+    survey_group.plan()
+    survey_group.plan()
 
-    assert asking.waiting(ASKED).keys() == {"UONE", "UOTHER", "UNEW"}
+    assert survey_group.waiting(ASKED).keys() == {"UONE", "UOTHER", "UNEW"}
     assert len(group.messages(ASKED.value)) == 3
 
 
-def test_clusters_that_become_one_have_one_voice(asking):
-    call = asking.ask()
-    asking.say(asking.one, call, "Money")
-    asking.later(minutes=1)
-    asking.say(asking.other, call, "Time")
-    group = asking.group
+def test_merged_clusters_share_one_answer(survey_group):
+    survey = survey_group.ask()
+    survey_group.say(survey_group.one, survey, "Money")
+    survey_group.later(minutes=1)
+    survey_group.say(survey_group.other, survey, "Time")
+    group = survey_group.group
     plan = SuccessionPlan(
         kind=SuccessionKind.MERGER,
         predecessors=(group.estonia.id, group.latvia.id),
@@ -186,106 +192,122 @@ def test_clusters_that_become_one_have_one_voice(asking):
         country="EE",
         effective_on=group.clock().date(),
     )
-    seen = asking.do(mergers.preview, plan=plan)
-    asking.do(mergers.commit, plan=plan, nonce="once", digest=seen.digest)
+    preview = survey_group.do(mergers.preview, plan=plan)
+    survey_group.do(mergers.commit, plan=plan, nonce="once", digest=preview.digest)
 
-    found = asking.do(surveys.get_survey, call_id=call.id)
-    assert ([each.text for each in found.said], found.silent) == (["Time"], ())
+    view = survey_group.do(surveys.get_survey, call_id=survey.id)
+    assert ([answer.text for answer in view.said], view.silent) == (["Time"], ())
 
-    asking.later(minutes=1)
-    found = asking.say(reload(group, asking.one), call, "Both")
-    assert [each.text for each in found.said] == ["Both"]
+    survey_group.later(minutes=1)
+    view = survey_group.say(reload(group, survey_group.one), survey, "Both")
+    assert [answer.text for answer in view.said] == ["Both"]
 
 
-def test_more_time_moves_the_reminder_and_the_end(asking):
-    call = asking.ask()
-    before = asking.waiting(REMINDER)["UONE"]
+def test_extension_moves_reminder_and_results(survey_group):
+    survey = survey_group.ask()
+    before = survey_group.waiting(REMINDER)["UONE"]
 
-    asking.do(surveys.extend, call_id=call.id, values={"until": "2026-12-11"})
+    survey_group.do(surveys.extend, call_id=survey.id, values={"until": "2026-12-11"})
 
-    assert asking.waiting(REMINDER)["UONE"] - before == timedelta(days=7)
-    (end,) = asking.waiting(MessageKind.CALL_RESULT).values()
+    assert survey_group.waiting(REMINDER)["UONE"] - before == timedelta(days=7)
+    (end,) = survey_group.waiting(MessageKind.CALL_RESULT).values()
     assert end.date().isoformat() == "2026-12-12"
 
 
-def test_nothing_is_said_of_what_was_taken_back(asking):
-    call = asking.ask()
+def test_withdrawal_cancels_messages_and_answers(survey_group):
+    survey = survey_group.ask()
 
-    asking.do(surveys.withdraw, call_id=call.id)
-    asking.do(surveys.withdraw, call_id=call.id)
+    survey_group.do(surveys.withdraw, call_id=survey.id)
+    survey_group.do(surveys.withdraw, call_id=survey.id)
 
-    assert asking.waiting(ASKED) == asking.waiting(REMINDER) == {}
-    assert asking.waiting(MessageKind.CALL_RESULT) == {}
-    assert asking.rendered(ASKED, "UONE") is None
+    assert survey_group.waiting(ASKED) == survey_group.waiting(REMINDER) == {}
+    assert survey_group.waiting(MessageKind.CALL_RESULT) == {}
+    assert survey_group.rendered(ASKED, "UONE") is None
     with pytest.raises(
         InvalidTransitionError,
         match="This survey has been withdrawn, so there's no need to answer",
     ):
-        asking.say(asking.one, call)
+        survey_group.say(survey_group.one, survey)
 
 
-def test_a_practice_is_an_answer_from_when_it_is_shared_until_it_is_withdrawn(asking):
-    call = asking.ask(kind="practices", text="remote monitoring")
-    given = {"nonce": "p", "call_id": call.id}
+def test_shared_practice_counts_as_answer_until_withdrawn(survey_group):
+    survey = survey_group.ask(kind="practices", text="remote monitoring")
+    arguments = {"nonce": "p", "call_id": survey.id}
 
     def answered():
-        found = asking.do(surveys.get_survey, call_id=call.id)
-        return [each.cluster for each in found.said]
+        view = survey_group.do(surveys.get_survey, call_id=survey.id)
+        return [answer.cluster for answer in view.said]
 
     text = a_content(themes=())
-    asking.do(practices.save_draft, asking.one, change=lambda _: text, **given)
+    survey_group.do(
+        practices.save_draft, survey_group.one, change=lambda _: text, **arguments
+    )
     assert answered() == []
-    shared = asking.do(
-        practices.share, asking.one, idea=ShortFormAnswers(what="Calls"), **given
+    shared = survey_group.do(
+        practices.share,
+        survey_group.one,
+        idea=ShortFormAnswers(what="Calls"),
+        **arguments,
     )
     assert answered() == ["ee"]
-    asking.plan()
-    assert asking.waiting(REMINDER).keys() == {"UOTHER"}
+    survey_group.plan()
+    assert survey_group.waiting(REMINDER).keys() == {"UOTHER"}
 
-    asking.do(practices.withdraw, asking.one, practice_id=shared.id)
+    survey_group.do(practices.withdraw, survey_group.one, practice_id=shared.id)
     assert answered() == []
-    asking.plan()
-    assert asking.waiting(REMINDER).keys() == {"UONE", "UOTHER"}
+    survey_group.plan()
+    assert survey_group.waiting(REMINDER).keys() == {"UONE", "UOTHER"}
 
 
-def test_a_practice_is_not_written_for_a_call_of_another_group(asking):
-    call = asking.ask(kind="practices", text="remote monitoring")
-    other = Group(asking.group.database, channel="CELSE")
-    who = other.add(Role.MEMBER, "UELSE", other.estonia)
+def test_practice_is_not_linked_to_survey_of_other_group(survey_group):
+    survey = survey_group.ask(kind="practices", text="remote monitoring")
+    other = Group(survey_group.group.database, channel="CELSE")
+    caller = other.add(Role.MEMBER, "UELSE", other.estonia)
 
-    given = {"nonce": "p", "idea": ShortFormAnswers(what="Calls"), "call_id": call.id}
-    assert other.do(practices.share, who, **given).number == 1
+    arguments = {
+        "nonce": "p",
+        "idea": ShortFormAnswers(what="Calls"),
+        "call_id": survey.id,
+    }
+    assert other.do(practices.share, caller, **arguments).number == 1
 
-    assert asking.do(surveys.get_survey, call_id=call.id).said == ()
-
-
-def test_home_asks_who_has_not_answered_and_tells_the_chair_how_many_have(asking):
-    call = asking.ask()
-
-    def seen(who):
-        found = asking.do(home.read, who, places={})
-        return len(found.unanswered), [len(each.said) for each in found.calls]
-
-    assert seen(asking.one) == (1, [0])
-    asking.say(asking.one, call)
-    assert seen(asking.one) == (0, [1])
-    assert seen(asking.chair) == (0, [1])
-    asking.do(surveys.end, call_id=call.id)
-    assert seen(asking.other) == (0, [])
+    assert survey_group.do(surveys.get_survey, call_id=survey.id).said == ()
 
 
-def test_the_weekly_summary_names_it_to_the_voice_of_a_silent_cluster(asking):
-    call = asking.ask()
-    alternate = asking.group.add(Role.ALTERNATE, "UTHIRD", asking.group.estonia)
+def test_home_shows_unanswered_surveys_and_progress(survey_group):
+    survey = survey_group.ask()
 
-    def waits(who):
-        sig, now = asking.group.sig, asking.group.clock()
-        with asking.group.database.read() as session:
-            known = members.roster(session, sig.id)
-            reader = next(e for e in known if e.person.id == who.person.id)
+    def seen(caller):
+        home_view = survey_group.do(home.read, caller, places={})
+        return len(home_view.unanswered), [len(view.said) for view in home_view.calls]
+
+    assert seen(survey_group.one) == (1, [0])
+    survey_group.say(survey_group.one, survey)
+    assert seen(survey_group.one) == (0, [1])
+    assert seen(survey_group.chair) == (0, [1])
+    survey_group.do(surveys.end, call_id=survey.id)
+    assert seen(survey_group.other) == (0, [])
+
+
+def test_digest_lists_survey_for_silent_representative(survey_group):
+    survey = survey_group.ask()
+    alternate = survey_group.group.add(
+        Role.ALTERNATE, "UTHIRD", survey_group.group.estonia
+    )
+
+    def pending_count(caller):
+        sig, now = survey_group.group.sig, survey_group.group.clock()
+        with survey_group.group.database.read() as session:
+            roster = members.roster(session, sig.id)
+            reader = next(
+                member for member in roster if member.person.id == caller.person.id
+            )
             work = UnitOfWork(session=session, sig=sig, now=now)
-            return len(surveys.waiting_for(work, reader, known))
+            return len(surveys.waiting_for(work, reader, roster))
 
-    assert (waits(asking.one), waits(alternate)) == (1, 0)
-    asking.say(asking.one, call)
-    assert (waits(asking.one), waits(asking.other)) == (0, 1)
+    assert (pending_count(survey_group.one), pending_count(alternate)) == (1, 0)
+    survey_group.say(survey_group.one, survey)
+    assert (pending_count(survey_group.one), pending_count(survey_group.other)) == (
+        0,
+        1,
+    )

@@ -14,8 +14,8 @@ from support.factories import NOW
 LONG = "We need somebody who knows the rules of procurement in our region, and time."
 
 
-def a_standing(*said, is_open=False, named=(), **more):
-    """Return a call that so many clusters answered, and one did not."""
+def a_standing(*texts, is_open=False, named=(), **changes):
+    """Return a survey view with these answers and one silent cluster."""
     answers = tuple(
         SurveyAnswer(
             cluster=f"c{number}",
@@ -24,7 +24,7 @@ def a_standing(*said, is_open=False, named=(), **more):
             person_id=number,
             is_named=number in named,
         )
-        for number, text in enumerate(said)
+        for number, text in enumerate(texts)
     )
     return SurveyView(
         sig_id=1,
@@ -33,9 +33,9 @@ def a_standing(*said, is_open=False, named=(), **more):
         is_open=is_open,
         said=answers,
         silent=("silent",),
-        names={f"c{number}": f"Cluster {number}" for number in range(len(said))},
+        names={f"c{number}": f"Cluster {number}" for number in range(len(texts))},
         named={number: f"U{number}" for number in named},
-        **more,
+        **changes,
     )
 
 
@@ -45,66 +45,66 @@ def text_of(post):
     )
 
 
-def test_the_same_words_are_counted_and_long_answers_listed():
-    found = a_standing("Money", "money.", LONG, "", named=(1,))
+def test_equal_answers_are_counted_and_long_ones_listed():
+    view = a_standing("Money", "money.", LONG, "", named=(1,))
 
-    said = text_of(survey_messages.result(found))
+    text = text_of(survey_messages.result(view))
 
-    assert "4 of 5 clusters answered." in said
-    assert "*50 %* Money (Cluster 0, Cluster 1: <@U1>)" in said
-    assert "*25 %* _Nothing this time_ (Cluster 3)" in said
-    assert f"• {LONG} (Cluster 2)" in said
-    assert "silent" not in said
-
-
-def test_the_picture_says_the_same_in_words():
-    found = a_standing("Money", "money.", LONG, "")
-
-    said = "50 % Money; 25 % Nothing this time; 25 % Longer answers."
-    assert files.alt_text(found) == f"4 of 5 clusters answered. {said}"
+    assert "4 of 5 clusters answered." in text
+    assert "*50 %* Money (Cluster 0, Cluster 1: <@U1>)" in text
+    assert "*25 %* _Nothing this time_ (Cluster 3)" in text
+    assert f"• {LONG} (Cluster 2)" in text
+    assert "silent" not in text
 
 
-def test_no_cell_of_the_table_is_a_formula():
+def test_alt_text_states_chart_shares():
+    view = a_standing("Money", "money.", LONG, "")
+
+    text = "50 % Money; 25 % Nothing this time; 25 % Longer answers."
+    assert files.alt_text(view) == f"4 of 5 clusters answered. {text}"
+
+
+def test_table_escapes_formulas():
     table = files.table(a_standing("=SUM(A1)")).decode("utf-8-sig")
 
     assert table.splitlines()[1] == "'=SUM(A1),1,100,Cluster 0"
 
 
 @pytest.mark.parametrize("hostile", ["<!channel>", "<@U9>", "*a* _b_ <https://a.org>"])
-def test_what_people_write_stays_text(hostile):
-    found = a_standing(hostile)
+def test_answers_are_escaped(hostile):
+    view = a_standing(hostile)
 
-    for view in (survey_messages.result, survey_messages.card):
-        assert hostile not in text_of(view(found))
-
-
-def test_what_came_in_so_far_is_for_those_who_lead():
-    found = a_standing("Money", is_open=True)
-    leads = a_standing("Money", is_open=True, may_lead=True)
-
-    assert "Money" not in text_of(survey_messages.card(found))
-    assert "Money" in text_of(survey_messages.card(leads))
+    for render in (survey_messages.result, survey_messages.card):
+        assert hostile not in text_of(render(view))
 
 
-def test_practices_are_listed_with_their_numbers_and_nothing_is_counted():
-    found = a_standing("", "")
-    one = SurveyPractice(number=7, title="A <b> test", cluster="c1", said_at=NOW)
-    call = replace(found.call, is_for_practices=True, practices=(one,))
-    found = replace(found, call=call)
+def test_interim_results_are_for_leaders_only():
+    view = a_standing("Money", is_open=True)
+    leader_view = a_standing("Money", is_open=True, may_lead=True)
 
-    said = text_of(survey_messages.result(found))
-
-    assert "Practices about What next?" in said
-    assert "• *P-7* A &lt;b&gt; test (Cluster 1)" in said
-    assert "_Nothing this time:_ Cluster 0" in said
-    assert "%" not in said
-    assert files.files(found) == ()
+    assert "Money" not in text_of(survey_messages.card(view))
+    assert "Money" in text_of(survey_messages.card(leader_view))
 
 
-def test_a_hundred_long_answers_fit_into_one_message():
-    found = a_standing(*(f"{number} {'&' * 990}" for number in range(100)))
+def test_practices_are_listed_without_percentages():
+    view = a_standing("", "")
+    practice = SurveyPractice(number=7, title="A <b> test", cluster="c1", said_at=NOW)
+    survey = replace(view.call, is_for_practices=True, practices=(practice,))
+    view = replace(view, call=survey)
 
-    post = survey_messages.result(found)
+    text = text_of(survey_messages.result(view))
+
+    assert "Practices about What next?" in text
+    assert "• *P-7* A &lt;b&gt; test (Cluster 1)" in text
+    assert "_Nothing this time:_ Cluster 0" in text
+    assert "%" not in text
+    assert files.files(view) == ()
+
+
+def test_hundred_long_answers_fit_one_message():
+    view = a_standing(*(f"{number} {'&' * 990}" for number in range(100)))
+
+    post = survey_messages.result(view)
 
     assert len(post.blocks) <= 50
     assert all(len(block.text.text) <= 3000 for block in post.blocks)

@@ -25,27 +25,33 @@ def extract_practice(text: str) -> PracticeContent:
     The description is not cut, so it may be longer than its limit.
     """
     title, sections = split_title(sections_of(text))
-    own = [each for each in sections if each.topic not in {"plan", *_BACKGROUND}]
-    prose = sentences.split("\n".join(each.body for each in own)[:_SEARCHED])
+    main = [
+        section for section in sections if section.topic not in {"plan", *_BACKGROUND}
+    ]
+    prose = sentences.split("\n".join(section.body for section in main)[:_SEARCHED])
     texts = {name: _field(name, sections) for name in _SECTIONS}
     country, place = places.find(title, sections)
     start, end = facts.period(sections, prose)
     organisation = facts.organisation(sections, prose)
-    links = facts.links([each for each in sections if each.topic not in _BACKGROUND])
+    links = facts.links(
+        [section for section in sections if section.topic not in _BACKGROUND]
+    )
     moved = {("organisation", organisation), *texts.items()}
     moved |= {(topic, link) for link in links for topic in ("link", "")}
     moved |= {(topic, place or "") for topic in ("place", "region")}
     moved |= {(topic, f"{value}.") for topic, value in moved}
     rest = [
-        each
-        for each in sections
-        if not each.body
-        or (each.topic, each.body) not in moved
-        or says_more(each.heading)
+        section
+        for section in sections
+        if not section.body
+        or (section.topic, section.body) not in moved
+        or says_more(section.heading)
     ]
     return PracticeContent(
         title=title,
-        description=_description(rest or [e for e in sections if e.body not in links]),
+        description=_description(
+            rest or [section for section in sections if section.body not in links]
+        ),
         problem=texts["problem"],
         evidence=texts["evidence"] or sentences.results(prose, LIMITS["evidence"]),
         difficulties=texts["difficulties"],
@@ -63,19 +69,19 @@ def extract_practice(text: str) -> PracticeContent:
 
 def _description(sections: Sequence[TextSection]) -> str:
     """Return sections as text, without opening headings that only announce it."""
-    kept = [each for each in sections if each.heading or each.body]
-    for index, section in enumerate(kept):
+    parts = [section for section in sections if section.heading or section.body]
+    for index, section in enumerate(parts):
         if section.topic in {"what", "kind"} and not says_more(section.heading):
-            kept[index] = TextSection(lines=section.lines)
-        if kept[index].text:
+            parts[index] = TextSection(lines=section.lines)
+        if parts[index].text:
             break
-    return as_text(kept) or as_text(sections)
+    return as_text(parts) or as_text(sections)
 
 
 def _field(topic: str, sections: Sequence[TextSection]) -> str:
     """Return the first section on a topic, or as many of its sentences as fit."""
     limit = LIMITS[topic]
-    for body in (each.body for each in sections if each.topic == topic):
+    for body in (section.body for section in sections if section.topic == topic):
         parts = sentences.split(body[:_SEARCHED])
         if topic == "evidence" and sentences.is_outlook(parts):
             continue

@@ -86,7 +86,10 @@ def period(
 ) -> tuple[str | None, str | None]:
     """Return the start and the end, from labels or else from a sentence."""
     start, end = (
-        next((e[0] for line in values(sections, topic) for e in _dates(line)), None)
+        next(
+            (match[0] for line in values(sections, topic) for match in _dates(line)),
+            None,
+        )
         for topic in ("start", "end")
     )
     for line in values(sections, "period"):
@@ -103,19 +106,19 @@ def period(
 
 def _dates(text: str) -> list[tuple[str, str]]:
     """Return each date at its own precision, with the text that precedes it."""
-    found, position = [], 0
-    for each in _DATE.finditer(text):
-        date = read_date(each[0])
-        is_year = not date or (len(date) == len("2021") and each[0][0].isalpha())
+    dates, position = [], 0
+    for match in _DATE.finditer(text):
+        date = read_date(match[0])
+        is_year = not date or (len(date) == len("2021") and match[0][0].isalpha())
         start = (
-            each.end() - len("2021")
-            if is_year and not each[0][0].isdigit()
-            else each.start()
+            match.end() - len("2021")
+            if is_year and not match[0][0].isdigit()
+            else match.start()
         )
-        year = re.findall(_YEAR, each[0])[0]
-        found.append((date or year, fold(text[position:start])))
-        position = each.end()
-    return found
+        year = re.findall(_YEAR, match[0])[0]
+        dates.append((date or year, fold(text[position:start])))
+        position = match.end()
+    return dates
 
 
 def _period_in(sentence: str) -> tuple[str, str | None] | None:
@@ -136,29 +139,29 @@ def funding(
     sections: Sequence[TextSection], prose: Sequence[str], country: str | None
 ) -> Funding | None:
     """Return the budget, the EU's share, the programme and the grant number."""
-    stated = [each for each in prose if _BUDGET.search(fold(each))]
+    stated = [sentence for sentence in prose if _BUDGET.search(fold(sentence))]
     total, currency = _amount([*values(sections, "budget"), *stated], country)
     share, share_currency = _amount([*values(sections, "eu")], country)
     if total and share and (share > total or share_currency != currency):
         share = None
-    grants = (grant[1] for each in prose if (grant := _GRANT.search(each)))
-    found = Funding(
+    grants = (grant[1] for sentence in prose if (grant := _GRANT.search(sentence)))
+    result = Funding(
         total=total,
         eu=share,
         currency=currency or share_currency,
         programme=next(values(sections, "programme"), None),
         grant=next(values(sections, "grant"), None) or next(grants, None),
     )
-    return None if found == Funding() or check_funding(found) else found
+    return None if result == Funding() or check_funding(result) else result
 
 
 def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str | None]:
     """Return the amount in the first text that names any, unless that is ambiguous."""
     for text in texts:
         amounts = []
-        for each in _AMOUNT.finditer(text.replace("\xa0", " ").replace("\u202f", " ")):
+        for match in _AMOUNT.finditer(text.replace("\xa0", " ").replace("\u202f", " ")):
             with suppress(ValueError):
-                amount, currencies = money.read(_CENTS.sub("", each[0]), country)
+                amount, currencies = money.read(_CENTS.sub("", match[0]), country)
                 amounts += [(amount, currencies[0])] if len(currencies) == 1 else []
         # A second, smaller amount is a share of the first: "€2m (€1.5m from the EU)".
         if amounts and amounts[0] == max(amounts):
@@ -168,9 +171,9 @@ def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str 
 
 def organisation(sections: Sequence[TextSection], prose: Sequence[str]) -> str:
     """Return the lead organisation; never a person or contact details."""
-    led = (str(name) for each in prose for name in _LED_BY.findall(each))
-    named = (name for name in led if _INSTITUTION.search(fold(name)))
-    for name in (*values(sections, "organisation"), *named):
+    leads = (str(name) for sentence in prose for name in _LED_BY.findall(sentence))
+    institutions = (name for name in leads if _INSTITUTION.search(fold(name)))
+    for name in (*values(sections, "organisation"), *institutions):
         is_personal = _PERSON.match(fold(name)) or contact_details(name)
         if len(name) <= LIMITS["organisation"] and not is_personal:
             return name
@@ -179,21 +182,25 @@ def organisation(sections: Sequence[TextSection], prose: Sequence[str]) -> str:
 
 def links(sections: Sequence[TextSection]) -> tuple[str, ...]:
     """Return the URLs; if there are many, only labelled or standalone ones."""
-    labelled = [each.body for each in sections if each.topic == "link"]
-    bare = [f"https://{e}" for e in values(sections, "link") if _DOMAIN.fullmatch(e)]
+    labelled = [section.body for section in sections if section.topic == "link"]
+    bare = [
+        f"https://{value}"
+        for value in values(sections, "link")
+        if _DOMAIN.fullmatch(value)
+    ]
     lines = as_text(sections).split("\n")
-    found = _addresses([*bare, *labelled, *lines])
-    if len(found) > MAX_LINKS:
-        found = _addresses([*bare, *labelled, *filter(_URL.fullmatch, lines)])
-    return found[:MAX_LINKS]
+    urls = _addresses([*bare, *labelled, *lines])
+    if len(urls) > MAX_LINKS:
+        urls = _addresses([*bare, *labelled, *filter(_URL.fullmatch, lines)])
+    return urls[:MAX_LINKS]
 
 
 def _addresses(texts: Sequence[str]) -> tuple[str, ...]:
-    found = []
-    for written in _URL.findall("\n".join(texts)):
-        address = written.rstrip(".,;:!?'”»]")
-        if (extra := address.count(")") - address.count("(")) > 0:
-            address = address.rsplit(")", extra)[0].rstrip(".")
-        found.append(address if "://" in address else f"https://{address}")
-    usable = (each for each in found if is_web_link(each) and not _PRIVATE.search(each))
+    urls = []
+    for raw_url in _URL.findall("\n".join(texts)):
+        url = raw_url.rstrip(".,;:!?'”»]")
+        if (extra := url.count(")") - url.count("(")) > 0:
+            url = url.rsplit(")", extra)[0].rstrip(".")
+        urls.append(url if "://" in url else f"https://{url}")
+    usable = (url for url in urls if is_web_link(url) and not _PRIVATE.search(url))
     return tuple(dict.fromkeys(usable))

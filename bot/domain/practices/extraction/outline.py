@@ -49,8 +49,8 @@ class TextSection:
     @property
     def text(self) -> str:
         """The heading and the text under it."""
-        between = "\n" if self.level else ": "
-        return between.join(filter(None, (self.heading, self.body)))
+        separator = "\n" if self.level else ": "
+        return separator.join(filter(None, (self.heading, self.body)))
 
     @property
     def is_marked(self) -> bool:
@@ -60,7 +60,9 @@ class TextSection:
 
 def as_text(sections: Iterable[TextSection]) -> str:
     """Return sections as plain text."""
-    return "".join(each.gap + text for each in sections if (text := each.text)).strip()
+    return "".join(
+        section.gap + text for section in sections if (text := section.text)
+    ).strip()
 
 
 def sections_of(text: str) -> list[TextSection]:
@@ -80,7 +82,7 @@ def sections_of(text: str) -> list[TextSection]:
             )
         elif line or any(current.lines[-1:]):
             current.lines.append(new.heading if new else _plain(line))
-    return [each for each in sections if each.heading or each.body]
+    return [section for section in sections if section.heading or section.body]
 
 
 def _is_under(heading: TextSection, current: TextSection) -> bool:
@@ -120,8 +122,10 @@ def _opened(
     if marked:
         return TextSection(text, topic, len(marked[1]))
     stands_alone = not before and not is_item and len(text) <= _LONGEST_HEADING
-    looks_like_one = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
-    is_heading = stands_alone and looks_like_one and not label and not _is_item(after)
+    looks_like_heading = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
+    is_heading = (
+        stands_alone and looks_like_heading and not label and not _is_item(after)
+    )
     if topic or is_heading or (emphasised and not text.endswith(".")):
         return TextSection(text, topic, _UNMARKED)
     return None
@@ -170,7 +174,7 @@ def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[str]:
 
 
 def _split_at_labels(line: str) -> Iterator[str]:
-    cuts = [each.end() for each in _INLINE_LABEL.finditer(line) if topic_of(each[1])]
+    cuts = [match.end() for match in _INLINE_LABEL.finditer(line) if topic_of(match[1])]
     for start, end in pairwise([0, *cuts, len(line)]):
         yield line[start:end].rstrip()
 
@@ -213,8 +217,8 @@ def _plain(line: str) -> str:
     )
 
 
-def _link(found: re.Match[str]) -> str:
-    label, address = found.groups()
-    if found[0].startswith("!") or not address.startswith("http"):
+def _link(match: re.Match[str]) -> str:
+    label, url = match.groups()
+    if match[0].startswith("!") or not url.startswith("http"):
         return label
-    return address if label in address else f"{label} ({address})"
+    return url if label in url else f"{label} ({url})"

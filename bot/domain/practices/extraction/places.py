@@ -48,14 +48,21 @@ def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str |
     if len(stated) > 1:
         return None, None
     mentions = [*_mentions(title, 2), *_mentions(as_text(sections)[:_SEARCHED], 1)]
-    country = min(stated, default=_leader((e.country, e.weight) for e in mentions))
+    country = min(
+        stated,
+        default=_leader((mention.country, mention.weight) for mention in mentions),
+    )
     for line in labelled:
         is_name = not line.endswith(".") or len(line.split()) <= _LONGEST_NAME
         fits = len(line) <= FIELDS["nuts_name"].kind.limit and not _ADDRESS.search(line)
         if is_name and fits and not country_names.is_country(line):
             return country, line.removesuffix(".")
-    inside = (each for each in mentions if each.place and each.country == country)
-    return country, _leader(((each.place, each.weight) for each in inside), lead=1)
+    in_country = (
+        mention for mention in mentions if mention.place and mention.country == country
+    )
+    return country, _leader(
+        ((mention.place, mention.weight) for mention in in_country), lead=1
+    )
 
 
 def _leader(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
@@ -71,7 +78,7 @@ def _leader(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
 def _countries(line: str) -> set[str]:
     if country_names.is_country(line):
         return {*country_names.find_codes(line)}
-    return {each.country for each in _mentions(line, 1)}
+    return {mention.country for mention in _mentions(line, 1)}
 
 
 def _mentions(text: str, weight: float) -> Iterator[_Mention]:
@@ -84,8 +91,8 @@ def _mentions(text: str, weight: float) -> Iterator[_Mention]:
         # The longest name counts: Northern Ireland is not Ireland.
         ends = words[index : index + _LONGEST_NAME] if word[0][0].isupper() else []
         spans = (text[word.start() : end.end()] for end in reversed(ends))
-        if found := next(filter(None, map(_named, spans)), None):
-            name, country, is_place = found
+        if entry := next(filter(None, map(_named, spans)), None):
+            name, country, is_place = entry
             yield _Mention(country, factor + (before in _IN), name if is_place else "")
             index += len(_WORD.findall(name))
             continue
@@ -114,8 +121,8 @@ def _key(name: str) -> str:
 def _places() -> dict[str, str]:
     return {
         _key(name): country
-        for country, listed in names.table(PLACES).items()
-        for name in listed.split(", ")
+        for country, place_names in names.table(PLACES).items()
+        for name in place_names.split(", ")
     }
 
 

@@ -57,43 +57,47 @@ _FUTURE = re.compile(
 
 def split(text: str) -> list[str]:
     """Return the sentences of a text. Each line or list item ends one too."""
-    found = []
+    sentences = []
     for line in text.split("\n"):
         start = 0
         for end in _END.finditer(line):
             before = line[max(0, end.start() - 10) : end.start()]
             if not end[1].islower() and not _ABBREVIATED.search(before):
-                found.append(line[start : end.end()].strip())
+                sentences.append(line[start : end.end()].strip())
                 start = end.end()
-        found.append(line[start:].strip())
-    return [each for each in found if each]
+        sentences.append(line[start:].strip())
+    return [sentence for sentence in sentences if sentence]
 
 
 def leading(sentences: Sequence[str], limit: int) -> str:
     """Return as many sentences from the start as fit."""
-    kept: list[str] = []
+    selected: list[str] = []
     for sentence in sentences:
-        if len(_joined([*kept, sentence])) > limit:
+        if len(_joined([*selected, sentence])) > limit:
             break
-        kept.append(sentence)
-    while kept and not kept[-1].startswith("- ") and kept[-1][-1] not in '.!?"”»)':
-        kept.pop()  # it only introduces what did not fit
-    return _joined(kept)
+        selected.append(sentence)
+    while (
+        selected
+        and not selected[-1].startswith("- ")
+        and selected[-1][-1] not in '.!?"”»)'
+    ):
+        selected.pop()  # it only introduces what did not fit
+    return _joined(selected)
 
 
 def results(sentences: Sequence[str], limit: int) -> str:
     """Return the sentences that report what was achieved, as many as fit."""
-    ranks = {each: _rank(each) for each in sentences if len(each) <= limit}
-    kept: set[str] = set()
-    for sentence in sorted(filter(ranks.get, ranks), key=lambda each: -ranks[each]):
-        if sum(len(each) + 1 for each in kept) + len(sentence) <= limit:
-            kept.add(sentence)
-    return _joined(each for each in ranks if each in kept)
+    ranks = {text: _rank(text) for text in sentences if len(text) <= limit}
+    selected: set[str] = set()
+    for sentence in sorted(filter(ranks.get, ranks), key=lambda text: -ranks[text]):
+        if sum(len(text) + 1 for text in selected) + len(sentence) <= limit:
+            selected.add(sentence)
+    return _joined(text for text in ranks if text in selected)
 
 
 def is_outlook(sentences: Sequence[str]) -> bool:
     """Return whether all the sentences are about the future."""
-    return all(_FUTURE.search(fold(each)) for each in sentences)
+    return all(_FUTURE.search(fold(sentence)) for sentence in sentences)
 
 
 def has_figure(text: str) -> bool:

@@ -41,14 +41,14 @@ _LONGEST_LINE = 300
 
 def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]]:
     """Return the title, and the sections without it if it was taken in full."""
-    for index, line, without in _candidates(sections[:_LOOKED_AT]):
-        is_sure = sections[index].is_marked or sections[index].topic == "title"
-        if title := _title(line, is_sure=is_sure):
-            kept = without if _bare(line) == title else sections[index]
-            return title, [*sections[:index], kept, *sections[index + 1 :]]
-    opening = next((each.body for each in sections if each.body), "")
-    named = _NAMED_PROJECT.match(opening)
-    return _title(named["before"] or named["after"]) if named else "", [*sections]
+    for index, line, rest in _candidates(sections[:_LOOKED_AT]):
+        is_marked = sections[index].is_marked or sections[index].topic == "title"
+        if title := _title(line, is_marked=is_marked):
+            remainder = rest if _bare(line) == title else sections[index]
+            return title, [*sections[:index], remainder, *sections[index + 1 :]]
+    opening = next((section.body for section in sections if section.body), "")
+    match = _NAMED_PROJECT.match(opening)
+    return _title(match["before"] or match["after"]) if match else "", [*sections]
 
 
 def _candidates(
@@ -60,12 +60,16 @@ def _candidates(
             yield index, section.body, TextSection()
     top = []
     for index, section in enumerate(sections):
-        line, without = _first_line(section)
-        top.append((index, line, without))
+        line, rest = _first_line(section)
+        top.append((index, line, rest))
         if len(section.body) > _LETTERHEAD or _GREETING.match(fold(line[:30])):
             break
     # A main heading wins over the letterhead above it and the subheadings below it.
-    main = [each for each in top if sections[each[0]].level == 1 and each[1]]
+    main = [
+        candidate
+        for candidate in top
+        if sections[candidate[0]].level == 1 and candidate[1]
+    ]
     yield from main or top
 
 
@@ -75,8 +79,8 @@ def _first_line(section: TextSection) -> tuple[str, TextSection]:
         return section.heading, TextSection(lines=section.lines)
     if section.topic == "kind" or not section.heading:
         line, _, others = section.body.partition("\n")
-        kept = section if section.level else TextSection()
-        return line, replace(kept, lines=others.split("\n"))
+        base = section if section.level else TextSection()
+        return line, replace(base, lines=others.split("\n"))
     return "", section
 
 
@@ -86,20 +90,22 @@ def _bare(line: str) -> str:
     return quoted[1] if quoted else line
 
 
-def _title(line: str, *, is_sure: bool = False) -> str:
-    """Return the title in a line; ``is_sure`` if it is labelled or marked as one."""
+def _title(line: str, *, is_marked: bool = False) -> str:
+    """Return the title in a line; ``is_marked`` if it is labelled or a heading."""
     if len(line) > _LONGEST_LINE:
         return ""
     title = _bare(line)
-    kind, *named = _SUBTITLE.split(title, maxsplit=1)
-    if named and topic_of(kind) == "kind" and "(" not in title[: len(kind) + 2]:
-        title = _bare(named[0])
+    kind, *subtitles = _SUBTITLE.split(title, maxsplit=1)
+    if subtitles and topic_of(kind) == "kind" and "(" not in title[: len(kind) + 2]:
+        title = _bare(subtitles[0])
     if title.endswith((",", ";", "…", "...")) or _GREETING.match(fold(title)):
         return ""
-    if _is_date(title) or (not is_sure and _is_sentence(title)):
+    if _is_date(title) or (not is_marked and _is_sentence(title)):
         return ""
     if len(title) > LIMITS["title"]:
-        cuts = [each.start() for each in _SUBTITLE.finditer(title, 0, LIMITS["title"])]
+        cuts = [
+            match.start() for match in _SUBTITLE.finditer(title, 0, LIMITS["title"])
+        ]
         title = title[: cuts[-1]] if cuts else ""
     title = title.rstrip(".: ")
     is_other = (

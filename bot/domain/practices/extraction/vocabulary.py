@@ -165,8 +165,8 @@ def topic_of(heading: str) -> str:
         or heading[len(first) :].startswith("(")
         or len(" ".join(others).split()) < _LONGEST_SECOND_PART
     )
-    known = _known()
-    return known.get(_key(heading)) or (known.get(_key(first), "") if is_pair else "")
+    topics = _known()
+    return topics.get(_key(heading)) or (topics.get(_key(first), "") if is_pair else "")
 
 
 def says_more(heading: str) -> bool:
@@ -184,7 +184,7 @@ def topic_of_subheading(heading: str) -> str:
 
 
 def _words(heading: str) -> str:
-    letters = "".join(each if each.isalnum() else " " for each in heading)
+    letters = "".join(char if char.isalnum() else " " for char in heading)
     return _NO_LETTERS.sub(" ", fold(letters)).strip()
 
 

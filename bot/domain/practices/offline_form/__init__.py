@@ -67,25 +67,23 @@ def read(
     require_form(name, len(data))
     decoded = decode(data, _SAVE_AS, page=page)
     parsed = _split_answers(name, decoded.text, questions)
-    understood = [parse_answers(each, questions) for each in parsed.practices]
-    country = next((each.content.country for each, _ in understood), None)
+    results = [parse_answers(answers, questions) for answers in parsed.practices]
+    country = next((practice.content.country for practice, _ in results), None)
     if decoded.way and country and page is None:
         decoded = decode(data, _SAVE_AS, country=country)
         parsed = _split_answers(name, decoded.text, questions)
-        understood = [parse_answers(each, questions) for each in parsed.practices]
-    problems = [*parsed.problems, *chain(*(wrong for _, wrong in understood))]
-    if not understood and not problems:
+        results = [parse_answers(answers, questions) for answers in parsed.practices]
+    problems = [*parsed.problems, *chain(*(errors for _, errors in results))]
+    if not results and not problems:
         message = _UNANSWERED if decoded.text.strip() else _EMPTY
         problems.append(FileProblem(FilePosition(), "", message))
     notes = [*parsed.notes]
     if decoded.way is not None and not decoded.ways:
-        taken = (
-            f"This file isn't UTF-8, so I read it as {CODE_PAGES[decoded.way.page]}."
-        )
-        notes.append(f"{taken} Is “{decoded.way.word}” spelt correctly?")
+        note = f"This file isn't UTF-8, so I read it as {CODE_PAGES[decoded.way.page]}."
+        notes.append(f"{note} Is “{decoded.way.word}” spelt correctly?")
     return ParsedForm(
         digest=hashlib.sha256(data).hexdigest(),
-        practices=tuple(outside for outside, _ in understood),
+        practices=tuple(practice for practice, _ in results),
         problems=tuple(problems),
         notes=tuple(notes),
         ways=decoded.ways,

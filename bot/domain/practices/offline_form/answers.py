@@ -40,7 +40,7 @@ class AnswerKind(StrEnum):
 class FormQuestion:
     """A question of the offline form.
 
-    ``words`` maps stored values to option labels; long lists are not ``is_listed``.
+    ``options`` maps stored values to labels; long lists are not ``is_listed``.
     ``limit`` counts characters, or choices.
     """
 
@@ -60,9 +60,9 @@ class FormQuestion:
         if self.kind is AnswerKind.CHOICE and self.is_listed:
             lines.append(f"Choose one: {'; '.join(self.words.values())}.")
         if self.kind is AnswerKind.CHOICES:
-            most = f"up to {self.limit}" if self.limit else "any"
-            listed = "; ".join(self.words.values())
-            lines.append(f"Choose {most}, one per line: {listed}.")
+            amount = f"up to {self.limit}" if self.limit else "any"
+            labels = "; ".join(self.words.values())
+            lines.append(f"Choose {amount}, one per line: {labels}.")
         if self.is_required:
             lines.append("Needed before it can be submitted.")
         return tuple(lines)
@@ -88,9 +88,9 @@ def index_questions(questions: Sequence[FormQuestion]) -> Mapping[str, FormQuest
     }
 
 
-def find(heading: str, known: Mapping[str, FormQuestion]) -> FormQuestion | None:
+def find(heading: str, index: Mapping[str, FormQuestion]) -> FormQuestion | None:
     """Return the question that a heading refers to."""
-    return next((known[key] for key in names.keys(heading) if key in known), None)
+    return next((index[key] for key in names.keys(heading) if key in index), None)
 
 
 # A form has about thirty questions, so more errors than this have a common cause.
@@ -123,8 +123,8 @@ class ParsedPractice:
 class ParsedForm:
     """The result of parsing a form; nothing may be stored if it has problems.
 
-    ``digest`` is the file's hash, and ``notes`` are warnings. If there are ``ways``,
-    the user must choose which of these encodings is right.
+    ``digest`` is the file's hash, and ``notes`` are warnings. If there are
+    ``encodings``, the user must choose which of them is right.
     """
 
     digest: str
@@ -162,11 +162,11 @@ _MOST_WORDS = 300
 
 
 def parse_answers(
-    filled: RawAnswers, questions: Sequence[FormQuestion]
+    answers: RawAnswers, questions: Sequence[FormQuestion]
 ) -> tuple[ParsedPractice, list[FileProblem]]:
     """Convert raw answers into a practice, and return it with any errors."""
-    reader = _AnswerParser(filled, questions)
-    values = {question.name: reader.read(question) for question in questions}
+    parser = _AnswerParser(answers, questions)
+    values = {question.name: parser.read(question) for question in questions}
     funding_values = {
         name.removeprefix(_MONEY): values.pop(name)
         for name in [*values]
@@ -177,22 +177,22 @@ def parse_answers(
     errors = check_limits(content) | check_details(content) | errors
     # Report a missing currency at the amount, which has a position in the file.
     message = errors.get("funding_currency")
-    if message and "funding_currency" not in filled:
-        has_total = "funding_total" in filled
+    if message and "funding_currency" not in answers:
+        has_total = "funding_total" in answers
         errors.setdefault("funding_total" if has_total else "funding_eu", message)
-    for name, sentence in errors.items():
-        reader.complain(name, sentence)
+    for name, error in errors.items():
+        parser.complain(name, error)
     labels = {question.name: question.label for question in questions}
     problems = [
-        FileProblem(filled[name].place, labels.get(name, name), message)
-        for name, message in reader.problems.items()
+        FileProblem(answers[name].place, labels.get(name, name), message)
+        for name, message in parser.problems.items()
     ]
     missing = tuple(
         question.label
         for question in questions
         if question.is_required
         and not getattr(content, question.name)
-        and question.name not in reader.problems
+        and question.name not in parser.problems
     )
     return ParsedPractice(content=content, missing=missing), sorted(problems)
 
@@ -210,38 +210,38 @@ class _AnswerParser:
 
     def read(self, question: FormQuestion) -> Any:
         """Return the value of one answer; an invalid one is recorded and omitted."""
-        given = self.answers.get(question.name, RawAnswer(FilePosition(), "")).text
+        text = self.answers.get(question.name, RawAnswer(FilePosition(), "")).text
         if question.kind is AnswerKind.TEXT:
-            return normalise(given)
-        line = normalise_line(given)
-        nothing = _NOTHING | _GOES_ON if question.kind is AnswerKind.DATE else _NOTHING
-        if question.kind not in _IN_TEXTS and not names.keys(line) - nothing:
+            return normalise(text)
+        line = normalise_line(text)
+        blanks = _NOTHING | _GOES_ON if question.kind is AnswerKind.DATE else _NOTHING
+        if question.kind not in _IN_TEXTS and not names.keys(line) - blanks:
             line = line if money.find_currencies(line) else ""  # a symbol such as €
         if question.kind is AnswerKind.LINKS:
-            return read_links(given) if line else ()
+            return read_links(text) if line else ()
         if question.kind is AnswerKind.CHOICES:
-            return self._choices(question, given) if line else ()
+            return self._choices(question, text) if line else ()
         if question.kind is AnswerKind.CHOICE:
             return self._choice(question, line.rstrip(".")) if line else None
         if question.kind is AnswerKind.LINE and question.limit:
             self.problems |= check_length(question.name, line, question.limit)
-        known = FIELDS.get(question.name)
-        return line or (known.default if known else "")
+        spec = FIELDS.get(question.name)
+        return line or (spec.default if spec else "")
 
     def _choice(self, question: FormQuestion, line: str) -> Any:
         options = _matching_options(question, line)
         if len(options) == 1:
             return _stored(question.name, options[0])
         if options:
-            listed = " or ".join(question.words[each] for each in options)
-            self.complain(question.name, f"Please specify which you mean: {listed}.")
+            labels = " or ".join(question.words[option] for option in options)
+            self.complain(question.name, f"Please specify which you mean: {labels}.")
         else:
             self.complain(question.name, self._not_known(question, line))
         return None
 
-    def _choices(self, question: FormQuestion, given: str) -> tuple[str, ...]:
+    def _choices(self, question: FormQuestion, text: str) -> tuple[str, ...]:
         chosen: dict[str, None] = {}
-        for line in normalise(given).split("\n"):
+        for line in normalise(text).split("\n"):
             words = normalise_line(_BULLET.sub("", line)).split()[:_MOST_WORDS]
             while words:  # one line may hold several options, with any separator
                 ends = range(min(len(words), _LONGEST), 0, -1)
@@ -249,7 +249,9 @@ class _AnswerParser:
                     (end, _matching_options(question, " ".join(words[:end])))
                     for end in ends
                 )
-                end, values = next((each for each in prefixes if each[1]), (0, ()))
+                end, values = next(
+                    (prefix for prefix in prefixes if prefix[1]), (0, ())
+                )
                 if not values:
                     rest = " ".join(words).rstrip(".;")
                     self.complain(question.name, self._not_known(question, rest))
@@ -260,16 +262,16 @@ class _AnswerParser:
             self.complain(question.name, f"Choose up to {question.limit}.")
         return tuple(chosen)
 
-    def _not_known(self, question: FormQuestion, typed: str) -> str:
+    def _not_known(self, question: FormQuestion, text: str) -> str:
         """Return an error that lists the options, or the question this may answer."""
-        shown = typed if len(typed) <= _SHOWN else typed[: _SHOWN - 1] + "…"
-        message = f"I don't recognise “{shown}”."
-        others = [each for each in self.questions if _could_answer(each, typed)]
+        excerpt = text if len(text) <= _SHOWN else text[: _SHOWN - 1] + "…"
+        message = f"I don't recognise “{excerpt}”."
+        others = [other for other in self.questions if _could_answer(other, text)]
         if len(others) == 1:
             return f"{message} Is it the answer to “{others[0].label}”?"
-        every = question.words.values()
-        listed = list(every) if question.is_listed else names.similar(typed, every)
-        return f"{message} Choose from: {'; '.join(listed)}." if listed else message
+        labels = question.words.values()
+        options = list(labels) if question.is_listed else names.similar(text, labels)
+        return f"{message} Choose from: {'; '.join(options)}." if options else message
 
 
 def _stored(name: str, slug: str) -> Any:
@@ -282,26 +284,26 @@ def _stored(name: str, slug: str) -> Any:
     return slug
 
 
-def _matching_options(question: FormQuestion, typed: str) -> Sequence[str]:
+def _matching_options(question: FormQuestion, text: str) -> Sequence[str]:
     """Return the options that the text could refer to."""
-    if typed in question.words:
-        return (typed,)
+    if text in question.words:
+        return (text,)
     if question.name in _NAMED:
-        meant = _NAMED[question.name](typed)
-        if meant or not question.is_listed:
-            return meant
+        matches = _NAMED[question.name](text)
+        if matches or not question.is_listed:
+            return matches
     spellings = [(slug, slug) for slug in question.words]
-    spellings += [(words, slug) for slug, words in question.words.items()]
+    spellings += [(label, slug) for slug, label in question.words.items()]
     former = former_wording.OPTIONS.get(question.name, {})
     spellings += [(label, slug) for slug, label in former.items()]
-    match = names.same_as(typed, spellings)
+    match = names.same_as(text, spellings)
     return (match,) if match else ()
 
 
-def _could_answer(question: FormQuestion, typed: str) -> bool:
+def _could_answer(question: FormQuestion, text: str) -> bool:
     """Return whether the text would be a valid answer to this question."""
     if question.kind is AnswerKind.LINKS:
-        return is_web_link(typed)
+        return is_web_link(text)
     if question.name == "funding_total":
-        return money.is_budget(typed)
-    return bool(question.words) and bool(_matching_options(question, typed))
+        return money.is_budget(text)
+    return bool(question.words) and bool(_matching_options(question, text))

@@ -86,21 +86,21 @@ class _Reformatting:
 
     def undone(self, text: str) -> str:
         """Undo the reformatting of an answer."""
-        whole: list[str] = []
+        parts: list[str] = []
         above = ""
         for line in text.split("\n"):
             # A line break is deliberate if the next word would have fitted.
             is_full = len(above) + len(line.strip().partition(" ")[0]) >= self.width
-            is_one = above and self.width and is_full and above[-1] != "\\"
-            if is_one and not _ITEM.match(line):
-                whole[-1] = whole[-1].rstrip()
-                whole += [" ", line.strip()]
+            is_wrapped = above and self.width and is_full and above[-1] != "\\"
+            if is_wrapped and not _ITEM.match(line):
+                parts[-1] = parts[-1].rstrip()
+                parts += [" ", line.strip()]
             else:
-                whole += ["\n", line]
+                parts += ["\n", line]
             above = line.rstrip()
-        text = "".join(whole[1:])
-        for changed, was in _CHANGED.items() if self.is_escaped else ():
-            text = re.sub(changed, was, text, flags=re.MULTILINE)
+        text = "".join(parts[1:])
+        for pattern, original in _CHANGED.items() if self.is_escaped else ():
+            text = re.sub(pattern, original, text, flags=re.MULTILINE)
         return text
 
 
@@ -108,31 +108,35 @@ def _without_help(
     text: str, questions: Sequence[FormQuestion]
 ) -> tuple[str, _Reformatting]:
     """Blank out the help lines, and detect from them how the file was reformatted."""
-    treated = _Reformatting(is_escaped=_NAMED.search(text) is not None)
+    reformatting = _Reformatting(is_escaped=_NAMED.search(text) is not None)
 
-    def emptied(match: re.Match[str]) -> str:
-        said = match[0][: match.start("rest") - match.start()].rstrip()
-        if _BROKEN.search(said):
-            treated.width = max(treated.width, *map(len, said.split("\n")))
-        treated.is_escaped |= _ESCAPED_HELP.search(said) is not None
+    def blank_out(match: re.Match[str]) -> str:
+        help_text = match[0][: match.start("rest") - match.start()].rstrip()
+        if _BROKEN.search(help_text):
+            reformatting.width = max(
+                reformatting.width, *map(len, help_text.split("\n"))
+            )
+        reformatting.is_escaped |= _ESCAPED_HELP.search(help_text) is not None
         rest = _QUOTED.sub("", match["rest"])
-        typed, _, more = rest.partition("\n")
-        if typed.strip() and more and treated.width and not _ITEM.match(more):
-            rest = f"\n{typed.rstrip()} {more}"
-        return "\n" * said.count("\n") + rest
+        first_line, _, more = rest.partition("\n")
+        if first_line.strip() and more and reformatting.width and not _ITEM.match(more):
+            rest = f"\n{first_line.rstrip()} {more}"
+        return "\n" * help_text.count("\n") + rest
 
     hints = tuple(hint for question in questions for hint in question.all_hints)
-    known = (*INTRODUCTION, *former_wording.INTRODUCTION, *hints)
-    return _help(known).sub(emptied, text), treated
+    help_lines = (*INTRODUCTION, *former_wording.INTRODUCTION, *hints)
+    return _help(help_lines).sub(blank_out, text), reformatting
 
 
 @lru_cache(maxsize=8)
-def _help(known: Sequence[str]) -> re.Pattern[str]:
+def _help(hints: Sequence[str]) -> re.Pattern[str]:
     """Return a pattern that matches help lines and any text typed after them."""
-    ways = "|".join(map(_tolerant_pattern, sorted({*known}, key=len, reverse=True)))
-    one = rf"Help:(?:{_GAP}(?:{ways})|{_OTHER})"
+    alternatives = "|".join(
+        map(_tolerant_pattern, sorted({*hints}, key=len, reverse=True))
+    )
+    help_line = rf"Help:(?:{_GAP}(?:{alternatives})|{_OTHER})"
     begin = r"^[ \t]*(?:>[ \t]*)+"
-    return re.compile(f"{begin}{one}(?:{_NEXT}{one})*{_REST}", re.MULTILINE)
+    return re.compile(f"{begin}{help_line}(?:{_NEXT}{help_line})*{_REST}", re.MULTILINE)
 
 
 def _tolerant_pattern(hint: str) -> str:
@@ -142,40 +146,42 @@ def _tolerant_pattern(hint: str) -> str:
         if word == "{group}.":
             pattern += rf"{_GAP}[\s\S]{{1,300}}?\.(?={_NEXT}(?:Help:|$))"
             continue
-        signs = (_BENT.get(sign, re.escape(sign)) for sign in word)
-        way = _GAP + "".join(rf"\\?{sign}" for sign in signs)
-        pattern += f"(?:{way})?" if _SIGNS.fullmatch(word) else way
+        chars = (_BENT.get(char, re.escape(char)) for char in word)
+        word_pattern = _GAP + "".join(rf"\\?{char}" for char in chars)
+        pattern += f"(?:{word_pattern})?" if _SIGNS.fullmatch(word) else word_pattern
     return pattern.removeprefix(_GAP)
 
 
 def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     """Return the raw answers by practice and question, and any structural errors."""
-    text, treated = _without_help(text, questions)
-    reader = _MarkdownParser(index_questions(questions))
-    for number, line in enumerate(_headed(text.split("\n"), reader.known), start=1):
-        if len(reader.problems) >= MOST_PROBLEMS:
+    text, reformatting = _without_help(text, questions)
+    parser = _MarkdownParser(index_questions(questions))
+    for number, line in enumerate(_headed(text.split("\n"), parser.known), start=1):
+        if len(parser.problems) >= MOST_PROBLEMS:
             break
-        reader.take(number, line)
-    filled = [_answers(practice, treated) for practice in reader.practices]
-    return SplitForm(practices=[*filter(None, filled)], problems=reader.problems)
+        parser.take(number, line)
+    answers = [_answers(practice, reformatting) for practice in parser.practices]
+    return SplitForm(practices=[*filter(None, answers)], problems=parser.problems)
 
 
-def _headed(lines: Sequence[str], known: Mapping[str, FormQuestion]) -> Sequence[str]:
+def _headed(lines: Sequence[str], index: Mapping[str, FormQuestion]) -> Sequence[str]:
     """Return the lines with headings restored, if an editor removed the ##."""
     headings = (match[1] for line in lines if (match := _HEADING.fullmatch(line)))
-    if any(find(heading, known) for heading in headings):
+    if any(find(heading, index) for heading in headings):
         return lines
-    headed: list[str] = []
+    result: list[str] = []
     for line in lines:
         label = line if len(line) <= _LONGEST_HEADING else ""
         if names.keys(label) & _BEGINS:
-            headed.append(f"# {BEGIN}")
-        elif question := find(label, known):
-            headed.append(f"## {question.label}")
+            result.append(f"# {BEGIN}")
+        elif question := find(label, index):
+            result.append(f"## {question.label}")
         else:  # drop a heading's underline
-            is_line = _LINE.fullmatch(line) and headed and headed[-1].startswith("#")
-            headed.append("" if is_line else line)
-    return headed
+            is_underline = (
+                _LINE.fullmatch(line) and result and result[-1].startswith("#")
+            )
+            result.append("" if is_underline else line)
+    return result
 
 
 @dataclass(slots=True)
@@ -211,16 +217,16 @@ class _MarkdownParser:
         self.answer, self.is_lost = None, False
 
     def _ask(self, number: int, heading: str) -> None:
-        question, typed = find(heading, self.known), ""
+        question, answer = find(heading, self.known), ""
         if (
             question is None
         ):  # the answer may follow on the same line: ## Title: Remote checks
-            asked, _, typed = heading.partition(":")
-            question = find(asked, self.known) if typed else None
+            label, _, answer = heading.partition(":")
+            question = find(label, self.known) if answer else None
         if question is None:
-            shown = normalise_line(heading)[:_SHOWN]
+            excerpt = normalise_line(heading)[:_SHOWN]
             message = (
-                f"I don't recognise the question “{shown}”. If this line is part of "
+                f"I don't recognise the question “{excerpt}”. If this line is part of "
                 "your answer, put a \\ in front of it."
             )
             self.problems.append(FileProblem(FilePosition(number), "", message))
@@ -237,15 +243,15 @@ class _MarkdownParser:
             self.problems.append(
                 FileProblem(FilePosition(number), question.label, message)
             )
-        self.answer = [(number, typed)] if typed else []
+        self.answer = [(number, answer)] if answer else []
         answers[question.name] = (number, self.answer)
 
 
-def _answers(practice: _Practice, treated: _Reformatting) -> RawAnswers:
+def _answers(practice: _Practice, reformatting: _Reformatting) -> RawAnswers:
     answers = {}
     for name, (_, lines) in practice.items():
         first_line = next((number for number, text in lines if text.strip()), None)
         if first_line is not None:
-            text = treated.undone("\n".join(text for _, text in lines))
+            text = reformatting.undone("\n".join(text for _, text in lines))
             answers[name] = RawAnswer(FilePosition(first_line), text)
     return answers

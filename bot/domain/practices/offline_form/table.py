@@ -28,13 +28,13 @@ _HINT_PREFIX = 20
 
 def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     """Return the raw answers by practice and question, and any structural errors."""
-    known = index_questions(questions)
+    index = index_questions(questions)
 
-    def asked(cell: str) -> FormQuestion | None:
-        return find(cell, known) if len(cell) <= _LONGEST_NAME else None
+    def question_in(cell: str) -> FormQuestion | None:
+        return find(cell, index) if len(cell) <= _LONGEST_NAME else None
 
     def is_name(cell: str) -> bool:
-        return asked(cell) is not None or cell.strip().title() == QUESTION
+        return question_in(cell) is not None or cell.strip().title() == QUESTION
 
     table = tables.read(text, is_name)
     if table.broken is not None:
@@ -42,21 +42,21 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
             "I can't read the table from this row on, because a quotation mark is "
             "missing."
         )
-        place = FilePosition(table.broken + 1, table.cell(table.broken, 0))
-        return SplitForm(problems=[FileProblem(place, "", message)])
+        position = FilePosition(table.broken + 1, table.cell(table.broken, 0))
+        return SplitForm(problems=[FileProblem(position, "", message)])
     if not table.met and text.strip():
         message = (
             "I can't find any of the form's questions in this table. One column must "
             f"list them, from “{questions[0].label}” to “{questions[-1].label}”."
         )
         return SplitForm(problems=[FileProblem(FilePosition(), "", message)])
-    placing = _TableParser(table)
-    for at, row in enumerate(table.rows):
+    parser = _TableParser(table)
+    for row_index, row in enumerate(table.rows):
         label = row[table.names] if table.names < len(row) else ""
-        placing.take(at, label, asked(label))
-        if len(placing.problems) >= MOST_PROBLEMS:
+        parser.take(row_index, label, question_in(label))
+        if len(parser.problems) >= MOST_PROBLEMS:
             break
-    return placing.found()
+    return parser.found()
 
 
 @dataclass(slots=True)
@@ -71,10 +71,10 @@ class _TableParser:
     problems: list[FileProblem] = field(default_factory=list)
     notes: dict[str, None] = field(default_factory=dict)
 
-    def take(self, at: int, label: str, question: FormQuestion | None) -> None:
+    def take(self, row_index: int, label: str, question: FormQuestion | None) -> None:
         """Process the next row; one without a label continues the question above."""
-        place = self._place(at, self.table.names)
-        cells = [*self.table.rows[at]]
+        position = self._place(row_index, self.table.names)
+        cells = [*self.table.rows[row_index]]
         if names.are_same(label, QUESTION):
             self.heads = cells
             if not self.first:  # rows above the header are the table's title
@@ -83,22 +83,24 @@ class _TableParser:
             message = (
                 f"This question appears twice. See also: {self.first[question.name]}."
             )
-            self.problems.append(FileProblem(place, question.label, message))
+            self.problems.append(FileProblem(position, question.label, message))
             self.current = None
         elif question or not label.strip():
             self.current = question or self.current
             if question:
-                self.first[question.name] = place
+                self.first[question.name] = position
             for column, cell in enumerate(cells):
                 if column != self.table.names and cell.strip() and self.current:
-                    self._answer(self.current, self._place(at, column), column, cell)
+                    self._answer(
+                        self.current, self._place(row_index, column), column, cell
+                    )
         elif self.first or sum(bool(cell.strip()) for cell in cells) > 1:
-            shown = normalise_line(label)[:_SHOWN]
+            excerpt = normalise_line(label)[:_SHOWN]
             message = (
-                f"I don't recognise the question “{shown}”. Please leave the "
+                f"I don't recognise the question “{excerpt}”. Please leave the "
                 "questions unchanged and write your answers next to them."
             )
-            self.problems.append(FileProblem(place, "", message))
+            self.problems.append(FileProblem(position, "", message))
             self.current = None
 
     def found(self) -> SplitForm:
@@ -106,43 +108,47 @@ class _TableParser:
         if len(self.practices) > MOST_PRACTICES:
             message = f"A file can contain up to {MOST_PRACTICES} practices."
             self.problems.append(FileProblem(FilePosition(), "", message))
-        practices = [self.practices[at] for at in sorted(self.practices)]
+        practices = [self.practices[column] for column in sorted(self.practices)]
         return SplitForm(
             practices=practices, problems=self.problems, notes=[*self.notes]
         )
 
     def _answer(
-        self, question: FormQuestion, place: FilePosition, column: int, cell: str
+        self, question: FormQuestion, position: FilePosition, column: int, cell: str
     ) -> None:
         line = normalise_line(cell)
         if any(hint[:_HINT_PREFIX] in line for hint in question.all_hints):
             return
-        head = self.heads[column] if column < len(self.heads) else ""
+        heading = self.heads[column] if column < len(self.heads) else ""
         if self.heads and column >= len(self.heads):
             message = (
                 "This is beyond the last column. If an answer contains the column "
                 "separator, put that answer in quotation marks."
             )
-            self.problems.append(FileProblem(place, question.label, message))
-        elif names.are_same(head, HELP):
+            self.problems.append(FileProblem(position, question.label, message))
+        elif names.are_same(heading, HELP):
             message = f"This is in the “{HELP}” column. Please move it to “{ANSWER}”."
-            self.problems.append(FileProblem(place, question.label, message))
-        elif head.strip() and not _is_answer(head) and any(map(_is_answer, self.heads)):
+            self.problems.append(FileProblem(position, question.label, message))
+        elif (
+            heading.strip()
+            and not _is_answer(heading)
+            and any(map(_is_answer, self.heads))
+        ):
             message = (
-                f"I skipped the column “{head}”. If it contains a practice, rename it "
-                f"“{ANSWER}”."
+                f"I skipped the column “{heading}”. If it contains a practice, rename "
+                f"it “{ANSWER}”."
             )
             self.notes[message] = None
         else:
             answers = self.practices.setdefault(column, {})
             above = answers.get(question.name)
             text = f"{above.text}\n{cell}" if above else cell
-            answers[question.name] = RawAnswer(above.place if above else place, text)
+            answers[question.name] = RawAnswer(above.place if above else position, text)
 
     def _place(self, row: int, column: int) -> FilePosition:
         return FilePosition(row + 1, self.table.cell(row, column))
 
 
-def _is_answer(head: str) -> bool:
+def _is_answer(heading: str) -> bool:
     """Return whether a heading marks an answer column: Answer, Answers, Answer 2."""
-    return any(key.startswith(ANSWER.lower()) for key in names.keys(head))
+    return any(key.startswith(ANSWER.lower()) for key in names.keys(heading))
