@@ -1,8 +1,8 @@
 // The message composer: text, commands with suggestions, and files.
 
-import { encoded, once, perform } from "./form.js";
-import { byId, grow } from "./dom.js";
-import { here } from "./wire.js";
+import { encodeFiles, whileDisabled, perform } from "./form.js";
+import { byId, createNode } from "./dom.js";
+import { route } from "./wire.js";
 
 const unsent = new Map(); // unsent drafts, by conversation
 
@@ -20,50 +20,50 @@ const tree = (id) => ["form", { class: "composer" }, [
 
 /** Create a composer (`inThread` for replies). Call `moved` when the conversation changes. */
 export function composer(id, { inThread = false, commands = () => [] } = {}) {
-  const form = grow(tree(id));
+  const form = createNode(tree(id));
   const part = (name) => form.querySelector(`#${id}-${name}`);
   const [list, field, send, files] = ["commands", "text", "send", "files"].map(part);
-  let at = "";
+  let current = "";
   let queue = Promise.resolve(); // send in order, one at a time
-  let marked = -1; // the suggestion that Enter selects
+  let highlighted = -1; // the suggestion that Enter selects
 
   const matching = () => commands().filter(({ name }) => field.value && name.startsWith(field.value));
 
   function suggest() {
-    const found = matching();
+    const matches = matching();
     // Enter sends a fully typed command instead of completing it.
-    marked = found.some(({ name }) => name === field.value) ? -1 : 0;
-    list.replaceChildren(...found.map(({ name, hint, description }, index) => grow(
+    highlighted = matches.some(({ name }) => name === field.value) ? -1 : 0;
+    list.replaceChildren(...matches.map(({ name, hint, description }, index) => createNode(
       ["li", { role: "option", id: `${list.id}-${index}` }, [
         ["strong", {}, [name]], ["span", { class: "quiet" }, [` ${hint}`]], ["small", {}, [description]],
       ]])));
-    list.hidden = !found.length;
-    part("status").textContent = found.length ? `${found.length} commands, choose with the arrow keys` : "";
-    mark();
+    list.hidden = !matches.length;
+    part("status").textContent = matches.length ? `${matches.length} commands, choose with the arrow keys` : "";
+    highlight();
   }
 
-  function mark() {
-    [...list.children].forEach((one, index) => one.setAttribute("aria-selected", index === marked));
-    const option = list.hidden ? null : list.children[marked];
+  function highlight() {
+    [...list.children].forEach((item, index) => item.setAttribute("aria-selected", index === highlighted));
+    const option = list.hidden ? null : list.children[highlighted];
     if (option) field.setAttribute("aria-activedescendant", option.id);
     else field.removeAttribute("aria-activedescendant");
     option?.scrollIntoView({ block: "nearest" });
   }
 
-  function fold() {
+  function hideSuggestions() {
     list.hidden = true;
-    mark();
+    highlight();
   }
 
-  function take({ name }) {
+  function complete({ name }) {
     field.value = `${name} `;
-    fold();
+    hideSuggestions();
   }
 
-  async function deliver(text, where) {
-    const outcome = await perform("send", { text, thread_ts: inThread ? where.thread : null }, where);
-    const isLost = !outcome.ok && [undefined, "cannot"].includes(outcome.error);
-    if (isLost && !field.value) field.value = text;
+  async function deliver(text, target) {
+    const outcome = await perform("send", { text, thread_ts: inThread ? target.thread : null }, target);
+    const isUnsent = !outcome.ok && [undefined, "cannot"].includes(outcome.error);
+    if (isUnsent && !field.value) field.value = text;
   }
 
   form.addEventListener("submit", (event) => {
@@ -71,34 +71,34 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
     const text = field.value.trim();
     if (!text) return;
     field.value = ""; // so that a second click sends nothing
-    fold();
-    const where = { ...here };
-    const mine = queue.then(() => deliver(text, where)).then(() => {
-      if (queue === mine) send.textContent = "Send";
+    hideSuggestions();
+    const target = { ...route };
+    const sending = queue.then(() => deliver(text, target)).then(() => {
+      if (queue === sending) send.textContent = "Send";
     });
-    queue = mine;
+    queue = sending;
     send.textContent = "Sending…";
   });
-  files.addEventListener("change", () => once(send, async () => {
-    const added = await encoded(files.files);
+  files.addEventListener("change", () => whileDisabled(send, async () => {
+    const added = await encodeFiles(files.files);
     files.value = "";
-    if (added.length) await perform("upload", { files: added, thread_ts: inThread ? here.thread : null });
+    if (added.length) await perform("upload", { files: added, thread_ts: inThread ? route.thread : null });
   }, "Sending…"));
   list.addEventListener("pointerdown", (event) => {
     event.preventDefault(); // keep the focus in the field
-    take(matching()[[...list.children].indexOf(event.target.closest("li"))]);
+    complete(matching()[[...list.children].indexOf(event.target.closest("li"))]);
   });
   field.addEventListener("input", suggest);
-  field.addEventListener("blur", fold);
+  field.addEventListener("blur", hideSuggestions);
   field.addEventListener("keydown", (event) => {
-    const found = list.hidden ? [] : matching();
+    const matches = list.hidden ? [] : matching();
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const isEnter = event.key === "Enter" && !event.shiftKey && !event.isComposing;
-    if (step && found.length) {
-      marked = (marked + step + found.length) % found.length;
-      mark();
-    } else if (event.key === "Escape" && found.length) fold();
-    else if (found[marked] && (isEnter || (event.key === "Tab" && !event.shiftKey))) take(found[marked]);
+    if (step && matches.length) {
+      highlighted = (highlighted + step + matches.length) % matches.length;
+      highlight();
+    } else if (event.key === "Escape" && matches.length) hideSuggestions();
+    else if (matches[highlighted] && (isEnter || (event.key === "Tab" && !event.shiftKey))) complete(matches[highlighted]);
     else if (isEnter) form.requestSubmit();
     else return;
     event.preventDefault();
@@ -107,14 +107,14 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
 
   return {
     focus: () => field.focus(),
-    moved(where, label) {
+    moved(target, label) {
       part("label").textContent = label;
       field.placeholder = label;
-      if (where === at) return;
-      unsent.set(at, field.value);
-      at = where;
-      field.value = unsent.get(at) ?? "";
-      fold();
+      if (target === current) return;
+      unsent.set(current, field.value);
+      current = target;
+      field.value = unsent.get(current) ?? "";
+      hideSuggestions();
     },
   };
 }

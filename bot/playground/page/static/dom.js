@@ -3,42 +3,42 @@
 export const byId = (id) => document.getElementById(id);
 
 /** Create a node from a string or from [tag, attributes, children]. */
-export function grow(tree) {
+export function createNode(tree) {
   if (typeof tree === "string") return document.createTextNode(tree);
   const [tag, attributes, children = []] = tree;
   const node = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
-  node.append(...children.map(grow));
-  for (const list of node.querySelectorAll(".checklist")) limit(list);
+  node.append(...children.map(createNode));
+  for (const list of node.querySelectorAll(".checklist")) updateChecklist(list);
   return node;
 }
 
 /** Render trees into a container, unless they are unchanged. */
-export function redraw(box, trees) {
+export function render(container, trees) {
   const json = JSON.stringify(trees);
-  if (box.drawn === json) return;
-  box.drawn = json;
-  keeping(box, () => box.replaceChildren(...trees.map(grow)));
+  if (container.renderedJson === json) return;
+  container.renderedJson = json;
+  preservingState(container, () => container.replaceChildren(...trees.map(createNode)));
 }
 
 /** Sync a list with [{key, tree}] items, leaving unchanged items alone. */
 export function sync(list, items) {
-  const old = list.known ?? new Map();
-  list.known = new Map();
-  keeping(list, () => {
+  const old = list.entries ?? new Map();
+  list.entries = new Map();
+  preservingState(list, () => {
     let cursor = list.firstElementChild;
     for (const { key, tree } of items) {
       const json = JSON.stringify(tree);
-      let kept = old.get(key);
-      if (kept?.json !== json) {
-        const node = grow(tree);
-        if (kept && kept.node === cursor) cursor = node;
-        kept?.node.replaceWith(node);
-        kept = { json, node };
+      let entry = old.get(key);
+      if (entry?.json !== json) {
+        const node = createNode(tree);
+        if (entry && entry.node === cursor) cursor = node;
+        entry?.node.replaceWith(node);
+        entry = { json, node };
       }
-      if (kept.node === cursor) cursor = cursor.nextElementSibling;
-      else list.insertBefore(kept.node, cursor);
-      list.known.set(key, kept);
+      if (entry.node === cursor) cursor = cursor.nextElementSibling;
+      else list.insertBefore(entry.node, cursor);
+      list.entries.set(key, entry);
     }
     while (cursor) {
       const next = cursor.nextElementSibling;
@@ -49,23 +49,23 @@ export function sync(list, items) {
 }
 
 /** Re-render, preserving unsent input, focus and expanded sections. */
-function keeping(box, work) {
-  const touched = [...box.querySelectorAll("[data-field][id]")].filter(isTouched);
-  const unfolded = [...box.querySelectorAll(".checklist[open] > summary")];
-  const scrolled = box.querySelector(".body")?.scrollTop;
-  const focused = box.contains(document.activeElement) ? document.activeElement : null;
-  const choosing = [...box.querySelectorAll("input[type=file][id]")];
-  work();
-  for (const control of choosing) if (!control.isConnected) transplant(control, byId(control.id));
-  for (const control of touched) if (!control.isConnected) retype(control, byId(control.id));
-  for (const { id } of unfolded) if (byId(id)) byId(id).parentElement.open = true;
-  for (const list of box.querySelectorAll(".checklist")) limit(list);
-  if (scrolled) box.querySelector(".body").scrollTop = scrolled;
-  if (focused && !focused.isConnected) refocus(focused, byId(focused.id) ?? box);
+function preservingState(container, task) {
+  const dirty = [...container.querySelectorAll("[data-field][id]")].filter(isDirty);
+  const expanded = [...container.querySelectorAll(".checklist[open] > summary")];
+  const scrolled = container.querySelector(".body")?.scrollTop;
+  const focused = container.contains(document.activeElement) ? document.activeElement : null;
+  const fileInputs = [...container.querySelectorAll("input[type=file][id]")];
+  task();
+  for (const control of fileInputs) if (!control.isConnected) reuseFileInput(control, byId(control.id));
+  for (const control of dirty) if (!control.isConnected) restoreValue(control, byId(control.id));
+  for (const { id } of expanded) if (byId(id)) byId(id).parentElement.open = true;
+  for (const list of container.querySelectorAll(".checklist")) updateChecklist(list);
+  if (scrolled) container.querySelector(".body").scrollTop = scrolled;
+  if (focused && !focused.isConnected) refocus(focused, byId(focused.id) ?? container);
 }
 
 /** Reuse a file input, since its file dialog may be open. */
-function transplant(before, after) {
+function reuseFileInput(before, after) {
   if (after?.type !== before.type) return;
   for (const name of before.getAttributeNames()) if (!after.hasAttribute(name)) before.removeAttribute(name);
   for (const { name, value } of after.attributes) {
@@ -80,45 +80,45 @@ function refocus(before, after) {
   if (before.selectionStart != null) after.setSelectionRange?.(before.selectionStart, before.selectionEnd);
 }
 
-const isTick = ({ type }) => type === "checkbox" || type === "radio";
+const isCheckable = ({ type }) => type === "checkbox" || type === "radio";
 const initial = (select) => Math.max(0, [...select.options].findIndex((o) => o.defaultSelected));
 
-export function isTouched(control) {
+export function isDirty(control) {
   if (control.type === "file") return false;
-  if (isTick(control)) return control.checked !== control.defaultChecked;
+  if (isCheckable(control)) return control.checked !== control.defaultChecked;
   if (control.tagName === "SELECT") return control.selectedIndex !== initial(control);
   return control.value !== control.defaultValue;
 }
 
 export function reset(control) {
-  if (isTick(control)) control.checked = control.defaultChecked;
+  if (isCheckable(control)) control.checked = control.defaultChecked;
   else if (control.tagName === "SELECT") control.selectedIndex = initial(control);
   else control.value = control.defaultValue;
 }
 
-function retype(before, after) {
+function restoreValue(before, after) {
   if (after?.type !== before.type) return;
-  if (!isTick(before)) after.value = before.value;
+  if (!isCheckable(before)) after.value = before.value;
   else if (after.value === before.value) after.checked = before.checked;
-  count(after);
+  updateCounter(after);
 }
 
 /** Update a field's character counter. */
-export function count(control) {
+export function updateCounter(control) {
   const counter = byId(control.dataset.counter);
   if (counter) counter.textContent = `${control.value.length}/${control.maxLength}`;
 }
 
 /** Summarise a checklist's selection and enforce its limit. */
-export function limit(list) {
+export function updateChecklist(list) {
   const boxes = [...list.querySelectorAll("input[type=checkbox]")];
-  const ticked = boxes.filter((box) => box.checked);
-  const most = Number(list.dataset.most ?? Infinity);
-  for (const box of boxes) box.disabled = !box.checked && ticked.length >= most;
-  const names = ticked.map((box) => box.nextElementSibling.firstChild.textContent).join(", ");
-  const atMost = most < Infinity ? `, at most ${most}` : "";
+  const checked = boxes.filter((box) => box.checked);
+  const max = Number(list.dataset.most ?? Infinity);
+  for (const box of boxes) box.disabled = !box.checked && checked.length >= max;
+  const names = checked.map((box) => box.nextElementSibling.firstChild.textContent).join(", ");
+  const limitNote = max < Infinity ? `, at most ${max}` : "";
   list.querySelector("summary").replaceChildren(
     names || list.dataset.nothing,
-    grow(["span", { class: "quiet" }, [` (${ticked.length} chosen${atMost})`]]),
+    createNode(["span", { class: "quiet" }, [` (${checked.length} chosen${limitNote})`]]),
   );
 }

@@ -1,49 +1,49 @@
 // Event handling for buttons, menus and fields on any surface.
 
-import { byId, count, grow, isTouched, limit, reset } from "./dom.js";
-import { act, here } from "./wire.js";
+import { byId, updateCounter, createNode, isDirty, updateChecklist, reset } from "./dom.js";
+import { act, route } from "./wire.js";
 
-const PAUSE = 300; // debounce delay in milliseconds
+const DEBOUNCE_MS = 300;
 const REASONS = {
   operation_timeout: "The app didn't respond within 3 seconds (operation_timeout).",
   dispatch_failed: "The app couldn't be reached or returned an error (dispatch_failed).",
 };
-const walking = new WeakSet(); // menus and dates being navigated by keyboard
+const navigating = new WeakSet(); // menus and dates being navigated by keyboard
 let timer = 0;
 
-const on = (kind, selector, work) => document.addEventListener(kind, (event) => {
+const on = (kind, selector, task) => document.addEventListener(kind, (event) => {
   const node = event.target.closest?.(selector);
-  if (node) work(node, event);
+  if (node) task(node, event);
 });
 
-const later = (work) => { clearTimeout(timer); timer = setTimeout(work, PAUSE); };
+const debounce = (task) => { clearTimeout(timer); timer = setTimeout(task, DEBOUNCE_MS); };
 
 /** Perform an action and show its error, unless a field or Slackbot does. */
-export async function perform(verb, body = {}, where = { ...here }) {
-  complain("");
-  const outcome = await act(verb, body, where);
-  const isTold = verb === "send" && outcome.error && outcome.error !== "cannot";
-  if (!outcome.ok && !isTold && !Object.keys(outcome.errors).length) {
-    complain(outcome.text ?? REASONS[outcome.error] ?? `That didn't work (${outcome.error}).`);
+export async function perform(verb, body = {}, at = { ...route }) {
+  showError("");
+  const outcome = await act(verb, body, at);
+  const isReported = verb === "send" && outcome.error && outcome.error !== "cannot";
+  if (!outcome.ok && !isReported && !Object.keys(outcome.errors).length) {
+    showError(outcome.text ?? REASONS[outcome.error] ?? `That didn't work (${outcome.error}).`);
   }
   return outcome;
 }
 
-function complain(words) {
-  ((byId("modal").open && byId("modal-trouble")) || byId("notice")).textContent = words;
+function showError(text) {
+  ((byId("modal").open && byId("modal-trouble")) || byId("notice")).textContent = text;
 }
 
 /** Run one task at a time, disabling the button meanwhile. */
-export async function once(button, work, waiting) {
+export async function whileDisabled(button, task, pendingLabel) {
   if (button.ariaDisabled === "true") return;
-  const words = button.textContent;
+  const text = button.textContent;
   button.ariaDisabled = "true"; // `disabled` would lose the focus
-  if (waiting) button.textContent = waiting;
+  if (pendingLabel) button.textContent = pendingLabel;
   try {
-    await work();
+    await task();
   } finally {
     button.ariaDisabled = null;
-    if (waiting) button.textContent = words;
+    if (pendingLabel) button.textContent = text;
   }
 }
 
@@ -61,7 +61,7 @@ function collect(surface) {
 }
 
 /** Send an element's action with the surface's current values. */
-function use(node, verb, body) {
+function sendAction(node, verb, body) {
   const surface = surfaceOf(node);
   if (!surface) return perform(verb, body);
   return perform(verb, { ...JSON.parse(surface.dataset.target), ...body, values: collect(surface) });
@@ -69,20 +69,20 @@ function use(node, verb, body) {
 
 /** Return a node's surface, or its replacement if it was re-rendered. */
 function surfaceOf(node) {
-  const own = node.closest("[data-target]");
-  if (!own || own.isConnected) return own;
+  const surface = node.closest("[data-target]");
+  if (!surface || surface.isConnected) return surface;
   const all = [...document.querySelectorAll("[data-target]")];
-  return all.find(({ dataset: { target } }) => target === own.dataset.target) ?? own;
+  return all.find(({ dataset: { target } }) => target === surface.dataset.target) ?? surface;
 }
 
 /** Show an element's confirmation dialog, if it has one. */
 function confirmed({ dataset: { confirm } }) {
   if (!confirm) return true;
   const dialog = byId("confirm");
-  return new Promise((answer) => {
-    dialog.replaceChildren(grow(JSON.parse(confirm)));
+  return new Promise((resolve) => {
+    dialog.replaceChildren(createNode(JSON.parse(confirm)));
     dialog.returnValue = "no";
-    dialog.onclose = () => answer(dialog.returnValue === "yes");
+    dialog.onclose = () => resolve(dialog.returnValue === "yes");
     dialog.showModal();
   });
 }
@@ -93,7 +93,7 @@ on("click", "[data-act]", async (button) => {
   const { verb, ...body } = JSON.parse(button.dataset.act);
   const search = button.closest(".results")?.parentElement.querySelector("[data-query]");
   if (search) search.value = "";
-  if (await confirmed(button)) await once(button, () => use(button, verb, body));
+  if (await confirmed(button)) await whileDisabled(button, () => sendAction(button, verb, body));
   if (search) byId(search.id)?.focus();
 });
 
@@ -105,7 +105,7 @@ on("submit", "form[data-target]", async (form, event) => {
   if (isSending || !byId("submit")) return;
   isSending = true;
   markSending();
-  const outcome = await use(form, "submit", {});
+  const outcome = await sendAction(form, "submit", {});
   isSending = false;
   markSending();
   if (!Object.keys(outcome.errors).length) return;
@@ -125,70 +125,70 @@ export function markSending() {
 async function choose(control) {
   if (!(await confirmed(control))) return reset(control);
   const ids = JSON.parse(control.dataset.field);
-  const isIt = (one) => one.block_id === ids.block_id && one.action_id === ids.action_id;
-  const { value } = collect(surfaceOf(control)).find(isIt);
-  return use(control, "choose", { ...ids, value });
+  const isTarget = (entry) => entry.block_id === ids.block_id && entry.action_id === ids.action_id;
+  const { value } = collect(surfaceOf(control)).find(isTarget);
+  return sendAction(control, "choose", { ...ids, value });
 }
 
-const isWalked = ({ tagName, type }) => tagName === "SELECT" || /^(date|time)/.test(type);
+const stepsOnKeys = ({ tagName, type }) => tagName === "SELECT" || /^(date|time)/.test(type);
 
-const arrive = (control) => { if (walking.delete(control) && isTouched(control)) choose(control); };
+const commit = (control) => { if (navigating.delete(control) && isDirty(control)) choose(control); };
 
-on("pointerdown", "[data-live=change]", (control) => walking.delete(control));
-on("focusout", "[data-live=change]", arrive);
-on("change", "[data-live=change]", (control) => { if (!walking.has(control)) choose(control); });
+on("pointerdown", "[data-live=change]", (control) => navigating.delete(control));
+on("focusout", "[data-live=change]", commit);
+on("change", "[data-live=change]", (control) => { if (!navigating.has(control)) choose(control); });
 on("keydown", "[data-live=change]", (control, event) => {
-  if (event.key !== "Enter" && event.key !== "Tab" && isWalked(control)) walking.add(control);
-  if (event.key !== "Enter" || !walking.has(control)) return;
+  if (event.key !== "Enter" && event.key !== "Tab" && stepsOnKeys(control)) navigating.add(control);
+  if (event.key !== "Enter" || !navigating.has(control)) return;
   event.preventDefault();
-  arrive(control);
+  commit(control);
 });
 on("keydown", "input[data-live=enter], input[data-live=character]", (control, event) => {
   if (event.key !== "Enter") return;
   event.preventDefault();
   choose(control);
 });
-on("input", "[data-live=character]", (control) => later(() => choose(control)));
-on("input", "[data-counter]", count);
+on("input", "[data-live=character]", (control) => debounce(() => choose(control)));
+on("input", "[data-counter]", updateCounter);
 
 // Checklists, external menus and files
 
-on("change", ".checklist input", (box) => limit(box.closest(".checklist")));
+on("change", ".checklist input", (box) => updateChecklist(box.closest(".checklist")));
 on("input", ".checklist [type=search]", (search) => {
-  const words = search.value.toLowerCase();
+  const text = search.value.toLowerCase();
   for (const row of search.parentElement.querySelectorAll(".tick")) {
-    row.hidden = !row.textContent.toLowerCase().includes(words);
+    row.hidden = !row.textContent.toLowerCase().includes(text);
   }
 });
 on("keydown", "[type=search]", (search, event) => {
   if (event.key === "Enter") event.preventDefault(); // it would submit the form
 });
 
-const suggest = (search) => later(async () => {
+const suggest = (search) => debounce(async () => {
   if (search.value.length < Number(search.dataset.query)) return;
   const part = (name) => byId(`${search.id}:${name}`); // may be re-rendered during the request
   part("status").textContent = "Searching…";
   const query = search.value;
-  const { tree = [] } = await use(search, "options", { ...JSON.parse(search.dataset.field), query });
+  const { tree = [] } = await sendAction(search, "options", { ...JSON.parse(search.dataset.field), query });
   if (byId(search.id)?.value !== query) return; // the query has changed since
-  part("results").replaceChildren(...tree.map(grow));
+  part("results").replaceChildren(...tree.map(createNode));
   part("status").textContent = tree.length ? `${tree.length} found` : "No results";
 });
 on("input", "[data-query]", suggest);
 on("focusin", "[data-query='0']", suggest);
 
 on("change", "[data-attach]", async (control) => {
-  const added = await encoded(control.files);
+  const added = await encodeFiles(control.files);
   control.value = ""; // allow the same file to be selected again
   if (!added.length) return;
   const files = [...JSON.parse(control.dataset.attach), ...added];
-  await use(control, "attach", { ...JSON.parse(control.dataset.field), files });
+  await sendAction(control, "attach", { ...JSON.parse(control.dataset.field), files });
 });
 
-export const encoded = (files) => Promise.all([...files].map((file) => new Promise((done, failed) => {
+export const encodeFiles = (files) => Promise.all([...files].map((file) => new Promise((resolve, reject) => {
   const reader = new FileReader();
-  reader.onload = () => done({ name: file.name, data: reader.result.split(",")[1] ?? "" });
-  reader.onerror = () => failed(reader.error);
+  reader.onload = () => resolve({ name: file.name, data: reader.result.split(",")[1] ?? "" });
+  reader.onerror = () => reject(reader.error);
   reader.readAsDataURL(file);
 })));
 

@@ -1,158 +1,158 @@
 // The page: current user, navigation and messages.
 
 import { markSending, perform } from "./form.js";
-import { address, askAnew, here, listen, read } from "./wire.js";
-import { byId, redraw, sync } from "./dom.js";
+import { routeUrl, restartPoll, route, listen, readRoute } from "./wire.js";
+import { byId, render, sync } from "./dom.js";
 import { composer } from "./composer.js";
 
 let state = null;
-let atStart = ""; // the newest message when the page was opened
+let newestAtStart = ""; // the newest message when the page was opened
 const seen = new Map(); // the newest message read, by user and conversation
-const writing = composer("composer", { commands: () => state?.commands ?? [] });
-const replying = composer("reply", { inThread: true });
+const mainComposer = composer("composer", { commands: () => state?.commands ?? [] });
+const replyComposer = composer("reply", { inThread: true });
 
-const spot = (...parts) => JSON.stringify(parts);
-const isNew = (me, place, latest) => latest > (seen.get(spot(me, place)) ?? atStart);
+const keyOf = (...parts) => JSON.stringify(parts);
+const isNew = (me, place, latest) => latest > (seen.get(keyOf(me, place)) ?? newestAtStart);
 const places = () => [...state.channels.map(({ id }) => id),
   ...(state.direct ? ["direct"] : []), ...(state.home_tab ? ["home"] : [])];
 
-function show(news) {
-  state = news;
+function show(next) {
+  state = next;
   const stamps = [...state.people, ...(state.channels ?? [])].map(({ latest }) => latest);
-  atStart ||= stamps.sort().at(-1) || "0";
+  newestAtStart ||= stamps.sort().at(-1) || "0";
   byId("start").hidden = Boolean(state.me);
   byId("app").hidden = !state.me;
-  if (!state.me && here.me) location.replace(address()); // a user from an earlier demo
+  if (!state.me && route.me) location.replace(routeUrl()); // a user from an earlier demo
   else if (!state.me) drawStart();
-  else if (places().includes(here.place)) drawApp();
-  else location.replace(address(here.me, places()[0]));
+  else if (places().includes(route.place)) drawApp();
+  else location.replace(routeUrl(route.me, places()[0]));
 }
 
 function drawStart() {
   document.title = "Demo workspace";
   byId("modal").close();
   byId("modal").view = "";
-  redraw(byId("cast"), state.people.map(({ id, name, kind }) =>
-    ["li", {}, [["a", { href: address(id) }, [["bdi", {}, [name]], quiet(` ${kind}`)]]]]));
+  render(byId("cast"), state.people.map(({ id, name, kind }) =>
+    ["li", {}, [["a", { href: routeUrl(id) }, [["bdi", {}, [name]], quiet(` ${kind}`)]]]]));
 }
 
 function drawApp() {
-  const channel = state.channels.find(({ id }) => id === here.place);
+  const channel = state.channels.find(({ id }) => id === route.place);
   const latest = channel?.latest ?? state.direct?.latest ?? "";
-  if (here.place !== "home") seen.set(spot(here.me, here.place), latest);
+  if (route.place !== "home") seen.set(keyOf(route.me, route.place), latest);
   const title = channel ? channel.sign + channel.name : state.bot;
   byId("title").textContent = title;
   byId("topic").textContent = channel ? channel.about : "App";
   document.title = `${title} – ${state.me.name}`;
-  drawSide();
+  drawSidebar();
   drawTabs();
-  const isHome = here.place === "home";
+  const isHome = route.place === "home";
   for (const id of ["messages", "composer", "home"]) byId(id).hidden = isHome === (id !== "home");
   byId("messages").setAttribute("aria-label", `Messages in ${title}`);
-  if (isHome) redraw(byId("home"), [state.home?.tree ?? quiet("Nothing here yet.")]);
+  if (isHome) render(byId("home"), [state.home?.tree ?? quiet("Nothing here yet.")]);
   else fill(byId("messages"), state.items);
   drawThread();
-  writing.moved(spot(here.me, here.place), `Message ${title}`);
+  mainComposer.moved(keyOf(route.me, route.place), `Message ${title}`);
   drawModal();
 }
 
 // Sidebar
 
-const quiet = (words) => ["span", { class: "quiet" }, [words]];
+const quiet = (text) => ["span", { class: "quiet" }, [text]];
 const current = (isHere) => (isHere ? { "aria-current": "page" } : {});
 
-function drawSide() {
+function drawSidebar() {
   const { people, me, channels, direct, bot, joinable, shortcuts, today } = state;
   const option = ({ id, name, latest }) => ["option", { value: id, ...(id === me.id ? { selected: "" } : {}) },
     [name + (id !== me.id && isNew(id, "direct", latest) ? " – new message" : "")]];
-  const line = (place, latest, words, isHere = place === here.place) => ["li", {}, [
-    ["a", { id: `to:${place}`, href: address(here.me, place), ...current(isHere) },
-      [...words, ...(!isHere && isNew(me.id, place, latest) ? [["span", { class: "new" }, ["new"]]] : [])]]]];
-  const button = (id, words, act) => ["li", {}, [
-    ["button", { id, type: "button", "data-act": JSON.stringify(act) }, [words]]]];
+  const navItem = (place, latest, text, isHere = place === route.place) => ["li", {}, [
+    ["a", { id: `to:${place}`, href: routeUrl(route.me, place), ...current(isHere) },
+      [...text, ...(!isHere && isNew(me.id, place, latest) ? [["span", { class: "new" }, ["new"]]] : [])]]]];
+  const button = (id, text, action) => ["li", {}, [
+    ["button", { id, type: "button", "data-act": JSON.stringify(action) }, [text]]]];
   const lists = {
     channels: channels.map(({ id, sign, name, latest, private: locked }) =>
-      line(id, latest, [...(sign ? [`${sign} `] : []), ["bdi", {}, [name]], ...(locked ? [quiet(" private")] : [])])),
-    direct: direct ? [line("direct", direct.latest, [["bdi", {}, [bot]], ["span", { class: "badge" }, ["app"]]], ["direct", "home"].includes(here.place))] : [],
+      navItem(id, latest, [...(sign ? [`${sign} `] : []), ["bdi", {}, [name]], ...(locked ? [quiet(" private")] : [])])),
+    direct: direct ? [navItem("direct", direct.latest, [["bdi", {}, [bot]], ["span", { class: "badge" }, ["app"]]], ["direct", "home"].includes(route.place))] : [],
     join: joinable.map(({ id, name }) => button(`join:${id}`, `Join #${name}`, { verb: "join", channel: id })),
     shortcuts: shortcuts.map(({ callback_id, name }) => button(`shortcut:${callback_id}`, name, { verb: "shortcut", callback_id })),
     time: today ? [button("next-day", "Skip to next day", { verb: "pass_day" })] : [],
   };
-  redraw(byId("me"), people.map(option));
+  render(byId("me"), people.map(option));
   byId("kind").textContent = me.kind;
   byId("today").textContent = today ?? "";
   for (const [id, trees] of Object.entries(lists)) {
-    redraw(byId(id), trees);
+    render(byId(id), trees);
     byId(id).parentElement.hidden = !trees.length;
   }
 }
 
 function drawTabs() {
-  const tab = (place, words) => ["li", {}, [
-    ["a", { id: `tab:${place}`, href: address(here.me, place), ...current(here.place === place) }, [words]]]];
-  byId("tabs").hidden = !state.home_tab || !["home", "direct"].includes(here.place);
-  redraw(byId("tabs"), [tab("home", "Home"), tab("direct", "Messages")]);
+  const tab = (place, text) => ["li", {}, [
+    ["a", { id: `tab:${place}`, href: routeUrl(route.me, place), ...current(route.place === place) }, [text]]]];
+  byId("tabs").hidden = !state.home_tab || !["home", "direct"].includes(route.place);
+  render(byId("tabs"), [tab("home", "Home"), tab("direct", "Messages")]);
 }
 
 // Messages
 
 /** Fill a log, staying scrolled to the end and announcing only new messages. */
 function fill(log, items) {
-  const isOther = log.at !== location.hash;
-  const isAtEnd = isOther || log.scrollHeight - log.scrollTop - log.clientHeight < 80;
+  const hasNavigated = log.at !== location.hash;
+  const isAtEnd = hasNavigated || log.scrollHeight - log.scrollTop - log.clientHeight < 80;
   log.at = location.hash;
-  log.setAttribute("aria-live", isOther ? "off" : "polite");
+  log.setAttribute("aria-live", hasNavigated ? "off" : "polite");
   sync(log, items);
   if (isAtEnd) log.scrollTop = log.scrollHeight;
 }
 
 function drawThread() {
   const isOpen = state.thread.length > 0;
-  const opens = isOpen && byId("thread").hidden;
+  const isOpening = isOpen && byId("thread").hidden;
   byId("thread").hidden = !isOpen;
   byId("app").classList.toggle("threaded", isOpen);
   if (!isOpen) return;
-  byId("thread-close").href = address(here.me, here.place);
+  byId("thread-close").href = routeUrl(route.me, route.place);
   fill(byId("replies"), state.thread);
-  replying.moved(spot(here.me, here.thread), "Reply in thread");
-  if (opens) replying.focus();
+  replyComposer.moved(keyOf(route.me, route.thread), "Reply in thread");
+  if (isOpening) replyComposer.focus();
 }
 
 function drawModal() {
   const dialog = byId("modal");
   const { modal } = state;
-  const opens = modal && dialog.view !== modal.id;
+  const isOpening = modal && dialog.view !== modal.id;
   dialog.view = modal?.id;
   if (!modal) {
     dialog.close();
-    dialog.drawn = "";
-    if (document.activeElement === document.body) arrive();
+    dialog.renderedJson = "";
+    if (document.activeElement === document.body) focusComposer();
     return;
   }
-  redraw(dialog, [modal.tree]);
+  render(dialog, [modal.tree]);
   markSending();
   if (!dialog.open) dialog.showModal();
-  if (!opens) return;
+  if (!isOpening) return;
   const first = dialog.querySelector(".body :is(input, textarea, select, summary)");
   (byId(modal.focus) ?? first ?? byId("modal-title")).focus();
 }
 
 // Navigation
 
-function go() {
+function onRouteChange() {
   const wasThread = !byId("thread").hidden;
-  const hasMoved = read();
+  const hasMoved = readRoute();
   openMenu(false);
   byId("notice").textContent = "";
-  if (hasMoved && ["home", "direct"].includes(here.place)) perform("open", { tab: here.place });
-  if (!here.me) return;
-  if (hasMoved || (wasThread && !here.thread)) arrive();
+  if (hasMoved && ["home", "direct"].includes(route.place)) perform("open", { tab: route.place });
+  if (!route.me) return;
+  if (hasMoved || (wasThread && !route.thread)) focusComposer();
 }
 
 /** Focus the composer, except on phones, where the keyboard would cover the messages. */
-function arrive() {
+function focusComposer() {
   if (matchMedia("(pointer: coarse)").matches) byId("title").focus();
-  else writing.focus();
+  else mainComposer.focus();
 }
 
 function openMenu(isOpen) {
@@ -160,7 +160,7 @@ function openMenu(isOpen) {
   byId("menu").ariaExpanded = String(isOpen);
 }
 
-byId("me").addEventListener("change", () => { location.hash = address(byId("me").value, here.place); });
+byId("me").addEventListener("change", () => { location.hash = routeUrl(byId("me").value, route.place); });
 byId("menu").addEventListener("click", () => {
   openMenu(!byId("app").classList.contains("open"));
   byId("me").focus();
@@ -168,14 +168,14 @@ byId("menu").addEventListener("click", () => {
 byId("side").addEventListener("click", (event) => { if (event.target.closest("a")) openMenu(false); });
 byId("messages").addEventListener("click", (event) => {
   if (!event.target.closest("[data-earlier]")) return;
-  here.last += 200;
-  askAnew();
+  route.last += 200;
+  restartPoll();
 });
 byId("modal").addEventListener("cancel", (event) => {
   if (event.target !== event.currentTarget) return;
   event.preventDefault(); // the app decides what shows next, such as the modal underneath
   byId("back").click();
 });
-addEventListener("hashchange", go);
-go();
-listen(show, (words) => { byId("offline").textContent = words; });
+addEventListener("hashchange", onRouteChange);
+onRouteChange();
+listen(show, (text) => { byId("offline").textContent = text; });
