@@ -34,7 +34,7 @@ _FAILED = "Couldn't prepare the database {name}: {reason}"
 @cache
 def head() -> str:
     """Return the latest schema revision of this release."""
-    return max(each.name[1:5] for each in (_FOLDER / "versions").glob("v*.py"))
+    return max(path.name[1:5] for path in (_FOLDER / "versions").glob("v*.py"))
 
 
 def is_current(database_url: str) -> bool:
@@ -101,7 +101,7 @@ def downgrade(database_url: str, revision: str) -> None:
         NotSavedError: The database cannot be reached, or its data breaks a constraint.
     """
     with _changing(database_url) as connection:
-        _migrate(connection, revision, is_back=True)
+        _migrate(connection, revision, is_downgrade=True)
 
 
 @contextmanager
@@ -114,17 +114,17 @@ def _changing(database_url: str) -> Iterator[sa.Connection]:
         yield connection
 
 
-def _migrate(connection: sa.Connection, to: str, *, is_back: bool = False) -> None:
+def _migrate(connection: sa.Connection, to: str, *, is_downgrade: bool = False) -> None:
     from alembic import command, config, util  # noqa: PLC0415 - most starts need none
 
     settings = config.Config(attributes={"connection": connection})
     settings.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))
     settings.set_main_option("path_separator", "os")
     # SQLite alters a table by copying it, which would lose the index's triggers.
-    if is_back or revision_of(connection) != head():
+    if is_downgrade or revision_of(connection) != head():
         search.drop(connection)
     try:
-        (command.downgrade if is_back else command.upgrade)(settings, to)
+        (command.downgrade if is_downgrade else command.upgrade)(settings, to)
     except util.CommandError as error:
         raise UnavailableError(_NEWER) from error
     _check_references(connection)

@@ -81,15 +81,16 @@ class ImportReport(ImportDiff):
     @property
     def lines(self) -> tuple[str, ...]:
         """The report as lines of plain text."""
-        to_check = [f"  please check: {doubt}" for doubt in self.doubts]
+        to_check = [f"  please check: {warning}" for warning in self.doubts]
         if self.is_empty:
             reason = f"{self.sig.name} already has everything in this file."
             return (f"Nothing to change: {reason}", *to_check)
         into = "a new group" if self.is_new_group else "the group"
         report = [f"Imported into {into}: {self.sig.name} (id {self.sig.id})"]
-        report += [f"  new: {_counted(*each)}" for each in self.added.items()]
+        report += [f"  new: {_counted(*item)}" for item in self.added.items()]
         report += [
-            f"  changed: {_counted(*e, is_listed=True)}" for e in self.changed.items()
+            f"  changed: {_counted(*item, is_listed=True)}"
+            for item in self.changed.items()
         ]
         if self.unchanged:
             records = "record" if self.unchanged == 1 else "records"
@@ -152,11 +153,11 @@ def practices_in(
         data, group, (clock() + _MAX_UTC_OFFSET).date()
     )
     records = merge_document(document, group).all(PracticeRecord)
-    for each in records:
-        if each.number in stored and not may_read(
-            clock, caller, stored[each.number].value
+    for record in records:
+        if record.number in stored and not may_read(
+            clock, caller, stored[record.number].value
         ):
-            raise NotFoundError(f"I can't find practice {each.ref}.")
+            raise NotFoundError(f"I can't find practice {record.ref}.")
     if problems:
         raise ImportRejectedError(" ".join(problems[:_MAX_PROBLEMS_SHOWN]), problems)
     return tuple(records)
@@ -166,7 +167,7 @@ def practices_in(
 def _read_practices(
     data: bytes, group: ExchangeDocument, day: date
 ) -> tuple[ExchangeDocument, tuple[str, ...]]:
-    raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
+    raw = {name: value for name, value in decode(data).items() if name in _PRACTICES}
     document, problems, _ = read(raw, group, today=day)
     return document, problems
 
@@ -225,7 +226,7 @@ def _import(
             ExchangeDocument() if sig is None else exchange_rows.load(session, sig.id)
         )
         day = (clock() + _MAX_UTC_OFFSET).date()
-        document, problems, misspelt = read(build_data(group), group, today=day)
+        document, problems, parse_warnings = read(build_data(group), group, today=day)
         if problems:
             raise _rejected(problems)
         if sig is None:
@@ -233,17 +234,13 @@ def _import(
             group = ExchangeDocument(
                 lists={"sig": (ExchangeEntry(value=record_of(SigRecord, sig)),)}
             )
-        difference = compare(merge_document(document, group), group)
-        if not difference.is_empty:
-            _store(
-                UnitOfWork(session=session, sig=sig, now=clock()), difference.to_store
-            )
+        diff = compare(merge_document(document, group), group)
+        if not diff.is_empty:
+            _store(UnitOfWork(session=session, sig=sig, now=clock()), diff.to_store)
         sig = sig_rows.get(session, sig.id)
         replan(UnitOfWork(session=session, sig=sig, now=clock()))
-    warnings = (*misspelt, *import_warnings(document, group))
-    return record_of(
-        ImportReport, difference, sig=sig, is_new_group=is_new, doubts=warnings
-    )
+    warnings = (*parse_warnings, *import_warnings(document, group))
+    return record_of(ImportReport, diff, sig=sig, is_new_group=is_new, doubts=warnings)
 
 
 def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Path, ...]:
@@ -297,12 +294,16 @@ def _bytes_of(path: Path) -> bytes:
 
 def _store(work: UnitOfWork, document: ExchangeDocument) -> None:
     session, sig = work.session, work.sig
-    others = (e for e in document.all(SigRecord) if e.objectives != sig.objectives)
+    others = (
+        record
+        for record in document.all(SigRecord)
+        if record.objectives != sig.objectives
+    )
     imported = next(others, None)
     # Archive the current objectives, unless the file's history already includes them.
     if imported and sig.objectives not in {
         "",
-        *(each.text for each in imported.history),
+        *(entry.text for entry in imported.history),
     }:
         sig_rows.keep_objectives(session, sig)
     try:
@@ -322,8 +323,8 @@ def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:
 
 def _write_all(files: Mapping[str, str], target: Path) -> None:
     target.parent.mkdir(parents=True, exist_ok=True)
-    beside = tempfile.mkdtemp(prefix=f".{target.name}.", dir=target.resolve().parent)
-    folder = Path(beside)
+    temporary = tempfile.mkdtemp(prefix=f".{target.name}.", dir=target.resolve().parent)
+    folder = Path(temporary)
     try:
         for name, text in files.items():
             (folder / name).write_bytes(text.encode())

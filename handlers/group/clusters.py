@@ -14,7 +14,7 @@ from templates.group import clusters as cluster_views
 
 
 def register(on: Router) -> None:
-    bound = RegisterHandlers(
+    handlers = RegisterHandlers(
         on=on,
         noun="cluster",
         listed=clusters.list_clusters,
@@ -26,8 +26,8 @@ def register(on: Router) -> None:
         form=_form,
     )
     edit = clusters.edit_profile
-    on.form(cluster_views.BASICS, on_submit=_submit_basics, whole=bound.whole)
-    bound.submitted(
+    on.form(cluster_views.BASICS, on_submit=_submit_basics, whole=handlers.whole)
+    handlers.submitted(
         cluster_views.PROFILE, _profile, edit=edit, add=edit, whole=_expanded_profile
     )
     on.action(cluster_views.BACK, handler=_go_back)
@@ -42,12 +42,12 @@ def _form(request: Request, state: RecordModalState, card: ClusterCard | None) -
 
 
 def _submit_basics(request: Request) -> View:
-    edited = save(request, edit=clusters.edit_basics, add=clusters.add)
-    about = request.modal_state.of(edited.stored)
+    result = save(request, edit=clusters.edit_basics, add=clusters.add)
+    state = request.modal_state.of(result.stored)
     return (
-        cluster_views.basics(about, edited)
-        if edited.typed
-        else _profile(request, about, edited)
+        cluster_views.basics(state, result)
+        if result.typed
+        else _profile(request, state, result)
     )
 
 
@@ -57,17 +57,17 @@ def _expanded_profile(request: Request) -> View:
 
 
 def _go_back(request: Request) -> None:
-    edited = save(request, edit=clusters.edit_profile, add=clusters.edit_profile)
-    about = request.modal_state.of(edited.stored)
+    result = save(request, edit=clusters.edit_profile, add=clusters.edit_profile)
+    state = request.modal_state.of(result.stored)
     view = (
-        _profile(request, about, edited)
-        if edited.typed
-        else cluster_views.basics(about, edited)
+        _profile(request, state, result)
+        if result.typed
+        else cluster_views.basics(state, result)
     )
     request.update_modal(view)
 
 
 def _profile(
-    request: Request, state: RecordModalState, edited: EditResult[Cluster]
+    request: Request, state: RecordModalState, result: EditResult[Cluster]
 ) -> View:
-    return cluster_views.profile(state, edited, request.read(clusters.networks))
+    return cluster_views.profile(state, result, request.read(clusters.networks))

@@ -114,16 +114,16 @@ def _restore(request: Request) -> None:
 
 
 def _leave(request: Request) -> None:
-    of_group = request.for_group(int(request.value))
-    of_group.save(members.leave)
-    request.reply(messages.left(of_group.caller.sig), instead=True)
+    group_request = request.for_group(int(request.value))
+    group_request.save(members.leave)
+    request.reply(messages.left(group_request.caller.sig), instead=True)
 
 
 def _change(request: Request, user: str | None) -> None:
     request.require(Permission.MANAGE_MEMBERS)
-    about = MemberModalState(sig_id=request.caller.sig.id)
+    state = MemberModalState(sig_id=request.caller.sig.id)
     request.open_modal(
-        _change_form(request, user) if user else member_modals.select_person(about)
+        _change_form(request, user) if user else member_modals.select_person(state)
     )
 
 
@@ -131,31 +131,31 @@ def _change_form(request: Request, user: str) -> View:
     """Return the role form for an account; only unknown ones are looked up in Slack."""
     form = request.read(members.role_form, user_id=user)
     account = form.entry.member.person if form.entry else account_of(request.args, user)
-    about = MemberModalState(
+    state = MemberModalState(
         sig_id=request.caller.sig.id,
         user=user,
         team=account.team_id,
         zone=account.zone,
         version=form.entry.member.place.version if form.entry else 0,
     )
-    return member_modals.change(about, entry=form.entry, clusters=form.clusters)
+    return member_modals.change(state, entry=form.entry, clusters=form.clusters)
 
 
 def _submit_change(request: Request) -> Post:
-    about, typed = member_modals.read_about(request.view), request.inputs
-    changed = request.save(
+    state, inputs = member_modals.read_about(request.view), request.inputs
+    entry = request.save(
         members.change,
-        account=_account(about),
-        version=about.version,
-        role=Role(typed.get("role") or ""),
-        cluster_id=int(typed.get("cluster") or 0) or None,
+        account=_account(state),
+        version=state.version,
+        role=Role(inputs.get("role") or ""),
+        cluster_id=int(inputs.get("cluster") or 0) or None,
     )
-    return messages.changed(changed)
+    return messages.changed(entry)
 
 
-def _find_cluster(request: Request, typed: str) -> SelectOptions:
+def _find_cluster(request: Request, text: str) -> SelectOptions:
     request.require(Permission.MANAGE_MEMBERS)
-    matches = members.search_clusters(request.deps.db, request.origin, typed)
+    matches = members.search_clusters(request.deps.db, request.origin, text)
     return member_modals.options(matches, request.view)
 
 
@@ -163,37 +163,37 @@ def _invite(
     request: Request, *, user: str | None = None, person_id: int | None = None
 ) -> None:
     form = request.read(members.invitation_form, person_id=person_id)
-    about = MemberModalState(sig_id=request.caller.sig.id, user=user)
+    state = MemberModalState(sig_id=request.caller.sig.id, user=user)
     if form.entry is not None:
         person, version = form.entry.member.person, form.entry.member.place.version
-        about = replace(
-            about, user=person.user_id, team=person.team_id, version=version
+        state = replace(
+            state, user=person.user_id, team=person.team_id, version=version
         )
-    request.open_modal(member_modals.invite(about, form))
+    request.open_modal(member_modals.invite(state, form))
 
 
 def _expanded_invitation(request: Request) -> View:
-    about = member_modals.read_about(request.view)
-    user = about.user if about.version else None
+    state = member_modals.read_about(request.view)
+    user = state.user if state.version else None
     person_id = request.read(members.id_of, user_id=user) if user else None
     form = request.read(members.invitation_form, person_id=person_id)
-    return member_modals.invite(about, form)
+    return member_modals.invite(state, form)
 
 
 def _submit_invitation(request: Request) -> Post:
-    about, chosen = member_modals.read_about(request.view), request.inputs.get("person")
-    account = account_of(request.args, chosen) if chosen else _account(about)
+    state, user = member_modals.read_about(request.view), request.inputs.get("person")
+    account = account_of(request.args, user) if user else _account(state)
     entry = request.save(
-        members.invite, account=account, version=about.version, typed=request.inputs
+        members.invite, account=account, version=state.version, typed=request.inputs
     )
     return messages.invitation_sent(entry)
 
 
 def _extend(request: Request) -> None:
     sig_id, person_id, seen = messages.read_ids(request.value)
-    last = date.fromisoformat(seen)
+    last_day = date.fromisoformat(seen)
     entry = request.for_group(sig_id).save(
-        members.extend, person_id=person_id, seen=last
+        members.extend, person_id=person_id, seen=last_day
     )
     request.reply(messages.access_extended(entry, is_longer=True), instead=True)
 
@@ -205,11 +205,11 @@ def _let_end(request: Request) -> None:
 
 
 def _practice(request: Request, text: str) -> None:
-    sig, wanted = (
+    sig, payload = (
         request.for_group(int(request.value)).caller.sig,
         {"command": PRACTICE, "text": text},
     )
-    request.redispatch(wanted, channel=sig.channel_id)
+    request.redispatch(payload, channel=sig.channel_id)
 
 
 def _account(state: MemberModalState) -> SlackAccount:

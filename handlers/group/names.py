@@ -17,12 +17,16 @@ def slack_names(request: Request) -> SlackNames:
     ids = request.read(owners.accounts)
     with ThreadPoolExecutor(_MAX_PARALLEL_LOOKUPS) as pool:
         names = pool.map(partial(lookups.names_of, request.args.client), ids)
-        return {user: each[0] for user, each in zip(ids, names, strict=True) if each}
+        return {
+            user: options[0]
+            for user, options in zip(ids, names, strict=True)
+            if options
+        }
 
 
 def plain_text(message: str, names: SlackNames) -> str:
     """Return the text of a Slack message with its mentions as full names."""
-    named = MENTION.sub(
+    text = MENTION.sub(
         lambda m: f"<@{m[1]}|{names.get(m[1]) or m[2] or m[1]}>", message
     )
-    return decode_slack(named)
+    return decode_slack(text)

@@ -14,39 +14,39 @@ from templates.group import networks as network_views
 
 
 def register(on: Router) -> None:
-    own, note = networks.REGISTER, networks.log_contact
-    bound = bind(
-        on, own, listing=network_views.listing, card=network_views.card, form=_form
+    spec, log = networks.REGISTER, networks.log_contact
+    handlers = bind(
+        on, spec, listing=network_views.listing, card=network_views.card, form=_form
     )
-    bind_details(bound, own, _reopen_form)
-    bound.offer("contact", network_views.RECORD, _contact)
-    bound.submitted(network_views.CONTACT, _reopen_contact, edit=note, add=note)
+    bind_details(handlers, spec, _reopen_form)
+    handlers.offer("contact", network_views.RECORD, _contact)
+    handlers.submitted(network_views.CONTACT, _reopen_contact, edit=log, add=log)
 
 
 def _form(
     _: Request,
     state: RecordModalState,
-    edited: EditResult[Network],
+    result: EditResult[Network],
     card: NetworkCard | None,
 ) -> View:
-    return network_views.details(state, edited, card.liaison if card else None)
+    return network_views.details(state, result, card.liaison if card else None)
 
 
 def _reopen_form(
-    request: Request, state: RecordModalState, edited: EditResult[Network]
+    request: Request, state: RecordModalState, result: EditResult[Network]
 ) -> View:
-    return network_views.details(state, edited, request.inputs.get("liaison") or None)
+    return network_views.details(state, result, request.inputs.get("liaison") or None)
 
 
 def _contact(request: Request, card: NetworkCard) -> None:
     request.require(Permission.RECORD_CONTACT)
-    about = request.new_modal_state().of(card.record)
+    state = request.new_modal_state().of(card.record)
     request.open_modal(
-        network_views.contact(about, EditResult(stored=card.record), card.today)
+        network_views.contact(state, EditResult(stored=card.record), card.today)
     )
 
 
 def _reopen_contact(
-    request: Request, state: RecordModalState, edited: EditResult[Network]
+    request: Request, state: RecordModalState, result: EditResult[Network]
 ) -> View:
-    return network_views.contact(state, edited, str(request.inputs["day"]))
+    return network_views.contact(state, result, str(request.inputs["day"]))

@@ -36,88 +36,88 @@ def register(on: Router) -> None:
 
 
 def _choose(request: Request) -> None:
-    who = request.for_group(int(request.value)).caller
-    origin = replace(request.origin, sig_id=who.sig.id)
-    error = NewcomerError(replace(origin, user_team_id=who.person.team_id))
+    caller = request.for_group(int(request.value)).caller
+    origin = replace(request.origin, sig_id=caller.sig.id)
+    error = NewcomerError(replace(origin, user_team_id=caller.person.team_id))
     _welcome(request, error, None)
 
 
 def _welcome(
-    request: Request, newcomer: NewcomerError, wanted: dict[str, Any] | None
+    request: Request, newcomer: NewcomerError, pending: dict[str, Any] | None
 ) -> None:
-    """Open the welcome modal; ``wanted`` is the request to resume afterwards."""
-    arrival = members.arrival(request.deps.db, newcomer.origin)
-    if arrival.cluster is not None and not arrival.shows_notice:
-        request.reply(messages.already_in_cluster(arrival.cluster.name))
+    """Open the welcome modal; ``pending`` is the request to resume afterwards."""
+    welcome = members.arrival(request.deps.db, newcomer.origin)
+    if welcome.cluster is not None and not welcome.shows_notice:
+        request.reply(messages.already_in_cluster(welcome.cluster.name))
         return
-    about = MemberModalState(
-        sig_id=arrival.sig.id,
+    state = MemberModalState(
+        sig_id=welcome.sig.id,
         team=newcomer.origin.user_team_id,
         zone=newcomer.zone,
-        asked=wanted,
+        asked=pending,
     )
     if not (
-        arrival.clusters or arrival.shows_notice
+        welcome.clusters or welcome.shows_notice
     ):  # there is nothing to choose from
-        request.open_modal(member_modals.not_listed(about))
+        request.open_modal(member_modals.not_listed(state))
         return
     view = member_modals.welcome(
-        about,
-        group=arrival.sig.name,
-        clusters=arrival.clusters if arrival.asks_cluster else None,
-        chairs=arrival.chairs if arrival.shows_notice else None,
-        is_new=arrival.is_new,
+        state,
+        group=welcome.sig.name,
+        clusters=welcome.clusters if welcome.asks_cluster else None,
+        chairs=welcome.chairs if welcome.shows_notice else None,
+        is_new=welcome.is_new,
     )
     request.open_modal(view)
 
 
-def _find_cluster(request: Request, typed: str) -> SelectOptions:
+def _find_cluster(request: Request, text: str) -> SelectOptions:
     return member_modals.welcome_options(
-        members.search_clusters(request.deps.db, request.origin, typed)
+        members.search_clusters(request.deps.db, request.origin, text)
     )
 
 
 def _take_welcome(request: Request) -> View | None:
-    chosen = member_modals.read_chosen(request.view)
-    if chosen.is_unlisted:
+    choice = member_modals.read_chosen(request.view)
+    if choice.is_unlisted:
         return member_modals.not_listed(read_about(request.view))
-    return _join(request, chosen.cluster_id)
+    return _join(request, choice.cluster_id)
 
 
 def _join(
     request: Request, cluster_id: int | None, proposed: FormValues | None = None
 ) -> View | None:
-    about = read_about(request.view)
-    joined = members.join(
+    state = read_about(request.view)
+    result = members.join(
         *request.deps.given,
-        newcomer_origin(request.args, request.deps, team=about.team),
+        newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
-        zone=about.zone,
+        zone=state.zone,
         cluster_id=cluster_id,
         proposed=proposed,
     )
-    return in_same_modal(request.args, partial(_go_on, request, joined))
+    return in_same_modal(request.args, partial(_go_on, request, result))
 
 
-def _go_on(request: Request, joined: members.JoinResult) -> None:
+def _go_on(request: Request, result: members.JoinResult) -> None:
     """Greet the new member and resume their original request."""
-    if joined.is_repeated:
+    if result.is_repeated:
         return
     request.deps.wake()
-    wanted = read_about(request.view).asked
-    if joined.has_changed:
-        voter = joined.voice.user_id if joined.voice else None
+    pending = read_about(request.view).asked
+    if result.has_changed:
+        voter = result.voice.user_id if result.voice else None
         request.reply(
             member_modals.joined_message(
-                joined.cluster,
+                result.cluster,
                 voter=voter,
-                has_proposed=joined.has_proposed,
-                sig_id=0 if wanted else joined.caller.sig.id,
+                has_proposed=result.has_proposed,
+                sig_id=0 if pending else result.caller.sig.id,
             )
         )
-    if wanted:
-        request.redispatch(wanted)
-    elif wanted is not None:
+    if pending:
+        request.redispatch(pending)
+    elif pending is not None:
         request.reply(paragraph(member_modals.REPEAT_COMMAND))
 
 
@@ -126,20 +126,20 @@ def _decide(request: Request) -> None:
     sig_id, proposal_id, version = request.numbers
     is_added = request.action_id == messages.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster
-    news = request.for_group(sig_id).save(
+    notice = request.for_group(sig_id).save(
         decide, proposal_id=proposal_id, version=version
     )
-    request.reply(messages.decided_for_actor(news))
+    request.reply(messages.decided_for_actor(notice))
 
 
 def _account_changed(request: Request) -> None:
     body = request.args.body
     user = body["event"]["user"]
-    news = AccountEvent(
+    event = AccountEvent(
         team_id=str(user.get("team_id") or body.get("team_id")),
         user_id=str(user["id"]),
         is_deactivated=bool(user.get("deleted")),
         zone=user.get("tz"),
     )
-    members.account_changed(*request.deps.given, news)
+    members.account_changed(*request.deps.given, event)
     request.deps.wake()

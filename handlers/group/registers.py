@@ -46,12 +46,12 @@ class RegisterHandlers(Generic[C]):
     words: dict[str, RecordHandler[C]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        many = f"{self.noun}s"
-        self.on.subcommand(COMMAND, many, self.noun, handler=self.typed)
-        self.offer("show", f"{many}_show", self.show)
-        self.offer("edit", f"{many}_edit", self.edit)
-        self.on.action(f"{many}_add", handler=self.edit)
-        self.on.pagination(many, self.listed, self.listing)
+        plural = f"{self.noun}s"
+        self.on.subcommand(COMMAND, plural, self.noun, handler=self.typed)
+        self.offer("show", f"{plural}_show", self.show)
+        self.offer("edit", f"{plural}_edit", self.edit)
+        self.on.action(f"{plural}_add", handler=self.edit)
+        self.on.pagination(plural, self.listed, self.listing)
 
     def offer(self, word: str, action_id: str, does: RecordHandler[C]) -> None:
         """Bind a record handler to both a subcommand and a button."""
@@ -73,8 +73,8 @@ class RegisterHandlers(Generic[C]):
             request.open_modal(register_views.with_name(blank, name.strip()))
         elif self.own and text.lower() == "edit":
             self.edit(request, request.read(self.own))
-        elif does := self.words.get(word.lower()):
-            does(request, request.read(self.find, name=name.strip()))
+        elif handler := self.words.get(word.lower()):
+            handler(request, request.read(self.find, name=name.strip()))
         else:
             self.show(request, request.read(self.find, name=text))
 
@@ -83,12 +83,12 @@ class RegisterHandlers(Generic[C]):
 
     def edit(self, request: Request, found: C | None = None) -> None:
         """Open a record's form, or a blank one."""
-        about = (
+        state = (
             request.new_modal_state().of(found.record)
             if found
             else request.new_modal_state()
         )
-        request.open_modal(self.form(request, about, found))
+        request.open_modal(self.form(request, state, found))
 
     def whole(self, request: Request) -> View:
         """Return the current form with all its fields expanded."""
@@ -109,27 +109,27 @@ class RegisterHandlers(Generic[C]):
     ) -> None:
         """Bind a form: save and show the record, or reopen the form on a conflict."""
 
-        def take(request: Request) -> Post | View:
-            edited = save(request, edit=edit, add=add)
-            if edited.typed is not None:
-                return again(request, request.modal_state.of(edited.stored), edited)
+        def on_submit(request: Request) -> Post | View:
+            result = save(request, edit=edit, add=add)
+            if result.typed is not None:
+                return again(request, request.modal_state.of(result.stored), result)
             return self.card(
-                request.read(self.read, record_id=edited.stored.id), "Saved. "
+                request.read(self.read, record_id=result.stored.id), "Saved. "
             )
 
-        self.on.form(form_id, on_submit=take, whole=whole)
+        self.on.form(form_id, on_submit=on_submit, whole=whole)
 
 
 def save(request: Request, *, edit: Save, add: Save) -> EditResult[Any]:
     """Save a form as a new record (idempotently) or as an edit."""
-    about, typed = request.modal_state, request.inputs
-    if not about.record_id:
-        return EditResult(stored=request.save(add, nonce=about.nonce, typed=typed))
-    version, record_id = about.version, about.record_id
-    edited: EditResult[Any] = request.save(
-        edit, record_id=record_id, version=version, typed=typed
+    state, inputs = request.modal_state, request.inputs
+    if not state.record_id:
+        return EditResult(stored=request.save(add, nonce=state.nonce, typed=inputs))
+    version, record_id = state.version, state.record_id
+    result: EditResult[Any] = request.save(
+        edit, record_id=record_id, version=version, typed=inputs
     )
-    return edited
+    return result
 
 
 def bind(
@@ -145,12 +145,12 @@ def bind(
     ``form`` receives the record, and its card if one was opened.
     """
 
-    def opened(
-        request: Request, about: RecordModalState, found: RecordCard[Any] | None
+    def build_form(
+        request: Request, state: RecordModalState, card: RecordCard[Any] | None
     ) -> View:
         request.require(register.manage)
-        record = found.record if found else register.blank
-        return form(request, about, EditResult(stored=record), found)
+        record = card.record if card else register.blank
+        return form(request, state, EditResult(stored=record), card)
 
     return RegisterHandlers(
         on=on,
@@ -160,20 +160,20 @@ def bind(
         read=partial(registers.read, register=register),
         listing=listing,
         card=card,
-        form=opened,
+        form=build_form,
     )
 
 
 def bind_details(
-    bound: RegisterHandlers[Any],
+    handlers: RegisterHandlers[Any],
     register: registers.RegisterSpec[Any],
-    again: FormRebuilder,
+    rebuild: FormRebuilder,
 ) -> None:
     """Bind the form that adds and edits the register's records."""
     edit = partial(registers.edit, register=register)
     add = partial(registers.add, register=register)
-    bound.submitted(
-        f"{bound.noun}_details", again, edit=edit, add=add, whole=bound.whole
+    handlers.submitted(
+        f"{handlers.noun}_details", rebuild, edit=edit, add=add, whole=handlers.whole
     )
 
 
@@ -185,11 +185,11 @@ def bind_plain(
 
     def form(
         _: Request,
-        about: RecordModalState,
-        edited: EditResult[Any],
+        state: RecordModalState,
+        result: EditResult[Any],
         _card: object = None,
     ) -> View:
-        return register_views.form(noun, about, edited)
+        return register_views.form(noun, state, result)
 
     def remove(request: Request) -> None:
         removed = request.save(
@@ -201,7 +201,7 @@ def bind_plain(
         partial(register_views.generic_listing, noun),
         partial(register_views.generic_card, noun),
     )
-    bound = bind(on, register, listing=listing, card=card, form=form)
-    bind_details(bound, register, form)
+    handlers = bind(on, register, listing=listing, card=card, form=form)
+    bind_details(handlers, register, form)
     on.action(f"{noun}s_remove", handler=remove)
-    return bound
+    return handlers

@@ -83,57 +83,57 @@ def register(on: Router) -> None:
     on.event("channel_id_changed", handler=_channel_id_changed)
     on.event("member_joined_channel", handler=_joined)
     # A workspace uninstalled the app or revoked its tokens.
-    if isinstance(hosted := on.deps.workspaces, OAuthWorkspaces):
+    if isinstance(workspaces := on.deps.workspaces, OAuthWorkspaces):
         on.event(
             *REMOVAL,
-            handler=lambda request: hosted.doubt(str(request.args.context.team_id)),
+            handler=lambda request: workspaces.doubt(str(request.args.context.team_id)),
         )
 
 
 def _set_up(request: Request, *, is_new: bool = False) -> None:
     """Open the settings or the setup form, first offering groups that can move here."""
-    if here := _channel_group(request):
-        _open_settings(request, here)
+    if sig := _channel_group(request):
+        _open_settings(request, sig)
         return
     channel = _channel(request)
-    place = _require_home(request.args.client, channel)
+    status = _require_home(request.args.client, channel)
     setup_service.require_free(
         request.deps.db, team_id=request.origin.team_id, channel_id=channel
     )
     founder = _founder(request)
     if not is_new and (
-        offered := setup_service.movable_groups(*request.deps.given, founder=founder)
+        movable := setup_service.movable_groups(*request.deps.given, founder=founder)
     ):
-        request.reply(group_views.offer_move(offered, may_found=founder.is_admin))
+        request.reply(group_views.offer_move(movable, may_found=founder.is_admin))
         return
     setup_service.require_founder(founder)
-    typed = form_values(Sig(name="", zone=founder.zone or Sig().zone))
-    about = SettingsModalState(
-        channel=channel, typed=typed, is_shared=bool(place.is_shared)
+    values = form_values(Sig(name="", zone=founder.zone or Sig().zone))
+    state = SettingsModalState(
+        channel=channel, typed=values, is_shared=bool(status.is_shared)
     )
-    request.open_modal(group_modals.setup(about))
+    request.open_modal(group_modals.setup(state))
 
 
-def _open_settings(request: Request, here: Sig) -> None:
+def _open_settings(request: Request, sig: Sig) -> None:
     """Open the settings of this channel's group."""
-    if here.state is SigState.ARCHIVED:
+    if sig.state is SigState.ARCHIVED:
         # The channel is in use, so an unarchive event must have been missed.
         _refresh_channel(request, _channel(request), _THERE)
-    if setup_service.is_leaderless(request.deps.db, here.id):
-        setup_service.require_successor(_founder(request), here)
-        request.reply(group_views.offer_chair(here))
+    if setup_service.is_leaderless(request.deps.db, sig.id):
+        setup_service.require_successor(_founder(request), sig)
+        request.reply(group_views.offer_chair(sig))
     else:
         request.open_modal(_overview(request.read(setup_service.read)))
 
 
 def _move(request: Request) -> None:
-    place = _require_home(request.args.client, _channel(request))
+    status = _require_home(request.args.client, _channel(request))
     sig = setup_service.move(
         *request.deps.given,
         founder=_founder(request),
         sig_id=int(request.value),
         channel_id=_channel(request),
-        is_shared=bool(place.is_shared),
+        is_shared=bool(status.is_shared),
     )
     request.deps.wake()
     request.reply(group_views.moved(sig), instead=True)
@@ -147,27 +147,27 @@ def _take_over(request: Request) -> None:
     request.reply(group_views.took_over(sig), instead=True)
 
 
-def _find_zone(_: Request, typed: str) -> SelectOptions:
+def _find_zone(_: Request, text: str) -> SelectOptions:
     return [
-        group_modals.zone_option(each).to_dict()
-        for each in group_settings.find_zones(typed)
+        group_modals.zone_option(zone).to_dict()
+        for zone in group_settings.find_zones(text)
     ]
 
 
 def _submit_setup(request: Request) -> View | AfterAck:
-    about = group_modals.read_form(request.view)
-    _check_chairs_channel(request, about)
+    state = group_modals.read_form(request.view)
+    _check_chairs_channel(request, state)
     result = setup_service.create_group(
         *request.deps.given,
         founder=_founder(request),
-        channel_id=about.channel,
-        typed=about.typed,
-        is_shared=about.is_shared,
+        channel_id=state.channel,
+        typed=state.typed,
+        is_shared=state.is_shared,
     )
     if result.is_theirs:
         return partial(_confirm, request, result.sig)
     return group_views.already_set_up(
-        result.sig, about.typed, may_change=result.may_change
+        result.sig, state.typed, may_change=result.may_change
     )
 
 
@@ -184,10 +184,10 @@ def _go_back(request: Request) -> None:
 
 def _change(request: Request) -> None:
     sig, step = request.read(setup_service.read).sig, int(request.value)
-    about = SettingsModalState(
+    state = SettingsModalState(
         channel=_channel(request), typed=form_values(sig), version=sig.version
     )
-    request.update_modal(group_modals.settings(about.at(step)))
+    request.update_modal(group_modals.settings(state.at(step)))
 
 
 def _show_settings(request: Request) -> None:
@@ -195,19 +195,19 @@ def _show_settings(request: Request) -> None:
 
 
 def _submit_settings(request: Request) -> View:
-    about = group_modals.read_form(request.view)
-    version, typed, fields = about.version or 0, about.typed, about.fields
-    if now := request.read(
-        setup_service.conflict, version=version, typed=typed, fields=fields
+    state = group_modals.read_form(request.view)
+    version, values, fields = state.version or 0, state.typed, state.fields
+    if stored := request.read(
+        setup_service.conflict, version=version, typed=values, fields=fields
     ):
-        warning = group_views.conflict_warning(now, about.step)
+        warning = group_views.conflict_warning(stored, state.step)
         return group_modals.settings(
-            replace(about, version=now.version), warning=warning
+            replace(state, version=stored.version), warning=warning
         )
     if "chairs_channel_id" in fields:
-        _check_chairs_channel(request, about)
+        _check_chairs_channel(request, state)
     saved = request.save(
-        setup_service.save, version=version, typed=typed, fields=fields
+        setup_service.save, version=version, typed=values, fields=fields
     )
     return _overview(saved, note=group_views.SAVED)
 
@@ -219,18 +219,18 @@ def _overview(settings: setup_service.GroupSettings, *, note: str = "") -> View:
 
 
 def _check_chairs_channel(request: Request, state: SettingsModalState) -> None:
-    if chosen := state.typed.get("chairs_channel_id"):
-        _require_chairs_channel(request.args.client, str(chosen))
+    if channel := state.typed.get("chairs_channel_id"):
+        _require_chairs_channel(request.args.client, str(channel))
 
 
 def _founder(request: Request) -> Founder:
     origin = request.origin
     profile = profile_of(request.args, origin)
-    is_ours = not (profile.is_outside or profile.is_guest or profile.is_bot)
+    is_full_member = not (profile.is_outside or profile.is_guest or profile.is_bot)
     return Founder(
         team_id=origin.team_id,
         user_id=origin.user_id,
-        is_admin=profile.is_admin and is_ours and not origin.is_outside,
+        is_admin=profile.is_admin and is_full_member and not origin.is_outside,
         zone=profile.zone,
     )
 
@@ -280,11 +280,11 @@ def _joined(request: Request) -> None:
     """Greet a channel the bot joined, or a new member (guests need an invitation)."""
     event, team_id = request.args.body["event"], request.origin.team_id
     channel_id, user = str(event["channel"]), str(event["user"])
-    is_ours = user == request.args.context.bot_user_id
+    is_bot = user == request.args.context.bot_user_id
     is_used = channel_id in setup_service.used_channels(request.deps.db, team_id)
-    if is_ours and is_used:
+    if is_bot and is_used:
         _refresh_channel(request, channel_id, _THERE)
-    elif is_ours:
+    elif is_bot:
         setup_service.greet(*request.deps.given, team_id=team_id, channel_id=channel_id)
         request.deps.wake()
     elif is_used:
@@ -294,15 +294,17 @@ def _joined(request: Request) -> None:
         request.deps.wake()
 
 
-def _refresh_channel(request: Request, channel_id: str, says: ChannelState) -> None:
-    """Refresh a channel's state, falling back on ``says`` if Slack does not answer."""
+def _refresh_channel(request: Request, channel_id: str, fallback: ChannelState) -> None:
+    """Refresh a channel's state, using ``fallback`` if Slack does not answer."""
     team_id = request.origin.team_id
     if channel_id not in setup_service.used_channels(request.deps.db, team_id):
         return
     with _LOOKUP_LOCKS[channel_id]:
-        state = _look_up_channel(request.args.client, channel_id, hidden=says)
-        is_shared = says.is_shared if state.is_shared is None else state.is_shared
-        state = ChannelState(status=state.status or says.status, is_shared=is_shared)
+        state = _look_up_channel(request.args.client, channel_id, hidden=fallback)
+        is_shared = fallback.is_shared if state.is_shared is None else state.is_shared
+        state = ChannelState(
+            status=state.status or fallback.status, is_shared=is_shared
+        )
         _record_state(request.deps, team_id, channel_id, state)
 
 

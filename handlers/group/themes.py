@@ -15,13 +15,12 @@ from templates.group import themes as theme_views
 
 
 def register(on: Router) -> None:
-    """Register this feature's listeners."""
-    own = themes.REGISTER
-    bound = bind(
-        on, own, listing=theme_views.listing, card=theme_views.card, form=_form
+    spec = themes.REGISTER
+    handlers = bind(
+        on, spec, listing=theme_views.listing, card=theme_views.card, form=_form
     )
-    bound.offer("merge", theme_views.ASK_MERGE, _ask_merge)
-    bound.submitted(theme_views.EDIT_FORM, _form, edit=themes.edit, add=themes.add)
+    handlers.offer("merge", theme_views.ASK_MERGE, _ask_merge)
+    handlers.submitted(theme_views.EDIT_FORM, _form, edit=themes.edit, add=themes.add)
     on.form(theme_views.MERGE, on_submit=_merge)
     on.action(theme_views.UNDO, handler=_undo)
     on.action(theme_views.REMOVE, handler=_remove)
@@ -30,10 +29,10 @@ def register(on: Router) -> None:
 def _form(
     request: Request,
     state: RecordModalState,
-    edited: EditResult[Theme],
+    result: EditResult[Theme],
     _card: object = None,
 ) -> View:
-    return theme_views.form(state, edited, request.read(themes.listed))
+    return theme_views.form(state, result, request.read(themes.listed))
 
 
 def _ask_merge(request: Request, card: ThemeCard) -> None:

@@ -51,12 +51,12 @@ def load(session: Session, sig_id: int) -> ExchangeDocument:
     """
     rows = GroupRows(session, sig_id)
     sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
-    listed: dict[str, Sequence[Any]] = {
+    parts: dict[str, Sequence[Any]] = {
         "sources": clusters.sources(session, sig_id),
         "themes": themes.all_themes(session, sig_id),
         "networks": [
-            rows.record(NetworkRecord, each)
-            for each in networks.networks(session, sig_id)
+            rows.record(NetworkRecord, network)
+            for network in networks.networks(session, sig_id)
         ],
         "clusters": clusters.clusters(session, sig_id),
         "successions": mergers.all_successions(session, sig_id),
@@ -65,12 +65,12 @@ def load(session: Session, sig_id: int) -> ExchangeDocument:
         SERIES: load_series(rows),
         "action_items": load_actions(rows),
         "recommendations": activities.load_recommendations(rows),
-        "offers": [rows.record(OfferRecord, each) for each in offers],
+        "offers": [rows.record(OfferRecord, offer) for offer in offers],
         "funding_schemes": funding.ROWS.all(session, sig_id),
         "calls": activities.load_surveys(rows),
         PAPER: paper.load(rows),
     }
-    lists = {name: _entries(rows, name, each) for name, each in listed.items()}
+    lists = {name: _entries(rows, name, records) for name, records in parts.items()}
     # The group's unrecognised keys are stored with the file's top-level ones.
     extra = dict(session.get_one(SigRow, sig_id).extra or {})
     lists[SIG] = (ExchangeEntry(value=sig, extra=extra.pop(SIG, {})),)
@@ -84,7 +84,7 @@ def _entries(
     table, by = TABLES.get(name, (None, ""))
     extras = rows.column(table, "extra", by=by) if table and records else {}
     return tuple(
-        ExchangeEntry(value=e, extra=extras.get(_key(rows, e)) or {}) for e in records
+        ExchangeEntry(value=r, extra=extras.get(_key(rows, r)) or {}) for r in records
     )
 
 
@@ -125,15 +125,15 @@ def _save(session: Session, sig_id: int, document: ExchangeDocument) -> None:
     outside = document.all(DecisionRecord)
     meeting_rows.save(session, sig_id, document.all(MeetingRecord), outside=outside)
     activities.save_recommendations(rows, document)
-    stated = {each.nonce for each in document.all(OfferRecord)}
-    for row in rows.all(OfferRow) if stated else ():
+    nonces = {record.nonce for record in document.all(OfferRecord)}
+    for row in rows.all(OfferRow) if nonces else ():
         row.version += (
-            row.nonce in stated
+            row.nonce in nonces
         )  # so that a concurrent edit gets a version conflict
     rows.save("offers", document)
     activities.save_surveys(rows, document)
-    for each in document.all(PaperRecord):
-        paper.save(rows, each)
+    for record in document.all(PaperRecord):
+        paper.save(rows, record)
     # Actions come last: they can refer to any of the above, including sections.
     actions.save(session, sig_id, document.all(ActionRecord))
     save_series(rows, document)
@@ -147,13 +147,13 @@ def _save(session: Session, sig_id: int, document: ExchangeDocument) -> None:
 def _save_extras(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the file's unrecognised keys."""
     for name, (table, by) in TABLES.items():
-        entries = [each for each in document.lists.get(name, ()) if each.extra]
+        entries = [entry for entry in document.lists.get(name, ()) if entry.extra]
         by_key = rows.by(table, by) if entries else {}
-        for each in entries:
-            by_key[_key(rows, each.value)].extra = dict(each.extra)
+        for entry in entries:
+            by_key[_key(rows, entry.value)].extra = dict(entry.extra)
     extra = dict(document.extra)
-    for each in document.lists.get(SIG, ()):
-        extra |= {SIG: each.extra} if each.extra else {}
+    for entry in document.lists.get(SIG, ()):
+        extra |= {SIG: entry.extra} if entry.extra else {}
     if extra:
         row = rows.session.get_one(SigRow, rows.sig_id)
         row.extra = (row.extra or {}) | extra

@@ -45,17 +45,15 @@ _PRINTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 
 def load_practices(rows: GroupRows) -> list[PracticeRecord]:
     """Load the group's numbered practices."""
-    numbered = load(rows.session, sig_id=rows.sig_id, number=Not(None))
+    stored = load(rows.session, sig_id=rows.sig_id, number=Not(None))
     revised = {
-        e.id: e.revision
-        for e in numbered
-        if e.accepted_revision not in {None, e.revision}
+        p.id: p.revision
+        for p in stored
+        if p.accepted_revision not in {None, p.revision}
     }
-    printed = load(rows.session, printable=True, id=[*revised])
-    accepted = {e.id: e.content for e in printed if e.revision != revised[e.id]}
-    return [
-        rows.record(PracticeRecord, e, accepted=accepted.get(e.id)) for e in numbered
-    ]
+    printable = load(rows.session, printable=True, id=[*revised])
+    accepted = {p.id: p.content for p in printable if p.revision != revised[p.id]}
+    return [rows.record(PracticeRecord, p, accepted=accepted.get(p.id)) for p in stored]
 
 
 def save_practices(rows: GroupRows, document: ExchangeDocument) -> None:
@@ -64,22 +62,22 @@ def save_practices(rows: GroupRows, document: ExchangeDocument) -> None:
     Raises:
         InvalidInputError: A theme or network does not exist in the group.
     """
-    listed = document.all(PracticeRecord)
-    stored = rows.by(PracticeRow, "number") if listed else {}
-    _add_practices(rows, [each for each in listed if each.number not in stored])
-    for each in listed:
-        if each.number in stored:
-            _update_practice(rows, stored[each.number], each)
+    records = document.all(PracticeRecord)
+    stored = rows.by(PracticeRow, "number") if records else {}
+    _add_practices(rows, [record for record in records if record.number not in stored])
+    for record in records:
+        if record.number in stored:
+            _update_practice(rows, stored[record.number], record)
 
 
-def _add_practices(rows: GroupRows, listed: Collection[PracticeRecord]) -> None:
+def _add_practices(rows: GroupRows, records: Collection[PracticeRecord]) -> None:
     session = rows.session
-    stored = [(_row(rows, each), each) for each in listed]
+    stored = [(_row(rows, record), record) for record in records]
     session.add_all(row for row, _ in stored)
     session.flush()
     texts = []
-    for row, each in stored:
-        contents = filter(None, (each.accepted, each.content))
+    for row, record in stored:
+        contents = filter(None, (record.accepted, record.content))
         for revision, content in enumerate(contents, start=1):
             values = values_of(content, PracticeRevisionRow)
             text = PracticeRevisionRow(practice_id=row.id, revision=revision, **values)
@@ -93,9 +91,11 @@ def _add_practices(rows: GroupRows, listed: Collection[PracticeRecord]) -> None:
         add_links(session, PracticeThemeRow, owner, "theme_id", themes)
         add_links(session, PracticeNetworkRow, owner, "network_id", networks)
     session.add_all(
-        ConsentRow(practice_id=row.id, person_id=row.author_id, **asdict(each.consent))
-        for row, each in stored
-        if each.consent
+        ConsentRow(
+            practice_id=row.id, person_id=row.author_id, **asdict(record.consent)
+        )
+        for row, record in stored
+        if record.consent
     )
     session.flush()
 
@@ -153,33 +153,37 @@ def load_recommendations(rows: GroupRows) -> list[RecommendationRecord]:
     rounds = rows.by_parent(RecommendationRoundRow.recommendation_id, "number")
     positions = rows.by_parent(RecommendationPositionRow.recommendation_id)
 
-    def one(row: RecommendationRoundRow) -> RoundRecord:
-        listed = (e for e in positions[row.recommendation_id] if e.number == row.number)
-        records = [rows.record(PositionRecord, each) for each in listed]
+    def to_record(row: RecommendationRoundRow) -> RoundRecord:
+        in_round = (
+            p for p in positions[row.recommendation_id] if p.number == row.number
+        )
+        records = [
+            rows.record(PositionRecord, recommendation) for recommendation in in_round
+        ]
         return rows.record(
             RoundRecord, row, positions=sorted_by(records, "said_at", "cluster")
         )
 
     return [
         rows.record(
-            RecommendationRecord, each, row, rounds=(*map(one, rounds[row.id]),)
+            RecommendationRecord, p, row, rounds=(*map(to_record, rounds[row.id]),)
         )
-        for row, each in recommendations.with_rows(rows.session, sig_id=rows.sig_id)
+        for row, p in recommendations.with_rows(rows.session, sig_id=rows.sig_id)
     ]
 
 
 def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store recommendations; each cluster's latest position in a round wins."""
-    listed = document.all(RecommendationRecord)
-    recommendations.save(rows.session, rows.sig_id, listed)
-    stored = rows.by(RecommendationRow, "number") if listed else {}
-    for each in listed:
+    records = document.all(RecommendationRecord)
+    recommendations.save(rows.session, rows.sig_id, records)
+    stored = rows.by(RecommendationRow, "number") if records else {}
+    for record in records:
         rows.update(
-            stored[each.number], each, leave=Recommendation.__dataclass_fields__
+            stored[record.number], record, leave=Recommendation.__dataclass_fields__
         )
-        for round_ in each.rounds:
+        for round_ in record.rounds:
             round_key = {
-                "recommendation_id": stored[each.number].id,
+                "recommendation_id": stored[record.number].id,
                 "number": round_.number,
             }
             row = rows.row(RecommendationRoundRow, round_, **round_key)
@@ -200,21 +204,21 @@ def load_surveys(rows: GroupRows) -> list[SurveyRecord]:
         rows.names(RecordKind.PRACTICE),
     )
 
-    def one(row: CallRow) -> SurveyRecord:
-        shared = filter(None, (numbers[each.practice_id] for each in links[row.id]))
+    def to_record(row: CallRow) -> SurveyRecord:
+        shared = filter(None, (numbers[link.practice_id] for link in links[row.id]))
         return rows.record(
             SurveyRecord, row, answers=answers[row.id], shared=(*shared,)
         )
 
-    return list(map(one, rows.all(CallRow)))
+    return list(map(to_record, rows.all(CallRow)))
 
 
 def save_surveys(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store surveys with their answers and shared practices."""
     stored = rows.save("calls", document, "answers")
-    for row, call in zip(stored, document.all(SurveyRecord), strict=True):
-        for each in call.answers:
-            rows.update(rows.row(CallAnswerRow, each, call_id=row.id), each)
-        for number in call.shared:
+    for row, survey in zip(stored, document.all(SurveyRecord), strict=True):
+        for answer in survey.answers:
+            rows.update(rows.row(CallAnswerRow, answer, call_id=row.id), answer)
+        for number in survey.shared:
             practice_id = rows.ids(RecordKind.PRACTICE)[number]
             survey_links.link_practice(rows.session, rows.sig_id, row.id, practice_id)

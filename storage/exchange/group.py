@@ -45,8 +45,8 @@ def save_sig(rows: GroupRows, document: ExchangeDocument) -> None:
         row = rows.session.get_one(SigRow, rows.sig_id)
         rows.update(row, sig, leave={"team_id", "channel_id"})
         row.version += 1
-        for each in sig.history:
-            rows.row(SigObjectivesRow, each, "revision")
+        for revision in sig.history:
+            rows.row(SigObjectivesRow, revision, "revision")
 
 
 def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
@@ -62,16 +62,16 @@ def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
         save = clusters.update_cluster if is_known else clusters.add_cluster
         save(rows.session, rows.sig_id, cluster)
     stored = rows.by(SuccessionRow, "nonce")
-    for each in document.all(Succession):
-        if (row := stored.get(each.nonce)) is None:
-            mergers.add(rows.session, rows.sig_id, each)
+    for succession in document.all(Succession):
+        if (row := stored.get(succession.nonce)) is None:
+            mergers.add(rows.session, rows.sig_id, succession)
         elif row.undone_at is None:
-            row.effective_on, row.note = each.effective_on, each.note
+            row.effective_on, row.note = succession.effective_on, succession.note
             row.version += 1
         else:
             message = (
-                f"The merger or split {each.nonce} has been undone. Please remove it "
-                "from the file."
+                f"The merger or split {succession.nonce} has been undone. Please "
+                "remove it from the file."
             )
             raise InvalidInputError({"successions": message})
 
@@ -96,10 +96,10 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
         .execution_options(populate_existing=True)
     )
     by_list: dict[str, tuple[ExchangeEntry[MemberRecord], ...]] = {}
-    listed: Any = rows.session.exec(
+    results: Any = rows.session.exec(
         query
     )  # the last two are outer joins and may be None
-    for membership, person, organisation, credit in listed:
+    for membership, person, organisation, credit in results:
         member = rows.record(
             LISTS[membership.listed_as],
             membership,
@@ -109,7 +109,7 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
             kind=organisation.kind if organisation else None,
             country=(organisation.country or None) if organisation else None,
             credit=credit
-            and tuple(each for each in CreditRole if each in credit.roles),
+            and tuple(role for role in CreditRole if role in credit.roles),
             credit_by=rows.who.people.get(credit.changed_by or 0) if credit else None,
         )
         entry = ExchangeEntry(value=member, extra=membership.extra or {})
@@ -123,12 +123,14 @@ def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
     Raises:
         InvalidInputError: A Slack account belongs to someone else.
     """
-    listed = [(name, each) for name in PEOPLE for each in document.lists.get(name, ())]
-    if not listed:
+    entries = [
+        (name, entry) for name in PEOPLE for entry in document.lists.get(name, ())
+    ]
+    if not entries:
         return
     position = max((row.position for row in rows.all(MembershipRow)), default=0)
     memberships = []
-    for name, entry in listed:
+    for name, entry in entries:
         member, existing_id = entry.value, rows.ids("person").get(entry.value.key)
         person_id = (
             _save_person(rows, member, existing_id)

@@ -63,44 +63,46 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
     answers = rows.parts(MinutesFeedbackRecord, MinutesAnswerRow.meeting_id)
     approvals = rows.parts(ApprovalRecord, MinutesApprovalRow.meeting_id)
     ballots = rows.parts(BallotRecord, BallotRow.decision_id)
-    taken = _coverable_rows(rows) if texts else {}
+    coverable = _coverable_rows(rows) if texts else {}
 
     def point(item: AgendaItem) -> AgendaItemRecord:
-        before = rows.names("point").get(item.carried_from_id or 0)
-        start = AgendaItemRef(meeting=before[0], point=before[1]) if before else None
-        return rows.record(AgendaItemRecord, item, carried_from=start)
+        source = rows.names("point").get(item.carried_from_id or 0)
+        ref = AgendaItemRef(meeting=source[0], point=source[1]) if source else None
+        return rows.record(AgendaItemRecord, item, carried_from=ref)
 
     def version(row: MinutesRow) -> MinutesVersionRecord:
         counts = {}
         for name, (column, _) in _COVERED.items():
             last = row.takes_in.get(column, 0)
-            counts[name] = sum(each.id <= last for each in taken[name][row.meeting_id])
+            counts[name] = sum(
+                meeting.id <= last for meeting in coverable[name][row.meeting_id]
+            )
         return rows.record(MinutesVersionRecord, row, **counts)
 
     def note(row: MeetingNoteRow, meeting: int) -> NoteRecord:
-        place = rows.place(row.agenda_item_id, meeting)
-        return rows.record(NoteRecord, row, point=place)
+        position = rows.place(row.agenda_item_id, meeting)
+        return rows.record(NoteRecord, row, point=position)
 
-    def decision(one: Decision, meeting: int | None = None) -> DecisionRecord:
-        cast = sorted_by(ballots[one.id], "cluster")
-        place = rows.place(one.agenda_item_id, meeting)
-        return rows.record(DecisionRecord, one, point=place, ballots=cast)
+    def decision(d: Decision, meeting: int | None = None) -> DecisionRecord:
+        votes = sorted_by(ballots[d.id], "cluster")
+        position = rows.place(d.agenda_item_id, meeting)
+        return rows.record(DecisionRecord, d, point=position, ballots=votes)
 
-    held = [
+    records = [
         rows.record(
             MeetingRecord,
-            each,
-            agenda=tuple(map(point, each.agenda)),
-            decisions=tuple(decision(one, each.number) for one in each.decisions),
-            notes=tuple(note(row, each.number) for row in notes[each.id]),
-            minutes=tuple(map(version, texts[each.id])),
-            answers=answers[each.id],
-            approval=next(iter(approvals[each.id]), None),
+            r,
+            agenda=tuple(map(point, r.agenda)),
+            decisions=tuple(decision(d, r.number) for d in r.decisions),
+            notes=tuple(note(row, r.number) for row in notes[r.id]),
+            minutes=tuple(map(version, texts[r.id])),
+            answers=answers[r.id],
+            approval=next(iter(approvals[r.id]), None),
         )
-        for each in meetings.all_meetings(rows.session, rows.sig_id, who=rows.who)
+        for r in meetings.all_meetings(rows.session, rows.sig_id, who=rows.who)
     ]
     outside = meetings.decisions_outside(rows.session, rows.sig_id)
-    return {"meetings": held, "decisions": list(map(decision, outside))}
+    return {"meetings": records, "decisions": list(map(decision, outside))}
 
 
 def load_actions(rows: GroupRows) -> list[ActionRecord]:
@@ -110,13 +112,13 @@ def load_actions(rows: GroupRows) -> list[ActionRecord]:
     return [
         rows.record(
             ActionRecord,
-            each,
-            point=rows.place(each.agenda_item, each.meeting),
-            recorder=people.get(each.recorded_by or 0),
-            doer=people.get(each.done_by or 0),
-            carries=sorted_by(carries[each.id], "meeting"),
+            action,
+            point=rows.place(action.agenda_item, action.meeting),
+            recorder=people.get(action.recorded_by or 0),
+            doer=people.get(action.done_by or 0),
+            carries=sorted_by(carries[action.id], "meeting"),
         )
-        for each in actions.all_actions(rows.session, rows.sig_id, who=rows.who)
+        for action in actions.all_actions(rows.session, rows.sig_id, who=rows.who)
     ]
 
 
@@ -124,14 +126,14 @@ def load_series(rows: GroupRows) -> list[SeriesRecord]:
     """Return the meeting series, oldest first."""
     names = rows.names("series")
     # Files have no ids or versions, and their records are compared with these.
-    own = {"id": 0, "version": 1, "replaces_id": None}
+    defaults = {"id": 0, "version": 1, "replaces_id": None}
     return [
         rows.record(
             SeriesRecord,
             row,
             key=names[row.id],
             replaces=names.get(row.replaces_id),
-            **own,
+            **defaults,
         )
         for row in rows.all(MeetingSeriesRow)
     ]
@@ -140,81 +142,88 @@ def load_series(rows: GroupRows) -> list[SeriesRecord]:
 def save_series(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the meeting series, unless the group already has some."""
     ids: dict[str | None, int] = {}
-    for each in () if rows.names("series") else document.all(SeriesRecord):
-        values = rows.values(each, MeetingSeriesRow)
-        values |= {"sig_id": rows.sig_id, "replaces_id": ids.get(each.replaces)}
+    for series in () if rows.names("series") else document.all(SeriesRecord):
+        values = rows.values(series, MeetingSeriesRow)
+        values |= {"sig_id": rows.sig_id, "replaces_id": ids.get(series.replaces)}
         row = MeetingSeriesRow(**values)
         rows.session.add(row)
         rows.session.flush()
-        ids[each.key] = row.id
+        ids[series.key] = row.id
 
 
 def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the child rows of meetings, decisions and actions already saved."""
-    listed = document.all(MeetingRecord)
-    places = _agenda_item_ids(rows, listed)
-    held, points = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
-    for meeting in listed:
-        number, row = meeting.number, held[meeting.number]
+    records = document.all(MeetingRecord)
+    item_ids = _agenda_item_ids(rows, records)
+    meeting_rows, items = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
+    for meeting in records:
+        number, row = meeting.number, meeting_rows[meeting.number]
         rows.fill_missing(row, meeting)
-        for place, item in enumerate(meeting.agenda, start=1):
-            start = item.carried_from
-            before = start and places.get((start.meeting, start.point))
+        for position, item in enumerate(meeting.agenda, start=1):
+            ref = item.carried_from
+            source_id = ref and item_ids.get((ref.meeting, ref.point))
             rows.fill_missing(
-                points[places[number, place]], item, carried_from_id=before
+                items[item_ids[number, position]], item, carried_from_id=source_id
             )
         for note in meeting.notes:
-            at = {
+            parents = {
                 "meeting_id": row.id,
-                "agenda_item_id": places.get((number, note.point)),
+                "agenda_item_id": item_ids.get((number, note.point)),
             }
-            rows.row(MeetingNoteRow, note, "meeting_id", "position", **at)
+            rows.row(MeetingNoteRow, note, "meeting_id", "position", **parents)
     by_number = rows.by(DecisionRow, "number")
     for number, decision in document.decisions().items():
         row = by_number[number]
         point = rows.names(RecordKind.MEETING).get(row.meeting_id), decision.point
-        rows.fill_missing(row, decision, agenda_item_id=places.get(point))
+        rows.fill_missing(row, decision, agenda_item_id=item_ids.get(point))
         for ballot in decision.ballots:
             rows.row(BallotRow, ballot, decision_id=row.id)
     by_number = rows.by(ActionItemRow, "number")
     for action in document.all(ActionRecord):
         row, point = by_number[action.number], (action.meeting, action.point)
-        rows.fill_missing(row, action, agenda_item_id=places.get(point))
+        rows.fill_missing(row, action, agenda_item_id=item_ids.get(point))
         for carry in action.carries:
             rows.row(ActionCarryRow, carry, action_id=row.id)
-    taken = _coverable_rows(rows) if any(each.minutes for each in listed) else {}
-    for meeting in listed:
-        _save_minutes(rows, held[meeting.number].id, meeting, taken)
+    coverable = _coverable_rows(rows) if any(m.minutes for m in records) else {}
+    for meeting in records:
+        _save_minutes(rows, meeting_rows[meeting.number].id, meeting, coverable)
 
 
 def _agenda_item_ids(
-    rows: GroupRows, listed: Iterable[MeetingRecord]
+    rows: GroupRows, records: Iterable[MeetingRecord]
 ) -> dict[Any, int]:
     """Return agenda item ids by meeting number and position in the file."""
     item_ids = dict(rows.ids("point"))
-    for each in listed:
-        number, agenda = each.number, each.agenda
+    for meeting in records:
+        number, agenda = meeting.number, meeting.agenda
         # A file's order may differ from that of the positions.
-        order = sorted(range(len(agenda)), key=lambda at: agenda[at].position)
-        ids = [item_ids[number, place] for place in range(1, len(agenda) + 1)]
-        for place, at in enumerate(order):
-            item_ids[number, at + 1] = ids[place]
+        order = sorted(range(len(agenda)), key=lambda index: agenda[index].position)
+        ids = [item_ids[number, rank] for rank in range(1, len(agenda) + 1)]
+        for rank, index in enumerate(order):
+            item_ids[number, index + 1] = ids[rank]
     return item_ids
 
 
 def _save_minutes(
-    rows: GroupRows, owner: int, meeting: MeetingRecord, taken: _Taken
+    rows: GroupRows, meeting_id: int, meeting: MeetingRecord, coverable: _Taken
 ) -> None:
     """Store a meeting's minutes versions, feedback and approval."""
     for text in meeting.minutes:
         takes_in = {}
         for name, (column, _) in _COVERED.items():
-            covered = taken[name][owner][: getattr(text, name)]
+            covered = coverable[name][meeting_id][: getattr(text, name)]
             takes_in[column] = covered[-1].id if covered else 0
-        more = {"meeting_id": owner, "sha256": digest(text.body), "takes_in": takes_in}
-        rows.row(MinutesRow, text, "meeting_id", "revision", **more)
-    for known_as, each in index_by(meeting.answers, "name").items():
-        more = {"meeting_id": owner, "source": f"file:{owner}:{digest(str(known_as))}"}
-        rows.row(MinutesAnswerRow, each, "meeting_id", "revision", "text", **more)
+        values = {
+            "meeting_id": meeting_id,
+            "sha256": digest(text.body),
+            "takes_in": takes_in,
+        }
+        rows.row(MinutesRow, text, "meeting_id", "revision", **values)
+    for key, feedback in index_by(meeting.answers, "name").items():
+        values = {
+            "meeting_id": meeting_id,
+            "source": f"file:{meeting_id}:{digest(str(key))}",
+        }
+        rows.row(MinutesAnswerRow, feedback, "meeting_id", "revision", "text", **values)
     if meeting.approval:
-        rows.row(MinutesApprovalRow, meeting.approval, meeting_id=owner)
+        rows.row(MinutesApprovalRow, meeting.approval, meeting_id=meeting_id)

@@ -40,10 +40,10 @@ def load(rows: GroupRows) -> list[PaperRecord]:
     record = rows.record(
         PaperRecord,
         paper,
-        sections=tuple(_section(rows, each, texts[each.id]) for each in paper.sections),
+        sections=tuple(_section(rows, s, texts[s.id]) for s in paper.sections),
         editions=editions.all_editions(session, sig_id),
         windows=rows.parts(WindowRecord, CommentWindowRow.sig_id)[sig_id],
-        comments=_comments(rows, {each.id: each.key for each in paper.sections}),
+        comments=_comments(rows, {s.id: s.key for s in paper.sections}),
         imports=tuple(
             rows.record(ImportRecord, row, conflicts=conflicts[row.id])
             for row in rows.all(PaperImportRow)
@@ -72,17 +72,17 @@ def _section(
 def _comments(
     rows: GroupRows, sections: Mapping[int, str]
 ) -> tuple[CommentRecord, ...]:
-    listed = rows.all(SectionCommentRow)
-    names = {row.id: row.nonce for row in listed if row.kind is CommentKind.COMMENT}
+    stored = rows.all(SectionCommentRow)
+    names = {row.id: row.nonce for row in stored if row.kind is CommentKind.COMMENT}
     return tuple(
         rows.record(
             CommentRecord,
             row,
             key=names.get(row.id, ""),
             section=sections[row.section_id],
-            consolidates=tuple(names[e] for e in row.consolidates if e in names),
+            consolidates=tuple(names[i] for i in row.consolidates if i in names),
         )
-        for row in listed
+        for row in stored
     )
 
 
@@ -107,47 +107,47 @@ def save(rows: GroupRows, paper: PaperRecord) -> None:
 def _save_text(rows: GroupRows, section_id: int, text: SectionRevisionRecord) -> None:
     """Store a revision; an existing one can only gain an author and reason."""
     body = text.body or ""
-    more = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
+    values = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
     by = "section_id", "revision"
-    row = rows.row(SectionRevisionRow, text, *by, section_id=section_id, **more)
+    row = rows.row(SectionRevisionRow, text, *by, section_id=section_id, **values)
     if row.author_id is None and not row.reason:
         rows.update(row, text, leave={"body"})
 
 
 def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
     """Store comments; an existing one can only gain an answer."""
-    windows = {e.nonce: e for e in comment_rows.windows(rows.session, rows.sig_id)}
+    windows = {w.nonce: w for w in comment_rows.windows(rows.session, rows.sig_id)}
     used_nonces = set(rows.column(SectionCommentRow, "nonce").values())
     by_key, new = {}, []
-    for each in comments:
-        by = ["nonce"] if each.key else ["section_id", "cluster_id", "window_id"]
-        row = rows.row(SectionCommentRow, each, "kind", *by, consolidates=[])
-        by_key[each.key] = row
+    for comment in comments:
+        by = ["nonce"] if comment.key else ["section_id", "cluster_id", "window_id"]
+        row = rows.row(SectionCommentRow, comment, "kind", *by, consolidates=[])
+        by_key[comment.key] = row
         if not row.id:
-            if not each.key:  # a deleted cluster's position cannot be matched again
-                window = windows.get(each.window or "")
+            if not comment.key:  # a deleted cluster's position cannot be matched again
+                window = windows.get(comment.window or "")
                 nonce = position_nonce(row.section_id, row.cluster_id or 0, window)
                 free = (f"{nonce}:{index}" for index in range(len(used_nonces) + 1))
                 row.nonce = next(n for n in (nonce, *free) if n not in used_nonces)
             used_nonces.add(row.nonce)
-            new.append((row, each))
-        elif row.state is CommentState.OPEN is not each.state:
-            row.state, row.answer = each.state, each.answer
-            row.answered_by = rows.id_of(PERSON, each.answered_by)
+            new.append((row, comment))
+        elif row.state is CommentState.OPEN is not comment.state:
+            row.state, row.answer = comment.state, comment.answer
+            row.answered_by = rows.id_of(PERSON, comment.answered_by)
             row.version += 1
     rows.session.flush()
-    for row, each in new:
-        row.consolidates = [by_key[key].id for key in each.consolidates]
+    for row, comment in new:
+        row.consolidates = [by_key[key].id for key in comment.consolidates]
 
 
 def _save_import(rows: GroupRows, draft: ImportRecord) -> None:
     """Store an edited draft's conflicts; exports never contain the draft itself."""
-    more: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
-    row = rows.row(PaperImportRow, draft, "sha256", "state", **more)
+    values: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
+    row = rows.row(PaperImportRow, draft, "sha256", "state", **values)
     rows.session.flush()
-    for each in draft.conflicts:
-        more = {
+    for conflict in draft.conflicts:
+        values = {
             "import_id": row.id,
-            "section_id": rows.ids("section").get(each.section),
+            "section_id": rows.ids("section").get(conflict.section),
         }
-        rows.row(SectionConflictRow, each, "import_id", "section_key", **more)
+        rows.row(SectionConflictRow, conflict, "import_id", "section_key", **values)

@@ -101,10 +101,10 @@ class GroupRows:
             }
         return self.column(*_REFERENCE_TABLES[to])
 
-    def place(self, point_id: int | None, meeting: int | None) -> int | None:
+    def place(self, item_id: int | None, meeting: int | None) -> int | None:
         """Return an agenda item's position if it belongs to this meeting."""
-        number, place = self.names("point").get(point_id or 0, (0, None))
-        return place if number == meeting else None
+        number, position = self.names("point").get(item_id or 0, (0, None))
+        return position if number == meeting else None
 
     def column(self, table: Any, name: str, *, by: str = "id") -> dict[Any, Any]:
         """Return one column of the group's rows, keyed by another."""
@@ -119,7 +119,7 @@ class GroupRows:
     def _read(self, query: Any, table: Any) -> list[Any]:
         """Run a query for this group, joining parents by the first foreign key."""
         while "sig_id" not in table.c:
-            (key,) = next(each.foreign_keys for each in table.c if each.foreign_keys)
+            (key,) = next(c.foreign_keys for c in table.c if c.foreign_keys)
             table = key.column.table
             query = query.join(table, key.column == key.parent)
         query = query.where(table.c.sig_id == self.sig_id)
@@ -139,10 +139,10 @@ class GroupRows:
         ``others`` supplies or overrides fields.
         """
         for row in rows:
-            for each in column_bindings(kind, type(row)):
-                if each.is_link and each.field not in others:
-                    names = self.names(each.kind.to)
-                    others[each.field] = names.get(getattr(row, each.column))
+            for binding in column_bindings(kind, type(row)):
+                if binding.is_link and binding.field not in others:
+                    names = self.names(binding.kind.to)
+                    others[binding.field] = names.get(getattr(row, binding.column))
         return record_of(kind, *rows, **others)
 
     def parts(
@@ -162,13 +162,15 @@ class GroupRows:
         ``row`` is the existing row, if any.
         """
         mappings = column_bindings(type(record), table)
-        own = {each.field for each in mappings if each.kind is None}
-        return values_of(record, table, leave={*leave, *own}) | {
-            each.column: self.id_of(
-                each.kind, getattr(record, each.field), getattr(row, each.column, None)
+        unmapped = {binding.field for binding in mappings if binding.kind is None}
+        return values_of(record, table, leave={*leave, *unmapped}) | {
+            binding.column: self.id_of(
+                binding.kind,
+                getattr(record, binding.field),
+                getattr(row, binding.column, None),
             )
-            for each in mappings
-            if each.is_link and each.field not in leave
+            for binding in mappings
+            if binding.is_link and binding.field not in leave
         }
 
     def id_of(
@@ -185,37 +187,39 @@ class GroupRows:
             return self.ids(kind.to).get(name)
         return None if before in self.names(kind.to) else before
 
-    def row(self, table: Any, record: Any, *by: str, **more: Any) -> Any:
+    def row(self, table: Any, record: Any, *by: str, **extra: Any) -> Any:
         """Return a record's existing row unchanged, or add a new one.
 
         Rows are matched on the ``by`` columns, or else the primary key, and duplicates
-        are matched in order. ``more`` supplies additional column values.
+        are matched in order. ``extra`` supplies additional column values.
         """
         by = by or (*table.__table__.primary_key.columns.keys(),)
-        values = self.values(record, table) | more
+        values = self.values(record, table) | extra
         if (table, by) not in self._unmet:
             self._unmet[table, by] = _grouped(self.all(table), *by)
         if matches := self._unmet[table, by][itemgetter(*by)(values)]:
             return matches.pop(0)
-        own = {"sig_id": self.sig_id} if hasattr(table, "sig_id") else {}
-        self.session.add(row := table(**own, **values))
+        scope = {"sig_id": self.sig_id} if hasattr(table, "sig_id") else {}
+        self.session.add(row := table(**scope, **values))
         return row
 
     def update(self, row: Any, record: Any, *, leave: Collection[str] = ()) -> None:
         """Update a row from a record, keeping references to people who have left."""
         row.sqlmodel_update(self.values(record, type(row), leave=leave, row=row))
 
-    def fill_missing(self, row: Any, record: Any, **more: Any) -> None:
+    def fill_missing(self, row: Any, record: Any, **extra: Any) -> None:
         """Fill a row's empty columns from a record's exchange-only fields."""
-        leave = [each.name for each in fields(type(record).__mro__[1])]
-        for name, value in (self.values(record, type(row), leave=leave) | more).items():
+        leave = [field.name for field in fields(type(record).__mro__[1])]
+        for name, value in (
+            self.values(record, type(row), leave=leave) | extra
+        ).items():
             if value is not None and getattr(row, name) is None:
                 setattr(row, name, value)
 
     def save(self, name: str, document: ExchangeDocument, *leave: str) -> list[Any]:
         """Insert or update the records of a list, and return their rows."""
         table, by = TABLES[name]
-        records = [each.value for each in document.lists.get(name, ())]
+        records = [entry.value for entry in document.lists.get(name, ())]
         stored = self.by(table, by) if records else {}
         last = max((getattr(row, "position", 0) for row in stored.values()), default=0)
         for record in records:

@@ -21,10 +21,10 @@ _ENOUGH = 3
 def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSteps:
     """Return which checklist steps the group has completed, by whatever route."""
 
-    def count(table: Any, *where: Any, **same: Any) -> Any:
-        rows = sa.select(table.sig_id).filter_by(sig_id=sig_id, **same).where(*where)
-        some = rows.limit(_ENOUGH).subquery()
-        return sa.select(sa.func.count()).select_from(some).scalar_subquery()
+    def count(table: Any, *where: Any, **filters: Any) -> Any:
+        rows = sa.select(table.sig_id).filter_by(sig_id=sig_id, **filters).where(*where)
+        sample = rows.limit(_ENOUGH).subquery()
+        return sa.select(sa.func.count()).select_from(sample).scalar_subquery()
 
     query = sa.select(
         count(MeetingRow),
@@ -33,12 +33,12 @@ def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSte
         count(CallRow, is_for_practices=True),
         count(PracticeRow, col(PracticeRow.number).is_not(None)),
     )
-    meetings, invited, members, calls, shared = (
+    meetings, invited, members, surveys, practices = (
         session.connection().execute(query).one()
     )
     return FirstSteps(
         has_meeting=meetings > 0,
         has_invited=invited > 0 or members >= _ENOUGH,
-        has_asked=calls > 0 or shared >= _ENOUGH,
+        has_asked=surveys > 0 or practices >= _ENOUGH,
         has_cluster=has_cluster,
     )

@@ -29,11 +29,11 @@ def store(
     added: int | None = None,
 ) -> ClusterProposal:
     """Store a person's proposal, replacing an earlier one; ``added`` is the cluster."""
-    theirs = {"sig_id": sig_id, "person_id": person_id}
-    undecided = {"state": ProposalState.OPEN, "cluster_id": added, "decided_by": None}
-    values = values_of(proposed, ClusterProposalRow) | undecided
-    upsert(session, ClusterProposalRow, theirs, values, is_revised=True)
-    return _PROPOSALS.one(session, _NONE, **theirs)
+    key = {"sig_id": sig_id, "person_id": person_id}
+    reset = {"state": ProposalState.OPEN, "cluster_id": added, "decided_by": None}
+    values = values_of(proposed, ClusterProposalRow) | reset
+    upsert(session, ClusterProposalRow, key, values, is_revised=True)
+    return _PROPOSALS.one(session, _NONE, **key)
 
 
 def undecided(session: Session, sig_id: int) -> tuple[ClusterProposal, ...]:
@@ -43,7 +43,7 @@ def undecided(session: Session, sig_id: int) -> tuple[ClusterProposal, ...]:
 
 def without_vote(session: Session, sig_id: int) -> set[int]:
     """Return the ids of the clusters whose vote has not been confirmed yet."""
-    return {each.cluster_id for each in undecided(session, sig_id) if each.cluster_id}
+    return {p.cluster_id for p in undecided(session, sig_id) if p.cluster_id}
 
 
 def decide(

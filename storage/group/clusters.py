@@ -59,7 +59,7 @@ def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]
     rows = _CLUSTERS.rows(session, sig_id=sig_id, **where)
     slugs = _NETWORKS.by(session, "cluster_id", sig_id=sig_id) if rows else {}
     return tuple(
-        record_of(Cluster, e, e.organisation, networks=slugs[e.id]) for e in rows
+        record_of(Cluster, r, r.organisation, networks=slugs[r.id]) for r in rows
     )
 
 
@@ -69,17 +69,15 @@ cluster, lock = _RECORDS.get, _RECORDS.lock
 
 def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
     """Return the active clusters."""
-    everything = clusters(session, sig_id)
-    return tuple(
-        each for each in everything if each.status is OrganisationStatus.ACTIVE
-    )
+    stored = clusters(session, sig_id)
+    return tuple(c for c in stored if c.status is OrganisationStatus.ACTIVE)
 
 
 def regions(session: Session, sig_id: int) -> tuple[str, ...]:
     """Return the NUTS codes of the active clusters' regions."""
     organisations = (row.organisation for row in _CLUSTERS.rows(session, sig_id=sig_id))
     codes = {
-        each.nuts for each in organisations if each.status == OrganisationStatus.ACTIVE
+        org.nuts for org in organisations if org.status == OrganisationStatus.ACTIVE
     }
     return tuple(sorted(filter(None, codes)))
 
@@ -98,8 +96,8 @@ def people_counts(session: Session, sig_id: int) -> dict[int, int]:
 
 def practice_counts(session: Session, sig_id: int) -> dict[int, int]:
     """Return practice counts by cluster id, excluding withdrawn and rejected ones."""
-    shared = {"sig_id": sig_id, "number": Not(None), "status": Not(_OUT)}
-    return Counter(filter(None, column(session, PracticeRow.cluster_id, **shared)))
+    where = {"sig_id": sig_id, "number": Not(None), "status": Not(_OUT)}
+    return Counter(filter(None, column(session, PracticeRow.cluster_id, **where)))
 
 
 def externals(session: Session, sig_id: int) -> tuple[ExternalStakeholder, ...]:
@@ -125,8 +123,10 @@ def add_cluster(session: Session, sig_id: int, cluster: Cluster) -> Cluster:
         InvalidInputError: The key is taken, or one of its networks is unknown.
     """
     require_new(cluster.key, column(session, OrganisationRow.key, sig_id=sig_id))
-    of = insert_record(session, OrganisationRow, cluster, sig_id=sig_id)
-    new = insert_record(session, ClusterRow, cluster, sig_id=sig_id, organisation_id=of)
+    org_id = insert_record(session, OrganisationRow, cluster, sig_id=sig_id)
+    new = insert_record(
+        session, ClusterRow, cluster, sig_id=sig_id, organisation_id=org_id
+    )
     _set_networks(session, sig_id, new, cluster.networks)
     return replace(cluster, id=new)
 

@@ -83,13 +83,13 @@ def directory(session: Session, sig_id: int) -> Directory:
     return result
 
 
-def person_key(person: PersonRow, place: MembershipRow) -> str:
+def person_key(person: PersonRow, membership: MembershipRow) -> str:
     """Return a person's key in the group's exported files.
 
     Keys are per group, so one group's files reveal nothing about another. Without a
     stored key, the Slack account gives one that is the same in every database.
     """
-    return place.key or _own_key(person)
+    return membership.key or _own_key(person)
 
 
 def _own_key(person: PersonRow) -> str:

@@ -25,7 +25,7 @@ def of_group(session: Session, sig_id: int) -> Mapping[int, Mailbox]:
     )
     rows = session.exec(query.execution_options(populate_existing=True)).all()
     roster = members.roster(session, sig_id) if rows else ()
-    people = {each.person.id: each for each in roster if each.is_active}
+    people = {m.person.id: m for m in roster if m.is_active}
     return {
         row.person_id: record_of(Mailbox, row, member=people[row.person_id], address=to)
         for row, to in rows

@@ -75,15 +75,15 @@ def person(session: Session, person_id: int) -> Person:
     return _PEOPLE.one(session, _NO_PERSON, id=person_id)
 
 
-def save_person(session: Session, changed: Person) -> Person:
+def save_person(session: Session, updated: Person) -> Person:
     """Update a person, except for their key and Slack account.
 
     Raises:
         NotFoundError: The id is unknown.
     """
-    values = values_of(changed, PersonRow, leave={"key", "team_id", "user_id"})
-    revise_rows(session, PersonRow, values, id=changed.id)
-    return person(session, changed.id)
+    values = values_of(updated, PersonRow, leave={"key", "team_id", "user_id"})
+    revise_rows(session, PersonRow, values, id=updated.id)
+    return person(session, updated.id)
 
 
 def rename_person(session: Session, person_id: int, name: str) -> Person:
@@ -115,8 +115,8 @@ def link_person(
 
 def actor(session: Session, sig_id: int, person_id: int) -> Actor | None:
     """Return a person's role and limits in a group, or None for a non-member."""
-    place = membership(session, sig_id, person_id)
-    return record_of(Actor, place) if place else None
+    stored = membership(session, sig_id, person_id)
+    return record_of(Actor, stored) if stored else None
 
 
 def membership(session: Session, sig_id: int, person_id: int) -> Membership | None:
@@ -141,7 +141,7 @@ def roster(session: Session, sig_id: int) -> tuple[Member, ...]:
 
 def in_group(session: Session, sig_id: int, *, user_id: str) -> tuple[Person, ...]:
     """Return the group's members with this Slack user id, from any workspace."""
-    return tuple(e.person for e in MEMBERS.all(session, sig_id=sig_id, user_id=user_id))
+    return tuple(m.person for m in MEMBERS.all(session, sig_id=sig_id, user_id=user_id))
 
 
 def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
@@ -149,27 +149,25 @@ def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
     return tuple(column(session, MembershipRow.sig_id, person_id=person_id))
 
 
-def set_membership(session: Session, place: Membership) -> None:
+def set_membership(session: Session, membership: Membership) -> None:
     """Create or update a membership."""
-    key = {"sig_id": place.sig_id, "person_id": place.person_id}
-    values = values_of(place, MembershipRow, leave=key)
+    key = {"sig_id": membership.sig_id, "person_id": membership.person_id}
+    values = values_of(membership, MembershipRow, leave=key)
     upsert(session, MembershipRow, key, values, is_revised=True)
 
 
-def admit(session: Session, place: Membership) -> None:
+def admit(session: Session, membership: Membership) -> None:
     """Create or update a membership, clearing any record of an earlier departure."""
-    set_membership(session, place)
-    delete_former(session, place.sig_id, place.person_id)
+    set_membership(session, membership)
+    delete_former(session, membership.sig_id, membership.person_id)
 
 
 def first_with(
-    session: Session, sig_id: int, *choices: Collection[Role]
+    session: Session, sig_id: int, *role_sets: Collection[Role]
 ) -> Person | None:
     """Return a Slack user from the first set of roles that has one."""
-    people = (
-        each for roles in choices for each in members_with(session, sig_id, roles)
-    )
-    return next((each for each in people if each.user_id), None)
+    people = (p for roles in role_sets for p in members_with(session, sig_id, roles))
+    return next((p for p in people if p.user_id), None)
 
 
 def members_with(
@@ -177,7 +175,7 @@ def members_with(
 ) -> tuple[Person, ...]:
     """Return the active people with any of these roles, oldest first."""
     members = MEMBERS.all(session, sig_id=sig_id, role=roles, state=PersonState.ACTIVE)
-    return tuple(each.person for each in members)
+    return tuple(m.person for m in members)
 
 
 # The membership columns saved for a former member; the database maintains the rest.
@@ -257,16 +255,16 @@ def _former_row(
 
 
 def _packed(row: MembershipRow) -> dict[str, Any]:
-    last = row.expires_on.isoformat() if row.expires_on else None
-    kept = {name: getattr(row, name) for name in _SAVED_COLUMNS}
-    return kept | {"role": row.role.value, "expires_on": last}
+    last_day = row.expires_on.isoformat() if row.expires_on else None
+    values = {name: getattr(row, name) for name in _SAVED_COLUMNS}
+    return values | {"role": row.role.value, "expires_on": last_day}
 
 
-def _unpacked(place: Mapping[str, Any]) -> dict[str, Any]:
-    last = place["expires_on"]
-    return {name: place[name] for name in _SAVED_COLUMNS} | {
-        "role": Role(place["role"]),
-        "expires_on": date.fromisoformat(last) if last else None,
+def _unpacked(data: Mapping[str, Any]) -> dict[str, Any]:
+    last_day = data["expires_on"]
+    return {name: data[name] for name in _SAVED_COLUMNS} | {
+        "role": Role(data["role"]),
+        "expires_on": date.fromisoformat(last_day) if last_day else None,
     }
 
 

@@ -30,8 +30,8 @@ def network_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int
     Raises:
         InvalidInputError: A slug is unknown.
     """
-    wanted = list(slugs)
-    if not wanted:
+    slug_list = list(slugs)
+    if not slug_list:
         return []
-    known = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
-    return ids_of("network", wanted, known=known)
+    ids = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
+    return ids_of("network", slug_list, known=ids)

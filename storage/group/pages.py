@@ -20,12 +20,12 @@ def page(session: Session, sig_id: int) -> GroupPage | None:
 def reserve(session: Session, page: GroupPage, *, given_up: datetime) -> bool:
     """Reserve the creation of a canvas; return False if one exists or is reserved.
 
-    A canvas in another channel, or a reservation older than ``given_up``, is discarded.
+    A canvas in another channel, or a reservation older than ``cutoff``, is discarded.
     """
     row = GroupPageRow
-    is_unmade = (col(row.canvas_id) == "") & (col(row.created_at) < given_up)
-    is_over = is_unmade | (col(row.channel_id) != page.channel_id)
-    session.exec(sa.delete(row).filter_by(sig_id=page.sig_id).where(is_over))
+    is_abandoned = (col(row.canvas_id) == "") & (col(row.created_at) < given_up)
+    is_obsolete = is_abandoned | (col(row.channel_id) != page.channel_id)
+    session.exec(sa.delete(row).filter_by(sig_id=page.sig_id).where(is_obsolete))
     return insert_new(session, row, **values_of(page, row) | {"sig_id": page.sig_id})
 
 

@@ -20,9 +20,9 @@ class RegisterTable(Repository[R]):
     """A register's table; ``noun`` is the user-facing word for one record."""
 
     def __init__(
-        self, kind: type[R], table: Any, noun: str, **also: Sequence[Any]
+        self, kind: type[R], table: Any, noun: str, **joins: Sequence[Any]
     ) -> None:
-        self.noun, query = noun, TableQuery(kind, table, "position", **also)
+        self.noun, query = noun, TableQuery(kind, table, "position", **joins)
         super().__init__(table, query.all, f"I can't find that {noun} in this group.")
 
     def add(self, session: Session, sig_id: int, record: R) -> R:
@@ -45,13 +45,13 @@ class RegisterTable(Repository[R]):
         delete_rows(session, self.table, id=record.id)
 
 
-def ids_of(kind: str, wanted: Iterable[K], *, known: Mapping[K, int]) -> list[int]:
+def ids_of(kind: str, keys: Iterable[K], *, known: Mapping[K, int]) -> list[int]:
     """Resolve slugs or numbers to distinct ids.
 
     Raises:
         InvalidInputError: One of them is unknown.
     """
-    names = list(dict.fromkeys(wanted))
+    names = list(dict.fromkeys(keys))
     unknown = [str(name) for name in names if name not in known]
     if unknown:
         message = f"I can't find the {kind} {', '.join(unknown)}."
@@ -60,12 +60,12 @@ def ids_of(kind: str, wanted: Iterable[K], *, known: Mapping[K, int]) -> list[in
     return list(dict.fromkeys(known[name] for name in names))
 
 
-def require_new(key: str, known: Iterable[str]) -> None:
+def require_new(key: str, taken: Iterable[str]) -> None:
     """Check that a key is unused.
 
     Raises:
         InvalidInputError: It is taken.
     """
-    if key in known:
+    if key in taken:
         message = f"The ID {key} is already in use."
         raise InvalidInputError({"key": message})

@@ -70,9 +70,11 @@ def ids(session: Session) -> Sequence[int]:
     return column(session, SigRow.id)
 
 
-def all_sigs(session: Session, these: Collection[int] | None = None) -> tuple[Sig, ...]:
+def all_sigs(
+    session: Session, sig_ids: Collection[int] | None = None
+) -> tuple[Sig, ...]:
     """Return all groups, or those with these ids, oldest first."""
-    return _GROUPS.all(session) if these is None else _GROUPS.all(session, id=these)
+    return _GROUPS.all(session) if sig_ids is None else _GROUPS.all(session, id=sig_ids)
 
 
 def chosen(session: Session, sig_id: int | None) -> Sig | None:
@@ -125,8 +127,8 @@ def by_chairs_channel(
 
 def is_used(session: Session, channel_id: str) -> bool:
     """Return whether a channel is any group's main or chairs' channel."""
-    home = _GROUPS.first(session, channel_id=channel_id)
-    return bool(home or _GROUPS.first(session, chairs_channel_id=channel_id))
+    main = _GROUPS.first(session, channel_id=channel_id)
+    return bool(main or _GROUPS.first(session, chairs_channel_id=channel_id))
 
 
 def without_channel(session: Session) -> Sig | None:
@@ -174,8 +176,8 @@ def bind(
     if (sig.team_id, sig.channel_id) == (team_id, channel_id):
         return sig
     _require_free(session, team_id, channel_id)
-    home = {"team_id": team_id, "channel_id": channel_id, "is_shared": is_shared}
-    revise_rows(session, SigRow, home | {"state": SigState.ACTIVE}, id=sig_id)
+    values = {"team_id": team_id, "channel_id": channel_id, "is_shared": is_shared}
+    revise_rows(session, SigRow, values | {"state": SigState.ACTIVE}, id=sig_id)
     return get(session, sig_id)
 
 
@@ -217,22 +219,22 @@ def lock_weakly(session: Session, sig_id: int) -> None:
     session.exec(query.with_for_update(key_share=True)).one()
 
 
-def save(session: Session, changed: Sig) -> Sig:
+def save(session: Session, sig: Sig) -> Sig:
     """Update a group's settings; use ``bind`` to change its channel.
 
     Raises:
         NotFoundError: The id is unknown.
         StaleVersionError: It has been modified since it was read.
     """
-    stored = lock(session, changed.id)
-    if stored.version != changed.version:
+    stored = lock(session, sig.id)
+    if stored.version != sig.version:
         raise StaleVersionError(
             "Someone else changed these settings while you were editing. Your changes "
             "are still here; select Save again to see theirs."
         )
-    values = values_of(changed, SigRow, leave={"team_id", "channel_id"})
-    revise_rows(session, SigRow, values, id=changed.id)
-    return get(session, changed.id)
+    values = values_of(sig, SigRow, leave={"team_id", "channel_id"})
+    revise_rows(session, SigRow, values, id=sig.id)
+    return get(session, sig.id)
 
 
 def change_channel_id(session: Session, team_id: str, *, old: str, new: str) -> bool:
@@ -293,8 +295,8 @@ def release_number(
     session: Session, sig_id: int, *, kind: RecordKind, number: int
 ) -> None:
     """Release an unused number that was allocated in this transaction."""
-    taken = {"sig_id": sig_id, "kind": kind.value, "last": number}
-    update_rows(session, SigCounterRow, {"last": number - 1}, **taken)
+    where = {"sig_id": sig_id, "kind": kind.value, "last": number}
+    update_rows(session, SigCounterRow, {"last": number - 1}, **where)
 
 
 def raise_counter(
@@ -318,10 +320,12 @@ def _require_free(
 
 
 @cache
-def _counting(new: Any) -> Any:
-    key, last = ["sig_id", "kind"], new.table.c.last
-    on = new.on_conflict_do_update(index_elements=key, set_={"last": last + 1})
-    return on.returning(last)
+def _counting(statement: Any) -> Any:
+    key, last = ["sig_id", "kind"], statement.table.c.last
+    upsert = statement.on_conflict_do_update(
+        index_elements=key, set_={"last": last + 1}
+    )
+    return upsert.returning(last)
 
 
 def apply_to_paper(session: Session, sig: Sig) -> None:

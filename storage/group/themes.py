@@ -41,11 +41,11 @@ def themes(session: Session, sig_id: int) -> tuple[Theme, ...]:
     return tuple(theme for theme in stored if theme.merged_into is None)
 
 
-def ensure_themes(session: Session, sig_id: int, wanted: Iterable[Theme]) -> None:
+def ensure_themes(session: Session, sig_id: int, defaults: Iterable[Theme]) -> None:
     """Add the themes that the group lacks, leaving existing ones unchanged."""
-    for theme in wanted:
-        words = {"slug": theme.slug, "label": theme.label}
-        insert_new(session, ThemeRow, sig_id=sig_id, position=theme.position, **words)
+    for theme in defaults:
+        values = {"slug": theme.slug, "label": theme.label}
+        insert_new(session, ThemeRow, sig_id=sig_id, position=theme.position, **values)
 
 
 def save_successors(session: Session, sig_id: int, themes: Iterable[Theme]) -> None:
@@ -55,27 +55,27 @@ def save_successors(session: Session, sig_id: int, themes: Iterable[Theme]) -> N
     """
     stored = {theme.slug: theme for theme in all_themes(session, sig_id)}
     ids = {theme.slug: theme.id for theme in stored.values()}
-    given = {theme.slug: theme for theme in themes}
-    last = successors(list((stored | given).values()))
-    for slug, theme in given.items():
-        leads_out = (stored | given)[last[slug]].merged_into is None
-        if theme.merged_into and theme.merged_into in ids and leads_out:
+    imported = {theme.slug: theme for theme in themes}
+    last = successors(list((stored | imported).values()))
+    for slug, theme in imported.items():
+        is_acyclic = (stored | imported)[last[slug]].merged_into is None
+        if theme.merged_into and theme.merged_into in ids and is_acyclic:
             session.get_one(ThemeRow, ids[slug]).merged_into_id = ids[theme.merged_into]
     session.flush()
 
 
 def save_details(session: Session, theme: Theme) -> None:
     """Update the name and description of a theme, which must be locked."""
-    words = {"label": theme.label, "description": theme.description}
-    revise_rows(session, ThemeRow, words, id=theme.id)
+    values = {"label": theme.label, "description": theme.description}
+    revise_rows(session, ThemeRow, values, id=theme.id)
 
 
 def reorder(session: Session, sig_id: int, slugs: Sequence[str]) -> None:
     """Put the themes in this order, followed by any that are not listed."""
-    places = {slug: place for place, slug in enumerate(slugs, start=1)}
+    positions = {slug: position for position, slug in enumerate(slugs, start=1)}
     query = select(ThemeRow).where(ThemeRow.sig_id == sig_id)
     for row in session.exec(query.order_by(col(ThemeRow.position))):
-        row.position = places.setdefault(row.slug, len(places) + 1)
+        row.position = positions.setdefault(row.slug, len(positions) + 1)
     session.flush()
 
 
@@ -88,10 +88,14 @@ def merge(session: Session, theme: Theme, into: Theme) -> None:
 def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
     """Return the numbers of the practices edited since the theme was merged."""
     (moved,) = column(session, ThemeRow.moved, id=theme.id)
-    was = dict(moved["newest"]) if moved else {}
-    wanted = PracticeRow.id, PracticeRow.number, PracticeRow.revision
-    now = columns(session, *wanted, id=[*was], number=Not(None))
-    return tuple(number for each, number, text in now if text != was[each])
+    revisions = dict(moved["newest"]) if moved else {}
+    selected = PracticeRow.id, PracticeRow.number, PracticeRow.revision
+    rows = columns(session, *selected, id=[*revisions], number=Not(None))
+    return tuple(
+        number
+        for practice_id, number, revision in rows
+        if revision != revisions[practice_id]
+    )
 
 
 def unmerge(session: Session, theme: Theme) -> None:
@@ -110,10 +114,10 @@ def theme_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int]:
     Raises:
         InvalidInputError: One of them is unknown.
     """
-    wanted = list(slugs)
-    if not wanted:
+    slug_list = list(slugs)
+    if not slug_list:
         return []
-    return ids_of("theme", wanted, known=ids_by_slug(session, sig_id))
+    return ids_of("theme", slug_list, known=ids_by_slug(session, sig_id))
 
 
 def ids_by_slug(session: Session, sig_id: int) -> dict[str, int]:
@@ -144,13 +148,13 @@ def uses(session: Session, sig_id: int) -> dict[int, ThemeUsage]:
     counts = session.connection().execute(shared.group_by(theme))
     practices = {row[0]: row[1] for row in counts}
     return {
-        each: ThemeUsage(
-            practices=practices.get(each, 0),
-            recommendations=by_table["recommendation_theme"].get(each, 0),
-            offers=by_table["offer"].get(each, 0),
-            is_used=any(each in found for found in by_table.values()),
+        theme_id: ThemeUsage(
+            practices=practices.get(theme_id, 0),
+            recommendations=by_table["recommendation_theme"].get(theme_id, 0),
+            offers=by_table["offer"].get(theme_id, 0),
+            is_used=any(theme_id in counts for counts in by_table.values()),
         )
-        for each in ids
+        for theme_id in ids
     }
 
 
@@ -160,13 +164,15 @@ def _move(session: Session, old_id: int, new_id: int) -> Json:
         col(PracticeThemeRow.theme_id) == old_id
     )
     newest = [
-        list(each)
-        for each in session.connection().execute(texts.order_by(col(PracticeRow.id)))
+        list(row)
+        for row in session.connection().execute(texts.order_by(col(PracticeRow.id)))
     ]
     moved: Json = {"links": {}, "doubled": {}, "newest": newest}
     for link in _links():
-        keys, there = _keys(session, link, old_id), _keys(session, link, new_id)
-        doubled = [key for key in keys if key in there] if link.primary_key else []
+        keys, target_keys = _keys(session, link, old_id), _keys(session, link, new_id)
+        doubled = (
+            [key for key in keys if key in target_keys] if link.primary_key else []
+        )
         name = link.table.name
         moved["doubled"][name] = [
             [list(key), _merge_links(session, link, key, old_id=old_id, new_id=new_id)]
@@ -196,11 +202,11 @@ def _links() -> Iterator[_Link]:
                 yield key.parent
 
 
-def _newest(*wanted: Any) -> sa.Select[Any]:
+def _newest(*selected: Any) -> sa.Select[Any]:
     """Return a query over the themes of each practice's latest revision."""
     text = PracticeRevisionRow
     return (
-        sa.select(*wanted)
+        sa.select(*selected)
         .join_from(PracticeThemeRow, text, col(text.id) == PracticeThemeRow.revision_id)
         .join(PracticeRow, col(PracticeRow.id) == text.practice_id)
         .where(col(PracticeRow.revision) == text.revision)
@@ -232,13 +238,13 @@ def _merge_links(
 ) -> list[int]:
     """Merge two links into one at the earlier position; return both positions."""
     table, connection = link.table, session.connection()
-    place = table.c[_POSITION]
-    found = sa.select(link, place).where(_is(link, key), link.in_((old_id, new_id)))
-    places = {row[0]: row[1] for row in connection.execute(found)}
+    position = table.c[_POSITION]
+    query = sa.select(link, position).where(_is(link, key), link.in_((old_id, new_id)))
+    positions = {row[0]: row[1] for row in connection.execute(query)}
     connection.execute(sa.delete(table).where(_is(link, key), link == old_id))
-    kept = sa.update(table).where(_is(link, key), link == new_id)
-    connection.execute(kept.values({_POSITION: min(places.values())}))
-    return [places[old_id], places[new_id]]
+    update = sa.update(table).where(_is(link, key), link == new_id)
+    connection.execute(update.values({_POSITION: min(positions.values())}))
+    return [positions[old_id], positions[new_id]]
 
 
 def _split_link(
@@ -250,9 +256,9 @@ def _split_link(
     ids: tuple[int, int],
 ) -> None:
     table, connection = link.table, session.connection()
-    (old_id, new_id), (old_place, new_place) = ids, positions
-    kept = sa.update(table).where(_is(link, key), link == new_id)
-    if connection.execute(kept.values({_POSITION: new_place})).rowcount:
+    (old_id, new_id), (old_position, new_position) = ids, positions
+    update = sa.update(table).where(_is(link, key), link == new_id)
+    if connection.execute(update.values({_POSITION: new_position})).rowcount:
         names = [column.name for column in _others(link)]
         values = dict(zip(names, key, strict=True)) | {link.name: old_id}
-        connection.execute(sa.insert(table).values(values | {_POSITION: old_place}))
+        connection.execute(sa.insert(table).values(values | {_POSITION: old_position}))

@@ -134,12 +134,12 @@ def columns_of(record: type[Any]) -> Any:
     Text counts as user-written unless the table overrides the column.
     """
     fields: dict[str, Any] = {}
-    for each in declared_fields(record):
-        name, is_nullable = each.attribute, each.default is None
-        default = ... if each.is_needed else each.default
-        if isinstance(each.kind, EnumField):
-            stored = choice(each.kind.of, name, default=default, nullable=is_nullable)
+    for field in declared_fields(record):
+        name, is_nullable = field.attribute, field.default is None
+        default = ... if field.is_needed else field.default
+        if isinstance(field.kind, EnumField):
+            stored = choice(field.kind.of, name, default=default, nullable=is_nullable)
             fields[name] = Any, stored
-        elif holds := _HOLDS.get(type(each.kind)):
-            fields[name] = holds, Field(default, nullable=is_nullable)
+        elif annotation := _HOLDS.get(type(field.kind)):
+            fields[name] = annotation, Field(default, nullable=is_nullable)
     return create_model(f"{record.__name__}Columns", __base__=SQLModel, **fields)

@@ -26,7 +26,7 @@ class DataClass(Enum):
 
 @dataclass(frozen=True, slots=True)
 class AuthoredBy:
-    """The person wrote the row: it is exported, and erased if ``goes`` (SQL) holds."""
+    """The person wrote the row: it is exported, and erased if ``erase_if`` holds."""
 
     goes: str = "false"
 

@@ -241,5 +241,5 @@ def is_declared(name: str | None, kind: str, _parents: Any) -> bool:
 
     The search indexes are created outside the declared metadata.
     """
-    is_words = kind == "table" and str(name).startswith((WORDS, search.PREFIX))
-    return not is_words and (kind, name) != ("index", WORDS_INDEX)
+    is_index_table = kind == "table" and str(name).startswith((WORDS, search.PREFIX))
+    return not is_index_table and (kind, name) != ("index", WORDS_INDEX)

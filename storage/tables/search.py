@@ -57,7 +57,7 @@ WORD = sa.Table(
     sa.UniqueConstraint("word", "sig_id"),
 )
 TABLES = (QUEUE.name, DOCUMENT.name, WORD.name)
-FTS_TABLES = {each.name: f"{each.name}_fts" for each in (DOCUMENT, WORD)}
+FTS_TABLES = {table.name: f"{table.name}_fts" for table in (DOCUMENT, WORD)}
 
 # For each watched table: what a change to a row affects, and the column with its id.
 _WATCHED = {

@@ -1,4 +1,4 @@
-"""Clusters in Slack: list, card, form."""
+"""Cluster views: list, card and form."""
 
 from collections.abc import Iterable, Sequence
 
@@ -53,64 +53,64 @@ _KIND_COUNTS = (
 )
 
 
-def basics(state: RecordModalState, edited: EditResult[Cluster]) -> View:
+def basics(state: RecordModalState, result: EditResult[Cluster]) -> View:
     """Return step 1 of the cluster form."""
     is_new = not state.record_id
-    blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
+    blocks = _inputs(result, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
     view = forms.modal(BASICS, state, blocks, title=title, submit=submit)
     return ExpandableModal(view, Cluster)
 
 
 def profile(
-    state: RecordModalState, edited: EditResult[Cluster], networks: Sequence[Network]
+    state: RecordModalState, result: EditResult[Cluster], networks: Sequence[Network]
 ) -> View:
     """Return step 2 of the cluster form."""
-    named = {network.slug: network.name for network in networks}
-    note = _PROFILE_NOTE.format(name=mrkdwn(edited.shown.name))
+    network_names = {network.slug: network.name for network in networks}
+    note = _PROFILE_NOTE.format(name=mrkdwn(result.shown.name))
     back = row(button("Back", BACK), block_id="profile_actions")
-    asks = _inputs(edited, rules.PROFILE, note, named)
+    inputs = _inputs(result, rules.PROFILE, note, network_names)
     return ExpandableModal(
-        forms.modal(PROFILE, state, asks, back, title="Profile"), Cluster
+        forms.modal(PROFILE, state, inputs, back, title="Profile"), Cluster
     )
 
 
 def _inputs(
-    edited: EditResult[Cluster],
+    result: EditResult[Cluster],
     names: Sequence[str],
     note: str,
     networks: OptionLabels = NO_LABELS,
 ) -> Iterable[Block]:
-    cluster = edited.shown
-    yield from registers.conflict_notice("cluster", edited, names=names)
+    cluster = result.shown
+    yield from registers.conflict_notice("cluster", result, names=names)
     yield forms.note(note)
-    for each in form_fields(Cluster, names):
-        name, value = each.attribute, getattr(cluster, each.attribute)
+    for field in form_fields(Cluster, names):
+        name, value = field.attribute, getattr(cluster, field.attribute)
         if name == "networks":
-            label = each.label
+            label = field.label
             yield from forms.multi_select(
                 name, label.text, networks, value, hint=label.hint
             )
         elif name == "nuts_version":
-            yield fields.input_for(each, value, words=_EDITIONS)
+            yield fields.input_for(field, value, words=_EDITIONS)
         else:
-            shown = cluster.region if name == "nuts" else value
-            required = each.is_needed or name == "kind"
+            initial = cluster.region if name == "nuts" else value
+            required = field.is_needed or name == "kind"
             yield fields.input_for(
-                each, shown, limit=_INPUT_LIMITS.get(name, 0), required=required
+                field, initial, limit=_INPUT_LIMITS.get(name, 0), required=required
             )
 
 
 def listing(found: ClusterList, offset: int = 0) -> Post:
     """Return one page of the cluster list, with former clusters last."""
     clusters = found.clusters
-    active = sum(not is_former(each) for each in clusters)
+    active = sum(not is_former(c) for c in clusters)
     head = f"*{count(active, 'cluster')}*{pagination.ListPage(clusters, offset).shown}"
     if active < len(clusters):
         head += f", followed by {count(len(clusters) - active, 'former cluster')}"
     if found.note:
         head += f"\n:information_source: {found.note}"
-    rows = [(each.id, _line(each)) for each in clusters]
+    rows = [(c.id, _line(c)) for c in clusters]
     return registers.listing(
         "cluster", head, rows, offset=offset, may_add=found.may_add
     )
@@ -131,7 +131,7 @@ def card(cluster_card: ClusterCard, said: str = "") -> Post:
         [button("Edit", "clusters_edit", cluster.id)]
         if cluster_card.may_manage
         else [],
-        [f":bulb: {mrkdwn(remark)}" for remark in cluster_card.advice],
+        [f":bulb: {mrkdwn(tip)}" for tip in cluster_card.advice],
     )
 
 
@@ -174,7 +174,7 @@ def _parts(cluster_card: ClusterCard) -> Iterable[tuple[str, str]]:
         yield "Staff", f"{cluster.staff_fte:g} full-time equivalents"
     yield "Founded", str(cluster.established or "")
     yield "Website", address(cluster.website)
-    yield "Networks", mrkdwn(", ".join(each.name for each in cluster_card.networks))
+    yield "Networks", mrkdwn(", ".join(n.name for n in cluster_card.networks))
     yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
     yield "Membership criteria", mrkdwn(cluster.membership_criteria or "")
     strategy = (mrkdwn(cluster.strategy_period or ""), address(cluster.strategy_url))
@@ -185,8 +185,8 @@ def _parts(cluster_card: ClusterCard) -> Iterable[tuple[str, str]]:
 
 def _members(cluster: Cluster) -> str:
     kinds = [
-        f"{number} {what}"
-        for name, what in _KIND_COUNTS
+        f"{number} {label}"
+        for name, label in _KIND_COUNTS
         if (number := getattr(cluster, name)) is not None
     ]
     total = cluster.members_total

@@ -77,20 +77,22 @@ def change(
 ) -> View:
     """Return the role and cluster modal; ``entry`` is the current membership."""
     membership, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
-    is_now = (
+    status = (
         f"currently has the role {group_labels.ROLES[membership.role]}"
         if membership
         else "is new to the group"
     )
     roles = dict(group_labels.ROLES)
     del roles[Role.EXTERNAL]  # guests are added by invitation
-    chosen = membership.role if membership and membership.role in roles else Role.MEMBER
+    selected = (
+        membership.role if membership and membership.role in roles else Role.MEMBER
+    )
     blocks = (
         (
-            f"<@{state.user}> {is_now}. Each cluster has one vote, cast by its "
+            f"<@{state.user}> {status}. Each cluster has one vote, cast by its "
             "representative."
         ),
-        forms.menu("role", "Role", roles, chosen, placeholder=None, required=True),
+        forms.menu("role", "Role", roles, selected, placeholder=None, required=True),
         cluster_menu(
             "cluster",
             "Cluster",
@@ -109,8 +111,8 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
     membership = entry.member.place if entry else None
     sponsor = entry.sponsor if entry else None
     sponsors = cluster_names(form.sponsors, sponsor)
-    only = next(iter(sponsors)) if len(sponsors) == 1 else None
-    last = (membership.expires_on if membership else None) or form.usual_end
+    default = next(iter(sponsors)) if len(sponsors) == 1 else None
+    last_day = (membership.expires_on if membership else None) or form.usual_end
     latest = long_date(form.latest_end)
     blocks = (
         _person(state, entry),
@@ -118,7 +120,7 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
             "sponsor",
             "Inviting cluster",
             sponsors,
-            str(sponsor.id) if sponsor else only,
+            str(sponsor.id) if sponsor else default,
             action_id=CLUSTER_FIND,
         ),
         forms.text(
@@ -139,7 +141,7 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
         forms.date_picker(
             "expires_on",
             "Last day of access",
-            last,
+            last_day,
             hint=f"{latest} at the latest. I'll remind you a week before.",
             required=True,
         ),
@@ -181,28 +183,28 @@ def cluster_names(
     clusters: Iterable[Cluster], cluster: Cluster | None = None
 ) -> dict[str, str]:
     """Return cluster names by id, including ``cluster`` even if no longer listed."""
-    names = {str(each.id): each.name for each in clusters}
+    names = {str(c.id): c.name for c in clusters}
     return names | ({str(cluster.id): cluster.name} if cluster else {})
 
 
 def cluster_menu(
     name: str,
     label: str,
-    words: OptionLabels,
-    chosen: str | None = None,
+    labels: OptionLabels,
+    value: str | None = None,
     *,
     action_id: str,
     hint: str | None = None,
 ) -> InputBlock:
     """Return a cluster menu, or a search field if there are too many clusters."""
-    more: InputOptions = {"hint": hint, "required": True}
-    if len(words) <= MAX_OPTIONS:
+    kwargs: InputOptions = {"hint": hint, "required": True}
+    if len(labels) <= MAX_OPTIONS:
         return forms.menu(
-            name, label, words, chosen, placeholder=_SEARCH_PLACEHOLDER, **more
+            name, label, labels, value, placeholder=_SEARCH_PLACEHOLDER, **kwargs
         )
-    selected = option(chosen, words[chosen]) if chosen else None
+    selected = option(value, labels[value]) if value else None
     return forms.external_select(
-        name, label, action_id, selected, placeholder=_SEARCH_PLACEHOLDER, **more
+        name, label, action_id, selected, placeholder=_SEARCH_PLACEHOLDER, **kwargs
     )
 
 
@@ -210,8 +212,8 @@ def cluster_options(
     clusters: Sequence[Cluster], last: OptionLabels = NO_LABELS
 ) -> list[dict[str, Any]]:
     """Return the options for a cluster search, followed by ``last``."""
-    pairs = [(str(each.id), each.name) for each in clusters[: MAX_OPTIONS - len(last)]]
-    return [option(*each).to_dict() for each in (*pairs, *last.items())]
+    pairs = [(str(c.id), c.name) for c in clusters[: MAX_OPTIONS - len(last)]]
+    return [option(*pair).to_dict() for pair in (*pairs, *last.items())]
 
 
 def options(
@@ -283,10 +285,10 @@ def welcome(
 
 def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
     """Return the input for selecting one's cluster."""
-    words = cluster_names(clusters) | _EXTRA_OPTIONS
-    asks = "Which cluster do you represent?"
-    chosen = None if clusters else UNLISTED
-    return cluster_menu("cluster", asks, words, chosen, action_id=CLUSTER_SEARCH)
+    labels = cluster_names(clusters) | _EXTRA_OPTIONS
+    label = "Which cluster do you represent?"
+    initial = None if clusters else UNLISTED
+    return cluster_menu("cluster", label, labels, initial, action_id=CLUSTER_SEARCH)
 
 
 def not_listed(state: MemberModalState) -> View:

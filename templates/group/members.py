@@ -33,21 +33,21 @@ EXTEND = "members_external_extend"
 LET_END = "members_external_let_end"
 
 
-def proposed(news: ProposalNotice) -> Post:
+def proposed(notice: ProposalNotice) -> Post:
     """Ask the chair to confirm a new cluster's vote, or show the decision."""
-    proposal = news.proposal
+    proposal = notice.proposal
     text = (
-        f"{_who(news.proposer.user_id)} has joined *{mrkdwn(news.sig.name)}* with a "
-        f"new cluster: {_cluster(news)}."
+        f"{_who(notice.proposer.user_id)} has joined *{mrkdwn(notice.sig.name)}* with "
+        f"a new cluster: {_cluster(notice)}."
     )
     if proposal.state is ProposalState.OPEN:
         text += " It can take part now, and vote once you've confirmed it."
         decline = button("Decline", DECLINE_CLUSTER, _proposal_value(proposal))
         return paragraph(text, confirm_button(proposal), decline)
-    by = news.decided_by.user_id if news.decided_by else None
+    by = notice.decided_by.user_id if notice.decided_by else None
     is_accepted = proposal.state is ProposalState.ACCEPTED
-    done = "confirmed it" if is_accepted else "declined it"
-    return paragraph(f"{text} {_who(by)} {done}.")
+    outcome = "confirmed it" if is_accepted else "declined it"
+    return paragraph(f"{text} {_who(by)} {outcome}.")
 
 
 def confirm_button(proposal: ClusterProposal) -> ButtonElement:
@@ -60,30 +60,30 @@ def _proposal_value(proposal: ClusterProposal) -> str:
     return f"{proposal.sig_id}:{proposal.id}:{proposal.asked_version}"
 
 
-def decided(news: ProposalNotice) -> Post:
+def decided(notice: ProposalNotice) -> Post:
     """Notify a new member of the decision about the cluster they added."""
-    group = mrkdwn(news.sig.name)
-    if news.proposal.state is ProposalState.ACCEPTED and news.cluster is not None:
-        text = f"*{mrkdwn(news.cluster.name)}* now has a vote in *{group}*."
-        return paragraph(text + (" You represent it." if news.has_voice else ""))
+    group = mrkdwn(notice.sig.name)
+    if notice.proposal.state is ProposalState.ACCEPTED and notice.cluster is not None:
+        text = f"*{mrkdwn(notice.cluster.name)}* now has a vote in *{group}*."
+        return paragraph(text + (" You represent it." if notice.has_voice else ""))
     text = (
-        f"*{mrkdwn(news.proposal.cluster.name)}* wasn't accepted as a cluster of "
+        f"*{mrkdwn(notice.proposal.cluster.name)}* wasn't accepted as a cluster of "
         f"*{group}*. Perhaps it's listed under another name? You're still in the "
         "group; ask the chair if this doesn't seem right."
     )
-    return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, news.sig.id))
+    return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, notice.sig.id))
 
 
-def decided_for_actor(news: ProposalNotice) -> Post:
+def decided_for_actor(notice: ProposalNotice) -> Post:
     """Confirm a decision to the person who took it."""
-    who = _who(news.proposer.user_id)
-    if news.proposal.state is ProposalState.DECLINED:
-        name = mrkdwn(news.proposal.cluster.name)
+    proposer = _who(notice.proposer.user_id)
+    if notice.proposal.state is ProposalState.DECLINED:
+        name = mrkdwn(notice.proposal.cluster.name)
         return paragraph(
-            f"*{name}* has been removed. {who} can choose another cluster."
+            f"*{name}* has been removed. {proposer} can choose another cluster."
         )
-    name = mrkdwn(news.cluster.name if news.cluster else "")
-    return paragraph(f"*{name}* now has a vote. I've notified {who}.")
+    name = mrkdwn(notice.cluster.name if notice.cluster else "")
+    return paragraph(f"*{name}* now has a vote. I've notified {proposer}.")
 
 
 def invited(notice: GuestNotice) -> Post:
@@ -98,34 +98,35 @@ def invited(notice: GuestNotice) -> Post:
         return paragraph(text)
     value = sig.id
     share = button("Share a practice", SHARE, value, style="primary")
-    mine = button("My practices", MINE, value)
-    return paragraph(text, share, mine)
+    my_practices = button("My practices", MINE, value)
+    return paragraph(text, share, my_practices)
 
 
 def access_expiring(notice: GuestNotice) -> Post:
     """Warn a guest's sponsor that the guest's access is about to expire."""
     entry, sig = notice.entry, notice.sig
     membership = entry.member.place
-    last = membership.expires_on or date.min
-    from_where = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
+    last_day = membership.expires_on or date.min
+    affiliation = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
     text = (
         f"Guest access to *{mrkdwn(sig.name)}* for "
-        f"{_who(entry.member.person.user_id)}{from_where} ends on {long_date(last)}. "
-        f"They were invited by {_sponsor(entry)} for: {mrkdwn(membership.purpose)}"
+        f"{_who(entry.member.person.user_id)}{affiliation} ends on "
+        f"{long_date(last_day)}. They were invited by {_sponsor(entry)} for: "
+        f"{mrkdwn(membership.purpose)}"
     )
-    value = f"{sig.id}:{membership.person_id}:{last.isoformat()}"
-    longer = button("Extend by 6 months", EXTEND, value)
-    let_end = button("Let it expire", LET_END, value)
-    return paragraph(text, longer, let_end)
+    value = f"{sig.id}:{membership.person_id}:{last_day.isoformat()}"
+    extend = button("Extend by 6 months", EXTEND, value)
+    expire = button("Let it expire", LET_END, value)
+    return paragraph(text, extend, expire)
 
 
 def access_extended(entry: MemberEntry, *, is_longer: bool) -> Post:
     """Confirm when a guest's access now ends."""
-    who = _who(entry.member.person.user_id)
-    last = long_date(entry.member.place.expires_on or date.min)
-    text = f"Access for {who} has been extended until {last}."
+    guest = _who(entry.member.person.user_id)
+    last_day = long_date(entry.member.place.expires_on or date.min)
+    text = f"Access for {guest} has been extended until {last_day}."
     if not is_longer:
-        text = f"Access for {who} will end automatically on {last}."
+        text = f"Access for {guest} will end automatically on {last_day}."
     return paragraph(text)
 
 
@@ -153,11 +154,11 @@ def read_ids(value: str) -> tuple[int, int, str]:
     return int(sig_id), int(object_id), rest
 
 
-def meetings_of(place: Membership, all_of_them: str) -> str:
+def meetings_of(membership: Membership, default: str) -> str:
     """List the meetings that a guest is invited to."""
-    if place.meetings is None:
-        return all_of_them
-    return ", ".join(f"M-{number}" for number in place.meetings)
+    if membership.meetings is None:
+        return default
+    return ", ".join(f"M-{number}" for number in membership.meetings)
 
 
 def _limits(entry: MemberEntry) -> str:
@@ -176,8 +177,8 @@ def _sponsor(entry: MemberEntry) -> str:
     return f"*{mrkdwn(entry.sponsor.name)}*" if entry.sponsor else "the group"
 
 
-def _cluster(news: ProposalNotice) -> str:
-    proposed_cluster = news.proposal.cluster
+def _cluster(notice: ProposalNotice) -> str:
+    proposed_cluster = notice.proposal.cluster
     parts = (
         f"*{mrkdwn(proposed_cluster.name)}*",
         country(proposed_cluster.country),
@@ -201,7 +202,7 @@ LEAVE = "members_leave"
 PAGE = 15
 _NAME = 110
 _KIND = 40
-_KINDS = {str(each): each.word for each in OrganisationKind}
+_KINDS = {str(kind): kind.word for kind in OrganisationKind}
 # The number of maximum-length lines that fit in one section block.
 _LINES = 8
 _CONSEQUENCES = (
@@ -237,7 +238,7 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         for lines in [[f"*{name}*", *rows]]
         for start in range(0, len(lines), _LINES)
     ]
-    buttons = page.buttons("members", lambda at: f"{at}:{only}")
+    buttons = page.buttons("members", lambda start: f"{start}:{only}")
     if roster.may_manage:
         buttons.append(button("Change role or cluster", CHANGE, 0))
     if roster.may_invite:
@@ -346,12 +347,12 @@ def _line(entry: MemberEntry) -> str:
 def _represented(entry: MemberEntry) -> tuple[str, ...]:
     """Return a guest's affiliation, which distinguishes guests without an account."""
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
-    last = entry.member.place.expires_on
+    last_day = entry.member.place.expires_on
     return (
         truncate(mrkdwn(entry.organisation), _NAME),
         truncate(mrkdwn(_kind(entry)), _KIND),
         f"invited by {truncate(sponsor, _NAME)}" if sponsor else "",
-        f"until {long_date(last)}" if last else "",
+        f"until {long_date(last_day)}" if last_day else "",
     )
 
 
@@ -370,13 +371,13 @@ def _role(entry: MemberEntry) -> str:
 def _terms(entry: MemberEntry, kind: str = "") -> list[str]:
     membership = entry.member.place
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "not specified"
-    last = membership.expires_on
+    last_day = membership.expires_on
     return [
         f"Organisation: {mrkdwn(entry.organisation) or 'not specified'}",
         *([f"Type of organisation: {mrkdwn(kind)}"] if kind else []),
         f"Invited by: {sponsor}",
         f"Purpose: {mrkdwn(membership.purpose) or 'not specified'}",
-        f"Access ends: {long_date(last) if last else 'no end date'}",
+        f"Access ends: {long_date(last_day) if last_day else 'no end date'}",
         f"Meetings: {meetings_of(membership, 'all') or 'none'}",
         f"Can share practices: {'yes' if membership.may_submit else 'no'}",
     ]
@@ -390,10 +391,12 @@ def read_page(value: str) -> tuple[int, str]:
 
 def _remove(entry: MemberEntry) -> ButtonElement:
     """Return a Remove button with a confirmation, as it is easy to tap by accident."""
-    sure = Confirm(
+    confirm = Confirm(
         "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
     )
-    return button("Remove", REMOVE, entry.member.person.id, sure=sure, style="danger")
+    return button(
+        "Remove", REMOVE, entry.member.person.id, sure=confirm, style="danger"
+    )
 
 
 def _name(member: Member) -> str:

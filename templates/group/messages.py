@@ -54,7 +54,7 @@ def overview(
     return info_modal("Settings", blocks, meta=json.dumps({"c": sig.channel_id}))
 
 
-def already_set_up(sig: Sig, typed: SettingsValues, *, may_change: bool) -> View:
+def already_set_up(sig: Sig, values: SettingsValues, *, may_change: bool) -> View:
     """Report that someone else set up the channel first, repeating the user's input."""
     name = mrkdwn(sig.name)
     notice = (
@@ -67,10 +67,10 @@ def already_set_up(sig: Sig, typed: SettingsValues, *, may_change: bool) -> View
         else "If anything needs changing, ask its chair."
     )
     settings = overview(sig, note=notice, can_change=may_change)
-    different = any(typed.get(each) != form_values(sig)[each] for each in FIELDS)
+    different = any(values.get(field) != form_values(sig)[field] for field in FIELDS)
     unsaved = [
         "*Your entries weren't saved.* You can copy them from here:",
-        summary(typed)[0],
+        summary(values)[0],
     ]
     blocks = settings.blocks, unsaved if different else None
     return info_modal("Already set up", blocks, meta=settings.private_metadata)

@@ -48,44 +48,50 @@ _NEW_LICENCE = (
 )
 
 
-def setting_inputs(names: Iterable[str], typed: SettingsValues) -> Iterator[InputBlock]:
-    """Yield the inputs for the named settings, prefilled from ``typed``."""
+def setting_inputs(
+    names: Iterable[str], values: SettingsValues
+) -> Iterator[InputBlock]:
+    """Yield the inputs for the named settings, prefilled from ``values``."""
     for name in names:
         if name == "holiday_countries":
-            yield from _holidays(typed.get(name) or ())
+            yield from _holidays(values.get(name) or ())
         elif name == "chairs_channel_id":
-            yield _private_channel(text_of(typed, name))
+            yield _private_channel(text_of(values, name))
         elif name in {"licence", "language"}:
-            yield _menu(DECLARED[name], text_of(typed, name))
+            yield _menu(DECLARED[name], text_of(values, name))
         else:
-            yield _input(DECLARED[name], text_of(typed, name))
+            yield _input(DECLARED[name], text_of(values, name))
 
 
-def _input(of: FieldSpec, value: str) -> InputBlock:
-    name, label, hint = of.attribute, of.label.text, of.label.hint
-    needed: forms.InputOptions = {"hint": hint, "required": True}
-    match of.kind:
+def _input(spec: FieldSpec, value: str) -> InputBlock:
+    name, label, hint = spec.attribute, spec.label.text, spec.label.hint
+    options: forms.InputOptions = {"hint": hint, "required": True}
+    match spec.kind:
         case IntegerField(low=low, high=high):
-            return forms.number(name, label, value, low=low, high=high, **needed)
+            return forms.number(name, label, value, low=low, high=high, **options)
         case TimeOfDay():
-            return forms.time_picker(name, label, value, **needed)
+            return forms.time_picker(name, label, value, **options)
         case Zone():
             return zone(value, label=label, hint=hint or "")
         case LongText(limit=limit):
             return fields.input_for(
-                of, value, limit=limit, hint=f"{hint} Up to {limit} characters."
+                spec, value, limit=limit, hint=f"{hint} Up to {limit} characters."
             )
-    return fields.input_for(of, value, **needed)
+    return fields.input_for(spec, value, **options)
 
 
-def _menu(of: FieldSpec, value: str) -> InputBlock:
+def _menu(spec: FieldSpec, value: str) -> InputBlock:
     """Return the licence or language menu, always including the current value."""
-    name, label = of.attribute, of.label.text
+    name, label = spec.attribute, spec.label.text
     if name == "licence":
-        words = {e: group_labels.LICENCES.get(e, e) for e in (*LICENCES, value) if e}
-        hint = f"{of.label.hint}{_NEW_LICENCE}"
+        labels = {
+            key: group_labels.LICENCES.get(key, key)
+            for key in (*LICENCES, value)
+            if key
+        }
+        hint = f"{spec.label.hint}{_NEW_LICENCE}"
         return fields.input_for(
-            of, value, words=words, placeholder=None, hint=hint, required=True
+            spec, value, words=labels, placeholder=None, hint=hint, required=True
         )
     groups: OptionGroups = LANGUAGES_BY_REGION
     if value and value not in LANGUAGES:
@@ -106,11 +112,11 @@ def _holidays(codes: Iterable[str]) -> list[InputBlock]:
     )
 
 
-def _private_channel(chosen: str) -> InputBlock:
+def _private_channel(channel_id: str) -> InputBlock:
     select = ConversationSelectElement(
         action_id=forms.VALUE,
         placeholder="Select a private channel",
-        initial_conversation=chosen or None,
+        initial_conversation=channel_id or None,
         filter=ConversationFilter(
             include=["private"], exclude_external_shared_channels=True
         ),
@@ -126,13 +132,13 @@ def _private_channel(chosen: str) -> InputBlock:
     )
 
 
-def zone(chosen: str, *, hint: str, label: str = "Time zone") -> InputBlock:
+def zone(value: str, *, hint: str, label: str = "Time zone") -> InputBlock:
     """Return the time zone menu, searchable by city."""
     return forms.external_select(
         "zone",
         label,
         ZONE,
-        zone_option(chosen) if chosen else None,
+        zone_option(value) if value else None,
         placeholder="Type the name of a major city",
         least=1,
         hint=hint,
@@ -144,9 +150,9 @@ def zone_option(zone: str) -> Option:
     return option(zone, zone.replace("_", " "))
 
 
-def text_of(typed: SettingsValues, name: str) -> str:
+def text_of(values: SettingsValues, name: str) -> str:
     """Return a field's input as a string."""
-    value = typed.get(name)
+    value = values.get(name)
     return value if isinstance(value, str) else ""
 
 
@@ -172,22 +178,21 @@ _DEFAULTS = (
 
 
 def summary(
-    typed: SettingsValues, *, objectives_since: date | None = None
+    values: SettingsValues, *, objectives_since: date | None = None
 ) -> list[str]:
     """Return an escaped summary of each settings section."""
-    values = {name: text_of(typed, name) for name in FIELDS}
+    texts = {name: text_of(values, name) for name in FIELDS}
     since = f"* (since {long_date(objectives_since)})*" if objectives_since else ""
-    about = (
-        f"*Name:* {mrkdwn(values['name']) or '_not set_'}\n"
-        f"*Objectives{since}:* {mrkdwn(values['objectives']) or '_not set_'}"
+    basics = (
+        f"*Name:* {mrkdwn(texts['name']) or '_not set_'}\n"
+        f"*Objectives{since}:* {mrkdwn(texts['objectives']) or '_not set_'}"
     )
-    channel = values["chairs_channel_id"]
-    alone = "none (I send direct messages instead)"
-    leading = (
-        f"*Chairs' private channel:* {f'<#{channel}>' if channel.isalnum() else alone}"
-    )
-    holidays = typed.get("holiday_countries") or ()
-    return [about, _paper_and_size(values), _times(values, holidays), leading]
+    channel = texts["chairs_channel_id"]
+    no_channel = "none (I send direct messages instead)"
+    link = f"<#{channel}>" if channel.isalnum() else no_channel
+    chairs = f"*Chairs' private channel:* {link}"
+    holidays = values.get("holiday_countries") or ()
+    return [basics, _paper_and_size(texts), _times(texts, holidays), chairs]
 
 
 def _paper_and_size(values: Mapping[str, str]) -> str:
@@ -257,22 +262,22 @@ def settings(form: SettingsModalState, *, warning: str = "") -> View:
     """Return the modal for one settings section, with ``warning`` at the top."""
     inputs = setting_inputs(form.fields, form.typed)
     blocks = warning, inputs, row(button("Back", OVERVIEW), block_id="back")
-    name, alone = SETTINGS[form.step - 1], replace(form, typed={})
-    return _modal(name, alone, blocks, title="Settings", submit="Save")
+    name, state = SETTINGS[form.step - 1], replace(form, typed={})
+    return _modal(name, state, blocks, title="Settings", submit="Save")
 
 
 def read_form(view: Mapping[str, Any]) -> SettingsModalState:
     """Read the modal's state, with the input overriding the stored values."""
     callback_id = str(view.get("callback_id"))
     step = SETTINGS.index(callback_id) + 1 if callback_id in SETTINGS else 1
-    typed = (forms.unpack_metadata(view).get("t") or {}) | forms.read_values(view)
-    return replace(SettingsModalState.read(view), step=step, typed=_tuples(typed))
+    values = (forms.unpack_metadata(view).get("t") or {}) | forms.read_values(view)
+    return replace(SettingsModalState.read(view), step=step, typed=_tuples(values))
 
 
-def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
+def _tuples(values: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
     return {
         name: tuple(value) if isinstance(value, list) else str(value or "")
-        for name, value in typed.items()
+        for name, value in values.items()
     }
 
 

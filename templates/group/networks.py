@@ -1,4 +1,4 @@
-"""Networks in Slack: list, card, edit form and contact log form."""
+"""Network views: list, card, edit form and contact log form."""
 
 from datetime import date
 
@@ -25,16 +25,16 @@ _STEP = 200
 def listing(found: RecordList[NetworkCard], offset: int = 0) -> Post:
     """Return one page of the network list, those due a contact first."""
     head = registers.count_heading("network", found.cards, offset)
-    if silent := sum(each.is_silent for each in found.cards):
-        head += f"\n:hourglass: {silent} not contacted for 90 days or more."
-    rows = [(each.record.id, _line(each)) for each in found.cards]
+    if due := sum(c.is_silent for c in found.cards):
+        head += f"\n:hourglass: {due} not contacted for 90 days or more."
+    rows = [(c.record.id, _line(c)) for c in found.cards]
     return registers.listing(
         "network", head, rows, offset=offset, may_add=found.may_manage
     )
 
 
 def card(network_card: NetworkCard, said: str = "") -> Post:
-    """Return a network's card with its actions; ``said`` is a prefix."""
+    """Return a network's card with its actions."""
     network, value = network_card.record, network_card.record.id
     facts = (
         NetworkKind.said(network.kind),
@@ -62,31 +62,31 @@ def card(network_card: NetworkCard, said: str = "") -> Post:
 
 
 def details(
-    state: RecordModalState, edited: EditResult[Network], liaison: str | None
+    state: RecordModalState, result: EditResult[Network], liaison: str | None
 ) -> View:
     """Return the form for adding or editing a network."""
-    *first, step, ended = registers.inputs(edited.shown)
+    *first, step, ended = registers.inputs(result.shown)
     liaison_input = forms.user_select(
         "liaison",
         "Contact person",
         liaison,
         hint="The member of this group who stays in touch with the network.",
     )
-    blocks = [*_conflict_notice(edited), *first, liaison_input, step, ended]
-    return registers.form("network", state, edited, blocks)
+    blocks = [*_conflict_notice(result), *first, liaison_input, step, ended]
+    return registers.form("network", state, result, blocks)
 
 
 def contact(
-    state: RecordModalState, edited: EditResult[Network], day: date | str
+    state: RecordModalState, result: EditResult[Network], day: date | str
 ) -> View:
     """Return the form for logging a contact."""
     return forms.modal(
         CONTACT,
         state,
-        _conflict_notice(edited),
-        f"When was the group last in touch with *{name_with_acronym(edited.shown)}*?",
+        _conflict_notice(result),
+        f"When was the group last in touch with *{name_with_acronym(result.shown)}*?",
         forms.date_picker("day", "Date", day, required=True),
-        registers.inputs(edited.shown, "next_step"),
+        registers.inputs(result.shown, "next_step"),
         title="Log a contact",
     )
 
@@ -120,6 +120,6 @@ def _last(card: NetworkCard) -> str:
     return f"last contact {ago} ({network.last_contact_on})"
 
 
-def _conflict_notice(edited: EditResult[Network]) -> list[Block]:
-    is_other = edited.stored.liaison_person_id != edited.shown.liaison_person_id
-    return registers.conflict_notice("network", edited, *[_OTHER] if is_other else [])
+def _conflict_notice(result: EditResult[Network]) -> list[Block]:
+    differs = result.stored.liaison_person_id != result.shown.liaison_person_id
+    return registers.conflict_notice("network", result, *[_OTHER] if differs else [])

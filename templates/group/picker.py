@@ -19,11 +19,11 @@ NO_GROUP = paragraph(
 
 def group_modal(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:
     """Return a modal that asks for one of the user's groups and stores ``meta``."""
-    asks = group_menu(groups)
-    return forms.modal(form, meta, asks, title="Which group?", submit="Continue")
+    menu = group_menu(groups)
+    return forms.modal(form, meta, menu, title="Which group?", submit="Continue")
 
 
 def group_menu(groups: Sequence[Sig]) -> Block:
     """Return the menu of the user's groups."""
-    names, asks = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
-    return forms.menu("group", asks, names, None, placeholder=None, required=True)
+    names, label = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
+    return forms.menu("group", label, names, None, placeholder=None, required=True)

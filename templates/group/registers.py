@@ -40,32 +40,37 @@ _ALL_SHOWN = 2500
 def inputs(record: Any, *names: str) -> list[InputBlock]:
     """Return the inputs for all of a record's fields, or only the named ones."""
     return [
-        fields.input_for(each, getattr(record, each.attribute))
-        for each in form_fields(type(record), names)
+        fields.input_for(field, getattr(record, field.attribute))
+        for field in form_fields(type(record), names)
     ]
 
 
 def conflict_notice(
-    noun: str, edited: EditResult[Any], *more: str, names: Collection[str] = ()
+    noun: str, result: EditResult[Any], *extra_lines: str, names: Collection[str] = ()
 ) -> list[Block]:
     """Return an edit conflict notice listing the saved values that differ."""
-    if edited.typed is None:
+    if result.typed is None:
         return []
-    record, lines = type(edited.stored), [_CONFLICT.format(noun)]
-    for each in form_fields(record, names) if names else declared_fields(record):
-        both = (getattr(one, each.attribute) for one in (edited.stored, edited.typed))
-        saved, typed = (fields.display_text(each, value) for value in both)
-        if each.label.text and saved != typed:
+    record, lines = type(result.stored), [_CONFLICT.format(noun)]
+    for field in form_fields(record, names) if names else declared_fields(record):
+        both = (
+            getattr(version, field.attribute)
+            for version in (result.stored, result.typed)
+        )
+        saved, unsaved = (fields.display_text(field, value) for value in both)
+        if field.label.text and saved != unsaved:
             text = truncate(mrkdwn(saved), _SHOWN) if saved else "_empty_"
-            lines.append(f"*{each.label.text}:* {text}")
-    return [forms.note(truncate("\n".join((*lines, *more)), _ALL_SHOWN))]
+            lines.append(f"*{field.label.text}:* {text}")
+    return [forms.note(truncate("\n".join((*lines, *extra_lines)), _ALL_SHOWN))]
 
 
 def name_with_acronym(record: Cluster | Network) -> str:
     """Return the escaped name with its acronym."""
-    name, short = record.name, record.acronym
-    is_longer = short and short not in name
-    return f"{mrkdwn(name)} ({mrkdwn(short or '')})" if is_longer else mrkdwn(name)
+    name, acronym = record.name, record.acronym
+    shows_acronym = acronym and acronym not in name
+    return (
+        f"{mrkdwn(name)} ({mrkdwn(acronym or '')})" if shows_acronym else mrkdwn(name)
+    )
 
 
 def address(url: str | None) -> str:
@@ -74,37 +79,41 @@ def address(url: str | None) -> str:
     return f"<{safe}>" if safe else ""
 
 
-def generic_listing(noun: str, found: RecordList[RecordCard[Any]], offset: int) -> Post:
+def generic_listing(
+    noun: str, records: RecordList[RecordCard[Any]], offset: int
+) -> Post:
     """Return one page of a generic register's list."""
-    rows = [(each.record.id, _line(each.record)) for each in found.cards]
+    rows = [(c.record.id, _line(c.record)) for c in records.cards]
     head = count_heading(noun, rows, offset)
-    return listing(noun, head, rows, offset=offset, may_add=found.may_manage)
+    return listing(noun, head, rows, offset=offset, may_add=records.may_manage)
 
 
 def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
     """Return a list heading with the record count and the range shown."""
-    many = f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).shown}"
-    return many if records else f"No {noun}s yet."
+    heading = (
+        f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).shown}"
+    )
+    return heading if records else f"No {noun}s yet."
 
 
-def generic_card(noun: str, found: RecordCard[Any], text: str) -> Post:
+def generic_card(noun: str, record_card: RecordCard[Any], text: str) -> Post:
     """Return a generic record's card with its actions; ``text`` is a prefix."""
-    record = found.record
+    record = record_card.record
     question = f"{record.name} will be removed from the list."
     buttons = [
         button("Edit", f"{noun}s_edit", record.id),
         remove(noun, record.id, question),
     ]
     head, slug = f"{text}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
-    return card(head, slug, _facts(record), buttons if found.may_manage else [])
+    return card(head, slug, _facts(record), buttons if record_card.may_manage else [])
 
 
 def remove(noun: str, record_id: int, said: str) -> ButtonElement:
     """Return a Remove button with a confirmation dialog."""
-    sure = Confirm(
+    confirm = Confirm(
         f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Cancel"
     )
-    return button("Remove", f"{noun}s_remove", record_id, sure=sure, style="danger")
+    return button("Remove", f"{noun}s_remove", record_id, sure=confirm, style="danger")
 
 
 def form(
@@ -128,11 +137,13 @@ def _line(record: Any) -> str:
 
 def _facts(record: Any, *kinds: type[Any]) -> Iterator[tuple[str, str]]:
     """Yield the escaped label and value of each field other than the name."""
-    for each in declared_fields(type(record)):
-        value = getattr(record, each.attribute)
-        is_meant = isinstance(each.kind, kinds) if kinds else each.attribute != "name"
-        if each.label.text and value and is_meant:
-            yield each.label.text, _fact(each.kind, str(value))
+    for field in declared_fields(type(record)):
+        value = getattr(record, field.attribute)
+        is_selected = (
+            isinstance(field.kind, kinds) if kinds else field.attribute != "name"
+        )
+        if field.label.text and value and is_selected:
+            yield field.label.text, _fact(field.kind, str(value))
 
 
 def _fact(kind: Any, value: str) -> str:
@@ -174,6 +185,6 @@ def card(
 def with_name(blank: View, name: str) -> View:
     """Enter a name in a blank form, whose first text field is the record's name."""
     elements = (getattr(block, "element", None) for block in blank.blocks or ())
-    first = next(each for each in elements if isinstance(each, PlainTextInputElement))
+    first = next(e for e in elements if isinstance(e, PlainTextInputElement))
     first.initial_value = name[: first.max_length] or None
     return blank

@@ -38,19 +38,19 @@ _CONFLICT = (
 def listing(found: RecordList[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
     total = len(found.cards)
-    retired = sum(bool(each.successor) for each in found.cards)
+    retired = sum(bool(c.successor) for c in found.cards)
     page_range = pagination.ListPage(found.cards, offset).shown
     head = f"*{count(total - retired, 'theme')}*{page_range}"
     if retired:
         head += f", plus {retired} merged (listed last)"
-    rows = [(each.record.id, _line(each)) for each in found.cards]
+    rows = [(c.record.id, _line(c)) for c in found.cards]
     return registers.listing(
         "theme", head, rows, offset=offset, may_add=found.may_manage
     )
 
 
 def card(theme_card: ThemeCard, said: str = "") -> Post:
-    """Show a theme with its actions; ``said`` is a confirmation shown first."""
+    """Show a theme with its actions; ``prefix`` is a confirmation shown first."""
     theme = theme_card.record
     lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
     lines += [_used(theme_card.use)]
@@ -79,20 +79,20 @@ def removed(theme: Theme) -> Post:
 
 
 def form(
-    state: RecordModalState, edited: EditResult[Theme], themes: Sequence[Theme]
+    state: RecordModalState, result: EditResult[Theme], themes: Sequence[Theme]
 ) -> View:
     """Return the form, with a warning if someone else has saved in the meantime."""
-    theme, stored = edited.shown, edited.stored
+    theme, stored = result.shown, result.stored
     blocks: list[Content] = [*registers.inputs(theme)]
-    if edited.typed:
+    if result.typed:
         text = mrkdwn(stored.description) or "_No description_"
         warning = _CONFLICT.format(label=mrkdwn(stored.label), text=text)
         blocks.insert(0, forms.note(truncate(warning, SECTION_LIMIT)))
     if theme.merged_into is None:
-        others = {e.slug: f"After: {e.label}" for e in themes if e.slug != theme.slug}
-        places, after = {FIRST: "First"} | others, preceding_slug(themes, theme.slug)
+        others = {t.slug: f"After: {t.label}" for t in themes if t.slug != theme.slug}
+        positions, after = {FIRST: "First"} | others, preceding_slug(themes, theme.slug)
         hint = "Lists and the white paper's chapters follow this order."
-        blocks.append(forms.menu("after", "Position", places, after, hint=hint))
+        blocks.append(forms.menu("after", "Position", positions, after, hint=hint))
     title = "Theme" if state.record_id else "Add a theme"
     return forms.modal(EDIT_FORM, state, blocks, title=title)
 
@@ -102,7 +102,7 @@ def merge_form(
 ) -> View:
     """Ask which theme to merge this one into."""
     theme = theme_card.record
-    others = {each.slug: each.label for each in themes if each.id != theme.id}
+    others = {t.slug: t.label for t in themes if t.id != theme.id}
     text = (
         f"Merge *{mrkdwn(theme.label)}* into another theme. This will move: "
         f"{_used(theme_card.use)} The old name will still work in links and files."

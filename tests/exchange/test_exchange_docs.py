@@ -1,4 +1,4 @@
-"""The document on the exchange format names every key of a file."""
+"""The exchange format's documentation covers every key."""
 
 import os
 import re
@@ -12,9 +12,9 @@ from support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "exchange-format.md"
 FIELDS = DOCUMENT.with_name("exchange-fields.md")
-# Kept as the sample says them, and known to nobody.
+# Unknown keys in the sample, which are only passed through.
 _FOREIGN = {"_about", "field_limits", "expected"}
-# Names of sources, not keys.
+# Keyed by source name rather than by field.
 _BY_NAME = "sources"
 
 
@@ -26,21 +26,21 @@ def keys_of(value):
     return set(value) | keys_of(list(value.values()))
 
 
-def test_every_key_of_a_full_file_is_explained(sqlite_database, tmp_path):
+def test_every_exported_key_is_documented(sqlite_database, tmp_path):
     take(sqlite_database, the_full_group())
-    given = give(sqlite_database, tmp_path)
-    given = {name: given[name] for name in given.keys() - _FOREIGN}
-    sources = given.pop(_BY_NAME)
+    exported = give(sqlite_database, tmp_path)
+    exported = {name: exported[name] for name in exported.keys() - _FOREIGN}
+    sources = exported.pop(_BY_NAME)
 
-    words = set(re.findall(r"`(\w+)`", DOCUMENT.read_text("utf-8")))
+    documented = set(re.findall(r"`(\w+)`", DOCUMENT.read_text("utf-8")))
 
-    nested = keys_of(list(sources.values())) | keys_of(given)
-    # What is counted and what a claim rests on explain themselves.
-    spoken = {"for_", "against", "abstain", "field", "claim"}
-    assert nested - spoken - words == set()
+    nested = keys_of(list(sources.values())) | keys_of(exported)
+    # Vote counts and provenance are self-explanatory.
+    obvious = {"for_", "against", "abstain", "field", "claim"}
+    assert nested - obvious - documented == set()
 
 
-def test_the_example_of_a_small_file_is_taken(sqlite_database):
+def test_documented_example_imports(sqlite_database):
     take(sqlite_database, the_full_group())
     (example,) = re.findall(r"`(\{.+\})`", DOCUMENT.read_text("utf-8"))
 
@@ -49,7 +49,7 @@ def test_the_example_of_a_small_file_is_taken(sqlite_database):
     assert dict(report.changed) == {"clusters": ("cl-ee",)}
 
 
-def test_the_reference_of_fields_is_that_of_the_program():
+def test_field_reference_is_up_to_date():
     if os.environ.get("UPDATE_GOLDEN"):
         FIELDS.write_text(page(), "utf-8")
 

@@ -5,9 +5,9 @@ import re
 
 def change(path, value):
     def apply(corpus):
-        *there, last = path
+        *parents, last = path
         target = corpus
-        for step in there:
+        for step in parents:
             target = target[step]
         target[last] = value
 
@@ -203,9 +203,9 @@ def broken(case):
     """Return a corruption of a group and the start of the expected error."""
     record, field, value, reason = case
     steps = [int(step) if step.isdigit() else step for step in field.split(".")]
-    named = re.sub(r"\.(\d+)", r"[\1]", field)
-    place = f"{record}.{named}" if record == SIG else f"{record}: {named}"
-    return change([*RECORDS[record], *steps], value), f"{place}: {reason}"
+    path = re.sub(r"\.(\d+)", r"[\1]", field)
+    location = f"{record}.{path}" if record == SIG else f"{record}: {path}"
+    return change([*RECORDS[record], *steps], value), f"{location}: {reason}"
 
 
 # The group's activity records: each field with a value that its form rejects.

@@ -8,7 +8,7 @@ DECISION = "decisions[0] D-21"
 SERIES = "meeting_series[0] S-1"
 SECOND = "meeting_series[1] S-"
 MEMBER = "members[0] m-ee"
-RECORDS = {
+PART_PATHS = {
     RECOMMENDATION: ["recommendations", 0],
     PAPER: ["white_paper"],
     MEETING: ["meetings", 0],
@@ -227,14 +227,14 @@ PARTS = {
 def breaking(case):
     """Return a case's corruption of the full group, its record and its error."""
     record, field, value, reason = case
-    *there, last = [
-        *RECORDS[record],
+    *parents, last = [
+        *PART_PATHS[record],
         *(int(step) if step.isdigit() else step for step in field.split(".")),
     ]
 
     def apply(group):
         target = group
-        for step in there:
+        for step in parents:
             target = target[step]
         target[last] = value
 

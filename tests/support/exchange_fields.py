@@ -58,55 +58,55 @@ def page():
 
 def _table(path, record):
     fields = list(_fields(record))
-    usual = schema_of(record).usual
+    defaults = schema_of(record).usual
     yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
-    for each in fields:
-        is_needed = usual.get(each.attribute, each.default) is MISSING
-        if isinstance(each.kind, kinds.Numbered):  # may be derived from the identifier
-            is_needed = each.default is MISSING
-        is_needed |= record is PracticeRecord and each.name in REQUIRED
-        name = f"**`{each.name}`**" if is_needed else f"`{each.name}`"
-        yield f"| {name} | {_words(each.kind, f'{path}.{each.name}')} |"
+    for field in fields:
+        is_required = defaults.get(field.attribute, field.default) is MISSING
+        if isinstance(field.kind, kinds.Numbered):  # may be derived from the identifier
+            is_required = field.default is MISSING
+        is_required |= record is PracticeRecord and field.name in REQUIRED
+        name = f"**`{field.name}`**" if is_required else f"`{field.name}`"
+        yield f"| {name} | {_words(field.kind, f'{path}.{field.name}')} |"
     yield ""
-    for each in fields:
-        if isinstance(each.kind, kinds.NestedRecord | kinds.NestedRecords):
-            yield from _table(f"{path}.{each.name}", each.kind.of)
+    for field in fields:
+        if isinstance(field.kind, kinds.NestedRecord | kinds.NestedRecords):
+            yield from _table(f"{path}.{field.name}", field.kind.of)
 
 
 def _fields(record):
-    for each in sorted(declared_fields(record), key=lambda each: each.name != "id"):
-        if isinstance(each.kind, kinds.Inline):
-            yield from _fields(each.kind.of)
-        elif record is PracticeContent and each.name in LIMITS:
+    for field in sorted(declared_fields(record), key=lambda field: field.name != "id"):
+        if isinstance(field.kind, kinds.Inline):
+            yield from _fields(field.kind.of)
+        elif record is PracticeContent and field.name in LIMITS:
             # The limit counts visible text, without formatting characters.
-            yield replace(each, kind=kinds.LongText(LIMITS[each.name]))
+            yield replace(field, kind=kinds.LongText(LIMITS[field.name]))
         else:
-            yield each
+            yield field
 
 
 def _words(kind, path):
     if kind in (KEY, SLUG):
         return "identifier" if kind == KEY else "word in lower case"
-    words = _PLAIN.get(type(kind), "")
+    text = _PLAIN.get(type(kind), "")
     match kind:
         case kinds.ShortText(limit=limit) | kinds.LongText(limit=limit):
-            words = (
+            text = (
                 "text"
                 if limit == MAX_TEXT_LENGTH
                 else f"text, up to {limit:,} characters"
             )
         case kinds.EnumField(of=of) | kinds.MultiChoiceField(of=of):
-            some = "some of " if isinstance(kind, kinds.MultiChoiceField) else ""
-            words = some + ", ".join(f"`{each}`" for each in of)
+            prefix = "some of " if isinstance(kind, kinds.MultiChoiceField) else ""
+            text = prefix + ", ".join(f"`{value}`" for value in of)
         case kinds.IntegerField(low=low, high=high):
             end = "" if high == MAX_INTEGER else f" to {high:,}"
-            words = f"whole number, from {low}{end}"
+            text = f"whole number, from {low}{end}"
         case kinds.ReferenceField(to=to) | kinds.ReferenceList(to=to):
-            many = "list of: " if isinstance(kind, kinds.ReferenceList) else ""
-            words = f"{many}`id` of a {_NUMBERED.get(to, to)}"
+            prefix = "list of: " if isinstance(kind, kinds.ReferenceList) else ""
+            text = f"{prefix}`id` of a {_NUMBERED.get(to, to)}"
         case kinds.NestedRecord() | kinds.NestedRecords():
-            many = (
+            prefix = (
                 "list of objects" if isinstance(kind, kinds.NestedRecords) else "object"
             )
-            words = f"{many}, [see below](#{path.replace('.', '')})"
-    return words
+            text = f"{prefix}, [see below](#{path.replace('.', '')})"
+    return text

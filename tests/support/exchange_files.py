@@ -55,4 +55,4 @@ def problems_of(database, value):
 
 def record(value, name, key):
     """Return the record of a list by its identifier."""
-    return next(each for each in value[name] if each["id"] == key)
+    return next(item for item in value[name] if item["id"] == key)

@@ -179,19 +179,19 @@ def the_full_group():
     record(group, "themes", "skills")["merged_into"] = "ai"
     group["members"] = [MEMBER | CREDIT, EXTERNAL | {"credit": []}]
     record(group, "meetings", "M-2021-12").update(SCHEDULED)
-    point = record(group, "meetings", "M-2021-12")["agenda"][0]
-    point |= {"network": "cebr", "state": "deferred"}
+    item = record(group, "meetings", "M-2021-12")["agenda"][0]
+    item |= {"network": "cebr", "state": "deferred"}
     record(group, "meetings", "M-2021-01")["decisions"][0] |= DECIDED
     group["decisions"] = [WRITTEN]
-    point |= {
+    item |= {
         "proposed_by": "m-ee",
         "carried_from": {"meeting": "M-2021-01", "point": 2},
     }
     first = record(group, "meetings", "M-2021-01")
     first.update(NOTED)
     group["meeting_series"] = SERIES
-    turn = {"series": "S-1", "occurs_on": "2021-11-09"}
-    record(group, "meetings", "M-2021-11").update(turn)
+    occurrence = {"series": "S-1", "occurs_on": "2021-11-09"}
+    record(group, "meetings", "M-2021-11").update(occurrence)
     first["decisions"][0] |= {"point": 2, "author": "chair"}
     action = record(group, "action_items", "A-2021-01")
     group["action_items"].append(action | ACTION | WORKED)
@@ -203,7 +203,7 @@ def the_full_group():
     group["offers"] = [OFFER, NEED]
     group["calls"] = [CALL]
     record(group, "recommendations", "R-01").update(ASKED)
-    sections = {each["key"]: each for each in group["white_paper"]["sections"]}
+    sections = {section["key"]: section for section in group["white_paper"]["sections"]}
     sections["executive_summary"].update(WRITTEN_BY)
     group["white_paper"]["sections"].append(SECTION)
     group["white_paper"]["contact"] = "office@example.org"

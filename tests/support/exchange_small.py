@@ -7,17 +7,17 @@ AT = "2026-11-01T08:00Z"
 LATER = "2026-11-02T08:00Z"
 
 
-def text(number, body=None, **said):
-    given = {"revision": number, "author": "m", "reason": f"{number}.", "at": AT}
-    return given | ({} if body is None else {"body_md": body}) | said
+def text(number, body=None, **overrides):
+    data = {"revision": number, "author": "m", "reason": f"{number}.", "at": AT}
+    return data | ({} if body is None else {"body_md": body}) | overrides
 
 
-def a_round(**said):
-    return {"number": 1, "opened_at": AT, "closes_at": "2026-11-20T08:00Z"} | said
+def a_round(**overrides):
+    return {"number": 1, "opened_at": AT, "closes_at": "2026-11-20T08:00Z"} | overrides
 
 
-def a_position(cluster, stance, said_at=AT, **said):
-    return {"cluster": cluster, "stance": stance, "said_at": said_at} | said
+def a_position(cluster, stance, said_at=AT, **overrides):
+    return {"cluster": cluster, "stance": stance, "said_at": said_at} | overrides
 
 
 def the_small_group():
@@ -70,34 +70,34 @@ def the_small_group():
     }
 
 
-def paper_of(given):
-    return given["white_paper"]
+def paper_of(data):
+    return data["white_paper"]
 
 
-def summary_of(given):
-    return paper_of(given)["sections"][0]
+def summary_of(data):
+    return paper_of(data)["sections"][0]
 
 
-def talk(given):
+def talk(data):
     """Add comments on the group's paper."""
-    everybody = {"m-ee": "m", "chair": "m", "cl-ee": "c"}
-    paper_of(given)["comment_windows"] = named(WINDOWS, everybody)
-    paper_of(given)["comments"] = named(COMMENTS, everybody)
-    paper_of(given)["edited_drafts"] = named(DRAFTS, everybody)
-    return given
+    keys = {"m-ee": "m", "chair": "m", "cl-ee": "c"}
+    paper_of(data)["comment_windows"] = named(WINDOWS, keys)
+    paper_of(data)["comments"] = named(COMMENTS, keys)
+    paper_of(data)["edited_drafts"] = named(DRAFTS, keys)
+    return data
 
 
 def named(value, names):
     if isinstance(value, list):
-        return [named(each, names) for each in value]
+        return [named(item, names) for item in value]
     if isinstance(value, dict):
-        return {name: named(each, names) for name, each in value.items()}
+        return {name: named(item, names) for name, item in value.items()}
     return names.get(value, value) if isinstance(value, str) else value
 
 
-def held(given):
+def held(data):
     """Record the meeting as held, with minutes."""
-    given["meetings"][0] |= {
+    data["meetings"][0] |= {
         "notes": [
             {"position": 1, "point": 2, "text": "A note.", "author": "m"},
             {"position": 2, "text": "One more."},
@@ -107,11 +107,9 @@ def held(given):
         ],
         "approval": {"revision": 1, "approved_on": "2026-11-10", "person": "m"},
     }
-    given["action_items"][0] |= {"point": 1, "carried": [{"meeting": "M-1"}]}
-    given["decisions"][0]["ballots"] = [
-        {"cluster": "c", "choice": "for", "cast_at": AT}
-    ]
-    return given
+    data["action_items"][0] |= {"point": 1, "carried": [{"meeting": "M-1"}]}
+    data["decisions"][0]["ballots"] = [{"cluster": "c", "choice": "for", "cast_at": AT}]
+    return data
 
 
 def exported(database, tmp_path, name="out", sig_id=None):

@@ -28,8 +28,8 @@ def a_submitted_practice(database, *, channel, chair):
         sig = sigs.add(session, Sig(name="Group"))
         sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
         person = members.add_person(session, Person(team_id=TEAM, user_id=chair))
-        place = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
-        members.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
+        members.set_membership(session, membership)
         draft = a_practice(
             id=0,
             sig_id=sig.id,
@@ -50,15 +50,17 @@ def onboard(database, channel, *user_ids, team=TEAM):
         if sig is None:
             return
         for user_id in user_ids:
-            known = members.find_person(session, team, user_id)
-            person = known or members.add_person(
+            existing = members.find_person(session, team, user_id)
+            person = existing or members.add_person(
                 session, Person(team_id=team, user_id=user_id)
             )
-            seen = {"notice_version": NOTICE_VERSION, "notice_seen_at": NOW}
-            members.save_person(session, replace(person, **seen))
+            notice = {"notice_version": NOTICE_VERSION, "notice_seen_at": NOW}
+            members.save_person(session, replace(person, **notice))
             if members.any_membership(session, sig.id, person.id) is None:
-                place = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
-                members.set_membership(session, place)
+                membership = Membership(
+                    sig_id=sig.id, person_id=person.id, role=Role.MEMBER
+                )
+                members.set_membership(session, membership)
 
 
 def enqueue(database, practice, key="first", *, recipient, due_at=NOW, **changes):
@@ -92,12 +94,12 @@ def the_sample_group_in(url):
     database.close()
 
 
-def a_caller(database, sig, role, user="UCALLER", **place):
+def a_caller(database, sig, role, user="UCALLER", **fields):
     """Add a member to a group and return them as a caller."""
     with database.begin() as session:
         person = members.add_person(session, Person(team_id=TEAM, user_id=user))
         members.set_membership(
-            session, Membership(sig_id=sig.id, person_id=person.id, role=role, **place)
+            session, Membership(sig_id=sig.id, person_id=person.id, role=role, **fields)
         )
         actor = members.actor(session, sig.id, person.id)
     return Caller(sig=sig, person=person, actor=actor)
@@ -106,9 +108,9 @@ def a_caller(database, sig, role, user="UCALLER", **place):
 def a_cluster(database, sig_id, country):
     """Get or create a country's cluster and return its id."""
     with database.begin() as session:
-        for known in clusters.clusters(session, sig_id):
-            if known.country == country:
-                return known.id
+        for cluster in clusters.clusters(session, sig_id):
+            if cluster.country == country:
+                return cluster.id
         new = Cluster(
             key=f"cl-{country.lower()}", name=f"Cluster {country}", country=country
         )
@@ -123,10 +125,10 @@ def seat(database, channel, user_id, role, country=None, *, team=TEAM):
     cluster_id = a_cluster(database, sig.id, country) if country else None
     with database.begin() as session:
         person = members.find_person(session, team, user_id)
-        place = Membership(
+        membership = Membership(
             sig_id=sig.id, person_id=person.id, role=role, cluster_id=cluster_id
         )
-        members.set_membership(session, place)
+        members.set_membership(session, membership)
 
 
 def remove_membership(session, sig_id, person_id):

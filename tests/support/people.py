@@ -43,10 +43,10 @@ class Group:
                 for key, name in (("ee", "Estonia"), ("lv", "Latvia"))
             )
 
-    def add(self, role, user, cluster=None, **place) -> Caller:
+    def add(self, role, user, cluster=None, **fields) -> Caller:
         cluster_id = cluster.id if cluster else None
         return a_caller(
-            self.database, self.sig, role, user, cluster_id=cluster_id, **place
+            self.database, self.sig, role, user, cluster_id=cluster_id, **fields
         )
 
     def origin(self, user, team=None):
@@ -83,7 +83,7 @@ class Group:
             return [row for row in rows if kind in (None, row.kind)]
 
     def log(self):
-        """Return the verbs of the audit trail, oldest first."""
+        """Return the verbs in the audit log, oldest first."""
         with self.database.read() as session:
             rows = session.exec(select(AuditEventRow).order_by(AuditEventRow.id))
             return [row.verb for row in rows]

@@ -37,10 +37,10 @@ def change(slack, person, part):
     slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
 
 
-def set_up(slack, person, channel, **typed):
-    """Set up a group in a channel; ``typed`` overrides the default answers."""
+def set_up(slack, person, channel, **values):
+    """Set up a group in a channel; ``values`` overrides the default answers."""
     open_setup(slack, person, channel)
-    assert fill(person, GROUP | typed).errors == {}
+    assert fill(person, GROUP | values).errors == {}
 
 
 def texts(person, channel):

@@ -88,14 +88,18 @@ class Ledger:
 
     def touched(self, connection) -> set[int]:
         """Return the groups with an inserted, deleted or updated row."""
-        now = _as_stored(connection)
+        current = _as_stored(connection)
         people = self._people | _groups_of_people(connection)
-        gone = self._in_order({name: self._rows[name] - now[name] for name in now})
-        new = self._in_order({name: now[name] - self._rows[name] for name in now})
+        removed = self._in_order(
+            {name: self._rows[name] - current[name] for name in current}
+        )
+        added = self._in_order(
+            {name: current[name] - self._rows[name] for name in current}
+        )
         owners = dict(self._owners)
         return {
             sig_id
-            for rows in (gone, new)
+            for rows in (removed, added)
             for _, _, sig_id in _with_owners(rows, owners, people)
         }
 
@@ -108,12 +112,12 @@ class Ledger:
 
 def _as_stored(connection) -> dict[str, frozenset[tuple[Any, ...]]]:
     """Return all rows as raw driver values, which is several times faster."""
-    found = {}
+    rows = {}
     for table in metadata.sorted_tables:
         names = ", ".join(f'"{column.name}"' for column in table.columns)
         query = sa.text(f"SELECT {names} FROM {table.name}")  # noqa: S608 - our own tables
-        found[table.name] = frozenset(map(tuple, connection.execute(query).all()))
-    return found
+        rows[table.name] = frozenset(map(tuple, connection.execute(query).all()))
+    return rows
 
 
 def _with_owners(
@@ -189,16 +193,16 @@ def _mark(connection, table, row, word) -> None:
         if marked != row[column.name]:
             changes[column.name] = marked
     if changes:
-        same = [column == row[column.name] for column in table.primary_key]
-        connection.execute(sa.update(table).where(*same).values(changes))
+        key = [column == row[column.name] for column in table.primary_key]
+        connection.execute(sa.update(table).where(*key).values(changes))
 
 
 def _marked(value: Any, word: str, *, is_text: bool) -> Any:
     """Add the marker word to every text in a value; in JSON, only to prose."""
     if isinstance(value, dict):
-        return {key: _marked(each, word, is_text=False) for key, each in value.items()}
+        return {key: _marked(item, word, is_text=False) for key, item in value.items()}
     if isinstance(value, list):
-        return [_marked(each, word, is_text=False) for each in value]
+        return [_marked(item, word, is_text=False) for item in value]
     if not isinstance(value, str) or word in value:
         return value
     if value.startswith("http"):

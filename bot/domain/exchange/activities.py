@@ -117,7 +117,7 @@ def _validate_action(action: ActionRecord, reader: ObjectReader) -> ActionRecord
         check_agenda_position(
             reader, action.point, reader.scene.points.get(action.meeting or 0, 0)
         )
-    if len({each.meeting for each in action.carries}) < len(action.carries):
+    if len({carry.meeting for carry in action.carries}) < len(action.carries):
         reader.add_error("carried", "A meeting appears twice.")
     return action
 
@@ -129,25 +129,30 @@ def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
 
 @merge_record.register
 def _merge_action(new: ActionRecord, old: ActionRecord) -> ActionRecord:
-    after = replace(new, carries=merge_parts(new.carries, old.carries, "meeting"))
+    merged = replace(new, carries=merge_parts(new.carries, old.carries, "meeting"))
     origin = ("point", "agenda_item", "said_by", "recorder", "recorded_by")
-    after = copy_fields(after, old, *origin, "done_by", "doer")
+    merged = copy_fields(merged, old, *origin, "done_by", "doer")
     if _is_done_here(new, old):
         return copy_fields(
-            fill_empty(after, old, "evidence"), old, "status", "done_on", "reason"
+            fill_empty(merged, old, "evidence"), old, "status", "done_on", "reason"
         )
     is_done = new.status is ActionStatus.DONE
-    return after if is_done else replace(after, done_by=None, doer=None)
+    return merged if is_done else replace(merged, done_by=None, doer=None)
 
 
 @redirect_record.register
-def _redirect_action(action: ActionRecord, voice: SuccessorLookup) -> ActionRecord:
+def _redirect_action(
+    action: ActionRecord, successor_of: SuccessorLookup
+) -> ActionRecord:
     if action.status in FINISHED:
         return action
-    owner, helpers = voice(action.owner), dict.fromkeys(map(voice, action.co_owners))
+    owner, co_owners = (
+        successor_of(action.owner),
+        dict.fromkeys(map(successor_of, action.co_owners)),
+    )
     if owner != action.owner:
-        helpers.pop(owner, None)
-    return replace(action, owner=owner, co_owners=tuple(helpers))
+        co_owners.pop(owner, None)
+    return replace(action, owner=owner, co_owners=tuple(co_owners))
 
 
 @merge_warnings.register
@@ -200,7 +205,7 @@ class RecommendationRecord(Recommendation):
     @property
     def progress(self) -> tuple[int, bool]:
         """The number of the latest round, and whether it has ended."""
-        last = max(self.rounds, key=lambda each: each.number, default=None)
+        last = max(self.rounds, key=lambda round_: round_.number, default=None)
         return (last.number, last.ended_at is not None) if last else (0, False)
 
 
@@ -223,30 +228,35 @@ def _validate_recommendation(
 def _merge_recommendation(
     new: RecommendationRecord, old: RecommendationRecord
 ) -> RecommendationRecord:
-    rounds = {each.number: each for each in (*new.rounds, *old.rounds)}
-    for each in new.rounds:
-        stored = rounds[each.number]
+    rounds = {round_.number: round_ for round_ in (*new.rounds, *old.rounds)}
+    for imported in new.rounds:
+        stored = rounds[imported.number]
         positions = sorted_by(
-            _latest_per_cluster(each.positions, stored.positions), "said_at", "cluster"
+            _latest_per_cluster(imported.positions, stored.positions),
+            "said_at",
+            "cluster",
         )
-        rounds[each.number] = replace(
-            fill_empty(stored, each, "ended_at"), positions=positions
+        rounds[imported.number] = replace(
+            fill_empty(stored, imported, "ended_at"), positions=positions
         )
-    after = replace(new, rounds=sorted_by(rounds.values(), "number"))
-    after = fill_empty(after, old, "author", "author_cluster")
+    merged = replace(new, rounds=sorted_by(rounds.values(), "number"))
+    merged = fill_empty(merged, old, "author", "author_cluster")
     if new.progress >= old.progress:
-        return after
+        return merged
     # The stored consultation is further along than the file's.
-    return copy_fields(after, old, "status", "decision", "dissent", "other", "reason")
+    return copy_fields(merged, old, "status", "decision", "dissent", "other", "reason")
 
 
 def _latest_per_cluster(new: Iterable[Said], old: Iterable[Said]) -> tuple[Said, ...]:
     """Return each cluster's most recent response."""
-    last = {each.cluster: each for each in old}
-    for each in new:
-        if each.cluster not in last or last[each.cluster].said_at < each.said_at:
-            last[each.cluster] = each
-    return tuple(last.values())
+    latest = {response.cluster: response for response in old}
+    for response in new:
+        if (
+            response.cluster not in latest
+            or latest[response.cluster].said_at < response.said_at
+        ):
+            latest[response.cluster] = response
+    return tuple(latest.values())
 
 
 @merge_warnings.register
@@ -274,9 +284,9 @@ def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord
     if series.replaces and ("series", series.replaces) not in reader.scene.seen:
         reader.add_errors({"replaces": "No earlier series in the file has this id."})
     reader.scene.seen.add(("series", series.key))
-    needed = () if "cadence" in reader.wrong else _REQUIRED_BY_CADENCE[series.cadence]
+    required = () if "cadence" in reader.wrong else _REQUIRED_BY_CADENCE[series.cadence]
     reader.add_errors(
-        {each: "This is missing." for each in needed if not reader.has(each)}
+        {name: "This is missing." for name in required if not reader.has(name)}
     )
     # A series that was ended or changed from its first meeting ends the day before it
     # starts.

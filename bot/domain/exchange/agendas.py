@@ -63,11 +63,11 @@ field_order(
 
 
 def check_agenda_position(
-    reader: ObjectReader, point: int | None, points: int, name: str = "point"
+    reader: ObjectReader, position: int | None, item_count: int, name: str = "point"
 ) -> None:
     """Record a problem if the position is beyond the end of the agenda."""
-    if point is not None and point > points:
-        reader.add_error(name, f"There is no item {point} on this agenda.")
+    if position is not None and position > item_count:
+        reader.add_error(name, f"There is no item {position} on this agenda.")
 
 
 @validate_record.register
@@ -79,28 +79,30 @@ def _from_point(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
     return value
 
 
-def filled_agenda(raw: Any, held: Sequence[Json]) -> Any:
+def filled_agenda(raw: Any, stored: Sequence[Json]) -> Any:
     """Fill in fields missing from a file's agenda with those of the stored items."""
     if not isinstance(raw, list):
         return raw
     matches = _match(
-        [_signature(item, place) for place, item in enumerate(raw, start=1)],
-        [_signature(item, place) for place, item in enumerate(held, start=1)],
+        [_signature(item, position) for position, item in enumerate(raw, start=1)],
+        [_signature(item, position) for position, item in enumerate(stored, start=1)],
     )
     return [
-        item if at is None else item | _newer(held[at], item)
-        for item, at in zip(raw, matches, strict=True)
+        item if index is None else item | _newer(stored[index], item)
+        for item, index in zip(raw, matches, strict=True)
     ]
 
 
-def _newer(held: Json, item: Json) -> Json:
-    return {name: held[name] for name in _NEWER if name in held and name not in item}
+def _newer(stored: Json, item: Json) -> Json:
+    return {
+        name: stored[name] for name in _NEWER if name in stored and name not in item
+    }
 
 
 def completed_agenda(
     new: Sequence[AgendaItemRecord],
-    held: Sequence[AgendaItemRecord],
-    decided: Sequence[Decision],
+    stored: Sequence[AgendaItemRecord],
+    decisions: Sequence[Decision],
 ) -> tuple[AgendaItemRecord, ...]:
     """Merge a file's agenda with the stored one.
 
@@ -109,44 +111,48 @@ def completed_agenda(
     """
     matches = _match(
         [(item.title, item.position) for item in new],
-        [(item.title, item.position) for item in held],
+        [(item.title, item.position) for item in stored],
     )
     items = [
-        item if place is None else copy_fields(item, held[place], *_PRESERVED)
-        for item, place in zip(new, matches, strict=True)
+        item if index is None else copy_fields(item, stored[index], *_PRESERVED)
+        for item, index in zip(new, matches, strict=True)
     ]
-    about = {each.agenda_item_id for each in decided}
+    decided_ids = {decision.agenda_item_id for decision in decisions}
     last = max((item.position for item in items), default=0)
-    for place, item in enumerate(held):
-        stays = item.proposed_by or item.carried_from_id or item.id in about
-        if stays and place not in matches:
+    for index, item in enumerate(stored):
+        is_kept = item.proposed_by or item.carried_from_id or item.id in decided_ids
+        if is_kept and index not in matches:
             last = max(last + 1, item.position)
             items.append(replace(item, position=last))
     return tuple(items)
 
 
-def _signature(item: Any, place: int) -> ItemSignature | None:
+def _signature(item: Any, default_position: int) -> ItemSignature | None:
     if not isinstance(item, dict):
         return None
     title, position = item.get("title"), item.get("position")
     return (
         normalise_line(title) if isinstance(title, str) else "",
-        position if isinstance(position, int) else place,
+        position if isinstance(position, int) else default_position,
     )
 
 
 def _match(
-    new: Sequence[ItemSignature | None], held: Sequence[ItemSignature | None]
+    new: Sequence[ItemSignature | None], stored: Sequence[ItemSignature | None]
 ) -> list[int | None]:
     """Match each new item to the index of a stored one, by title or else position."""
     matches: list[int | None] = [None] * len(new)
-    free = dict(enumerate(held))
+    unmatched = dict(enumerate(stored))
     for parts in (slice(0, 2), slice(0, 1), slice(1, 2)):
         by_signature: dict[Any, list[int]] = {}
-        for place in sorted(free, reverse=True):
-            by_signature.setdefault((free[place] or ())[parts], []).append(place)
-        for place, sign in enumerate(new):
-            if sign and matches[place] is None and by_signature.get(sign[parts]):
-                matches[place] = other = by_signature[sign[parts]].pop()
-                del free[other]
+        for index in sorted(unmatched, reverse=True):
+            by_signature.setdefault((unmatched[index] or ())[parts], []).append(index)
+        for index, signature in enumerate(new):
+            if (
+                signature
+                and matches[index] is None
+                and by_signature.get(signature[parts])
+            ):
+                matches[index] = other = by_signature[signature[parts]].pop()
+                del unmatched[other]
     return matches

@@ -104,52 +104,62 @@ class ExchangeDocument:
 
     def all(self, kind: type[T]) -> list[T]:
         """Return the records of a type, in file order."""
-        names = (name for name, each in PARTS.items() if issubclass(each, kind))
-        return [each.value for name in names for each in self.lists.get(name, ())]
+        names = (
+            name for name, record_type in PARTS.items() if issubclass(record_type, kind)
+        )
+        return [entry.value for name in names for entry in self.lists.get(name, ())]
 
     def decisions(self) -> dict[int, DecisionRecord]:
         """Return all decisions by number, whether or not they belong to a meeting."""
         in_meetings = [
-            each for meeting in self.all(MeetingRecord) for each in meeting.decisions
+            decision
+            for meeting in self.all(MeetingRecord)
+            for decision in meeting.decisions
         ]
-        return {each.number: each for each in (*in_meetings, *self.all(DecisionRecord))}
+        return {
+            decision.number: decision
+            for decision in (*in_meetings, *self.all(DecisionRecord))
+        }
 
     def keys(self, kind: RecordKind) -> dict[int, str]:
         """Return the identifiers of one kind of record, by number."""
         records: Any = self.decisions().values()
         if kind is not RecordKind.DECISION:
             records = self.all(LISTS[NUMBERED[kind]])
-        return {each.number: each.key or label(kind, each.number) for each in records}
+        return {
+            record.number: record.key or label(kind, record.number)
+            for record in records
+        }
 
     def known(self, name: str) -> dict[Any, ExchangeEntry[Any]]:
         """Return a list's entries by identity; people lists are searched together."""
         names = PEOPLE if name in PEOPLE else (name,)
-        entries = (each for one in names for each in self.lists.get(one, ()))
-        return {identity(each.value): each for each in entries}
+        entries = (entry for part in names for entry in self.lists.get(part, ()))
+        return {identity(entry.value): entry for entry in entries}
 
     def paired(
         self, name: str, group: "ExchangeDocument"
     ) -> Iterator[tuple[ExchangeEntry[Any], ExchangeEntry[Any] | None]]:
         """Yield each entry of a list with the group's matching entry, if any."""
         stored = group.known(name)
-        for each in self.lists.get(name, ()):
-            yield each, stored.get(identity(each.value))
+        for entry in self.lists.get(name, ()):
+            yield entry, stored.get(identity(entry.value))
 
 
 def identity(record: Any) -> Any:
     """Return the number or key that identifies a record within its group."""
     if isinstance(record, SigRecord | PaperRecord):
         return None
-    for each in declared_fields(type(record)):
-        if isinstance(each.kind, Numbered) or each.kind == KEY:
-            return getattr(record, each.attribute)
+    for declared in declared_fields(type(record)):
+        if isinstance(declared.kind, Numbered) or declared.kind == KEY:
+            return getattr(record, declared.attribute)
     raise LookupError(record)
 
 
 def keys_of(*documents: ExchangeDocument) -> dict[RecordKind, dict[int, str]]:
     """Return the identifiers of numbered records; later documents take precedence."""
     return {
-        kind: {n: key for each in documents for n, key in each.keys(kind).items()}
+        kind: {n: key for doc in documents for n, key in doc.keys(kind).items()}
         for kind in RecordKind
     }
 
@@ -159,7 +169,7 @@ def write(document: ExchangeDocument) -> Json:
     keys = keys_of(document)
     file = {"schema_version": SCHEMA_VERSION, **document.extra}
     for name in PARTS:
-        records = [each.written(keys) for each in document.lists.get(name, ())]
+        records = [entry.written(keys) for entry in document.lists.get(name, ())]
         if records or name not in _OMITTED_IF_EMPTY:
             file[name] = as_part(name, records)
     return file
@@ -168,7 +178,7 @@ def write(document: ExchangeDocument) -> Json:
 def as_part(name: str, records: list[Json]) -> Any:
     """Arrange records as in a file: sources keyed by id, single objects unwrapped."""
     if name == "sources":
-        return {each.pop("id"): each for each in records}
+        return {record.pop("id"): record for record in records}
     return records if name in LISTS else records[0]
 
 
@@ -177,7 +187,9 @@ def records_in(file: Json, name: str) -> list[Json]:
     if not (part := file.get(name)):
         return []
     if name == "sources":
-        return [{"id": key, **e} for key, e in part.items() if isinstance(e, dict)]
+        return [
+            {"id": key, **raw} for key, raw in part.items() if isinstance(raw, dict)
+        ]
     return list(part) if name in LISTS else [part]
 
 
@@ -221,7 +233,9 @@ def _merge_extra(known: Any, extra: Any) -> Any:
 def _keyed_items(items: list[Any]) -> Iterator[tuple[str, Any]]:
     for index, item in enumerate(items):
         fields = item if isinstance(item, dict) else {}
-        by = next((e for e in ("id", "key") if isinstance(fields.get(e), str)), None)
+        by = next(
+            (key for key in ("id", "key") if isinstance(fields.get(key), str)), None
+        )
         yield f"{by}:{fields[by]}" if by else f"place:{index}", item
 
 

@@ -84,10 +84,10 @@ field_order(
 
 @validate_record.register
 def _validate_sig(sig: SigRecord, reader: ObjectReader) -> SigRecord:
-    typed, bare = group_settings.form_values(sig), replace(sig, holiday_countries=())
+    values, base = group_settings.form_values(sig), replace(sig, holiday_countries=())
     for names in (("holiday_countries",), ("min_clusters", "max_clusters")):
         try:
-            group_settings.apply_settings(typed, names, to=bare)
+            group_settings.apply_settings(values, names, to=base)
         except InvalidInputError as error:
             reader.add_errors(error.fields)
     countries = tuple(dict.fromkeys(sig.holiday_countries))
@@ -112,10 +112,10 @@ def _merge_sig(new: SigRecord, old: SigRecord) -> SigRecord:
 
 @merge_warnings.register
 def _sig_warnings(new: SigRecord, old: SigRecord, _name: str) -> Iterator[str]:
-    stored = {each.revision: each.text for each in old.history}
-    for each in new.history:
-        if stored.get(each.revision, each.text) != each.text:
-            yield conflict_warning(f"Revision {each.revision} of the objectives")
+    stored = {entry.revision: entry.text for entry in old.history}
+    for entry in new.history:
+        if stored.get(entry.revision, entry.text) != entry.text:
+            yield conflict_warning(f"Revision {entry.revision} of the objectives")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -197,7 +197,7 @@ def _validate_member(member: MemberRecord, reader: ObjectReader) -> MemberRecord
         member = replace(member, role=member.usual_role)
     credit = member.credit
     if credit is not None:  # in the order of the CRediT standard
-        credit = tuple(each for each in CreditRole if each in credit)
+        credit = tuple(role for role in CreditRole if role in credit)
     return replace(member, name=member.name or member.title or "", credit=credit)
 
 
@@ -212,20 +212,24 @@ def _serialise_member(member: MemberRecord, data: Json) -> Json:
 
 @merge_record.register
 def _merge_member(new: MemberRecord, old: MemberRecord) -> MemberRecord:
-    after = fill_empty(new, old, "team_id", "user_id", "zone")
+    merged = fill_empty(new, old, "team_id", "user_id", "zone")
     # A chosen name and a departure take precedence over an older file.
     name = (new if new.is_named else old).name
     state = (new if old.state is PersonState.ACTIVE else old).state
-    after = replace(after, name=name, state=state)
+    merged = replace(merged, name=name, state=state)
     # So do manually chosen contributor roles.
     return (
-        after if old.credit is None else copy_fields(after, old, "credit", "credit_by")
+        merged
+        if old.credit is None
+        else copy_fields(merged, old, "credit", "credit_by")
     )
 
 
 @redirect_record.register
-def _redirect_member(member: MemberRecord, voice: SuccessorLookup) -> MemberRecord:
-    cluster, sponsor = voice(member.cluster), voice(member.sponsor)
+def _redirect_member(
+    member: MemberRecord, successor_of: SuccessorLookup
+) -> MemberRecord:
+    cluster, sponsor = successor_of(member.cluster), successor_of(member.sponsor)
     return replace(member, cluster=cluster, sponsor=sponsor)
 
 

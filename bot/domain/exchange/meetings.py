@@ -62,8 +62,8 @@ from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
 
 _RECORD_COUNT = IntegerField(0, 100_000)
 _PAST = len(MeetingStatus) - 2
-_STATUS = {status: min(at, _PAST) for at, status in enumerate(MeetingStatus)}
-_MINUTES = {status: at for at, status in enumerate(MinutesStatus)}
+_STATUS = {status: min(rank, _PAST) for rank, status in enumerate(MeetingStatus)}
+_MINUTES = {status: rank for rank, status in enumerate(MinutesStatus)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -181,34 +181,36 @@ def _decision(decision: DecisionRecord, reader: ObjectReader) -> DecisionRecord:
 
 
 @validate_record.register
-def _attendance(value: Attendance, reader: ObjectReader) -> Attendance:
-    for one, other in combinations(("present", "apologies", "absent"), 2):
-        for key in sorted({*getattr(value, one)} & {*getattr(value, other)}):
-            reader.add_error(other, f"{key} is also listed under {one}.")
-    return value
+def _attendance(attendance: Attendance, reader: ObjectReader) -> Attendance:
+    for first, second in combinations(("present", "apologies", "absent"), 2):
+        for key in sorted(
+            {*getattr(attendance, first)} & {*getattr(attendance, second)}
+        ):
+            reader.add_error(second, f"{key} is also listed under {first}.")
+    return attendance
 
 
 @validate_record.register
 def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
     starts_at = _start(meeting, reader)
     reader.check_order(meeting, "began_at", "ended_at")
-    points = len(meeting.agenda)
-    for place, decision in enumerate(meeting.decisions):
+    item_count = len(meeting.agenda)
+    for index, decision in enumerate(meeting.decisions):
         check_agenda_position(
-            reader, decision.point, points, f"decisions[{place}].point"
+            reader, decision.point, item_count, f"decisions[{index}].point"
         )
-    for place, note in enumerate(meeting.notes):
-        check_agenda_position(reader, note.point, points, f"notes[{place}].point")
-    texts = {each.revision for each in meeting.minutes}
-    if meeting.approval and meeting.approval.revision not in texts:
+    for index, note in enumerate(meeting.notes):
+        check_agenda_position(reader, note.point, item_count, f"notes[{index}].point")
+    revisions = {version.revision for version in meeting.minutes}
+    if meeting.approval and meeting.approval.revision not in revisions:
         reader.add_error(
             "approval.revision", "The minutes have no revision with this number."
         )
-    turn = meeting.series, meeting.occurs_on
-    if meeting.series and turn in reader.scene.seen:
+    occurrence = meeting.series, meeting.occurs_on
+    if meeting.series and occurrence in reader.scene.seen:
         reason = f"{meeting.series} already has a meeting on that day."
         reader.add_error("occurs_on", reason)
-    reader.scene.seen.add(turn)
+    reader.scene.seen.add(occurrence)
     if len(meeting.guests) > MAX_GUESTS:
         reader.add_error("guests", f"List no more than {MAX_GUESTS} guests.")
     return replace(
@@ -216,8 +218,8 @@ def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
         starts_at=starts_at,
         guests=tuple(dict.fromkeys(filter(None, meeting.guests))),
         agenda=tuple(
-            replace(item, position=item.position or place)
-            for place, item in enumerate(meeting.agenda, start=1)
+            replace(item, position=item.position or position)
+            for position, item in enumerate(meeting.agenda, start=1)
         ),
     )
 
@@ -226,8 +228,8 @@ def _start(meeting: Meeting, reader: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
-    is_sure = reader.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
-    if reader.has("starts_utc") and is_sure and meeting.starts_at != derived:
+    is_valid = reader.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
+    if reader.has("starts_utc") and is_valid and meeting.starts_at != derived:
         reason = f"{local:%Y-%m-%dT%H:%M} in {zone} is {derived:%Y-%m-%dT%H:%MZ}."
         reader.add_error("starts_utc", reason)
     return derived
@@ -242,9 +244,9 @@ def _is_decided_here(new: Decision, old: Decision) -> bool:
 @merge_record.register
 def _completed_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
     ballots = merge_parts(new.ballots, old.ballots, "cluster")
-    after = replace(new, point=old.point, author=old.author, ballots=ballots)
+    merged = replace(new, point=old.point, author=old.author, ballots=ballots)
     names = ("status", "votes", "quorum_met", "decided_on")
-    return copy_fields(after, old, *names) if _is_decided_here(new, old) else after
+    return copy_fields(merged, old, *names) if _is_decided_here(new, old) else merged
 
 
 @merge_warnings.register
@@ -254,10 +256,10 @@ def _kept_decision(
     if _is_decided_here(new, old):
         yield status_kept_warning(name, old.status, new.status)
         return
-    cast = {each.cluster: each.choice for each in old.ballots}
-    for each in new.ballots:
-        if cast.get(each.cluster, each.choice) != each.choice:
-            yield conflict_warning(f"The vote of {each.cluster} on {name}")
+    choices = {ballot.cluster: ballot.choice for ballot in old.ballots}
+    for ballot in new.ballots:
+        if choices.get(ballot.cluster, ballot.choice) != ballot.choice:
+            yield conflict_warning(f"The vote of {ballot.cluster} on {name}")
 
 
 def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
@@ -271,18 +273,19 @@ def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
 
 def _minutes_agree(new: MeetingRecord, old: MeetingRecord) -> bool:
     """Whether all minutes revisions in the file agree with the stored ones."""
-    bodies = {each.revision: each.body for each in old.minutes}
+    bodies = {version.revision: version.body for version in old.minutes}
     return all(
-        bodies.get(each.revision, each.body) == each.body for each in new.minutes
+        bodies.get(version.revision, version.body) == version.body
+        for version in new.minutes
     )
 
 
 @merge_record.register
 def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
     keeps_status, keeps_minutes = _is_behind(new, old)
-    is_one = _minutes_agree(new, old)
+    agree = _minutes_agree(new, old)
     minutes = (
-        merge_parts(new.minutes, old.minutes, "revision") if is_one else old.minutes
+        merge_parts(new.minutes, old.minutes, "revision") if agree else old.minutes
     )
     return replace(
         new,
@@ -296,17 +299,19 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         notes=merge_parts(new.notes, old.notes, "position"),
         minutes=sorted_by(minutes, "revision"),
         answers=merge_parts(new.answers, old.answers, "name"),
-        approval=old.approval or (new.approval if is_one else None),
+        approval=old.approval or (new.approval if agree else None),
         series=old.series or new.series,
     )
 
 
 @redirect_record.register
-def _followed_meeting(meeting: MeetingRecord, voice: SuccessorLookup) -> MeetingRecord:
+def _followed_meeting(
+    meeting: MeetingRecord, successor_of: SuccessorLookup
+) -> MeetingRecord:
     if meeting.status in {MeetingStatus.HELD, MeetingStatus.CANCELLED}:
         return meeting
-    points = (replace(p, presenter=voice(p.presenter)) for p in meeting.agenda)
-    return replace(meeting, agenda=tuple(points))
+    items = (replace(p, presenter=successor_of(p.presenter)) for p in meeting.agenda)
+    return replace(meeting, agenda=tuple(items))
 
 
 @merge_warnings.register

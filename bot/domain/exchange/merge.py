@@ -36,37 +36,39 @@ def merge_document(
     stored, imported = group.decisions(), document.decisions()
     series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
     has_other_series = _has_other_series(document, group)
-    follow = _redirector(document, group)
+    redirect = _redirector(document, group)
 
-    def decided(new: DecisionRecord) -> Any:
+    def merge_decision(new: DecisionRecord) -> Any:
         """Merge a decision by number, since it may have moved into a meeting."""
         return merge_record(new, stored[new.number]) if new.number in stored else new
 
-    def one(
+    def merge_entry(
         new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
     ) -> ExchangeEntry[Any]:
         value = new.value
         if isinstance(value, MeetingRecord):
             stored_decisions = old.value.decisions if old else ()
             remaining = (
-                each for each in stored_decisions if each.number not in imported
+                decision
+                for decision in stored_decisions
+                if decision.number not in imported
             )
             value = replace(
-                value, decisions=(*map(decided, value.decisions), *remaining)
+                value, decisions=(*map(merge_decision, value.decisions), *remaining)
             )
             if has_other_series:
                 value = replace(
                     value, series=None
                 )  # the file's series are not imported
         if isinstance(value, DecisionRecord):
-            value = decided(value)
+            value = merge_decision(value)
         elif old:
             value = merge_record(value, old.value)
         extra = {**(old.extra if old else {}), **new.extra}
-        return ExchangeEntry(value=follow(value), extra=extra)
+        return ExchangeEntry(value=redirect(value), extra=extra)
 
     lists = {
-        name: tuple(one(new, old) for new, old in document.paired(name, group))
+        name: tuple(merge_entry(new, old) for new, old in document.paired(name, group))
         for name in document.lists
     }
     return ExchangeDocument(
@@ -88,22 +90,22 @@ def _redirector(
     cluster are redirected to its successor. Practices, past meetings, completed actions
     and closed offers keep the old name.
     """
-    last = successors(_records_after_import("themes", document, group))
-    has_merged = any(slug != into for slug, into in last.items())
+    theme_successors = successors(_records_after_import("themes", document, group))
+    has_merged = any(slug != into for slug, into in theme_successors.items())
     lineage = Lineage(tuple(_records_after_import("successions", document, group)))
 
-    def voice(key: str | None) -> Any:
+    def successor_of(key: str | None) -> Any:
         """Return a cluster's current successor, or the cluster itself after a split."""
         return lineage.voice(key) or key if key else key
 
-    def follow(value: Any) -> Any:
+    def redirect(value: Any) -> Any:
         if has_merged and isinstance(value, _WITH_THEMES):
-            value = _with_merged_themes(value, last)
+            value = _with_merged_themes(value, theme_successors)
         if isinstance(value, Cluster) and lineage.has_ended(value.key):
             return replace(value, status=OrganisationStatus.MERGED)
-        return redirect_record(value, voice) if lineage.successions else value
+        return redirect_record(value, successor_of) if lineage.successions else value
 
-    return follow
+    return redirect
 
 
 def _records_after_import(
@@ -111,24 +113,24 @@ def _records_after_import(
 ) -> list[Any]:
     """Return the records that a list will contain after the import."""
     stored, imported = group.known(name), document.known(name)
-    return [each.value for key, each in stored.items() if key not in imported] + [
-        merge_record(each.value, stored[key].value) if key in stored else each.value
-        for key, each in imported.items()
+    return [entry.value for key, entry in stored.items() if key not in imported] + [
+        merge_record(entry.value, stored[key].value) if key in stored else entry.value
+        for key, entry in imported.items()
     ]
 
 
-def _with_merged_themes(record: Any, last: Mapping[str, str]) -> Any:
+def _with_merged_themes(record: Any, targets: Mapping[str, str]) -> Any:
     """Return a record with merged themes replaced by their successors."""
     changes: dict[str, Any] = {}
-    for each in declared_fields(type(record)):
-        value = getattr(record, each.attribute)
-        if value and isinstance(each.kind, Inline | NestedRecord):
-            changes[each.attribute] = _with_merged_themes(value, last)
-        elif value and getattr(each.kind, "to", "") == "theme":
-            changes[each.attribute] = (
-                tuple(dict.fromkeys(last.get(slug, slug) for slug in value))
+    for field in declared_fields(type(record)):
+        value = getattr(record, field.attribute)
+        if value and isinstance(field.kind, Inline | NestedRecord):
+            changes[field.attribute] = _with_merged_themes(value, targets)
+        elif value and getattr(field.kind, "to", "") == "theme":
+            changes[field.attribute] = (
+                tuple(dict.fromkeys(targets.get(slug, slug) for slug in value))
                 if isinstance(value, tuple)
-                else last.get(value)
+                else targets.get(value)
             )
     return replace(record, **changes) if changes else record
 
@@ -139,10 +141,10 @@ def import_warnings(
     """Yield warnings about things to check after importing a document."""
     keys, in_file = keys_of(group, document), document.keys(RecordKind.PRACTICE)
     practices = (*group.all(PracticeRecord), *document.all(PracticeRecord))
-    titles = {each.number or 0: each.content.title for each in practices}
-    firsts: dict[str, int] = {}
+    titles = {practice.number or 0: practice.content.title for practice in practices}
+    first_by_title: dict[str, int] = {}
     for number in sorted(titles):
-        first = firsts.setdefault(titles[number].casefold(), number)
+        first = first_by_title.setdefault(titles[number].casefold(), number)
         if first != number and number in in_file:
             other = keys[RecordKind.PRACTICE][first]
             yield f"{in_file[number]} has the same title as {other}."
@@ -188,13 +190,13 @@ def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
         defaultdict[str, list[str]](list),
         defaultdict[str, list[str]](list),
     )
-    same: list[str] = []
+    unchanged: list[str] = []
 
     def differs(name: str, key: str, new: Any, old: Any) -> bool:
-        (same if new == old else changed[name] if old else added[name]).append(key)
+        (unchanged if new == old else changed[name] if old else added[name]).append(key)
         return bool(new != old)
 
-    def is_new(
+    def needs_saving(
         name: str, new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
     ) -> bool:
         # A person who has moved to another list counts as changed.
@@ -209,14 +211,16 @@ def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
         entries = document.lists.get(name, ())
         if name != SERIES:
             pairs = document.paired(name, group)
-            lists[name] = tuple(new for new, old in pairs if is_new(name, new, old))
+            lists[name] = tuple(
+                new for new, old in pairs if needs_saving(name, new, old)
+            )
         elif entries and differs(name, name, entries, group.lists.get(name)):
             lists[name] = entries  # series are imported together
     has_extra = differs("file", "file", document.extra, group.extra)
     return ImportDiff(
         added={name: tuple(ids) for name, ids in added.items()},
         changed={name: tuple(ids) for name, ids in changed.items()},
-        unchanged=len(same),
+        unchanged=len(unchanged),
         to_store=ExchangeDocument(
             lists=lists, extra=document.extra if has_extra else {}
         ),

@@ -194,11 +194,11 @@ require_date_order(WindowRecord, "opened_at", "closes_at")
 
 @validate_record.register
 def _validate_revision(
-    text: SectionRevisionRecord, reader: ObjectReader
+    revision: SectionRevisionRecord, reader: ObjectReader
 ) -> SectionRevisionRecord:
-    if text.body and contains_marker(text.body):
+    if revision.body and contains_marker(revision.body):
         reader.add_errors({"body_md": CONTAINS_MARKER})
-    return text
+    return revision
 
 
 @validate_record.register
@@ -246,8 +246,10 @@ def _serialise_section(section: Section, data: Json) -> Json:
 
 @validate_record.register
 def _validate_paper(paper: PaperRecord, _reader: ObjectReader) -> PaperRecord:
-    listed = enumerate(paper.sections, start=1)
-    sections = tuple(replace(each, position=position) for position, each in listed)
+    numbered = enumerate(paper.sections, start=1)
+    sections = tuple(
+        replace(section, position=position) for position, section in numbered
+    )
     return replace(paper, sections=sections)
 
 
@@ -260,14 +262,16 @@ def _merge_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
     """
     stored = index_by(old.sections, "key")
     imported = {
-        each.key: _merge_section(each, stored[each.key]) if each.key in stored else each
-        for each in new.sections
+        s.key: _merge_section(s, stored[s.key]) if s.key in stored else s
+        for s in new.sections
     }
-    remaining = (each for each in old.sections if each.key not in imported)
+    remaining = (section for section in old.sections if section.key not in imported)
     imported_comments = index_by(new.comments, "name")
     comments = [
-        _answered(imported_comments[key], each) if key in imported_comments else each
-        for key, each in index_by(old.comments, "name").items()
+        _answered(imported_comments[key], comment)
+        if key in imported_comments
+        else comment
+        for key, comment in index_by(old.comments, "name").items()
     ]
     return replace(
         new,
@@ -289,8 +293,8 @@ def _answered(new: CommentRecord, old: CommentRecord) -> CommentRecord:
 
 def _is_edited_since(new: Section, old: Section) -> bool:
     """Return whether the section was edited after the file was exported."""
-    is_other = new.body is not None and new.body != old.body
-    return is_other and old.revision > new.revision
+    differs = new.body is not None and new.body != old.body
+    return differs and old.revision > new.revision
 
 
 def _merge_section(new: SectionRecord, old: SectionRecord) -> SectionRecord:
@@ -312,19 +316,19 @@ def _merge_revisions(
     imported in full. From a divergent history only the latest text is imported, with no
     author, because it may have been edited in the file.
     """
-    file, group = _by_number(new), _by_number(old)
+    imported, stored = _by_number(new), _by_number(old)
     is_same = _histories_match(new, old)
-    revisions = {**file, **group} if is_same else {**group}
+    revisions = {**imported, **stored} if is_same else {**stored}
     revision = old.revision
     if body is not None and body != old.body:
         has_stored_body = _bodies(new).get(old.revision) == old.body
         continues = is_same and has_stored_body and new.revision > old.revision
         revision = old.revision + 1
-        if new.revision not in group:
+        if new.revision not in stored:
             revisions.pop(new.revision, None)
         if continues or old.body is None:
             revision = max(revision, new.revision)
-            if newest := file.get(new.revision):
+            if newest := imported.get(new.revision):
                 revisions[revision] = replace(newest, revision=revision)
     return revision, tuple(
         replace(revisions[number], body=None)
@@ -344,7 +348,7 @@ def _histories_match(new: SectionRecord, old: SectionRecord) -> bool:
 
 
 def _bodies(section: SectionRecord) -> Mapping[int, str | None]:
-    bodies = {number: each.body for number, each in _by_number(section).items()}
+    bodies = {number: text.body for number, text in _by_number(section).items()}
     return bodies if section.body is None else bodies | {section.revision: section.body}
 
 
@@ -352,23 +356,23 @@ def _by_number(section: SectionRecord) -> Mapping[int, SectionRevisionRecord]:
     """Return revisions by number, with the section's body filled into the newest."""
     newest = section.revision
     return {
-        each.revision: replace(each, body=section.body)
-        if each.revision == newest
-        else each
-        for each in section.texts
+        text.revision: replace(text, body=section.body)
+        if text.revision == newest
+        else text
+        for text in section.texts
     }
 
 
 @redirect_record.register
-def _redirect_paper(paper: PaperRecord, voice: SuccessorLookup) -> PaperRecord:
-    sections = (replace(each, owner=voice(each.owner)) for each in paper.sections)
+def _redirect_paper(paper: PaperRecord, successor_of: SuccessorLookup) -> PaperRecord:
+    sections = (replace(s, owner=successor_of(s.owner)) for s in paper.sections)
     return replace(paper, sections=tuple(sections))
 
 
 @merge_warnings.register
 def _paper_warnings(new: PaperRecord, old: PaperRecord, _name: str) -> Iterator[str]:
     stored = index_by(old.sections, "key")
-    pairs = [(each, stored[each.key]) for each in new.sections if each.key in stored]
+    pairs = [(s, stored[s.key]) for s in new.sections if s.key in stored]
     for section, existing in pairs:
         if _is_edited_since(section, existing):
             title = existing.title
@@ -376,7 +380,7 @@ def _paper_warnings(new: PaperRecord, old: PaperRecord, _name: str) -> Iterator[
                 f"{title} has been edited since the export, so the text in the file "
                 "wasn't imported."
             )
-    editions = {each.version: replace(each, id=0) for each in old.editions}
+    editions = {edition.version: replace(edition, id=0) for edition in old.editions}
     for edition in new.editions:
         if editions.get(edition.version, edition) != edition:
             yield (
@@ -386,9 +390,9 @@ def _paper_warnings(new: PaperRecord, old: PaperRecord, _name: str) -> Iterator[
     for section, existing in pairs:
         if not _histories_match(section, existing):
             yield conflict_warning(f"The history of {existing.title}")
-    after = _merge_paper(new, old)
-    for name in rejected_keys(new.windows, after.windows, "key"):
+    merged = _merge_paper(new, old)
+    for name in rejected_keys(new.windows, merged.windows, "key"):
         yield conflict_warning(f"Comment period {name}")
-    for name in rejected_keys(new.comments, after.comments, "name"):
+    for name in rejected_keys(new.comments, merged.comments, "name"):
         is_position = " " in str(name)
         yield conflict_warning(f"The {name}" if is_position else f"Comment {name}")

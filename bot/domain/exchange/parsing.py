@@ -125,7 +125,7 @@ def read(
     _index_identifiers(context, lists, group)
     entries = {
         name: tuple(
-            ExchangeEntry(value=schema.read(PARTS[name], each)) for each in readers
+            ExchangeEntry(value=schema.read(PARTS[name], reader)) for reader in readers
         )
         for name, readers in lists.items()
     }
@@ -136,13 +136,13 @@ def read(
     for name, readers in lists.items():
         entries[name] = tuple(
             ExchangeEntry(
-                value=each.value,
-                extra=unknown_keys(reader.raw, serialise(each.value, keys)),
+                value=entry.value,
+                extra=unknown_keys(reader.raw, serialise(entry.value, keys)),
             )
-            for each, reader in zip(entries[name], readers, strict=True)
+            for entry, reader in zip(entries[name], readers, strict=True)
         )
     known_keys = {*PARTS, "schema_version"}
-    extra = {name: storable(e) for name, e in top.raw.items() if name not in known_keys}
+    extra = {name: storable(v) for name, v in top.raw.items() if name not in known_keys}
     return ExchangeDocument(lists=entries, extra=extra), (), tuple(context.doubts)
 
 
@@ -159,11 +159,11 @@ def _with_referenced_entries(raw: Json, group: ExchangeDocument) -> Json:
     if isinstance(referenced.get("sources"), dict):
         referenced = referenced | {"sources": records_in(referenced, "sources")}
     for name in ("sources", "themes", "networks", "clusters"):
-        listed, others = result.get(name) or [], referenced.get(name)
-        if isinstance(listed, list) and isinstance(others, list):
-            existing = {*group.known(name), *(_key(each, "id") for each in listed)}
-            new = [each for each in others if _key(each, "id") not in existing]
-            result |= {name: [*listed, *new]} if new else {}
+        entries, others = result.get(name) or [], referenced.get(name)
+        if isinstance(entries, list) and isinstance(others, list):
+            existing = {*group.known(name), *(_key(entry, "id") for entry in entries)}
+            new = [entry for entry in others if _key(entry, "id") not in existing]
+            result |= {name: [*entries, *new]} if new else {}
     return result
 
 
@@ -176,7 +176,7 @@ def _with_sources(top: ObjectReader) -> Json:
         (key, ObjectReader(source, top.scene, record=f"sources {short_id(key)}"))
         for key, source in sources.items()
     )
-    return top.raw | {"sources": [{"id": key, **each.raw} for key, each in readers]}
+    return top.raw | {"sources": [{"id": key, **reader.raw} for key, reader in readers]}
 
 
 def _records(top: ObjectReader, name: str) -> list[ObjectReader]:
@@ -213,7 +213,7 @@ def _fill_records(
     raw: list[Any], stored: Iterable[Json], name: str, *, by: str
 ) -> list[Any]:
     by_key = {record[by]: record for record in stored}
-    return [_fill_record(each, by_key.get(_key(each, by)), name) for each in raw]
+    return [_fill_record(item, by_key.get(_key(item, by)), name) for item in raw]
 
 
 def _key(record: Any, by: str) -> str:
@@ -224,10 +224,10 @@ def _key(record: Any, by: str) -> str:
 def _fill_record(raw: Any, stored: Mapping[str, Any] | None, name: str) -> Any:
     if stored is None or not isinstance(raw, dict):
         return raw
-    left_out = {*_NEVER_FILLED.get(name, ()), *raw}
+    skipped = {*_NEVER_FILLED.get(name, ()), *raw}
     for field, dependants in _DEPENDENT_FIELDS.get(name, {}).items():
         if field in raw and raw[field] != stored.get(field):
-            left_out.update(dependants)
+            skipped.update(dependants)
     part, by = _NESTED_LISTS.get(name, ("", ""))
     if isinstance(raw.get(part), list):
         raw = raw | {part: _fill_records(raw[part], stored[part], part, by=by)}
@@ -236,71 +236,75 @@ def _fill_record(raw: Any, stored: Mapping[str, Any] | None, name: str) -> Any:
     inherited = {
         field: value
         for field, value in stored.items()
-        if field not in left_out and (name != _PRACTICES or field in _PRACTICE_FIELDS)
+        if field not in skipped and (name != _PRACTICES or field in _PRACTICE_FIELDS)
     }
     return raw | inherited
 
 
 def _index_identifiers(
-    scene: ParseContext,
+    context: ParseContext,
     lists: Mapping[str, list[ObjectReader]],
     group: ExchangeDocument,
 ) -> None:
     """Index the identifiers in the group and the file, and report duplicates."""
-    known = scene.known
+    known = context.known
     for kind, name in NUMBERED.items():
-        _assign_numbers(scene, kind, lists[name], group)
-    scene.points.update({e.number: len(e.agenda) for e in group.all(MeetingRecord)})
+        _assign_numbers(context, kind, lists[name], group)
+    context.points.update({m.number: len(m.agenda) for m in group.all(MeetingRecord)})
     decisions = []
     for meeting in lists[_MEETINGS]:
         agenda = meeting.raw.get("agenda")
         number = known[RecordKind.MEETING].get(meeting.identifier, 0)
-        scene.points[number] = len(agenda) if isinstance(agenda, list) else 0
+        context.points[number] = len(agenda) if isinstance(agenda, list) else 0
         decisions += meeting.objects("decisions")
     _assign_numbers(
-        scene, RecordKind.DECISION, [*decisions, *lists["decisions"]], group
+        context, RecordKind.DECISION, [*decisions, *lists["decisions"]], group
     )
     # People and clusters share a namespace, because either can own an action.
     parties: dict[str, str] = {}
-    for word, names in _REFERENCE_LISTS.items():
-        seen = parties if word in {"person", "cluster"} else {}
+    for target, names in _REFERENCE_LISTS.items():
+        seen = parties if target in {"person", "cluster"} else {}
         for name in names:
             _report_duplicates(lists[name], seen)
-            identifiers = filter(None, (each.identifier for each in lists[name]))
-            known[word] |= {key: key for key in (*group.known(name), *identifiers)}
+            identifiers = filter(None, (reader.identifier for reader in lists[name]))
+            known[target] |= {key: key for key in (*group.known(name), *identifiers)}
     known["party"] = known["person"] | known["cluster"]
-    offers = duplicates(each.identifier for each in lists["offers"])
-    scene.seen.update((DUPLICATE, key) for key in offers)
+    offers = duplicates(reader.identifier for reader in lists["offers"])
+    context.seen.update((DUPLICATE, key) for key in offers)
     _report_duplicates(lists["calls"], {})
     people = group.known("members")
-    for each in lists["clusters"]:
-        if each.identifier in people:
-            each.add_error("id", "A person in this group already has this identifier.")
-    for word, (name, by) in _IN_PAPER.items():
-        listed = [e.raw.get(by) for paper in lists[PAPER] for e in paper.objects(name)]
+    for reader in lists["clusters"]:
+        if reader.identifier in people:
+            reader.add_error(
+                "id", "A person in this group already has this identifier."
+            )
+    for target, (name, by) in _IN_PAPER.items():
+        keys = [
+            item.raw.get(by) for paper in lists[PAPER] for item in paper.objects(name)
+        ]
         for stored_paper in group.all(PaperRecord):
-            listed += [
-                each.key for each in getattr(stored_paper, f"{word}s") if each.key
-            ]
-        known[word] = {key: key for key in listed if isinstance(key, str)}
-    known[SUCCESSION] = {each.nonce: each for each in group.all(Succession)}
-    known[MADE_HERE] = {e.ref: e for e in group.all(PracticeRecord) if e.key is None}
+            keys += [s.key for s in getattr(stored_paper, f"{target}s") if s.key]
+        known[target] = {key: key for key in keys if isinstance(key, str)}
+    known[SUCCESSION] = {part.nonce: part for part in group.all(Succession)}
+    known[MADE_HERE] = {
+        item.ref: item for item in group.all(PracticeRecord) if item.key is None
+    }
 
 
 def _assign_numbers(
-    scene: ParseContext,
+    context: ParseContext,
     kind: RecordKind,
-    listed: Iterable[ObjectReader],
+    readers: Iterable[ObjectReader],
     group: ExchangeDocument,
 ) -> None:
     """Assign each record its existing or declared number, and report clashes."""
     owners = group.keys(kind)
-    known = scene.known[kind]
+    known = context.known[kind]
     known |= {key: number for number, key in owners.items()}
-    for each in _report_duplicates(listed, {}):
-        key = each.identifier
+    for reader in _report_duplicates(readers, {}):
+        key = reader.identifier
         declared_number = schema.read_field(
-            each, "number", IntegerField(1, 999_999_999), None
+            reader, "number", IntegerField(1, 999_999_999), None
         )
         if key in known:
             if declared_number not in {None, known[key]}:
@@ -308,28 +312,28 @@ def _assign_numbers(
                     f"{key} already has the number {known[key]}, and numbers can't be "
                     "changed."
                 )
-                each.add_error("number", reason)
+                reader.add_error("number", reason)
             continue
         number = declared_number or number_in(key)
         if number is None:
-            each.add_error("id", "The id must end in a number, as in P-07.")
+            reader.add_error("id", "The id must end in a number, as in P-07.")
             continue
         owner = owners.setdefault(number, key)
         if owner != key:
-            each.add_error("id", f"The number {number} belongs to {owner}.")
+            reader.add_error("id", f"The number {number} belongs to {owner}.")
         known[key] = number
 
 
 def _report_duplicates(
-    listed: Iterable[ObjectReader], seen: dict[str, str]
+    readers: Iterable[ObjectReader], seen: dict[str, str]
 ) -> list[ObjectReader]:
     """Report records with a duplicate identifier, and return the others."""
-    firsts = []
-    for each in listed:
-        if (key := each.identifier) in seen:
+    unique = []
+    for reader in readers:
+        if (key := reader.identifier) in seen:
             reason = f"{short_id(key)} appears twice; the first is {seen[key]}."
-            each.add_error("id", reason)
+            reader.add_error("id", reason)
         elif key:
-            seen[key] = f"{each.record} {each.path}".rstrip(" .")
-            firsts.append(each)
-    return firsts
+            seen[key] = f"{reader.record} {reader.path}".rstrip(" .")
+            unique.append(reader)
+    return unique

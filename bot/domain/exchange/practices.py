@@ -126,8 +126,8 @@ def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     warn_unknown(reader, PracticeRecord, name, "licence")
     if practice.accepted and (text := reader.child("accepted_text")):
         warn_unknown(text, PracticeContent, name)
-    held = reader.scene.known[MADE_HERE].get(reader.identifier)
-    if held and _is_another(practice, held):
+    stored = reader.scene.known[MADE_HERE].get(reader.identifier)
+    if stored and _is_another(practice, stored):
         number = practice.number
         reason = (
             f"The number {number} is already used by another practice in this group."
@@ -136,10 +136,10 @@ def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     return replace(practice, consent=consent, content=content)
 
 
-def _is_another(new: PracticeRecord, held: PracticeRecord) -> bool:
-    if new.submitted_at != held.submitted_at:
+def _is_another(new: PracticeRecord, old: PracticeRecord) -> bool:
+    if new.submitted_at != old.submitted_at:
         return True
-    return None not in {new.author, held.author} and new.author != held.author
+    return None not in {new.author, old.author} and new.author != old.author
 
 
 @customise_export.register
@@ -174,26 +174,26 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
         accepted = accepted or old.accepted
     # The later consent wins; on the same day, the more restrictive one does.
     consents = filter(None, (new.consent, old.consent))
-    consent = max(
-        consents, key=lambda each: (_day(each), _restrictiveness(each)), default=None
-    )
-    after = replace(new, status=status, consent=consent, accepted=accepted)
-    after = fill_empty(after, old, *_FILLED)
+    consent = max(consents, key=lambda c: (_day(c), _restrictiveness(c)), default=None)
+    merged = replace(new, status=status, consent=consent, accepted=accepted)
+    merged = fill_empty(merged, old, *_FILLED)
     is_newer = consent and (not old.consent or _day(consent) > _day(old.consent))
-    return after if is_newer else _keep_attribution(after, old)
+    return merged if is_newer else _keep_attribution(merged, old)
 
 
 def _keep_attribution(record: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
     """Return the record with an attribution at least as private as the stored one."""
-    held = old.content.attribution
+    attribution = old.content.attribution
     if record.consent == old.consent:
-        held = max(held, record.content.attribution, key=_BY_PRIVACY.index)
+        attribution = max(
+            attribution, record.content.attribution, key=_BY_PRIVACY.index
+        )
     accepted = record.accepted
     if accepted:
-        least = (old.accepted or old.content).attribution
-        most = max(least, accepted.attribution, key=_BY_PRIVACY.index)
-        accepted = replace(accepted, attribution=most)
-    content = replace(record.content, attribution=held)
+        stored = (old.accepted or old.content).attribution
+        strictest = max(stored, accepted.attribution, key=_BY_PRIVACY.index)
+        accepted = replace(accepted, attribution=strictest)
+    content = replace(record.content, attribution=attribution)
     return replace(record, content=content, accepted=accepted)
 
 

@@ -88,7 +88,7 @@ require_date_order(FundingScheme, "starts_on", "ends_on")
 def _as_form_input(record: Any, names: Iterable[str]) -> dict[str, str]:
     """Return field values as form input."""
     values = {name: getattr(record, name) for name in names}
-    return {name: "" if each is None else str(each) for name, each in values.items()}
+    return {name: "" if value is None else str(value) for name, value in values.items()}
 
 
 def _errors_for(form: FormReader, names: Iterable[str]) -> dict[str, str]:
@@ -131,7 +131,7 @@ def _validate_network(network: NetworkRecord, reader: ObjectReader) -> NetworkRe
 @merge_record.register
 def _merge_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
     # An older file never overwrites a more recent contact date.
-    days = [each.last_contact_on for each in (new, old) if each.last_contact_on]
+    days = [n.last_contact_on for n in (new, old) if n.last_contact_on]
     return replace(new, last_contact_on=max(days)) if new.last_contact_on else new
 
 
@@ -139,10 +139,10 @@ def _merge_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
 def _validate_cluster(cluster: Cluster, reader: ObjectReader) -> Cluster:
     hubs = (f"{hub.city},{hub.nuts}" if hub.nuts else hub.city for hub in cluster.hubs)
     form = FormReader(_as_form_input(cluster, _PROFILE) | {"hubs": "\n".join(hubs)})
-    bare = replace(cluster, website=None, strategy_url=None)
+    base = replace(cluster, website=None, strategy_url=None)
     parsed = cluster_profiles.read_profile(
         form,
-        cluster_profiles.read_basics(form, bare),
+        cluster_profiles.read_basics(form, base),
         networks=(),
         today=reader.scene.today,
     )
@@ -234,9 +234,9 @@ def _merge_offer(new: OfferRecord, old: OfferRecord) -> OfferRecord:
 
 
 @redirect_record.register
-def _redirect_offer(offer: OfferRecord, voice: SuccessorLookup) -> OfferRecord:
+def _redirect_offer(offer: OfferRecord, successor_of: SuccessorLookup) -> OfferRecord:
     is_open = offer.state is OfferState.OPEN
-    return replace(offer, cluster=voice(offer.cluster)) if is_open else offer
+    return replace(offer, cluster=successor_of(offer.cluster)) if is_open else offer
 
 
 @merge_warnings.register

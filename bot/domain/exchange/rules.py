@@ -1,7 +1,7 @@
 """Rules for merging an imported record into an existing one.
 
-Each record type registers its rules beside its declaration: ``completed.register`` for
-the merge, and ``kept.register`` for warnings about what was not imported.
+Each record type registers its rules beside its declaration, with ``merge_record``,
+``merge_warnings`` and ``redirect_record``.
 """
 
 from collections import Counter
@@ -35,14 +35,14 @@ def merge_warnings(_new: Any, _old: Any, _name: str) -> Iterator[str]:
 
 
 @singledispatch
-def redirect_record(record: Any, _voice: SuccessorLookup) -> Any:
+def redirect_record(record: Any, _successor_of: SuccessorLookup) -> Any:
     """Return a record with former clusters' open items moved to successors."""
     return record
 
 
-def copy_fields(record: R, of: Any, *names: str) -> R:
-    """Return a copy of ``record`` with the named fields taken from ``of``."""
-    return replace(record, **{name: getattr(of, name) for name in names})
+def copy_fields(record: R, source: Any, *names: str) -> R:
+    """Return a copy of ``record`` with the named fields taken from ``source``."""
+    return replace(record, **{name: getattr(source, name) for name in names})
 
 
 def fill_empty(new: R, old: R, *names: str) -> R:
@@ -50,15 +50,15 @@ def fill_empty(new: R, old: R, *names: str) -> R:
     return copy_fields(new, old, *(name for name in names if not getattr(new, name)))
 
 
-def status_kept_warning(name: str, here: str, there: str) -> str:
+def status_kept_warning(name: str, stored: str, imported: str) -> str:
     """Return the warning that a stored status was kept."""
-    here, there = here.replace("_", " "), there.replace("_", " ")
-    return f"{name} remains {here}, although the file says {there}."
+    stored, imported = stored.replace("_", " "), imported.replace("_", " ")
+    return f"{name} remains {stored}, although the file says {imported}."
 
 
-def conflict_warning(what: str) -> str:
+def conflict_warning(subject: str) -> str:
     """Return the warning that a conflicting value was not imported."""
-    return f"{what} differs from the version in the file, which wasn't imported."
+    return f"{subject} differs from the version in the file, which wasn't imported."
 
 
 def merge_parts(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
@@ -67,11 +67,11 @@ def merge_parts(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
     return tuple((existing | index_by(new, by) | existing).values())
 
 
-def rejected_keys(new: Iterable[P], after: Iterable[P], by: str) -> Iterator[Hashable]:
+def rejected_keys(new: Iterable[P], merged: Iterable[P], by: str) -> Iterator[Hashable]:
     """Yield the keys of imported parts that differ from the merged result."""
-    result = index_by(after, by)
-    for key, each in index_by(new, by).items():
-        if key in result and _without_people(each) != _without_people(result[key]):
+    result = index_by(merged, by)
+    for key, part in index_by(new, by).items():
+        if key in result and _without_people(part) != _without_people(result[key]):
             yield key
 
 
@@ -84,16 +84,16 @@ def index_by(parts: Iterable[P], by: str) -> dict[Hashable, P]:
     """Index parts by a field; repeated values get a suffix such as " (2)"."""
     seen: Counter[Hashable] = Counter()
     indexed: dict[Hashable, P] = {}
-    for each in parts:
-        name = attrgetter(by)(each)
+    for part in parts:
+        name = attrgetter(by)(part)
         seen[name] += 1
-        indexed[name if seen[name] == 1 else f"{name} ({seen[name]})"] = each
+        indexed[name if seen[name] == 1 else f"{name} ({seen[name]})"] = part
     return indexed
 
 
 def _without_people(part: Any) -> Any:
     """Clear a part's person fields, since exports omit people who have left."""
     people = [
-        each.attribute for each in declared_fields(type(part)) if each.kind == PERSON
+        field.attribute for field in declared_fields(type(part)) if field.kind == PERSON
     ]
     return replace(part, **dict.fromkeys(people))

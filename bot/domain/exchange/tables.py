@@ -18,7 +18,10 @@ _NESTED_TABLES = {
     **{name: ("meetings", name) for name in ("decisions", "notes", "minutes")},
     "attendance": ("meetings", "attendance"),
     "rounds": ("recommendations", "rounds"),
-    **{e: (PAPER, e) for e in ("sections", "editions", "comment_windows", "comments")},
+    **{
+        part: (PAPER, part)
+        for part in ("sections", "editions", "comment_windows", "comments")
+    },
 }
 _PARENTS = {parent for parent, _ in _NESTED_TABLES.values()}
 _SEPARATORS = ",;\t"
@@ -26,7 +29,7 @@ _SEPARATORS = ",;\t"
 _ID_FIELDS = ("id", "key")
 # Numeric references, because not every Markdown parser accepts a backslash before each
 # of these.
-_SPECIAL = {ord(sign): f"&#{ord(sign)};" for sign in "\\`*_{}[]<>()#+-=|~^$!:&@%"}
+_SPECIAL = {ord(char): f"&#{ord(char)};" for char in "\\`*_{}[]<>()#+-=|~^$!:&@%"}
 
 
 def csv_files(file: Json) -> dict[str, str]:
@@ -39,7 +42,7 @@ def csv_files(file: Json) -> dict[str, str]:
             for record in _nested_records(owner, part)
         ]
     tables["decisions"] += [
-        {"meeting": None, **e} for e in records_in(file, "decisions")
+        {"meeting": None, **d} for d in records_in(file, "decisions")
     ]
     hidden = dict.fromkeys(
         _PARENTS, frozenset(part for _, part in _NESTED_TABLES.values())
@@ -63,8 +66,8 @@ def _nested_records(owner: Json, part: str) -> list[Json]:
     if part != "attendance":
         return list(owner.get(part) or ())
     states = (owner.get(part) or {}).items()
-    listed = ((state, keys) for state, keys in states if isinstance(keys, list))
-    return [{"who": key, "state": state} for state, keys in listed for key in keys]
+    lists = ((state, keys) for state, keys in states if isinstance(keys, list))
+    return [{"who": key, "state": state} for state, keys in lists for key in keys]
 
 
 def _csv(records: list[Json], *, without: Collection[str]) -> str:
@@ -92,21 +95,23 @@ def table_name(file_name: str, text: str) -> str | None:
     )
 
 
-def read_sheet(name: str, text: str, held: Json) -> Json:
-    """Convert an edited table to a partial document; ``held`` is the group's export.
+def read_sheet(name: str, text: str, stored: Json) -> Json:
+    """Convert an edited table to a partial document; ``stored`` is the group's export.
 
     Unchanged cells keep their stored value, so the round trip is lossless. A changed
     cell is parsed as the same type as the rest of its column.
     """
-    head, *cells = _rows(text)
+    header, *cells = _rows(text)
     if name == "attendance":
-        return _attendance(held, cells)
-    rows = [dict(zip(head, [*row, *[""] * len(head)], strict=False)) for row in cells]
+        return _attendance(stored, cells)
+    rows = [
+        dict(zip(header, [*row, *[""] * len(header)], strict=False)) for row in cells
+    ]
     if name in _NESTED_TABLES:
-        return _parts(name, held, rows)
-    listed = records_in(held, name)
-    by_id = {each["id"]: each for each in listed}
-    records = [_record(row, by_id.get(row["id"]), listed) for row in rows]
+        return _parts(name, stored, rows)
+    existing = records_in(stored, name)
+    by_id = {record["id"]: record for record in existing}
+    records = [_record(row, by_id.get(row["id"]), existing) for row in rows]
     return {name: as_part(name, records)}
 
 
@@ -116,7 +121,7 @@ def _rows(text: str) -> list[list[str]]:
     rows = csv.reader(
         io.StringIO(text.removeprefix("\ufeff"), newline=""), delimiter=separator
     )
-    return [row for row in rows if any(each.strip() for each in row)]
+    return [row for row in rows if any(text.strip() for text in row)]
 
 
 def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) -> Json:
@@ -127,18 +132,20 @@ def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) ->
         if name in _ID_FIELDS and text.strip():
             record[name] = text.strip()
         elif text.replace("\r\n", "\n") != cell(before):
-            record[name] = _value(text, [before, *(each.get(name) for each in others)])
+            record[name] = _value(
+                text, [before, *(other.get(name) for other in others)]
+            )
     return record
 
 
-def _value(text: str, like: Sequence[Any]) -> Any:
+def _value(text: str, column: Sequence[Any]) -> Any:
     """Parse a cell as the type of the other values in its column."""
     text = unguarded(text)
-    sample = next((each for each in like if each is not None), "")
+    sample = next((item for item in column if item is not None), "")
     if not text.strip():
         return [] if isinstance(sample, list) else None
-    if isinstance(sample, list) and all(isinstance(each, str) for each in sample):
-        return [each.strip() for each in text.split(";") if each.strip()]
+    if isinstance(sample, list) and all(isinstance(item, str) for item in sample):
+        return [item.strip() for item in text.split(";") if item.strip()]
     if isinstance(sample, str):
         return text
     try:
@@ -150,13 +157,19 @@ def _value(text: str, like: Sequence[Any]) -> Any:
 def _parts(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
     """Return the parents of a table's rows, each with its complete nested list."""
     (parent, part), owner = _NESTED_TABLES[table], _first_column(table)
-    listed = records_in(stored, parent)
-    others = [each for one in listed for each in _nested_records(one, part)]
+    parents = records_in(stored, parent)
+    others = [child for item in parents for child in _nested_records(item, part)]
     changed = [
-        one
-        | {part: list(_apply_rows(own_rows, _nested_records(one, part), others, owner))}
-        for one in listed
-        if (own_rows := [row for row in rows if row[owner] == str(one.get("id") or "")])
+        item
+        | {
+            part: list(
+                _apply_rows(own_rows, _nested_records(item, part), others, owner)
+            )
+        }
+        for item in parents
+        if (
+            own_rows := [row for row in rows if row[owner] == str(item.get("id") or "")]
+        )
     ]
     return {parent: as_part(parent, changed)} if changed else {}
 
@@ -170,7 +183,7 @@ def _attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
             before = meeting.get("attendance") or {}
             states = dict.fromkeys((*before, *(state for _, state in entries)))
             updated = {
-                state: [who for who, where in entries if where == state]
+                state: [key for key, status in entries if status == state]
                 if isinstance(before.get(state, []), list)
                 else before[state]
                 for state in states
@@ -189,9 +202,9 @@ def _apply_rows(
     remaining = list(stored)
     for index, row in enumerate(rows):
         cells = {name: text for name, text in row.items() if name != owner}
-        name = next((each for each in _ID_FIELDS if cells.get(each)), "")
+        name = next((key for key in _ID_FIELDS if cells.get(key)), "")
         old = next(
-            (each for each in stored if name and each.get(name) == cells[name]), None
+            (item for item in stored if name and item.get(name) == cells[name]), None
         )
         if not name and index < len(stored):
             old = stored[index]
@@ -215,20 +228,20 @@ def markdown(file: Json) -> str:
     return "\n".join([*lines, ""])
 
 
-def _listed(file: Json, name: str, *shown: str) -> Iterator[str]:
+def _listed(file: Json, name: str, *fields: str) -> Iterator[str]:
     for record in records_in(file, name):
-        facts = [record[each] for each in shown if record.get(each)]
+        facts = [record[field] for field in fields if record.get(field)]
         facts.append(str(record.get("status")).replace("_", " "))
-        what = _plain(str(record.get("title")))
-        yield f"- **{_plain(record['id'])}** {what}. {_plain(', '.join(facts))}"
+        title = _plain(str(record.get("title")))
+        yield f"- **{_plain(record['id'])}** {title}. {_plain(', '.join(facts))}"
 
 
 def _meetings(file: Json) -> Iterator[str]:
     for meeting in records_in(file, "meetings"):
         when = _plain(f"{meeting['starts_local'].replace('T', ' ')} {meeting['tz']}")
-        what = _plain(meeting["title"])
-        yield f"- **{_plain(meeting['id'])}** {what}. {when}, {meeting['status']}"
-        yield from (f"    {_decision(each)}" for each in meeting["decisions"])
+        title = _plain(meeting["title"])
+        yield f"- **{_plain(meeting['id'])}** {title}. {when}, {meeting['status']}"
+        yield from (f"    {_decision(d)}" for d in meeting["decisions"])
     yield from map(_decision, records_in(file, "decisions"))
 
 

@@ -1,4 +1,4 @@
-"""Cluster profiles: form parsing, location checks and advice."""
+"""Cluster profiles: form parsing, location checks and tips."""
 
 import re
 from collections.abc import Collection
@@ -57,7 +57,7 @@ def check_nuts(code: str, country: str | None, edition: str | None) -> str | Non
         return _UNKNOWN_NUTS.format(code, " or ".join(nuts.EDITIONS))
     if edition is None or nuts.exists(code, edition):
         return None
-    editions = [each for each in nuts.EDITIONS if nuts.exists(code, each)]
+    editions = [name for name in nuts.EDITIONS if nuts.exists(code, name)]
     return f"{_UNKNOWN_NUTS.format(code, edition)} It's in the {editions[0]} edition."
 
 
@@ -80,25 +80,25 @@ def check_zone(name: str) -> str | None:
     """Return the error message for an invalid IANA time zone, or None."""
     if name in _zones():
         return None
-    near = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
-    usual = "Please enter one such as Europe/Brussels."
-    hint = f"Did you mean {_names()[near[0]]}?" if near else usual
+    similar = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
+    example = "Please enter one such as Europe/Brussels."
+    hint = f"Did you mean {_names()[similar[0]]}?" if similar else example
     return f"I don't recognise this time zone. {hint}"
 
 
-def find_zone(typed: str) -> str | None:
+def find_zone(text: str) -> str | None:
     """Return the time zone for a zone or city name, ignoring case."""
-    return _names().get(_folded(typed))
+    return _names().get(_folded(text))
 
 
-def _folded(typed: str) -> str:
-    return "_".join(typed.split()).casefold()
+def _folded(text: str) -> str:
+    return "_".join(text.split()).casefold()
 
 
 @cache
 def _names() -> dict[str, str]:
-    towns = {zone.rpartition("/")[2].casefold(): zone for zone in sorted(_zones())}
-    return towns | {zone.casefold(): zone for zone in _zones()}
+    cities = {zone.rpartition("/")[2].casefold(): zone for zone in sorted(_zones())}
+    return cities | {zone.casefold(): zone for zone in _zones()}
 
 
 @cache
@@ -155,32 +155,32 @@ class ClusterCard(RecordCard[Cluster]):
     advice: tuple[str, ...]
 
 
-def read_basics(typed: FormReader, cluster: Cluster) -> Cluster:
+def read_basics(form: FormReader, cluster: Cluster) -> Cluster:
     """Return the cluster updated from step 1 of the form."""
     plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
-    changed = read_form(typed, cluster, *plain)
-    if problem := check_country(typed.raw("country")):
-        typed.add_error("country", problem)
-    changed = replace(changed, zone=_zone(typed, cluster.zone))
-    return _with_region(typed, changed, cluster)
+    updated = read_form(form, cluster, *plain)
+    if problem := check_country(form.raw("country")):
+        form.add_error("country", problem)
+    updated = replace(updated, zone=_zone(form, cluster.zone))
+    return _with_region(form, updated, cluster)
 
 
 def read_profile(
-    typed: FormReader, cluster: Cluster, *, networks: Collection[str], today: date
+    form: FormReader, cluster: Cluster, *, networks: Collection[str], today: date
 ) -> Cluster:
     """Return the cluster updated from step 2 of the form."""
-    own: dict[str, Any] = {
-        "established": typed.year("established", today=today),
-        "members_as_of": typed.partial_date("members_as_of", today=today),
-        "s3_priorities": typed.lines(
+    custom: dict[str, Any] = {
+        "established": form.year("established", today=today),
+        "members_as_of": form.partial_date("members_as_of", today=today),
+        "s3_priorities": form.lines(
             "s3_priorities", most=MAX_PRIORITIES, limit=_PRIORITY
         ),
-        "strategy_period": _period(typed),
-        "hubs": _hubs(typed),
-        "networks": typed.choices("networks", {*networks, *cluster.networks}),
+        "strategy_period": _period(form),
+        "hubs": _hubs(form),
+        "networks": form.choices("networks", {*networks, *cluster.networks}),
     }
-    changed = read_form(typed, cluster, *({*PROFILE} - own.keys()))
-    return replace(changed, **own)
+    updated = read_form(form, cluster, *({*PROFILE} - custom.keys()))
+    return replace(updated, **custom)
 
 
 def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
@@ -239,19 +239,17 @@ def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
     return tuple(sentence for applies, sentence in checks if applies)
 
 
-def size_note(count: int, least: int, most: int) -> str | None:
+def size_note(count: int, minimum: int, maximum: int) -> str | None:
     """Return an advisory note if the number of clusters is outside the range."""
-    if least <= count <= most:
+    if minimum <= count <= maximum:
         return None
     there = "there is 1" if count == 1 else f"there are {count}"
-    return f"This group expects {least} to {most} clusters; {there}."
+    return f"This group expects {minimum} to {maximum} clusters; {there}."
 
 
 def ordered(clusters: Collection[Cluster]) -> tuple[Cluster, ...]:
     """Sort clusters by name, former ones last."""
-    return tuple(
-        sorted(clusters, key=lambda each: (is_former(each), each.name.casefold()))
-    )
+    return tuple(sorted(clusters, key=lambda c: (is_former(c), c.name.casefold())))
 
 
 def is_former(cluster: Cluster) -> bool:
@@ -259,35 +257,35 @@ def is_former(cluster: Cluster) -> bool:
     return cluster.status is not OrganisationStatus.ACTIVE
 
 
-def _zone(typed: FormReader, known: str | None) -> str | None:
-    text = typed.line("zone", _HUB)
-    if not text or text == known:
+def _zone(form: FormReader, current: str | None) -> str | None:
+    text = form.line("zone", _HUB)
+    if not text or text == current:
         return text
     zone = find_zone(text)
     if zone is None:
-        typed.add_error("zone", check_zone(text) or "")
+        form.add_error("zone", check_zone(text) or "")
     return zone
 
 
-def _with_region(typed: FormReader, cluster: Cluster, stored: Cluster) -> Cluster:
+def _with_region(form: FormReader, cluster: Cluster, stored: Cluster) -> Cluster:
     """Read a region: its name, its NUTS code, or both ("DK03 Syddanmark")."""
-    text = typed.line("nuts", _REGION_NAME + 10) or ""
+    text = form.line("nuts", _REGION_NAME + 10) or ""
     code, _, name = text.partition(" ")
-    edition = typed.choice("nuts_version", nuts.EDITIONS)
+    edition = form.choice("nuts_version", nuts.EDITIONS)
     code, name = (code.upper(), name) if _starts_with_code(text) else ("", text)
     if len(name) > _REGION_NAME:
         message = f"The region's name can have up to {_REGION_NAME} characters."
-        typed.add_error("nuts", message)
+        form.add_error("nuts", message)
     if not code:
         return replace(cluster, nuts=None, nuts_name=name or None, nuts_version=None)
-    is_known = (code, cluster.country) == (stored.nuts, stored.country)
-    is_known = is_known and edition in {None, stored.nuts_version}
+    is_unchanged = (code, cluster.country) == (stored.nuts, stored.country)
+    is_unchanged = is_unchanged and edition in {None, stored.nuts_version}
     problem = check_nuts(code, cluster.country, edition)
-    if problem and not is_known:
-        typed.add_error("nuts", problem)
+    if problem and not is_unchanged:
+        form.add_error("nuts", problem)
     edition = edition or nuts.edition_of(code)
-    named = name.strip() or None
-    return replace(cluster, nuts=code, nuts_name=named, nuts_version=edition)
+    region_name = name.strip() or None
+    return replace(cluster, nuts=code, nuts_name=region_name, nuts_version=edition)
 
 
 def _starts_with_code(region: str) -> bool:
@@ -296,20 +294,20 @@ def _starts_with_code(region: str) -> bool:
     return nuts.is_code(first) and not (rest and first.isalpha() and first.istitle())
 
 
-def _period(typed: FormReader) -> str | None:
-    text = typed.line("strategy_period", _PERIOD_LIMIT)
+def _period(form: FormReader) -> str | None:
+    text = form.line("strategy_period", _PERIOD_LIMIT)
     if not text:
         return None
     match = _PERIOD.fullmatch(text)
     if not match or (match[2] and match[2] < match[1]):
-        typed.add_error("strategy_period", "Please enter years, for example 2019-2023.")
+        form.add_error("strategy_period", "Please enter years, for example 2019-2023.")
         return text
     return f"{match[1]}-{match[2]}" if match[2] else match[1]
 
 
-def _hubs(typed: FormReader) -> tuple[Hub, ...]:
+def _hubs(form: FormReader) -> tuple[Hub, ...]:
     hubs = []
-    for number, line in enumerate(typed.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
+    for number, line in enumerate(form.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
         city, _, region = (part.strip() for part in line.rpartition(","))
         if not (city and nuts.is_code(region)):
             # There is no table of region names, so a name stays part of the place.
@@ -317,7 +315,7 @@ def _hubs(typed: FormReader) -> tuple[Hub, ...]:
             continue
         code = region.upper()
         if nuts.edition_of(code) is None:
-            typed.add_error("hubs", _UNKNOWN_HUB_CODE.format(number, code))
+            form.add_error("hubs", _UNKNOWN_HUB_CODE.format(number, code))
         hubs.append(Hub(city=city, nuts=code))
     return tuple(hubs)
 

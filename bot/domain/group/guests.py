@@ -62,66 +62,68 @@ def extended(expires_on: date, today: date) -> date:
     return min(max(expires_on, today) + DEFAULT_DURATION, latest_end(today))
 
 
-def has_expired(place: Membership, today: date) -> bool:
+def has_expired(membership: Membership, today: date) -> bool:
     """Return whether a guest's access has expired."""
-    last = place.expires_on
-    return place.role is Role.EXTERNAL and last is not None and last < today
+    last_day = membership.expires_on
+    return (
+        membership.role is Role.EXTERNAL and last_day is not None and last_day < today
+    )
 
 
 def read_terms(
-    typed: FormReader, *, sponsors: Collection[int], today: date
+    form: FormReader, *, sponsors: Collection[int], today: date
 ) -> InvitationTerms:
-    """Read an invitation's terms, recording any validation errors in ``typed``.
+    """Read an invitation's terms, recording any validation errors in ``form``.
 
     ``sponsors`` are the clusters on whose behalf the sender may invite.
     """
-    purpose = typed.line(
+    purpose = form.line(
         "purpose", PURPOSE_LIMIT, missing="Please describe the purpose in a few words."
     )
-    organisation = typed.line(
+    organisation = form.line(
         "organisation", ORGANISATION_LIMIT, missing="Please enter their organisation."
     )
-    last = (
-        typed.day("expires_on", missing="Please select their last day of access.")
+    last_day = (
+        form.day("expires_on", missing="Please select their last day of access.")
         or today
     )
-    if last < today:
+    if last_day < today:
         message = "That date has passed. Please select a future date."
-        typed.add_error("expires_on", message)
-    if last > latest_end(today):
+        form.add_error("expires_on", message)
+    if last_day > latest_end(today):
         message = (
             f"Access can last up to 24 months, so until {latest_end(today):%-d %B %Y} "
             "at the latest."
         )
-        typed.add_error("expires_on", message)
-    sponsor = typed.choice("sponsor", [*map(str, sponsors)], missing=_NO_SPONSOR)
+        form.add_error("expires_on", message)
+    sponsor = form.choice("sponsor", [*map(str, sponsors)], missing=_NO_SPONSOR)
     return InvitationTerms(
         sponsor_cluster_id=int(sponsor or 0),
         organisation=organisation or "",
         purpose=purpose or "",
-        expires_on=last,
-        may_submit=typed.raw("may_submit") == "yes",
-        meetings=_meetings(typed),
+        expires_on=last_day,
+        may_submit=form.raw("may_submit") == "yes",
+        meetings=_meetings(form),
     )
 
 
-def is_sponsor(reader: Member, external: Membership) -> bool:
+def is_sponsor(reader: Member, guest: Membership) -> bool:
     """Return whether a member may manage a guest, as sponsor, inviter or leader."""
     membership = reader.place
     is_own = membership.cluster_id is not None and (
-        membership.cluster_id == external.sponsor_cluster_id
+        membership.cluster_id == guest.sponsor_cluster_id
     )
-    invited = external.invited_by == reader.person.id
-    return membership.role in LEADERS or is_own or invited
+    is_inviter = guest.invited_by == reader.person.id
+    return membership.role in LEADERS or is_own or is_inviter
 
 
-def require_sponsor(reader: Member, external: Membership) -> None:
+def require_sponsor(reader: Member, guest: Membership) -> None:
     """Check that a member may manage a guest.
 
     Raises:
         NotAllowedError: Another cluster invited the guest.
     """
-    if not is_sponsor(reader, external):
+    if not is_sponsor(reader, guest):
         raise NotAllowedError(
             "This guest was invited by another cluster. Only that cluster or the "
             "chair can change the invitation."
@@ -129,20 +131,18 @@ def require_sponsor(reader: Member, external: Membership) -> None:
 
 
 def expiry_recipients(
-    members: Iterable[Member], place: Membership
+    members: Iterable[Member], guest: Membership
 ) -> tuple[Person, ...]:
     """Return who to warn that a guest's access is about to expire.
 
     This is the inviter or, failing that, the sponsoring cluster's members, then the
     chairs, then any other leaders.
     """
-    everyone, sponsor = tuple(members), place.sponsor_cluster_id
-    inviting = [each for each in everyone if each.person.id == place.invited_by]
-    sponsors = [
-        each for each in everyone if sponsor and each.place.cluster_id == sponsor
-    ]
+    everyone, sponsor = tuple(members), guest.sponsor_cluster_id
+    inviters = [m for m in everyone if m.person.id == guest.invited_by]
+    sponsors = [m for m in everyone if sponsor and m.place.cluster_id == sponsor]
     return tuple(
-        first_by_role(inviting, set(Role) - {Role.EXTERNAL})
+        first_by_role(inviters, set(Role) - {Role.EXTERNAL})
         or first_by_role(sponsors, REPRESENTATIVE_ROLES)
         or first_by_role(everyone, {Role.CHAIR}, LEADERS)
     )
@@ -155,16 +155,16 @@ def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     return sig.when_awake(morning, zone)
 
 
-def _meetings(typed: FormReader) -> tuple[int, ...] | None:
+def _meetings(form: FormReader) -> tuple[int, ...] | None:
     """Parse meeting numbers such as "M-4, 7"; blank means all meetings."""
-    text = typed.line("meetings", MEETINGS_LIMIT)
+    text = form.line("meetings", MEETINGS_LIMIT)
     if not text:
         return None
     parts = text.replace(",", " ").replace(";", " ").split()
     try:
         return tuple(sorted({parse(part, RecordKind.MEETING) for part in parts}))
     except InvalidInputError:
-        typed.add_error(
+        form.add_error(
             "meetings", "Please enter meeting numbers, for example M-4, M-7."
         )
         return None

@@ -38,7 +38,7 @@ _TOKEN = re.compile(
 
 
 class SignedLink(NamedTuple):
-    """A link's payload; ``about`` is a record id and ``ends`` the Unix expiry time."""
+    """A link's payload; ``expires`` is a Unix time."""
 
     purpose: LinkPurpose
     sig_id: int
@@ -64,7 +64,7 @@ def parse_token(token: str) -> SignedLink | None:
 
 
 class EmailRequest(NamedTuple):
-    """A request that needs a response by ``until``; ``about`` is a record id."""
+    """A request that needs a response by ``until``."""
 
     purpose: LinkPurpose
     until: datetime
@@ -81,17 +81,17 @@ class Mailbox:
     secret: str = field(repr=False)
     agreed_at: datetime | None = None
 
-    def link(self, matter: EmailRequest) -> str:
+    def link(self, request: EmailRequest) -> str:
         """Return the signed token for responding to a request."""
-        membership, ends = self.member.place, matter.until
-        ends += timedelta() if matter.purpose is LinkPurpose.DATA else GRACE
+        membership, expires = self.member.place, request.until
+        expires += timedelta() if request.purpose is LinkPurpose.DATA else GRACE
         payload = (
             membership.sig_id,
             membership.person_id,
-            matter.about,
-            int(ends.timestamp()),
+            request.about,
+            int(expires.timestamp()),
         )
-        return SignedLink(matter.purpose, *payload).signed(self.secret)
+        return SignedLink(request.purpose, *payload).signed(self.secret)
 
     def unsubscribe_token(self, now: datetime) -> str:
         """Return the token for the unsubscribe link at the foot of each email."""
@@ -101,8 +101,8 @@ class Mailbox:
 
     def accepts_token(self, token: str, link: SignedLink, now: datetime) -> bool:
         """Return whether a token was signed for this mailbox and has not expired."""
-        is_theirs = hmac.compare_digest(token, link.signed(self.secret))
-        return is_theirs and now.timestamp() < link.ends
+        is_authentic = hmac.compare_digest(token, link.signed(self.secret))
+        return is_authentic and now.timestamp() < link.ends
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

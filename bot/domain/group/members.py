@@ -108,7 +108,7 @@ class MemberCard:
 class ProposalNotice:
     """The data for a message about a cluster proposal.
 
-    ``cluster`` is the resulting cluster. ``has_voice`` is set if the proposer now
+    ``cluster`` is the resulting cluster. ``has_vote`` is set if the proposer now
     represents it.
     """
 
@@ -141,11 +141,11 @@ def can_represent_cluster(role: Role) -> bool:
     return role in REPRESENTATIVE_ROLES
 
 
-def is_asked_for_cluster(place: Membership | None) -> bool:
+def is_asked_for_cluster(membership: Membership | None) -> bool:
     """Return whether someone joining must be asked for their cluster."""
-    if place is None:
+    if membership is None:
         return True
-    return can_represent_cluster(place.role) and place.cluster_id is None
+    return can_represent_cluster(membership.role) and membership.cluster_id is None
 
 
 def representatives(members: Iterable[Member]) -> Mapping[int, int]:
@@ -156,10 +156,10 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
     alternate.
     """
     candidates: dict[int, list[Member]] = {}
-    for each in members:
-        cluster = each.place.cluster_id
-        if cluster and each.is_active and can_represent_cluster(each.place.role):
-            candidates.setdefault(cluster, []).append(each)
+    for member in members:
+        cluster = member.place.cluster_id
+        if cluster and member.is_active and can_represent_cluster(member.place.role):
+            candidates.setdefault(cluster, []).append(member)
     return {
         key: min(people, key=_precedence).person.id
         for key, people in candidates.items()
@@ -168,7 +168,7 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
 
 def reachable_representatives(members: Iterable[Member]) -> Mapping[int, Member]:
     """Return each cluster's representative among those with a Slack account."""
-    reachable = {each.person.id: each for each in members if each.person.user_id}
+    reachable = {m.person.id: m for m in members if m.person.user_id}
     voters = representatives(reachable.values())
     return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
 
@@ -185,30 +185,32 @@ def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
     the chair or secretariat reassigns it.
     """
     has_member = any(
-        each.place.cluster_id == cluster_id and each.place.role is Role.MEMBER
-        for each in members
-        if each.is_active
+        m.place.cluster_id == cluster_id and m.place.role is Role.MEMBER
+        for m in members
+        if m.is_active
     )
     return Role.ALTERNATE if cluster_id is not None and has_member else Role.MEMBER
 
 
 def with_cluster(
-    place: Membership, cluster_id: int | None, members: Iterable[Member]
+    membership: Membership, cluster_id: int | None, members: Iterable[Member]
 ) -> Membership:
     """Return the membership assigned to a cluster, with the role adjusted."""
-    others = [each for each in members if each.person.id != place.person_id]
-    is_member = place.role is Role.MEMBER
-    role = role_of_newcomer(others, cluster_id) if is_member else place.role
-    return replace(place, role=role, cluster_id=cluster_id)
+    others = [m for m in members if m.person.id != membership.person_id]
+    is_member = membership.role is Role.MEMBER
+    role = role_of_newcomer(others, cluster_id) if is_member else membership.role
+    return replace(membership, role=role, cluster_id=cluster_id)
 
 
 def first_by_role(
-    members: Iterable[Member], *choices: Collection[Role]
+    members: Iterable[Member], *role_sets: Collection[Role]
 ) -> list[Person]:
     """Return the reachable people in the first set of roles that has any."""
-    reachable = [each for each in members if each.is_in_slack]
-    ways = ([e.person for e in reachable if e.place.role in roles] for roles in choices)
-    return next(filter(None, ways), [])
+    reachable = [m for m in members if m.is_in_slack]
+    tiers = (
+        [m.person for m in reachable if m.place.role in roles] for roles in role_sets
+    )
+    return next(filter(None, tiers), [])
 
 
 def require_chair_left(members: Iterable[Member], person_id: int) -> None:
@@ -217,12 +219,12 @@ def require_chair_left(members: Iterable[Member], person_id: int) -> None:
     Raises:
         NotAllowedError: They are the last chair who can be reached in Slack.
     """
-    if [each.id for each in first_by_role(members, {Role.CHAIR})] == [person_id]:
+    if [p.id for p in first_by_role(members, {Role.CHAIR})] == [person_id]:
         raise NotAllowedError(LAST_CHAIR)
 
 
 def with_role(
-    place: Membership, role: Role, cluster_id: int | None, *, is_outside: bool
+    membership: Membership, role: Role, cluster_id: int | None, *, is_outside: bool
 ) -> Membership:
     """Return the membership with a new role and without any guest limits.
 
@@ -238,30 +240,32 @@ def with_role(
         raise InvalidInputError({"role": message})
     if role is Role.ALTERNATE and cluster_id is None:
         raise InvalidInputError({"cluster": _NO_CLUSTER})
-    bare = Membership(sig_id=place.sig_id, person_id=place.person_id, role=role)
+    base = Membership(
+        sig_id=membership.sig_id, person_id=membership.person_id, role=role
+    )
     cluster_id = cluster_id if can_represent_cluster(role) else None
-    return replace(bare, cluster_id=cluster_id, version=place.version)
+    return replace(base, cluster_id=cluster_id, version=membership.version)
 
 
-def read_proposed(typed: FormReader) -> ProposedCluster:
-    """Read a newcomer's cluster, recording any validation errors in ``typed``."""
-    name = typed.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
-    country = typed.choice("country", COUNTRIES, missing="Please select a country.")
+def read_proposed(form: FormReader) -> ProposedCluster:
+    """Read a newcomer's cluster, recording any validation errors in ``form``."""
+    name = form.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
+    country = form.choice("country", COUNTRIES, missing="Please select a country.")
     return ProposedCluster(
-        name=name, country=country or "", website=typed.address("website", None)
+        name=name, country=country or "", website=form.address("website", None)
     )
 
 
 def same_cluster(name: str, clusters: Iterable[Cluster]) -> Cluster | None:
     """Return the cluster with this name, ignoring case, accents and script."""
-    owned = [(other, each) for each in clusters for other in each.names]
-    return names.same_as(name, owned)
+    by_name = [(alias, cluster) for cluster in clusters for alias in cluster.names]
+    return names.same_as(name, by_name)
 
 
-def matching(clusters: Collection[Cluster], typed: str) -> tuple[Cluster, ...]:
+def matching(clusters: Collection[Cluster], text: str) -> tuple[Cluster, ...]:
     """Return the clusters whose name, acronym or country matches every word."""
-    words = [key for word in typed.split() if (key := names.keys(word))]
-    return tuple(each for each in clusters if all(_fits(each, key) for key in words))
+    words = [key for word in text.split() if (key := names.keys(word))]
+    return tuple(c for c in clusters if all(_fits(c, key) for key in words))
 
 
 def account_in(text: str) -> str | None:

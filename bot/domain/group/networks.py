@@ -33,15 +33,15 @@ class NetworkCard(RecordCard[Network]):
         return needs_contact(self.record, self.today)
 
 
-def read_contact(typed: FormReader, network: Network, *, today: date) -> Network:
+def read_contact(form: FormReader, network: Network, *, today: date) -> Network:
     """Return the network with a contact logged, keeping the latest contact date."""
-    day = typed.day("day", missing="Please select a date.")
+    day = form.day("day", missing="Please select a date.")
     if day is None:
         return network
     if day > today:
-        typed.add_error("day", _FUTURE)
+        form.add_error("day", _FUTURE)
     latest = max(day, network.last_contact_on or day)
-    return replace(read_form(typed, network, "next_step"), last_contact_on=latest)
+    return replace(read_form(form, network, "next_step"), last_contact_on=latest)
 
 
 def is_ended(network: Network, today: date) -> bool:
@@ -60,9 +60,9 @@ def needs_contact(network: Network, today: date) -> bool:
 def ordered(networks: Collection[Network], today: date) -> tuple[Network, ...]:
     """Sort networks by how overdue a contact is, ended ones last."""
 
-    def need(network: Network) -> tuple[bool, bool, date, str]:
-        silent = needs_contact(network, today)
-        since = (network.last_contact_on if silent else None) or date.min
-        return is_ended(network, today), not silent, since, network.name.casefold()
+    def urgency(network: Network) -> tuple[bool, bool, date, str]:
+        is_due = needs_contact(network, today)
+        since = (network.last_contact_on if is_due else None) or date.min
+        return is_ended(network, today), not is_due, since, network.name.casefold()
 
-    return tuple(sorted(networks, key=need))
+    return tuple(sorted(networks, key=urgency))

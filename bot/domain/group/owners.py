@@ -99,14 +99,14 @@ class OwnerMatch:
         return self.is_all or bool(self.candidates)
 
 
-def means_everyone(written: str) -> bool:
+def means_everyone(text: str) -> bool:
     """Whether this is "all", "each cluster" or the like, in any supported language."""
-    return bool(_EVERYONE.fullmatch(" ".join(name_words(written))))
+    return bool(_EVERYONE.fullmatch(" ".join(name_words(text))))
 
 
-def split_owners(written: str) -> tuple[str, ...]:
+def split_owners(text: str) -> tuple[str, ...]:
     """Split "Anna, Piet & THC" into its names."""
-    parts = (part.strip(" .:") for part in _SEPARATOR.split(written))
+    parts = (part.strip(" .:") for part in _SEPARATOR.split(text))
     return tuple(dict.fromkeys(filter(None, parts)))
 
 
@@ -117,32 +117,30 @@ class OwnerIndex:
         self._clusters = {cluster.id: cluster for cluster in clusters}
         self._members = [member for member in members if member.is_active]
 
-    def resolve(self, written: str) -> OwnerMatch:
+    def resolve(self, text: str) -> OwnerMatch:
         """Return who one name means. "Anna (THC)" picks the Anna of that cluster."""
-        written = written.strip()
-        if len(written) > MAX_NAME:
-            return OwnerMatch(written=written)
-        if means_everyone(written):
-            return OwnerMatch(written=written, is_all=True)
-        owners = next(filter(None, self._readings(written)), [])
-        if not owners and (match := _BRACKETS.fullmatch(written)):
+        text = text.strip()
+        if len(text) > MAX_NAME:
+            return OwnerMatch(written=text)
+        if means_everyone(text):
+            return OwnerMatch(written=text, is_all=True)
+        owners = next(filter(None, self._readings(text)), [])
+        if not owners and (match := _BRACKETS.fullmatch(text)):
             owners = list(self.attendee(match[1], match[2]).candidates)
         if owners:
-            return OwnerMatch(written=written, candidates=tuple(owners))
-        words = name_words(written)
+            return OwnerMatch(written=text, candidates=tuple(owners))
+        words = name_words(text)
         owners = self._owners(
             (), (c for c in self._clusters.values() if _is_part_of(words, c))
         )
-        return OwnerMatch(written=written, candidates=tuple(owners), is_partial=True)
+        return OwnerMatch(written=text, candidates=tuple(owners), is_partial=True)
 
-    def resolve_each(self, written: str) -> tuple[OwnerMatch, ...]:
+    def resolve_each(self, text: str) -> tuple[OwnerMatch, ...]:
         """Resolve one or several owners; "Health & Care Cluster" stays one name."""
-        whole = self.resolve(written)
+        whole = self.resolve(text)
         if whole.is_known:
             return (whole,)
-        return tuple(
-            self.resolve(name) for name in split_owners(written)[:_MOST_OWNERS]
-        )
+        return tuple(self.resolve(name) for name in split_owners(text)[:_MOST_OWNERS])
 
     def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
         """Resolve an attendee, falling back on their cluster if they are unknown."""
@@ -155,8 +153,8 @@ class OwnerIndex:
         if len(clusters) == 1:
             colleagues = [owner for owner in owners if owner.cluster == clusters[0]]
             # A full name matches even if the organisation differs.
-            named = owners if len(name_words(name)) > 1 else []
-            owners = colleagues or named or [Owner(cluster=clusters[0])]
+            by_full_name = owners if len(name_words(name)) > 1 else []
+            owners = colleagues or by_full_name or [Owner(cluster=clusters[0])]
         return OwnerMatch(written=name.strip(), candidates=tuple(owners))
 
     def split_line(self, line: str) -> tuple[tuple[OwnerMatch, ...], str]:
@@ -169,25 +167,25 @@ class OwnerIndex:
         if line.startswith("@"):
             words = list(re.finditer(r"\S+", head))[:_MOST_WORDS]
             cuts += [(word.end(), word.end()) for word in words]
-        readings = [
+        splits = [
             (matches, line[start:].lstrip(" ,:"))
             for end, start in sorted(cuts, reverse=True)
             if (matches := self.resolve_each(line[:end]))
             and all(match.is_known for match in matches)
         ]
         # Prefer the longest exact name; among partial matches, the shortest.
-        exact = (each for each in readings if not any(m.is_partial for m in each[0]))
-        return next(exact, readings[-1] if readings else ((), line))
+        exact = (split for split in splits if not any(m.is_partial for m in split[0]))
+        return next(exact, splits[-1] if splits else ((), line))
 
-    def _readings(self, written: str) -> Iterator[list[Owner]]:
+    def _readings(self, text: str) -> Iterator[list[Owner]]:
         """Yield the candidates of each way to read a name, the most exact first."""
-        words = name_words(written)
+        words = name_words(text)
         if not words:
             return
         people = [(m, name_words(m.person.display_name)) for m in self._members]
         clusters = self._clusters.values()
         same_name = [
-            c for c in clusters if any(names.are_same(written, n) for n in c.names)
+            c for c in clusters if any(names.are_same(text, n) for n in c.names)
         ]
         yield self._owners(
             (
@@ -207,16 +205,16 @@ class OwnerIndex:
             and role.fullmatch(" ".join(words))
         )
         letters = "".join(words)
-        is_capitals = written[0].isupper() and written.rstrip(".")[-1].isupper()
-        is_country = country_names.is_country(written) and (is_capitals or letters[3:])
-        countries = country_names.find_codes(written) if is_country else ()
+        is_capitals = text[0].isupper() and text.rstrip(".")[-1].isupper()
+        is_country = country_names.is_country(text) and (is_capitals or letters[3:])
+        countries = country_names.find_codes(text) if is_country else ()
         yield self._owners(
             (m for m, name in people if is_capitals and letters in _initials(name)),
             (
                 cluster
                 for cluster in clusters
                 if cluster.country in countries
-                or names.are_same(written, cluster.city or "")
+                or names.are_same(text, cluster.city or "")
                 or (is_capitals and letters in _initials(name_words(cluster.name)))
             ),
         )
@@ -238,18 +236,16 @@ class OwnerKeys:
     index: OwnerIndex
     people: Mapping[int, str]
 
-    def find(self, written: str) -> str | None:
+    def find(self, text: str) -> str | None:
         """Return the owner's key, or None if the name is unknown.
 
         Raises:
             NotFoundError: The name is ambiguous.
         """
-        match = self.index.resolve(written)
+        match = self.index.resolve(text)
         if match.is_ambiguous:
-            several = " or ".join(each.name for each in match.candidates)
-            raise NotFoundError(
-                f"“{written}” could be {several}. Please specify which."
-            )
+            options = " or ".join(owner.name for owner in match.candidates)
+            raise NotFoundError(f"“{text}” could be {options}. Please specify which.")
         if match.owner and match.owner.person:
             return self.people.get(match.owner.person.id)
         return match.owner.cluster.key if match.owner and match.owner.cluster else None
@@ -264,7 +260,7 @@ def name_words(name: str) -> list[str]:
 def _is_short_for(words: list[str], name: list[str]) -> bool:
     """Whether "Anna", "Berg", "Anna B." or "A. Berg" stands for this name."""
     # Müller is also written Mueller.
-    words, name = ([_UMLAUT.sub("", word) for word in each] for each in (words, name))
+    words, name = ([_UMLAUT.sub("", word) for word in parts] for parts in (words, name))
     if "".join(words) == "".join(name):
         return True
     rest = list(name)

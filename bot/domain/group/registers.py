@@ -29,9 +29,9 @@ class RecordList(Generic[T]):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EditResult(Generic[T]):
-    """The result of an edit: the ``stored`` record and any unsaved ``typed`` one.
+    """The result of an edit: the ``stored`` record and any ``unsaved`` one.
 
-    ``typed`` is set if someone else saved while the form was open. Both versions are
+    ``unsaved`` is set if someone else saved while the form was open. Both versions are
     then shown, and saving again overwrites the other person's.
     """
 
@@ -44,27 +44,29 @@ class EditResult(Generic[T]):
         return self.stored if self.typed is None else self.typed
 
 
-def find(kind: str, typed: str, known: Collection[tuple[str, str, T]]) -> T:
-    """Find a record by name; ``known`` holds (name, title, record) triples.
+def find(kind: str, text: str, candidates: Collection[tuple[str, str, T]]) -> T:
+    """Find a record by name among (name, title, record) triples.
 
     Raises:
         NotFoundError: There is no match, or several. The message lists the closest.
     """
     # Titles are not unique: a new cluster may take a former cluster's name.
-    titles = {id(record): title for _, title, record in known}
-    records = {id(record): record for _, _, record in known}
-    matches = names.matches(typed, [(word, id(record)) for word, _, record in known])
+    titles = {id(record): title for _, title, record in candidates}
+    records = {id(record): record for _, _, record in candidates}
+    matches = names.matches(
+        text, [(word, id(record)) for word, _, record in candidates]
+    )
     if len(matches) == 1:
         return records[matches[0]]
     see_list = f"See the full list with /sig {kind}s."
     if matches:
-        several = "; ".join(titles[each] for each in matches[:_MOST])
+        options = "; ".join(titles[key] for key in matches[:_MOST])
         raise NotFoundError(
-            f"“{typed}” matches several {kind}s: {several}. Please enter more of the "
+            f"“{text}” matches several {kind}s: {options}. Please enter more of the "
             "name."
         )
-    if not typed:
+    if not text:
         raise NotFoundError(f"Which {kind}? Add its name to the command. {see_list}")
-    near = names.similar(typed, {title for _, title, _ in known})
-    hint = f"Did you mean {' or '.join(near)}? " if near else ""
-    raise NotFoundError(f"I can't find a {kind} called “{typed}”. {hint}{see_list}")
+    similar = names.similar(text, {title for _, title, _ in candidates})
+    hint = f"Did you mean {' or '.join(similar)}? " if similar else ""
+    raise NotFoundError(f"I can't find a {kind} called “{text}”. {hint}{see_list}")

@@ -35,7 +35,7 @@ STEPS: Sequence[tuple[str, ...]] = (
     ("chairs_channel_id",),
 )
 FIELDS = tuple(name for step in STEPS for name in step)
-DECLARED = {each.attribute: each for each in declared_fields(Sig)}
+DECLARED = {field.attribute: field for field in declared_fields(Sig)}
 OBJECTIVES_LIMIT: int = DECLARED["objectives"].kind.limit
 LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has text for
 MAX_HOLIDAY_COUNTRIES = 30
@@ -58,7 +58,9 @@ def _typed(value: Any) -> str | tuple[str, ...]:
     return value if isinstance(value, tuple) else "" if value is None else str(value)
 
 
-def apply_settings(typed: SettingsValues, names: Collection[str], *, to: Sig) -> Sig:
+def apply_settings(
+    submitted: SettingsValues, names: Collection[str], *, to: Sig
+) -> Sig:
     """Return the group with the named fields updated from the form.
 
     A field's current value is always accepted, even if no menu offers it.
@@ -66,21 +68,21 @@ def apply_settings(typed: SettingsValues, names: Collection[str], *, to: Sig) ->
     Raises:
         InvalidInputError: With a message per invalid field.
     """
-    form, current = FormReader(typed), form_values(to)
-    new = [name for name in names if typed.get(name, "") != current[name]]
-    values = {name: _read(form, name) for name in new}
+    form, current = FormReader(submitted), form_values(to)
+    edited = [name for name in names if submitted.get(name, "") != current[name]]
+    values = {name: _read(form, name) for name in edited}
     form.raise_errors()
-    changed = replace(to, **values)
-    if changed.min_clusters > changed.max_clusters and "max_clusters" in names:
+    updated = replace(to, **values)
+    if updated.min_clusters > updated.max_clusters and "max_clusters" in names:
         message = "The maximum can't be lower than the minimum."
         raise InvalidInputError({"max_clusters": message})
-    return changed
+    return updated
 
 
-def is_usual_size(at_least: int, at_most: int) -> bool:
+def is_usual_size(minimum: int, maximum: int) -> bool:
     """Return whether the range is within the recommended number of clusters."""
     low, high = USUAL_CLUSTERS
-    return low <= at_least <= at_most <= high
+    return low <= minimum <= maximum <= high
 
 
 @cache
@@ -89,9 +91,9 @@ def zones() -> frozenset[str]:
     return frozenset(available_timezones() - _NO_PLACES)
 
 
-def find_zones(typed: str, *, limit: int = 100) -> tuple[str, ...]:
+def find_zones(text: str, *, limit: int = 100) -> tuple[str, ...]:
     """Return the zones that match every word entered, European ones first."""
-    words = _searchable(anyascii(normalise_line(typed))).split()
+    words = _searchable(anyascii(normalise_line(text))).split()
     matches = [
         zone for zone in zones() if all(word in _searchable(zone) for word in words)
     ]
@@ -105,8 +107,8 @@ def _searchable(zone: str) -> str:
 
 def _precedence(zone: str) -> tuple[int, str]:
     region = zone.partition("/")[0]
-    known = region in _REGIONS and "/" in zone
-    return (_REGIONS.index(region) if known else len(_REGIONS)), zone
+    is_listed = region in _REGIONS and "/" in zone
+    return (_REGIONS.index(region) if is_listed else len(_REGIONS)), zone
 
 
 def _read(form: FormReader, name: str) -> Any:
@@ -118,8 +120,8 @@ def _read(form: FormReader, name: str) -> Any:
             return form.text(name, limit) or ""
         case IntegerField(high=high):
             return _number(form, name, high)
-        case TimeOfDay(says=says):
-            return form.clock(name, says)
+        case TimeOfDay(says=message):
+            return form.clock(name, message)
         case TextList():
             return _countries(form, name)
     if problem := _menu_error(name, form.raw(name)):

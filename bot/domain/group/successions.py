@@ -132,7 +132,7 @@ class Lineage:
 
     def end_of(self, key: str) -> Succession | None:
         """Return the succession that ended a cluster, or None if it is active."""
-        ends = (each for each in self.successions if key in each.predecessors)
+        ends = (s for s in self.successions if key in s.predecessors)
         return next(ends, None)
 
     def has_ended(self, key: str) -> bool:
@@ -163,10 +163,10 @@ class Lineage:
         """Return a cluster's name without any remark."""
         if key in self.names:
             return self.names[key]
-        for each in self.successions:
-            for known in (each.predecessors, each.successors):
-                if key in known:
-                    return known[key]
+        for succession in self.successions:
+            for names in (succession.predecessors, succession.successors):
+                if key in names:
+                    return names[key]
         return key
 
     def remark(self, key: str) -> str:
@@ -174,7 +174,7 @@ class Lineage:
         remarks = [
             _REMARKS[step.kind].format(
                 year=step.effective_on.year,
-                names=_series([self.name(each) for each in step.successors]),
+                names=_series([self.name(other) for other in step.successors]),
             )
             for step in self._steps(key)
         ]
@@ -186,7 +186,7 @@ class Lineage:
 
     def followers(self, key: str) -> tuple[str, ...]:
         """Return a cluster's successors in chronological order."""
-        return tuple(each for step in self._steps(key) for each in step.successors)
+        return tuple(other for step in self._steps(key) for other in step.successors)
 
     def ancestors(self, key: str) -> frozenset[str]:
         """Return all direct and indirect predecessors of a cluster."""
@@ -194,22 +194,22 @@ class Lineage:
 
     def beginning_of(self, key: str) -> Succession | None:
         """Return the latest succession in which the cluster is a successor."""
-        successions = [each for each in self.successions if key in each.successors]
-        return max(successions, key=lambda each: each.effective_on, default=None)
+        successions = [s for s in self.successions if key in s.successors]
+        return max(successions, key=lambda s: s.effective_on, default=None)
 
     def later_than(self, succession: Succession) -> tuple[Succession, ...]:
         """Return the later successions that involve any of this one's clusters."""
         touched = {*succession.successors, *succession.predecessors}
         return tuple(
-            each
-            for each in self.successions
-            if each.id > succession.id
-            and touched & {*each.predecessors, *each.successors}
+            other
+            for other in self.successions
+            if other.id > succession.id
+            and touched & {*other.predecessors, *other.successors}
         )
 
     def _before(self, key: str) -> list[str]:
-        steps = (each for each in self.successions if key in each.successors)
-        return [each for step in steps for each in step.predecessors]
+        steps = (s for s in self.successions if key in s.successors)
+        return [other for step in steps for other in step.predecessors]
 
     def _last(self, key: str, day: date) -> tuple[str, bool]:
         """Return a cluster's latest successor on a day, and whether that was split."""
@@ -234,18 +234,18 @@ class Lineage:
 
 
 def transitive_closure(
-    first: Iterable[T], onward: Callable[[T], Iterable[T]]
+    start: Iterable[T], neighbours: Callable[[T], Iterable[T]]
 ) -> frozenset[T]:
-    """Return the transitive closure of ``first`` under ``onward``."""
-    visited = new = frozenset(first)
-    while new := frozenset(each for one in new for each in onward(one)) - visited:
+    """Return the transitive closure of ``start`` under ``neighbours``."""
+    visited = new = frozenset(start)
+    while new := frozenset(item for node in new for item in neighbours(node)) - visited:
         visited |= new
     return visited
 
 
 def _series(names: list[str]) -> str:
-    *most, last = names
-    return f"{', '.join(most)} and {last}" if most else last
+    *rest, last = names
+    return f"{', '.join(rest)} and {last}" if rest else last
 
 
 def shape_problem(
@@ -259,7 +259,7 @@ def shape_problem(
     successors = frozenset().union(*pairs.values())
     if not pairs or not successors:
         return "No clusters are listed."
-    if any(each != successors for each in pairs.values()):
+    if any(keys != successors for keys in pairs.values()):
         return "Every cluster that ends must have the same successors."
     if (kind is SuccessionKind.SPLIT) != (len(successors) > 1):
         return "A split must have several successors, and any other change exactly one."
@@ -274,9 +274,9 @@ def _circle_problem(
     if same := predecessors & successors:
         return f"{min(same)} can't be its own successor."
     earlier = frozenset().union(*map(lineage.ancestors, predecessors))
-    if circle := successors & earlier:
+    if cycle := successors & earlier:
         return (
-            f"{min(circle)} is a predecessor of one of these clusters, so it can't "
+            f"{min(cycle)} is a predecessor of one of these clusters, so it can't "
             "also succeed them."
         )
     for key in sorted(predecessors | successors):
@@ -335,7 +335,7 @@ def undo_obstacle(dependents: Sequence[Dependent]) -> str:
     """Return why a succession cannot be undone, or an empty string."""
     if not dependents:
         return ""
-    summary = ", ".join(each.words for each in dependents)
+    summary = ", ".join(dependent.words for dependent in dependents)
     return (
         f"This can no longer be undone, because newer records depend on it: {summary}."
     )
@@ -344,12 +344,11 @@ def undo_obstacle(dependents: Sequence[Dependent]) -> str:
 def name_problem(succession: Succession, clusters: Collection[Cluster]) -> str:
     """Return the name clash that an undo would cause, or an empty string."""
     active = [
-        (each.name, each)
-        for each in clusters
-        if each.status is OrganisationStatus.ACTIVE
-        and each.key not in succession.successors
+        (c.name, c)
+        for c in clusters
+        if c.status is OrganisationStatus.ACTIVE and c.key not in succession.successors
     ]
-    for cluster in (each for each in clusters if each.key in succession.predecessors):
+    for cluster in (c for c in clusters if c.key in succession.predecessors):
         if other := same_as(cluster.name, active):
             return (
                 f"This can't be undone while another cluster is called {other.name}. "

@@ -29,23 +29,21 @@ class ThemeCard(RecordCard[Theme]):
     successor: Theme | None = None
 
 
-def read_order(
-    typed: FormReader, themes: Sequence[Theme], slug: str
-) -> tuple[str, ...]:
+def read_order(form: FormReader, themes: Sequence[Theme], slug: str) -> tuple[str, ...]:
     """Return the slugs in their new order; the form names the preceding theme."""
     order = [theme.slug for theme in themes if theme.slug != slug]
-    after = typed.choice("after", {FIRST, *order})
+    after = form.choice("after", {FIRST, *order})
     if after is None:
         return tuple(theme.slug for theme in themes)
-    place = 0 if after == FIRST else order.index(after) + 1
-    return (*order[:place], slug, *order[place:])
+    index = 0 if after == FIRST else order.index(after) + 1
+    return (*order[:index], slug, *order[index:])
 
 
 def preceding_slug(themes: Sequence[Theme], slug: str) -> str:
     """Return the slug of the preceding theme."""
     order = [theme.slug for theme in themes]
-    place = order.index(slug) if slug in order else len(order)
-    return order[place - 1] if place else FIRST
+    index = order.index(slug) if slug in order else len(order)
+    return order[index - 1] if index else FIRST
 
 
 def successors(themes: Collection[Theme]) -> dict[str, str]:

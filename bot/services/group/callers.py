@@ -111,12 +111,13 @@ def require_access(clock: Clock, caller: Caller) -> None:
     Raises:
         NotAllowedError: Their access has expired.
     """
-    last = caller.actor.expires_on
-    is_external = caller.actor.role is Role.EXTERNAL
-    if is_external and last is not None and last < today(clock, caller.sig):
+    last_day = caller.actor.expires_on
+    is_guest = caller.actor.role is Role.EXTERNAL
+    if is_guest and last_day is not None and last_day < today(clock, caller.sig):
         raise NotAllowedError(
-            f"Your access to {caller.sig.name} ended on {last:%-d %B %Y}. To extend "
-            "it or withdraw a practice, ask the person who invited you or the chair."
+            f"Your access to {caller.sig.name} ended on {last_day:%-d %B %Y}. To "
+            "extend it or withdraw a practice, ask the person who invited you or the "
+            "chair."
         )
 
 
@@ -148,26 +149,26 @@ def sig_of(session: Session, origin: Origin) -> Sig:
         for sig in filter(origin.names, sig_rows.all_sigs(session, [origin.sig_id])):
             return sig
         raise SetupNeededError("This group no longer exists.")
-    if home := _home(session, origin):
-        return home
+    if channel_group := _home(session, origin):
+        return channel_group
     groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
     # An imported group has no workspace yet.
-    mine = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
-    if len(mine) == 1:
-        return mine[0]
-    raise SetupNeededError(_which_channel(mine))
+    candidates = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
+    if len(candidates) == 1:
+        return candidates[0]
+    raise SetupNeededError(_which_channel(candidates))
 
 
 def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
     """Return the person's groups in the request's workspace."""
-    mine = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
-    return tuple(sig for sig in mine if sig.team_id == origin.team_id)
+    sigs = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
+    return tuple(sig for sig in sigs if sig.team_id == origin.team_id)
 
 
 def groups_at(session: Session, origin: Origin) -> tuple[Sig, ...]:
     """Return the channel's group, or else the person's groups."""
-    home = _home(session, origin)
-    return (home,) if home else groups_of(session, origin)
+    sig = _home(session, origin)
+    return (sig,) if sig else groups_of(session, origin)
 
 
 def _home(session: Session, origin: Origin) -> Sig | None:
@@ -198,4 +199,6 @@ def groups_for(db: Database, origin: Origin) -> tuple[Sig, ...]:
 def groups_in(db: Database, team_id: str) -> tuple[Sig, ...]:
     """Return the workspace's groups that have a channel."""
     with db.read() as session:
-        return tuple(e for e in sig_rows.of_team(session, team_id) if e.channel_id)
+        return tuple(
+            sig for sig in sig_rows.of_team(session, team_id) if sig.channel_id
+        )

@@ -23,7 +23,7 @@ def read(work: UserUnitOfWork) -> FirstSteps:
 @command(Permission.MANAGE_MEMBERS)
 def invite(work: UserUnitOfWork, *, user_ids: Collection[str]) -> int:
     """Invite the users who have not joined, once each; return how many there are."""
-    members = {each.person.user_id for each in work.roster()}
+    members = {member.person.user_id for member in work.roster()}
     invited = sorted({*user_ids} - members)
     work.enqueue_all(
         work.message(

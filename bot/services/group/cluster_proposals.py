@@ -38,25 +38,25 @@ _NEWER = "This proposal has since changed. Please use the latest message about i
 
 
 def add_own_cluster(
-    work: UnitOfWork, group: GroupSnapshot, person: Person, typed: FormValues
+    work: UnitOfWork, group: GroupSnapshot, person: Person, values: FormValues
 ) -> tuple[Cluster, bool]:
     """Return the cluster that a person describes, and whether it was created.
 
     Unless the person leads the group, the leaders are asked to confirm its vote.
     """
-    form = FormReader(typed)
+    form = FormReader(values)
     proposed = rules.read_proposed(form)
     form.raise_errors()
-    if listed := rules.same_cluster(proposed.name, group.active):
-        return listed, False
+    if existing := rules.same_cluster(proposed.name, group.active):
+        return existing, False
     cluster, member = _add(work, proposed), group.find(person.id)
     work.audit("added", "cluster", cluster.id)
     if member is None or member.place.role not in Permission.MANAGE_CLUSTERS.roles:
         proposal = proposal_rows.store(
             work.session, work.sig.id, person.id, proposed=proposed, added=cluster.id
         )
-        for each in rules.first_by_role(group.members, *_DECIDERS):
-            _notify(work, proposal, MessageKind.CLUSTER_PROPOSED, each)
+        for decider in rules.first_by_role(group.members, *_DECIDERS):
+            _notify(work, proposal, MessageKind.CLUSTER_PROPOSED, decider)
     return cluster, True
 
 
@@ -82,8 +82,8 @@ def _add_late(work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal)
     cluster = cluster or _add(work, proposal.cluster)
     proposer = group.find(proposal.person_id)
     if proposer and rules.is_asked_for_cluster(proposer.place):
-        place = rules.with_cluster(proposer.place, cluster.id, group.members)
-        member_rows.set_membership(work.session, place)
+        membership = rules.with_cluster(proposer.place, cluster.id, group.members)
+        member_rows.set_membership(work.session, membership)
     return cluster.id
 
 
@@ -104,11 +104,11 @@ def decline_cluster(
 
 def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
     for member in group.members:
-        place = member.place
-        if place.cluster_id == cluster.id:
-            role = Role.MEMBER if place.role is Role.ALTERNATE else place.role
+        membership = member.place
+        if membership.cluster_id == cluster.id:
+            role = Role.MEMBER if membership.role is Role.ALTERNATE else membership.role
             member_rows.set_membership(
-                work.session, replace(place, role=role, cluster_id=None)
+                work.session, replace(membership, role=role, cluster_id=None)
             )
     cluster_rows.assign_cluster(work.session, None, cluster_id=cluster.id)
     cluster_rows.remove_cluster(work.session, work.sig.id, cluster)
@@ -140,9 +140,12 @@ def _pending_proposal(
     if version != proposal.asked_version:
         raise StaleVersionError(_NEWER)
     if proposal.state not in {ProposalState.OPEN, to}:
-        was = "confirmed" if proposal.state is ProposalState.ACCEPTED else "declined"
+        outcome = (
+            "confirmed" if proposal.state is ProposalState.ACCEPTED else "declined"
+        )
         message = (
-            f"{proposal.cluster.name} has already been {was}, so nothing has changed."
+            f"{proposal.cluster.name} has already been {outcome}, so nothing has "
+            "changed."
         )
         raise InvalidTransitionError(message)
     return proposal
@@ -165,8 +168,8 @@ def _decide(
     decided = proposal_rows.decide(work.session, proposal, by=by, cluster_id=cluster_id)
     proposer = member_rows.person(work.session, proposal.person_id)
     _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_DECIDED, proposer)
-    for each in rules.first_by_role(group.members, *_DECIDERS):
-        _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, each)
+    for decider in rules.first_by_role(group.members, *_DECIDERS):
+        _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, decider)
     work.audit(decided.state.value, "cluster_proposal", decided.id)
     return decided
 
@@ -174,13 +177,15 @@ def _decide(
 def _news(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
     session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
     clusters = work.clusters()
-    place = member_rows.any_membership(session, work.sig.id, proposal.person_id)
+    membership = member_rows.any_membership(session, work.sig.id, proposal.person_id)
     return ProposalNotice(
         sig=work.sig,
         proposal=proposal,
         proposer=member_rows.person(session, proposal.person_id),
-        has_voice=bool(cluster_id and place and place.cluster_id == cluster_id),
-        cluster=next((each for each in clusters if each.id == cluster_id), None),
+        has_voice=bool(
+            cluster_id and membership and membership.cluster_id == cluster_id
+        ),
+        cluster=next((c for c in clusters if c.id == cluster_id), None),
         decided_by=member_rows.person(session, by) if by else None,
     )
 

@@ -10,7 +10,7 @@ from bot.domain.group import cluster_profiles as rules
 from bot.domain.group.cluster_profiles import ClusterCard, ClusterList
 from bot.domain.group.clusters import Cluster, Network
 from bot.domain.group.registers import EditResult
-from bot.domain.group.registers import find as find_in
+from bot.domain.group.registers import find as find_by_name
 from bot.services.group.registers import added_before
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
@@ -24,7 +24,7 @@ _KEY = 40
 def list_clusters(work: UserUnitOfWork) -> ClusterList:
     """Return all clusters of the group."""
     clusters = work.clusters()
-    active = sum(not rules.is_former(each) for each in clusters)
+    active = sum(not rules.is_former(cluster) for cluster in clusters)
     return ClusterList(
         clusters=rules.ordered(clusters),
         note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
@@ -39,13 +39,13 @@ def find(work: UserUnitOfWork, *, name: str) -> ClusterCard:
     An active cluster wins over a former one with the same name.
     """
     clusters = rules.ordered(work.clusters())
-    words = [(word, e.name, e) for e in clusters for word in (e.key, *e.names)]
+    candidates = [(word, c.name, c) for c in clusters for word in (c.key, *c.names)]
     current = [
-        (word, title, each)
-        for word, title, each in words
-        if not rules.is_former(each) and names.are_same(name, word)
+        (word, title, cluster)
+        for word, title, cluster in candidates
+        if not rules.is_former(cluster) and names.are_same(name, word)
     ]
-    return _card(work, find_in("cluster", name, current or words))
+    return _card(work, find_by_name("cluster", name, current or candidates))
 
 
 @query(Permission.READ_GROUP)
@@ -85,8 +85,8 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
     if not work.claim_idempotency_key("cluster", nonce):
         return added_before("cluster", new.name, work.clusters())
     _check_names(work, form, new)
-    word = names.slug(new.acronym or new.name, _KEY) or "cluster"
-    key = names.unique_slug(f"cl-{word}", cluster_rows.taken_keys(work.session, sig_id))
+    slug = names.slug(new.acronym or new.name, _KEY) or "cluster"
+    key = names.unique_slug(f"cl-{slug}", cluster_rows.taken_keys(work.session, sig_id))
     added = cluster_rows.add_cluster(work.session, sig_id, replace(new, key=key))
     work.audit("added", "cluster", added.id)
     return added
@@ -100,9 +100,9 @@ def edit_basics(
     lock_globally(work.session)
     form = FormReader(typed)
     stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
-    changed = rules.read_basics(form, stored)
-    _check_names(work, form, changed)
-    return _save(work, stored, changed, version=version)
+    updated = rules.read_basics(form, stored)
+    _check_names(work, form, updated)
+    return _save(work, stored, updated, version=version)
 
 
 @command(Permission.READ_GROUP)
@@ -112,17 +112,17 @@ def edit_profile(
     """Save step 2 of the form: the profile."""
     form = FormReader(typed)
     stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
-    slugs = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
-    changed = rules.read_profile(form, stored, networks=slugs, today=work.today)
+    slugs = {n.slug for n in network_rows.networks(work.session, work.sig.id)}
+    updated = rules.read_profile(form, stored, networks=slugs, today=work.today)
     form.raise_errors()
-    return _save(work, stored, changed, version=version)
+    return _save(work, stored, updated, version=version)
 
 
 def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
     networks = network_rows.networks(work.session, work.sig.id)
     return ClusterCard(
         record=cluster,
-        networks=tuple(each for each in networks if each.slug in cluster.networks),
+        networks=tuple(n for n in networks if n.slug in cluster.networks),
         people=cluster_rows.people_counts(work.session, work.sig.id).get(cluster.id, 0),
         practices=cluster_rows.practice_counts(work.session, work.sig.id).get(
             cluster.id, 0
@@ -133,33 +133,33 @@ def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
 
 
 def _save(
-    work: UserUnitOfWork, stored: Cluster, changed: Cluster, *, version: int
+    work: UserUnitOfWork, stored: Cluster, updated: Cluster, *, version: int
 ) -> EditResult[Cluster]:
-    if changed == stored:
+    if updated == stored:
         return EditResult(stored=stored)  # no change, or a repeated submission
     if stored.version != version:
-        return EditResult(stored=stored, typed=changed)
-    cluster_rows.update_cluster(work.session, work.sig.id, changed)
-    work.audit("edited", "cluster", changed.id)
+        return EditResult(stored=stored, typed=updated)
+    cluster_rows.update_cluster(work.session, work.sig.id, updated)
+    work.audit("edited", "cluster", updated.id)
     return EditResult(
-        stored=cluster_rows.cluster(work.session, work.sig.id, changed.id)
+        stored=cluster_rows.cluster(work.session, work.sig.id, updated.id)
     )
 
 
 def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> None:
     """Validate the form, rejecting names that another cluster already has."""
     others = [
-        (name, each)
-        for each in work.clusters()
-        if each.id != cluster.id
-        for name in (each.name, each.name_original)
+        (name, other)
+        for other in work.clusters()
+        if other.id != cluster.id
+        for name in (other.name, other.name_original)
         if name
     ]
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
         if value and (duplicate := names.same_as(value, others)):
-            past = ", a former cluster" if rules.is_former(duplicate) else ""
-            message = f"This name is already used by {duplicate.name}{past}."
+            suffix = ", a former cluster" if rules.is_former(duplicate) else ""
+            message = f"This name is already used by {duplicate.name}{suffix}."
             form.add_error(field, f"{message} See /sig clusters show {duplicate.key}.")
     form.raise_errors()
 

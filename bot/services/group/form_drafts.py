@@ -14,10 +14,10 @@ _RETENTION = timedelta(days=30)
 @query(None)
 def find(work: UserUnitOfWork, *, form: str) -> DraftValues:
     """Return the caller's unsubmitted input for a form."""
-    _, typed = form_draft_rows.find(
+    _, values = form_draft_rows.find(
         work.session, work.caller.person.id, work.sig.id, form
     )
-    return typed
+    return values
 
 
 @command(None)

@@ -29,25 +29,25 @@ def log_contact(
     """Log the group's latest contact with a network, and the next step."""
     form = FormReader(typed)
     stored = network_rows.lock(work.session, work.sig.id, record_id)
-    changed = rules.read_contact(form, stored, today=work.today)
+    updated = rules.read_contact(form, stored, today=work.today)
     form.raise_errors()
-    if changed.next_step == stored.next_step:
+    if updated.next_step == stored.next_step:
         version = stored.version  # logging a date alone never conflicts
-    return REGISTER.save(work, stored, changed, version=version, verb="noted contact")
+    return REGISTER.save(work, stored, updated, version=version, verb="noted contact")
 
 
 def _cards(work: UserUnitOfWork) -> Iterator[NetworkCard]:
     """Yield the network cards, those most overdue a contact first."""
     liaisons = network_rows.liaisons(work.session, work.sig.id)
     clusters = cluster_rules.ordered(work.active_clusters())
-    for each in rules.ordered(
+    for network in rules.ordered(
         network_rows.networks(work.session, work.sig.id), work.today
     ):
         yield NetworkCard(
-            record=each,
+            record=network,
             today=work.today,
-            liaison=liaisons.get(each.liaison_person_id or 0),
-            clusters=tuple(one.name for one in clusters if each.slug in one.networks),
+            liaison=liaisons.get(network.liaison_person_id or 0),
+            clusters=tuple(c.name for c in clusters if network.slug in c.networks),
             may_manage=work.may(Permission.MANAGE_NETWORKS),
             may_record=work.may(Permission.RECORD_CONTACT),
         )
@@ -57,10 +57,10 @@ def _with_liaison(work: UserUnitOfWork, form: FormReader, network: Network) -> N
     """Read the contact person, who must be a member with a Slack account."""
     user_id = form.raw("liaison")
     if not user_id:
-        kept = network.liaison_person_id
+        current = network.liaison_person_id
         # Keep a contact person without an account, since the form cannot show them.
-        is_shown = kept in network_rows.liaisons(work.session, work.sig.id)
-        return replace(network, liaison_person_id=None if is_shown else kept)
+        is_shown = current in network_rows.liaisons(work.session, work.sig.id)
+        return replace(network, liaison_person_id=None if is_shown else current)
     membership = membership_of(work, user_id)
     if not membership:
         form.add_error("liaison", _NOT_HERE)

@@ -21,7 +21,7 @@ SlackNames = Mapping[str, str]
 def accounts(work: UserUnitOfWork) -> tuple[str, ...]:
     """Return the Slack ids of the group's people, to look up their names."""
     return tuple(
-        e.person.user_id for e in work.roster() if e.is_active and e.person.user_id
+        m.person.user_id for m in work.roster() if m.is_active and m.person.user_id
     )
 
 
@@ -33,19 +33,19 @@ def index_of(work: UnitOfWork, names: SlackNames) -> OwnerIndex:
 def named_members(work: UnitOfWork, names: SlackNames) -> list[Member]:
     """Return the group's current members, with their Slack names filled in."""
     members = []
-    for each in work.roster():
-        name = names.get(each.person.user_id or "") or each.person.display_name
-        if not has_expired(each.place, work.today):
+    for member in work.roster():
+        name = names.get(member.person.user_id or "") or member.person.display_name
+        if not has_expired(member.place, work.today):
             members.append(
-                replace(each, person=replace(each.person, display_name=name))
+                replace(member, person=replace(member.person, display_name=name))
             )
     return members
 
 
-def key_of(owner: Owner, who: Directory) -> str:
+def key_of(owner: Owner, directory: Directory) -> str:
     """Return the key under which an action stores this owner."""
     if owner.person:
-        return who.people[owner.person.id]
+        return directory.people[owner.person.id]
     return owner.cluster.key if owner.cluster else ""
 
 
@@ -58,13 +58,13 @@ def label_of(owner: Owner) -> str:
 
 def clusters_by_key(work: UnitOfWork) -> dict[str, str]:
     """Return the cluster of each person who has one, and of each cluster, by key."""
-    who = work.directory()
+    directory = work.directory()
     people = {
-        who.people[each.person.id]: who.clusters[each.place.cluster_id]
-        for each in work.roster()
-        if each.place.cluster_id and each.person.id in who.people
+        directory.people[member.person.id]: directory.clusters[member.place.cluster_id]
+        for member in work.roster()
+        if member.place.cluster_id and member.person.id in directory.people
     }
-    return people | {key: key for key in who.clusters.values()}
+    return people | {key: key for key in directory.clusters.values()}
 
 
 def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, str]:
@@ -73,13 +73,13 @@ def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, s
     A person appears as their organisation, or else their role, but never by name:
     consent to be named with a practice does not cover minutes.
     """
-    who, session, sig_id = work.directory(), work.session, work.sig.id
-    names, organisations = dict(who.names), guests.organisations(session, sig_id)
-    for each in work.roster():
-        person, key = each.person, who.people.get(each.person.id)
+    directory, session, sig_id = work.directory(), work.session, work.sig.id
+    names, organisations = dict(directory.names), guests.organisations(session, sig_id)
+    for member in work.roster():
+        person, key = member.person, directory.people.get(member.person.id)
         if key is None or key not in keys:
             continue
-        cluster = who.clusters.get(each.place.cluster_id or 0, "")
-        organisation = organisations.get(person.id) or who.names.get(cluster)
+        cluster = directory.clusters.get(member.place.cluster_id or 0, "")
+        organisation = organisations.get(person.id) or directory.names.get(cluster)
         names[key] = organisation or names[key]
     return names

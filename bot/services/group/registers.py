@@ -10,7 +10,7 @@ from bot.domain.common.form_input import FormReader, FormValues, read_form
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Cluster, RegisterRecord, Theme
 from bot.domain.group.registers import EditResult, RecordCard, RecordList
-from bot.domain.group.registers import find as find_in
+from bot.domain.group.registers import find as find_by_name
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
 from storage.common.queries import first_or_raise
@@ -30,8 +30,8 @@ _ALREADY_SUBMITTED = (
 class RegisterSpec(Generic[R]):
     """A register's table, blank record and required permission.
 
-    ``also`` reads and validates anything beyond the declared fields. ``cards``, if
-    given, returns the records in display order with related data.
+    ``read_extra`` reads and validates anything beyond the declared fields. ``cards``,
+    if given, returns the records in display order with related data.
     """
 
     rows: RegisterTable[R]
@@ -45,19 +45,21 @@ class RegisterSpec(Generic[R]):
         if self.cards:
             return tuple(self.cards(work))
         records = self.rows.all(work.session, work.sig.id)
-        by_name = sorted(records, key=lambda each: each.name.casefold())
+        by_name = sorted(records, key=lambda r: r.name.casefold())
         may_manage = work.may(self.manage)
-        return tuple(RecordCard(record=each, may_manage=may_manage) for each in by_name)
+        return tuple(RecordCard(record=r, may_manage=may_manage) for r in by_name)
 
     def read(self, work: UserUnitOfWork, typed: FormValues, *, known: R) -> R:
         """Return the record updated from its form, rejecting a duplicate name."""
         form = FormReader(typed)
         new = self.also(work, form, read_form(form, known))
-        there = self.rows.all(work.session, work.sig.id)
-        others = [(each.name, each) for each in there if each.id != new.id]
-        if found := names.same_as(new.name, others):
-            look = f"See /sig {self.rows.noun}s show {found.slug}."
-            form.add_error("name", f"This name is already used by {found.name}. {look}")
+        existing = self.rows.all(work.session, work.sig.id)
+        others = [(other.name, other) for other in existing if other.id != new.id]
+        if duplicate := names.same_as(new.name, others):
+            hint = f"See /sig {self.rows.noun}s show {duplicate.slug}."
+            form.add_error(
+                "name", f"This name is already used by {duplicate.name}. {hint}"
+            )
         form.raise_errors()
         return new
 
@@ -65,17 +67,17 @@ class RegisterSpec(Generic[R]):
         self,
         work: UserUnitOfWork,
         stored: R,
-        changed: R,
+        updated: R,
         *,
         version: int,
         verb: str = "edited",
     ) -> EditResult[R]:
         """Save a change unless the record has been modified since ``version``."""
-        if changed == stored:
+        if updated == stored:
             return EditResult(stored=stored)  # no change, or a repeated submission
         if stored.version != version:
-            return EditResult(stored=stored, typed=changed)
-        saved = self.rows.save(work.session, changed)
+            return EditResult(stored=stored, typed=updated)
+        saved = self.rows.save(work.session, updated)
         work.audit(verb, self.rows.noun, saved.id)
         return EditResult(stored=saved)
 
@@ -94,16 +96,16 @@ def find(
 ) -> RecordCard[R]:
     """Find a record by slug, name or part of one."""
     cards = register.shown(work)
-    words = [(word, e.record.name, e) for e in cards for word in e.record.called]
-    return find_in(register.rows.noun, name, words)
+    candidates = [(word, c.record.name, c) for c in cards for word in c.record.called]
+    return find_by_name(register.rows.noun, name, candidates)
 
 
 @query(Permission.READ_GROUP)
 def read(
     work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int
 ) -> RecordCard[R]:
-    found = [each for each in register.shown(work) if each.record.id == record_id]
-    return first_or_raise(found, register.rows.missing)
+    cards = [card for card in register.shown(work) if card.record.id == record_id]
+    return first_or_raise(cards, register.rows.missing)
 
 
 @command(Permission.READ_GROUP)
@@ -119,8 +121,8 @@ def add(
         return added_before(noun, FormReader(typed).raw("name"), existing)
     new = register.read(work, typed, known=register.blank)
     slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun
-    slug = names.unique_slug(slug, {each.slug for each in existing})
-    last = max((each.position for each in existing), default=0)
+    slug = names.unique_slug(slug, {record.slug for record in existing})
+    last = max((record.position for record in existing), default=0)
     new = replace(new, slug=slug, position=last + 1)
     added = register.rows.add(work.session, sig_id, new)
     work.audit("added", noun, added.id)
@@ -140,8 +142,8 @@ def edit(
     work.require(register.manage)
     lock_globally(work.session)
     stored = register.rows.lock(work.session, work.sig.id, record_id)
-    changed = register.read(work, typed, known=stored)
-    return register.save(work, stored, changed, version=version)
+    updated = register.read(work, typed, known=stored)
+    return register.save(work, stored, updated, version=version)
 
 
 @command(Permission.READ_GROUP)
@@ -153,9 +155,11 @@ def remove(work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int) -
     return record
 
 
-def added_before(noun: str, name: str, known: Iterable[N], *, field: str = "name") -> N:
+def added_before(
+    noun: str, name: str, existing: Iterable[N], *, field: str = "name"
+) -> N:
     """Return the record created by an earlier submission of the same form."""
-    record = names.same_as(name, [(each.name, each) for each in known])
+    record = names.same_as(name, [(record.name, record) for record in existing])
     if record is None:
         raise InvalidInputError({field: _ALREADY_SUBMITTED.format(noun)})
     return record

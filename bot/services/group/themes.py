@@ -36,8 +36,8 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
         return added_before("theme", new.label, existing, field="label")
     _check_name(form, new, existing)
     slug = names.slug(new.label, _SLUG, between="_") or "theme"
-    slug = names.unique_slug(slug, {each.slug for each in existing}, between="_")
-    active = [each for each in existing if each.merged_into is None]
+    slug = names.unique_slug(slug, {t.slug for t in existing}, between="_")
+    active = [t for t in existing if t.merged_into is None]
     order = rules.read_order(form, [*active, replace(new, slug=slug)], slug)
     form.raise_errors()
     added = theme_rows.add_theme(session, sig_id, replace(new, slug=slug))
@@ -54,19 +54,19 @@ def edit(
     lock_globally(work.session)
     form, session, sig_id = FormReader(typed), work.session, work.sig.id
     stored = theme_rows.lock(session, sig_id, record_id)
-    changed = read_form(form, stored)
-    _check_name(form, changed, theme_rows.all_themes(session, sig_id))
+    updated = read_form(form, stored)
+    _check_name(form, updated, theme_rows.all_themes(session, sig_id))
     active = theme_rows.themes(session, sig_id)
     order = rules.read_order(form, active, stored.slug)
     form.raise_errors()
-    if changed != stored:
+    if updated != stored:
         if stored.version != version:
-            return EditResult(stored=stored, typed=changed)
-        theme_rows.save_details(session, changed)
-        work.audit("edited", "theme", changed.id)
-    if stored.merged_into is None and order != tuple(each.slug for each in active):
+            return EditResult(stored=stored, typed=updated)
+        theme_rows.save_details(session, updated)
+        work.audit("edited", "theme", updated.id)
+    if stored.merged_into is None and order != tuple(t.slug for t in active):
         theme_rows.reorder(session, sig_id, order)
-        work.audit("moved", "theme", changed.id)
+        work.audit("moved", "theme", updated.id)
     return EditResult(stored=theme_rows.lock(session, sig_id, record_id))
 
 
@@ -122,9 +122,7 @@ def remove(work: UserUnitOfWork, *, record_id: int) -> Theme:
 
 def _cards(work: UserUnitOfWork) -> list[ThemeCard]:
     """Return all themes, with merged ones last."""
-    existing = {
-        each.slug: each for each in theme_rows.all_themes(work.session, work.sig.id)
-    }
+    existing = {t.slug: t for t in theme_rows.all_themes(work.session, work.sig.id)}
     uses = theme_rows.uses(work.session, work.sig.id)
     return [
         ThemeCard(
@@ -133,18 +131,16 @@ def _cards(work: UserUnitOfWork) -> list[ThemeCard]:
             successor=existing.get(theme.merged_into or ""),
             may_manage=work.may(Permission.MANAGE_THEMES),
         )
-        for theme in sorted(existing.values(), key=lambda each: bool(each.merged_into))
+        for theme in sorted(existing.values(), key=lambda t: bool(t.merged_into))
     ]
 
 
 def _card(work: UserUnitOfWork, theme_id: int) -> ThemeCard:
-    return next(each for each in _cards(work) if each.record.id == theme_id)
+    return next(card for card in _cards(work) if card.record.id == theme_id)
 
 
 def _target(work: UserUnitOfWork, theme: Theme, into: str) -> Theme:
-    existing = {
-        each.slug: each for each in theme_rows.themes(work.session, work.sig.id)
-    }
+    existing = {t.slug: t for t in theme_rows.themes(work.session, work.sig.id)}
     target = existing.get(into)
     if target is None:
         message = "This theme no longer exists. Please select another one."
@@ -156,17 +152,15 @@ def _target(work: UserUnitOfWork, theme: Theme, into: str) -> Theme:
 
 
 def _require_undoable(work: UserUnitOfWork, theme: Theme) -> None:
-    existing = {
-        each.slug: each for each in theme_rows.all_themes(work.session, work.sig.id)
-    }
+    existing = {t.slug: t for t in theme_rows.all_themes(work.session, work.sig.id)}
     into = existing[theme.merged_into or ""]
     if into.merged_into is not None:
         raise InvalidTransitionError(
             f"{into.label} has since been merged too. Undo that first: /sig themes "
             f"show {into.slug}."
         )
-    if changed := theme_rows.written_since_merge(work.session, theme):
-        refs = ", ".join(f"P-{number}" for number in sorted(changed))
+    if numbers := theme_rows.written_since_merge(work.session, theme):
+        refs = ", ".join(f"P-{number}" for number in sorted(numbers))
         raise InvalidTransitionError(
             f"This merge can't be undone, because of later edits to {refs} under "
             f"{into.label}. You can add a new theme instead."
@@ -174,7 +168,7 @@ def _require_undoable(work: UserUnitOfWork, theme: Theme) -> None:
 
 
 def _check_name(form: FormReader, theme: Theme, existing: Iterable[Theme]) -> None:
-    others = [(each.label, each) for each in existing if each.id != theme.id]
+    others = [(t.label, t) for t in existing if t.id != theme.id]
     if duplicate := names.same_as(theme.label, others):
         merged = " (merged)" if duplicate.merged_into else ""
         message = f"There's already a theme called {duplicate.label}{merged}."

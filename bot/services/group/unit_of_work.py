@@ -113,56 +113,58 @@ class UnitOfWork:
         )
 
     def message(
-        self, kind: MessageKind, about: int, **how: Unpack[_AddressedOptions]
+        self, kind: MessageKind, record_id: int, **options: Unpack[_AddressedOptions]
     ) -> OutboxMessage:
         """Build an outbox message about a record, without enqueuing it."""
-        due, until = how.get("due") or self.now, how.get("until")
+        due, until = options.get("due") or self.now, options.get("until")
         return OutboxMessage(
-            key=how["key"],
+            key=options["key"],
             kind=kind,
             sig_id=self.sig.id,
-            object_id=about,
-            recipient=how["to"] or "",
+            object_id=record_id,
+            recipient=options["to"] or "",
             due_at=due,
             not_after=due + until if isinstance(until, timedelta) else until,
-            thread_key=how.get("thread_key"),
+            thread_key=options.get("thread_key"),
         )
 
     def enqueue_all(self, messages: Iterable[OutboxMessage]) -> None:
         """Enqueue messages in one statement, skipping those without a recipient."""
-        outbox.enqueue(self.session, *(each for each in messages if each.recipient))
+        outbox.enqueue(self.session, *(m for m in messages if m.recipient))
 
     def enqueue(
-        self, kind: MessageKind, about: int, **how: Unpack[_AddressedOptions]
+        self, kind: MessageKind, record_id: int, **options: Unpack[_AddressedOptions]
     ) -> OutboxMessage:
         """Enqueue one message and return it."""
-        message = self.message(kind, about, **how)
+        message = self.message(kind, record_id, **options)
         self.enqueue_all([message])
         return message
 
     def notify_channel(
-        self, kind: MessageKind, about: int, **how: Unpack[_DeliveryOptions]
+        self, kind: MessageKind, record_id: int, **options: Unpack[_DeliveryOptions]
     ) -> OutboxMessage:
         """Enqueue a message to the group's channel."""
-        return self.enqueue(kind, about, to=self.sig.channel_id, **how)
+        return self.enqueue(kind, record_id, to=self.sig.channel_id, **options)
 
     def post_news(
-        self, kind: MessageKind, about: int, **how: Unpack[_DeliveryOptions]
+        self, kind: MessageKind, record_id: int, **options: Unpack[_DeliveryOptions]
     ) -> None:
         """Enqueue a message to the group's channel that expires after three days."""
-        how["until"] = ANNOUNCEMENT_TTL
-        self.notify_channel(kind, about, **how)
+        options["until"] = ANNOUNCEMENT_TTL
+        self.notify_channel(kind, record_id, **options)
 
     def notify_user(
         self,
         person: Person,
         kind: MessageKind,
-        about: int,
-        **how: Unpack[_DeliveryOptions],
+        record_id: int,
+        **options: Unpack[_DeliveryOptions],
     ) -> None:
         """Enqueue a direct message, delayed until the person's quiet hours end."""
-        how["due"] = self.sig.when_awake(how.get("due") or self.now, person.zone)
-        self.enqueue(kind, about, to=person.user_id, **how)
+        options["due"] = self.sig.when_awake(
+            options.get("due") or self.now, person.zone
+        )
+        self.enqueue(kind, record_id, to=person.user_id, **options)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -225,11 +227,11 @@ def command(
 
 def _use_case(
     permission: Permission | None,
-    opened: Callable[[Database], AbstractContextManager[Session]],
+    open_session: Callable[[Database], AbstractContextManager[Session]],
     *,
     after_access: bool,
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
-    def make(does: UseCaseBody[P, T]) -> UseCase[P, T]:
+    def decorate(body: UseCaseBody[P, T]) -> UseCase[P, T]:
         def run(
             db: Database,
             clock: Clock,
@@ -241,21 +243,21 @@ def _use_case(
                 require_permission(clock, caller, permission)
             elif not after_access:
                 require_access(clock, caller)
-            with opened(db) as session:
-                return does(
+            with open_session(db) as session:
+                return body(
                     UserUnitOfWork.for_caller(caller, session, clock()), *args, **kwargs
                 )
 
-        return named_after(run, does)
+        return named_after(run, body)
 
-    return make
+    return decorate
 
 
-def named_after(run: T, does: Callable[..., object]) -> T:
+def named_after(wrapper: T, wrapped: Callable[..., object]) -> T:
     """Give a wrapper the wrapped function's name, but keep its own signature."""
-    update_wrapper(run, does)  # type: ignore[arg-type]  # a function, too
-    vars(run).pop("__wrapped__")
-    return run
+    update_wrapper(wrapper, wrapped)  # type: ignore[arg-type]  # a function, too
+    vars(wrapper).pop("__wrapped__")
+    return wrapper
 
 
 class MessageLoader(Protocol[T_co]):

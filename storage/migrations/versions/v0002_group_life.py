@@ -1,4 +1,4 @@
-"""The life of the group: set-up, people, registers, successions, matching."""
+"""Add group settings, member management, registers, mergers and matching."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -18,7 +18,7 @@ def upgrade() -> None:
 
 
 def _set_up() -> None:
-    """What a chair decides, the texts of the objectives, the bot's greeting."""
+    """Add group settings, objectives revisions and messages without a group."""
     with ddl.alter_table("sig", once=True) as table:
         table.empty(sa.String(), "configured_channel_id", "chairs_channel_id")
         table.choice("state", "active archived", default="active")
@@ -26,7 +26,7 @@ def _set_up() -> None:
         table.filled(sa.JSON(), "holiday_countries", default="'[]'")
         table.filled(sa.Time(), "quiet_from", default="'20:00:00'")
         table.filled(sa.Time(), "quiet_until", default="'07:00:00'")
-    # Until now only the operator's settings gave a group its channel.
+    # Until now, a group's channel could only come from the server configuration.
     op.execute("UPDATE sig SET configured_channel_id = channel_id")
     with op.batch_alter_table("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=True)
@@ -41,7 +41,7 @@ def _set_up() -> None:
 
 
 def _people() -> None:
-    """The notice they saw, limits of externals, who was there, proposals."""
+    """Add the privacy notice, guest limits, cluster proposals and former members."""
     with ddl.alter_table("person") as table:
         table.empty(sa.String(), "notice_version")
         table.empty(TIMESTAMP, "notice_seen_at")
@@ -50,7 +50,7 @@ def _people() -> None:
         table.mentions("person", "invited_by")
         table.empty(sa.String(), "key")
         table.unique("sig_id", "key")
-    # Give each place the key of its person, unless another in the group has it.
+    # Copy each person's key to their membership, unless it is taken in that group.
     op.execute(
         "UPDATE membership SET key = "
         "(SELECT person.key FROM person WHERE person.id = membership.person_id) "
@@ -80,7 +80,7 @@ def _people() -> None:
 
 
 def _registers() -> None:
-    """Profiles of clusters, relations with networks, words about themes."""
+    """Add cluster profiles, network contacts, theme descriptions and mergers."""
     with ddl.alter_table("organisation", once=True) as table:
         table.empty(sa.String(), "acronym", "city", "website", "legal_form")
         table.empty(sa.String(), "nuts_version")
@@ -102,7 +102,7 @@ def _registers() -> None:
         table.mentions("theme", "merged_into_id")
         table.empty(sa.JSON(), "moved")
         table.filled(sa.Integer(), "version", default="1")
-    # What becomes of clusters: mergers, splits, renamings, replacements.
+    # Mergers, splits, renamings and replacements of clusters.
     with ddl.create_table("succession") as table:
         table.part_of("sig")
         table.choice("kind", "merger split rename replacement")
@@ -124,7 +124,7 @@ def _registers() -> None:
 
 
 def _matching() -> None:
-    """Needs and offers, and the introductions that follow."""
+    """Add offers, requests and introductions."""
     with ddl.create_table("offer") as table:
         table.part_of("sig")
         table.needed(sa.String(), "nonce")

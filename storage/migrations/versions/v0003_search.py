@@ -1,4 +1,4 @@
-"""Practices found by words."""
+"""Add the full-text index of practices."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -11,9 +11,8 @@ down_revision = "0002"
 
 
 def upgrade() -> None:
-    # The table that finds practices by words, and what each database adds to it. It
-    # stays empty here: ``storage.migrate`` fills it after the last migration, with the
-    # texts and the folding of that version.
+    # The table stays empty here: ``storage.migrate`` fills the index after the last
+    # migration, using the text normalisation of the running release.
     vector = sa.Text().with_variant(TSVECTOR(), "postgresql")
     with ddl.create_table("practice_search") as table:
         table.part_of("practice")

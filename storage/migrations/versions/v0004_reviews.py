@@ -1,4 +1,4 @@
-"""Reviews of practices, and new texts that are still being written."""
+"""Add practice reviews and unfinished edits."""
 
 import sqlalchemy as sa
 

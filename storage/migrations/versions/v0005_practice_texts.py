@@ -1,4 +1,4 @@
-"""Practices with formatted texts, twinning, and a disclosure of interest."""
+"""Add rich text, twinning and disclosure of interest to practices."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""Meetings: series, polls, invitations, agendas, answers, minutes, votes."""
+"""Add meeting series, polls, invitations, agendas, RSVPs, minutes and votes."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -16,14 +16,14 @@ def upgrade() -> None:
     _meetings()
     _holding()
     _minutes()
-    # What a message remembers: the thread it belongs in, and when to try again.
+    # A message's thread, and when to retry it.
     with ddl.alter_table("outbox") as table:
         table.empty(sa.String(), "thread_ts", "thread_key")
         table.empty(TIMESTAMP, "retry_at")
 
 
 def _series() -> None:
-    """How meetings come about by themselves, and the feeds of calendars."""
+    """Add recurring meetings and calendar feeds."""
     with ddl.create_table("meeting_series") as table:
         table.part_of("sig")
         table.needed(sa.String(), "title")
@@ -54,7 +54,6 @@ def _series() -> None:
 
 
 def _polls() -> None:
-    """How a date is found."""
     with ddl.create_table("poll") as table:
         table.part_of("sig")
         table.needed(sa.Integer(), "number")
@@ -84,7 +83,7 @@ def _polls() -> None:
 
 
 def _meetings() -> None:
-    """Invitations, agendas, and who will come."""
+    """Add invitations, agenda item states and RSVPs."""
     with ddl.alter_table("sig", once=True) as table:
         table.filled(sa.Integer(), "quorum_percent", default="50")
     with ddl.alter_table("membership", once=True) as table:
@@ -116,7 +115,6 @@ def _meetings() -> None:
 
 
 def _holding() -> None:
-    """Notes, decisions and votes."""
     with ddl.create_table("meeting_note") as table:
         table.part_of("meeting")
         table.mentions("agenda_item")
@@ -149,7 +147,7 @@ def _holding() -> None:
 
 
 def _minutes() -> None:
-    """Their texts, what people answer to them, and their approval."""
+    """Add minutes with their feedback and approval."""
     with ddl.create_table("minutes") as table:
         table.part_of("meeting")
         table.needed(sa.Integer(), "revision")
@@ -179,7 +177,7 @@ def downgrade() -> None:
     ddl.drop("outbox", "thread_ts", "thread_key", "retry_at")
     ddl.drop_tables("minutes_approval", "minutes_answer", "minutes")
     ddl.drop_tables("ballot", "meeting_note", "rsvp")
-    # A decision outside meetings has no place any more.
+    # The earlier schema cannot hold decisions taken outside a meeting.
     op.execute("DELETE FROM decision WHERE meeting_id IS NULL")
     with op.batch_alter_table("decision") as batch:
         batch.alter_column("meeting_id", existing_type=sa.Integer(), nullable=False)

@@ -1,4 +1,4 @@
-"""Action items: links, snoozing, carrying over; private reminders; App Home."""
+"""Add action item links, snoozing and carry-overs, digest pauses and App Home."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -11,7 +11,7 @@ down_revision = "0006"
 
 
 def upgrade() -> None:
-    # Action items with what they belong to, and the agendas they were carried over to.
+    # Links from action items, and the meetings they were carried over to.
     with ddl.alter_table("action_item", once=True) as table:
         table.filled(sa.String(), "detail", "reason", "permalink", default="''")
         table.empty(sa.Date(), "snoozed_until")
@@ -28,13 +28,13 @@ def upgrade() -> None:
         table.part_of("meeting")
         table.needed(sa.Boolean(), "read_out")
         table.index("meeting_id")
-    # What private reminders remember: who wants no weekly summary, and until when.
+    # Who has paused their weekly digest, and until when.
     with ddl.create_table("digest_pause", "sig_id", "person_id") as table:
         table.part_of("sig")
         table.part_of("person")
         table.empty(sa.Date(), "until")
         table.index("person_id")
-    # What App Home remembers of each person.
+    # The state of each person's Home tab.
     with ddl.create_table("home_tab", "person_id") as table:
         table.part_of("person")
         table.mentions("sig")

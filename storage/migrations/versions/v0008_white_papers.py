@@ -1,4 +1,4 @@
-"""The white paper: writing, comments, imports, recommendations, editions."""
+"""Add section states, comments, draft imports, consultations and edition states."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -9,7 +9,7 @@ from storage.migrations.ddl import TIMESTAMP
 revision = "0008"
 down_revision = "0007"
 
-# What is written already is a draft; the program knew no states before.
+# Sections had no state before, so those that already have text become drafts.
 _WRITTEN = """
 UPDATE section SET state = 'draft' WHERE EXISTS (
     SELECT 1 FROM section_revision
@@ -28,7 +28,7 @@ def upgrade() -> None:
 
 
 def _sections() -> None:
-    """Sections with a state, comments, positions of clusters."""
+    """Add section states, unsaved drafts, comments and cluster positions."""
     with ddl.alter_table("section", once=True) as table:
         table.choice("state", "empty draft in_review agreed", default="empty")
         table.empty(sa.String(), "template")
@@ -72,7 +72,7 @@ def _sections() -> None:
 
 
 def _imports() -> None:
-    """Edited drafts that came back, and the conflicts they left."""
+    """Add uploaded drafts and their conflicts."""
     with ddl.create_table("paper_import") as table:
         table.part_of("sig")
         table.mentions("person")
@@ -95,7 +95,7 @@ def _imports() -> None:
 
 
 def _recommendations() -> None:
-    """Recommendations with authors, rounds, and what clusters say to them."""
+    """Add recommendation authors, rounds and cluster positions."""
     with ddl.alter_table("recommendation", once=True) as table:
         table.mentions("person", "author_id")
         table.mentions("cluster", "author_cluster_id")
@@ -125,7 +125,7 @@ def _recommendations() -> None:
 
 
 def _editions() -> None:
-    """Editions with what became of them, their pictures, and corrected roles."""
+    """Add edition states, edition images and corrected contributor roles."""
     with ddl.alter_table("edition", once=True) as table:
         table.choice("state", "draft published withdrawn", default="draft")
         table.filled(sa.String(), "said", default="''")

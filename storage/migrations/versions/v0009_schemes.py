@@ -1,4 +1,4 @@
-"""Funding schemes."""
+"""Add funding schemes."""
 
 import sqlalchemy as sa
 

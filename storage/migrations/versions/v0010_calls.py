@@ -1,4 +1,4 @@
-"""Calls to all clusters."""
+"""Add surveys, which are stored as "calls"."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""Practices that are ideas."""
+"""Add the practice status "idea"."""
 
 from alembic import op
 
@@ -19,7 +19,7 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    # That version knows no other state whose text may lack something.
+    # The closest earlier status that allows incomplete content.
     op.execute("UPDATE practice SET status = 'changes_requested' WHERE status = 'idea'")
     _allow(_BEFORE)
 

@@ -1,4 +1,4 @@
-"""What the author of a practice does not know."""
+"""Add the practice fields that the author marked as unknown."""
 
 import sqlalchemy as sa
 

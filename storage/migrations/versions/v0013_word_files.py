@@ -1,4 +1,4 @@
-"""What an edited Word file says beside its text."""
+"""Add the comments and other notes found in an uploaded Word file."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""What people typed into forms that they have not sent."""
+"""Add drafts of unsubmitted forms."""
 
 import sqlalchemy as sa
 

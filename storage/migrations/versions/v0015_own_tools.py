@@ -1,4 +1,4 @@
-"""Pictures, taking part by e-mail, and the group's page in Slack."""
+"""Add images, email subscriptions and the group's canvas."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""Who wants no reminders, and what is left to do after a deletion."""
+"""Add the reminder opt-out and pending erasures."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""Workspaces that added the app, and when the bot last worked."""
+"""Add OAuth installations and the heartbeat."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The contact that is printed in the paper."""
+"""Add the contact details printed in the paper."""
 
 import sqlalchemy as sa
 

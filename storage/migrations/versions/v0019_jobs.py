@@ -1,4 +1,4 @@
-"""Long-running jobs, and how the last nightly backup went."""
+"""Add long-running jobs and the status of the last nightly backup."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -23,7 +23,7 @@ def upgrade() -> None:
     with ddl.alter_table("pulse") as table:
         table.empty(TIMESTAMP, "backup_at")
         table.empty(sa.String(), "backup_error")
-    # These are indexed again afterwards, without the name of their cluster.
+    # Anonymous practices are reindexed afterwards, without their cluster's name.
     op.execute(
         "DELETE FROM practice_search WHERE practice_id IN ("
         "SELECT practice_id FROM practice_revision WHERE attribution = 'anonymous' "

@@ -1,4 +1,4 @@
-"""Meetings that need no minutes."""
+"""Add the flag for meetings that need no minutes."""
 
 import sqlalchemy as sa
 

@@ -1,4 +1,4 @@
-"""One search index for all records; pausing a person's messages."""
+"""Replace the practice index with one for all records; add message pauses."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -29,15 +29,15 @@ def corpus():
     return the_corpus()
 
 
-def test_the_corpus_comes_back_as_it_was(database, corpus, tmp_path):
+def test_corpus_round_trips_unchanged(database, corpus, tmp_path):
     exchange.import_file(database, clock, CORPUS)
 
-    given = give(database, tmp_path / "out")
-    del given["sig"]
-    assert given == corpus
+    exported = give(database, tmp_path / "out")
+    del exported["sig"]
+    assert exported == corpus
 
 
-def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
+def test_reexport_from_empty_database_is_byte_identical(
     database, second_database, tmp_path
 ):
     exchange.import_file(database, clock, CORPUS)
@@ -46,11 +46,11 @@ def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
     second = exchange.export(second_database, None, tmp_path / "second")
 
     assert [path.name for path in first] == [path.name for path in second]
-    for one, other in zip(first, second, strict=True):
-        assert one.read_bytes() == other.read_bytes()
+    for a, b in zip(first, second, strict=True):
+        assert a.read_bytes() == b.read_bytes()
 
 
-def test_the_same_file_again_changes_nothing_and_says_so(database, corpus, tmp_path):
+def test_repeated_import_reports_no_changes(database, corpus, tmp_path):
     prepare(database, corpus)
     before = give(database, tmp_path / "before")
 
@@ -61,7 +61,7 @@ def test_the_same_file_again_changes_nothing_and_says_so(database, corpus, tmp_p
     assert give(database, tmp_path / "after") == before
 
 
-def test_an_export_of_the_group_changes_nothing_in_it(database, corpus, tmp_path):
+def test_importing_own_export_changes_nothing(database, corpus, tmp_path):
     prepare(database, corpus)
     give(database, tmp_path / "out")
 
@@ -70,7 +70,7 @@ def test_an_export_of_the_group_changes_nothing_in_it(database, corpus, tmp_path
     assert report.is_empty
 
 
-def test_a_first_import_makes_the_group_and_counts_what_is_new(database, corpus):
+def test_first_import_creates_group_and_counts_added_records(database, corpus):
     corpus["sig"] = {"name": "Digitalisation", "tz": "Europe/Tallinn"}
 
     report = take(database, corpus)
@@ -85,7 +85,7 @@ def test_a_first_import_makes_the_group_and_counts_what_is_new(database, corpus)
     assert not report.changed
 
 
-def test_changed_records_are_updated_and_keep_their_numbers(database, corpus, tmp_path):
+def test_changed_records_are_updated_and_keep_numbers(database, corpus, tmp_path):
     prepare(database, corpus)
     record(corpus, "practices", "P-07")["title"] = "A new title"
     record(corpus, "action_items", "A-2021-30")["owner"] = "cl-fr"
@@ -95,7 +95,7 @@ def test_changed_records_are_updated_and_keep_their_numbers(database, corpus, tm
     corpus["white_paper"]["sections"][2]["body_md"] = "Written anew.\n"
 
     report = take(database, corpus)
-    given = give(database, tmp_path / "out")
+    exported = give(database, tmp_path / "out")
 
     assert dict(report.changed) == {
         "practices": ("P-07",),
@@ -105,16 +105,16 @@ def test_changed_records_are_updated_and_keep_their_numbers(database, corpus, tm
         "white_paper": ("white_paper",),
     }
     assert not report.added
-    section = given["white_paper"]["sections"][2]
+    section = exported["white_paper"]["sections"][2]
     assert section.pop("revision") == 2
     (older,) = section.pop("revisions")
     assert (older["revision"], older["body_md"]) == (1, before)
-    del given["sig"]
-    assert given == corpus
+    del exported["sig"]
+    assert exported == corpus
     assert take(database, corpus).is_empty
 
 
-def test_an_updated_practice_keeps_its_earlier_text(database, corpus):
+def test_updated_practice_gets_new_revision(database, corpus):
     prepare(database, corpus)
     record(corpus, "practices", "P-07")["summary"] = "Another summary."
     take(database, corpus)
@@ -126,7 +126,7 @@ def test_an_updated_practice_keeps_its_earlier_text(database, corpus):
     assert practice.is_printable
 
 
-def test_what_the_file_does_not_hold_stays(database, corpus, tmp_path):
+def test_records_missing_from_file_are_kept(database, corpus, tmp_path):
     prepare(database, corpus)
     before = give(database, tmp_path / "before")
 
@@ -136,7 +136,7 @@ def test_what_the_file_does_not_hold_stays(database, corpus, tmp_path):
     assert give(database, tmp_path / "after") == before
 
 
-def test_numbers_go_on_after_the_highest_of_the_file(database, corpus):
+def test_counters_continue_after_highest_imported_number(database, corpus):
     prepare(database, corpus)
 
     with database.begin() as session:
@@ -151,42 +151,42 @@ def test_numbers_go_on_after_the_highest_of_the_file(database, corpus):
     }
 
 
-def test_the_numbers_come_from_the_identifiers(database, corpus):
+def test_numbers_are_derived_from_identifiers(database, corpus):
     prepare(database, corpus)
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
         items = actions.all_actions(session, 1)
-    assert [each.number for each in snapshot.practices] == list(range(1, 25))
+    assert [item.number for item in snapshot.practices] == list(range(1, 25))
     assert snapshot.meetings[2].key == "M-2021-03"
-    decisions = [each for meeting in snapshot.meetings for each in meeting.decisions]
-    assert [each.number for each in decisions] == list(range(1, 21))
-    assert next(each for each in decisions if each.number == 15).supersedes == 11
-    assert [each.number for each in items] == list(range(1, 31))
+    decisions = [item for meeting in snapshot.meetings for item in meeting.decisions]
+    assert [item.number for item in decisions] == list(range(1, 21))
+    assert next(item for item in decisions if item.number == 15).supersedes == 11
+    assert [item.number for item in items] == list(range(1, 31))
 
 
-def test_the_snapshot_holds_what_the_oracle_counts(database, corpus):
+def test_snapshot_matches_expected_corpus_figures(database, corpus):
     prepare(database, corpus)
     expected = corpus["expected"]
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
         items = actions.all_actions(session, 1)
-    printable = [each.key for each in snapshot.practices if each.is_printable]
+    printable = [item.key for item in snapshot.practices if item.is_printable]
     assert printable == expected["in_white_paper"]
     assert len(snapshot.clusters) == expected["clusters_total"]
     overdue = [
-        each.key
-        for each in items
-        if each.is_overdue(datetime(2021, 11, 15, tzinfo=UTC).date())
+        item.key
+        for item in items
+        if item.is_overdue(datetime(2021, 11, 15, tzinfo=UTC).date())
     ]
     assert overdue == expected["actions_overdue"]
-    late = [each.key for each in items if each.is_done_late]
+    late = [item.key for item in items if item.is_done_late]
     assert late == expected["actions_done_late"]
     assert items[-1].owner is None
 
 
-def test_unknown_entries_are_kept_at_every_depth(database, corpus, tmp_path):
+def test_unknown_keys_are_preserved_at_any_depth(database, corpus, tmp_path):
     corpus["campaign"] = {"colour": ["blue", None, 1.5]}
     corpus["practices"][3]["keywords"] = ["maternity"]
     corpus["practices"][1]["funding"]["grant"] = "EU50483"
@@ -202,14 +202,14 @@ def test_unknown_entries_are_kept_at_every_depth(database, corpus, tmp_path):
 
     take(database, corpus)
 
-    given = give(database, tmp_path / "out")
-    del given["sig"]
+    exported = give(database, tmp_path / "out")
+    del exported["sig"]
     corpus["meetings"][1]["agenda"][2]["slides"] = "\u0000\ufffdx"
-    assert given == corpus
+    assert exported == corpus
     assert take(database, corpus).is_empty
 
 
-def test_two_groups_need_to_be_told_apart(database, corpus, tmp_path):
+def test_sig_id_is_required_with_several_groups(database, corpus, tmp_path):
     with database.begin() as session:
         sigs.add(session, Sig(name="One"))
         other = sigs.add(session, Sig(name="Other"))
@@ -225,9 +225,7 @@ def test_two_groups_need_to_be_told_apart(database, corpus, tmp_path):
     assert len(give(database, tmp_path / "out", other.id)["practices"]) == 24
 
 
-def test_own_practices_are_not_overwritten_by_a_file_with_the_same_numbers(
-    database, corpus
-):
+def test_number_clash_with_existing_practice_is_rejected(database, corpus):
     with database.begin() as session:
         sig = sigs.add(session, Sig())
     take(
@@ -247,19 +245,19 @@ def test_own_practices_are_not_overwritten_by_a_file_with_the_same_numbers(
         },
     )
 
-    found = problems_of(database, corpus)
+    errors = problems_of(database, corpus)
 
     assert sig.id == 1
-    assert "practices[1] P-02: id: The number 2 belongs to P-2." in found
+    assert "practices[1] P-02: id: The number 2 belongs to P-2." in errors
 
 
-def test_nothing_is_saved_of_a_file_with_a_problem(database, corpus, tmp_path):
+def test_invalid_file_saves_nothing(database, corpus, tmp_path):
     corpus["recommendations"][11]["status"] = "maybe"
 
-    found = problems_of(database, corpus)
+    errors = problems_of(database, corpus)
 
-    assert len(found) == 1
-    assert found[0].startswith("recommendations[11] R-12: status: Choose one of")
+    assert len(errors) == 1
+    assert errors[0].startswith("recommendations[11] R-12: status: Choose one of")
     with database.read() as session:
         assert sigs.all_sigs(session) == ()
     with pytest.raises(
@@ -269,29 +267,27 @@ def test_nothing_is_saved_of_a_file_with_a_problem(database, corpus, tmp_path):
         exchange.export(database, None, tmp_path / "out")
 
 
-def test_a_folder_in_use_keeps_its_other_files(sqlite_database, corpus, tmp_path):
+def test_export_keeps_other_files_in_folder(sqlite_database, corpus, tmp_path):
     prepare(sqlite_database, corpus)
     (tmp_path / "notes.txt").write_text("mine")
     (tmp_path / "convenor.json").write_text("old")
 
-    written = exchange.export(sqlite_database, None, tmp_path)
+    paths = exchange.export(sqlite_database, None, tmp_path)
 
     assert (tmp_path / "notes.txt").read_text() == "mine"
     assert json.loads((tmp_path / "convenor.json").read_text("utf-8"))
     assert not [path for path in tmp_path.iterdir() if path.is_dir()]
-    assert {path.parent for path in written} == {tmp_path}
+    assert {path.parent for path in paths} == {tmp_path}
 
 
-def test_a_new_folder_is_closed_to_others(sqlite_database, corpus, tmp_path):
+def test_new_export_folder_is_private(sqlite_database, corpus, tmp_path):
     prepare(sqlite_database, corpus)
     exchange.export(sqlite_database, None, tmp_path / "a" / "b")
 
     assert (tmp_path / "a" / "b").stat().st_mode & 0o077 == 0
 
 
-def test_a_file_in_the_place_of_the_folder_is_explained(
-    sqlite_database, corpus, tmp_path
-):
+def test_export_fails_if_target_is_a_file(sqlite_database, corpus, tmp_path):
     prepare(sqlite_database, corpus)
     (tmp_path / "out").write_text("in the way")
 
@@ -301,7 +297,7 @@ def test_a_file_in_the_place_of_the_folder_is_explained(
     assert [path.name for path in tmp_path.iterdir() if path.is_dir()] == []
 
 
-def test_a_missing_file_is_named(sqlite_database, tmp_path):
+def test_unreadable_file_raises_not_found(sqlite_database, tmp_path):
     with pytest.raises(NotFoundError, match="I can't find the file"):
         exchange.import_file(sqlite_database, clock, tmp_path / "none.json")
     with pytest.raises(NotFoundError, match="I can't read"):

@@ -32,21 +32,21 @@ def read(database):
         return actions.find(session, 1, NUMBER)
 
 
-def test_what_an_action_belongs_to_travels_in_a_file(database, corpus, tmp_path):
+def test_action_links_round_trip(database, corpus, tmp_path):
     record(corpus, "action_items", KEY).update(LINKS)
     prepare(database, corpus)
 
-    written = give(database, tmp_path)
-    again = take(database, written)
+    exported = give(database, tmp_path)
+    report = take(database, exported)
 
-    assert LINKS.items() <= record(written, "action_items", KEY).items()
-    assert again.is_empty
+    assert LINKS.items() <= record(exported, "action_items", KEY).items()
+    assert report.is_empty
     action = read(database)
     assert (action.practice, action.section) == (1, "introduction")
     assert action.snoozed_until == date(2021, 11, 20)
 
 
-def test_a_file_that_is_silent_wipes_nothing(database, corpus):
+def test_omitted_fields_are_kept_and_null_clears(database, corpus):
     record(corpus, "action_items", KEY).update(LINKS)
     prepare(database, corpus)
     in_slack(database)
@@ -57,16 +57,16 @@ def test_a_file_that_is_silent_wipes_nothing(database, corpus):
     record(corpus, "action_items", KEY)["title"] = "Another title"
     take(database, corpus)
 
-    kept = read(database)
-    assert kept.title == "Another title"
-    assert replace(kept, title=before.title, version=before.version) == before
+    after = read(database)
+    assert after.title == "Another title"
+    assert replace(after, title=before.title, version=before.version) == before
     record(corpus, "action_items", KEY)["decision"] = None
     take(database, corpus)
     assert read(database).decision is None
 
 
 def in_slack(database):
-    """Let people do with it what no file says."""
+    """Set the fields that only Slack can set."""
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
         meeting = meetings.find(session, 1, 12)
@@ -80,7 +80,7 @@ def in_slack(database):
         actions.carry(session, meeting.id, left_open=[action.id], read_out=())
 
 
-def test_what_was_done_in_slack_is_not_opened_again_by_a_file(database, corpus):
+def test_import_does_not_reopen_action_done_in_slack(database, corpus):
     prepare(database, corpus)
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
@@ -93,12 +93,12 @@ def test_what_was_done_in_slack_is_not_opened_again_by_a_file(database, corpus):
         )
         actions.change(session, 1, done)
 
-    taken = take(database, corpus)
+    report = take(database, corpus)
 
     action = read(database)
     assert (action.status, action.done_by) == (ActionStatus.DONE, chair.id)
     assert action.evidence == "See there"
-    assert f"{KEY} remains done, although the file says open." in str(taken)
+    assert f"{KEY} remains done, although the file says open." in str(report)
 
 
 @pytest.mark.parametrize(
@@ -111,9 +111,9 @@ def test_what_was_done_in_slack_is_not_opened_again_by_a_file(database, corpus):
         ("reason", "x" * 301),
     ],
 )
-def test_what_cannot_be_is_refused_with_its_name(database, corpus, name, value):
+def test_invalid_field_is_reported_by_name(database, corpus, name, value):
     record(corpus, "action_items", KEY)[name] = value
 
     problems = problems_of(database, corpus)
 
-    assert any(KEY in each and name in each for each in problems)
+    assert any(KEY in problem and name in problem for problem in problems)

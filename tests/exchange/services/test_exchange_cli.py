@@ -17,14 +17,14 @@ def run(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
     def call(*arguments):
-        words = [str(each) for each in arguments]
-        return CliRunner().invoke(app, [*words, "--database-url", url])
+        args = [str(argument) for argument in arguments]
+        return CliRunner().invoke(app, [*args, "--database-url", url])
 
     call.url = url
     return call
 
 
-def test_import_prepares_the_database_and_says_what_it_did(run):
+def test_import_migrates_database_and_prints_report(run):
     result = run("import", CORPUS)
 
     assert result.exit_code == 0
@@ -42,23 +42,23 @@ def migrated(migrated_sqlite, tmp_path):
     shutil.copy(migrated_sqlite, tmp_path / "convenor.db")
 
 
-def test_import_again_says_that_nothing_changed(run, sample):
+def test_repeated_import_prints_nothing_to_change(run, sample):
     result = run("import", CORPUS)
 
     assert result.exit_code == 0
     assert result.stdout.startswith("Nothing to change")
 
 
-def test_export_names_the_files_it_wrote(run, sample, tmp_path):
+def test_export_prints_written_paths(run, sample, tmp_path):
     result = run("export", tmp_path / "out")
 
     assert result.exit_code == 0
     assert str(tmp_path / "out" / "convenor.json") in result.stdout.splitlines()
-    given = json.loads((tmp_path / "out" / "convenor.json").read_text("utf-8"))
-    assert len(given["practices"]) == 24
+    exported = json.loads((tmp_path / "out" / "convenor.json").read_text("utf-8"))
+    assert len(exported["practices"]) == 24
 
 
-def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
+def test_rejected_import_prints_all_errors(run, migrated, tmp_path):
     corpus = json.loads(CORPUS.read_text("utf-8"))
     corpus["practices"][3]["title"] = "x" * 120
     corpus["themes"][0]["label"] = None
@@ -76,7 +76,7 @@ def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("content", "said"),
+    ("content", "expected"),
     [
         pytest.param(b"nope", "convenor: The file isn't valid JSON", id="no json"),
         pytest.param(
@@ -86,24 +86,26 @@ def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
         ),
     ],
 )
-def test_a_file_that_is_no_json_is_one_line(run, migrated, tmp_path, content, said):
+def test_non_json_file_prints_one_line_error(
+    run, migrated, tmp_path, content, expected
+):
     (tmp_path / "x.json").write_bytes(content)
 
     result = run("import", tmp_path / "x.json")
 
     assert result.exit_code == 1
-    assert result.stderr.startswith(said)
+    assert result.stderr.startswith(expected)
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_a_missing_file_is_one_line(run, migrated, tmp_path):
+def test_missing_file_prints_one_line_error(run, migrated, tmp_path):
     result = run("import", tmp_path / "none.json")
 
     assert result.exit_code == 1
     assert result.stderr == f"convenor: There is no file {tmp_path / 'none.json'}.\n"
 
 
-def test_export_of_an_empty_database_says_what_to_do(run, tmp_path):
+def test_export_of_empty_database_explains_next_step(run, tmp_path):
     before = run("export", tmp_path / "out")
     run("migrate")
     after = run("export", tmp_path / "out")
@@ -117,17 +119,17 @@ def test_export_of_an_empty_database_says_what_to_do(run, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
-def test_migrate_says_where_the_database_stands(run):
-    first, again = run("migrate"), run("migrate")
+def test_migrate_prints_schema_status(run):
+    first, second = run("migrate"), run("migrate")
 
     assert (
         first.stdout == f"The database is now up to date (schema {migrate.head()}).\n"
     )
-    assert "already up to date" in again.stdout
+    assert "already up to date" in second.stdout
     assert migrate.is_current(run.url)
 
 
-def test_a_database_that_does_not_answer_is_one_line(tmp_path):
+def test_unreachable_database_prints_one_line_error(tmp_path):
     url = f"sqlite:///{tmp_path / 'missing' / 'x.db'}"
 
     result = CliRunner().invoke(app, ["migrate", "--database-url", url])

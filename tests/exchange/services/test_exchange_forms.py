@@ -26,7 +26,7 @@ def chair(group):
 
 
 def settle(group, chair):
-    """Fill the forms of the group, each with what it takes only just."""
+    """Fill in the group's forms with boundary values."""
     state_settings(group, chair)
     group.do(
         clusters.edit_basics,
@@ -125,50 +125,50 @@ def state(group, chair, nonce, kind, **changes):
     return saved.offer
 
 
-def test_what_the_forms_take_moves_to_another_database(
-    group, chair, second_database, tmp_path
-):
+def test_boundary_form_values_round_trip(group, chair, second_database, tmp_path):
     settle(group, chair)
     invite(group, chair, "UEXT")
     state(group, chair, "one", OfferKind.NEED, may_print=True)
     offer = state(group, chair, "two", OfferKind.OFFER, until=date(2026, 11, 21))
     group.do(matching.close, chair, offer_id=offer.id)
 
-    given = give(group.database, tmp_path / "first")
+    exported = give(group.database, tmp_path / "first")
     exchange.import_file(second_database, group.clock, tmp_path / "first/convenor.json")
 
-    assert give(second_database, tmp_path / "second") == given
-    assert take(group.database, given).is_empty
-    assert [each["text"] for each in given["sig"]["objectives_history"]] == [
+    assert give(second_database, tmp_path / "second") == exported
+    assert take(group.database, exported).is_empty
+    assert [item["text"] for item in exported["sig"]["objectives_history"]] == [
         "First.",
         "Second.",
     ]
-    (external,) = (each for each in given["members"] if each["role"] == "external")
-    assert external["meetings"] == [4, 99]
-    assert external["organisation"] == "Hospital"
-    assert external["invited_by"] == f"{chair.person.team_id}.UCHAIR"
-    assert [each["state"] for each in given["offers"]] == ["open", "closed"]
-    assert given["networks"][0]["liaison"] == external["invited_by"]
+    (guest,) = (item for item in exported["members"] if item["role"] == "external")
+    assert guest["meetings"] == [4, 99]
+    assert guest["organisation"] == "Hospital"
+    assert guest["invited_by"] == f"{chair.person.team_id}.UCHAIR"
+    assert [item["state"] for item in exported["offers"]] == ["open", "closed"]
+    assert exported["networks"][0]["liaison"] == guest["invited_by"]
 
 
-def test_a_group_without_themes_keeps_its_needs_when_it_gets_some(
+def test_request_without_theme_round_trips_after_themes_are_added(
     group, chair, second_database, tmp_path
 ):
     state(group, chair, "one", OfferKind.NEED, theme=None)
     group.do(themes.add, chair, nonce="t", typed={"label": "AI"})
 
-    given = give(group.database, tmp_path / "first")
-    take(second_database, given)
+    exported = give(group.database, tmp_path / "first")
+    take(second_database, exported)
 
-    assert give(second_database, tmp_path / "second") == given
+    assert give(second_database, tmp_path / "second") == exported
 
 
-def test_what_is_over_is_no_obstacle_later(group, chair, second_database, tmp_path):
+def test_expired_guests_and_offers_can_be_imported(
+    group, chair, second_database, tmp_path
+):
     invite(group, chair, "UEXT")
     state(group, chair, "one", OfferKind.NEED, theme=None)
-    given = give(group.database, tmp_path / "first")
+    exported = give(group.database, tmp_path / "first")
     group.clock.moment = group.clock.moment.replace(year=2031)
 
     exchange.import_file(second_database, group.clock, tmp_path / "first/convenor.json")
 
-    assert give(second_database, tmp_path / "second") == given
+    assert give(second_database, tmp_path / "second") == exported

@@ -28,9 +28,9 @@ from support.exchange_full import (
 from support.paths import DATA
 
 HOSTILE = [
-    given["value"]
+    exported["value"]
     for entry in json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
-    for given in entry["inputs"]
+    for exported in entry["inputs"]
 ]
 
 
@@ -39,44 +39,45 @@ def group():
     return the_full_group()
 
 
-def test_every_field_comes_back(database, group, tmp_path):
+def test_every_field_round_trips(database, group, tmp_path):
     prepare(database, group)
 
-    given = give(database, tmp_path / "out")
+    exported = give(database, tmp_path / "out")
 
-    assert given["sig"] == SETTINGS
-    assert PROFILE.items() <= record(given, "clusters", "cl-ee").items()
-    assert RELATION.items() <= given["networks"][0].items()
-    assert given["themes"] == group["themes"]
-    assert record(given, "members", "ext-hta") == EXTERNAL | {"credit": []}
-    assert given["offers"] == [OFFER, NEED]
+    assert exported["sig"] == SETTINGS
+    assert PROFILE.items() <= record(exported, "clusters", "cl-ee").items()
+    assert RELATION.items() <= exported["networks"][0].items()
+    assert exported["themes"] == group["themes"]
+    assert record(exported, "members", "ext-hta") == EXTERNAL | {"credit": []}
+    assert exported["offers"] == [OFFER, NEED]
 
 
-def test_the_sample_fills_every_field_there_is(database, group):
-    """So that a field which is added later is not forgotten in a file."""
+def test_full_group_sets_every_field(database, group):
+    """Ensure that a field added later is also added to the exchange format."""
     prepare(database, group)
 
     with database.read() as session:
         cluster = clusters.clusters(session, 1)[0]
         network = networks.networks(session, 1)[0]
         sig = sigs.get(session, 1)
-    empty = {each.name for each in fields(Cluster) if not getattr(cluster, each.name)}
-    assert empty == {"members_research"}
-    assert all(getattr(network, each.name) for each in fields(Network))
-    unlike = {
-        each.name
-        for each in fields(Sig)
-        if getattr(sig, each.name) == getattr(Sig(), each.name)
+    empty = {
+        field.name for field in fields(Cluster) if not getattr(cluster, field.name)
     }
-    # A language and a licence of another kind are told in other tests; the rest is
-    # where the group lives in Slack.
-    assert unlike == {
+    assert empty == {"members_research"}
+    assert all(getattr(network, field.name) for field in fields(Network))
+    defaults = {
+        field.name
+        for field in fields(Sig)
+        if getattr(sig, field.name) == getattr(Sig(), field.name)
+    }
+    # Other tests cover the language and licence; the rest is Slack state.
+    assert defaults == {
         *("licence", "language", "state"),
         *("team_id", "channel_id", "chairs_channel_id", "is_shared"),
     }
 
 
-def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
+def test_reexport_from_empty_database_is_byte_identical(
     database, second_database, group, tmp_path
 ):
     prepare(database, group)
@@ -89,37 +90,37 @@ def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
         assert one.read_bytes() == other.read_bytes()
 
 
-def test_the_same_file_again_changes_nothing(database, group, tmp_path):
+def test_repeated_import_changes_nothing(database, group, tmp_path):
     prepare(database, group)
-    given = give(database, tmp_path / "out")
+    exported = give(database, tmp_path / "out")
 
     assert take(database, group).is_empty
-    assert take(database, given).is_empty
-    assert take(database, given).doubts == ()
+    assert take(database, exported).is_empty
+    assert take(database, exported).doubts == ()
 
 
-def test_people_are_found_by_their_keys(database, group):
+def test_person_references_are_resolved_by_key(database, group):
     prepare(database, group)
 
     with database.read() as session:
         manager = members.find_person(session, "T0HOME", "U0EE")
         network = networks.networks(session, 1)[0]
-        (need,) = (each for each in matching.offers(session, 1) if each.person_id)
+        (need,) = (item for item in matching.offers(session, 1) if item.person_id)
         history = sigs.objectives(session, 1)
         chair = members.members_with(session, 1, ["chair"])[0]
-        (external,) = (
-            each.place
-            for each in members.roster(session, 1)
-            if each.person.display_name == "health economist"
+        (guest,) = (
+            item.place
+            for item in members.roster(session, 1)
+            if item.person.display_name == "health economist"
         )
     assert network.liaison_person_id == manager.id
     assert (need.person_id, need.nonce) == (manager.id, "need-1")
-    assert external.invited_by == manager.id
-    assert external.meetings == (3, 99)
-    assert [each.author_id for each in history] == [None, chair.id]
+    assert guest.invited_by == manager.id
+    assert guest.meetings == (3, 99)
+    assert [item.author_id for item in history] == [None, chair.id]
 
 
-def test_the_tables_show_the_new_columns_without_formulas(
+def test_csv_export_includes_profile_columns_and_escapes_formulas(
     sqlite_database, group, tmp_path
 ):
     record(group, "clusters", "cl-ee")["acronym"] = "=1+1"
@@ -139,7 +140,7 @@ def test_the_tables_show_the_new_columns_without_formulas(
 
 
 def text(limit):
-    """Return texts that fit, also when they are put into one spelling."""
+    """Generate text that is within the limit even after normalisation."""
     short = st.one_of(st.sampled_from(HOSTILE), st.text())
     return short.map(lambda value: value[: limit // 3])
 
@@ -157,8 +158,8 @@ GROUPS = st.fixed_dictionaries(
             optional={
                 "objectives": text(3000),
                 "holiday_countries": st.lists(st.sampled_from(["EE", "GR", "DE"])),
-                "quiet_from": st.times().map(lambda each: f"{each:%H:%M}"),
-                "quiet_until": st.times().map(lambda each: f"{each:%H:%M}"),
+                "quiet_from": st.times().map(lambda value: f"{value:%H:%M}"),
+                "quiet_until": st.times().map(lambda value: f"{value:%H:%M}"),
                 "min_clusters": st.integers(1, 5),
                 "max_clusters": st.integers(5, 1000),
                 "objectives_history": st.lists(
@@ -170,7 +171,7 @@ GROUPS = st.fixed_dictionaries(
                         },
                         optional={"author": st.just("m")},
                     ),
-                    unique_by=lambda each: each["revision"],
+                    unique_by=lambda value: value["revision"],
                     max_size=3,
                 ),
             },
@@ -187,7 +188,7 @@ GROUPS = st.fixed_dictionaries(
                 "members_care": maybe(COUNTS),
                 "members_public": maybe(COUNTS),
                 "members_as_of": maybe(DAYS),
-                "staff_fte": maybe(COUNTS.map(lambda each: each / 1000)),
+                "staff_fte": maybe(COUNTS.map(lambda value: value / 1000)),
                 "membership_criteria": maybe(text(500)),
                 "strategy_period": maybe(st.sampled_from(["2020", "2020-2025"])),
                 "excellence_label": maybe(st.sampled_from(["none", "gold"])),
@@ -219,7 +220,7 @@ GROUPS = st.fixed_dictionaries(
         "offer": st.fixed_dictionaries(
             {
                 "kind": st.sampled_from(["need", "offer"]),
-                "text": text(300).map(lambda each: f"A {each}"),
+                "text": text(300).map(lambda value: f"A {value}"),
                 "stated_on": DAYS,
                 "until": st.dates(date(2026, 11, 21), date(2028, 11, 21)).map(str),
             },
@@ -235,16 +236,16 @@ GROUPS = st.fixed_dictionaries(
 )
 
 
-def a_file(drawn):
-    """Return a small group with what was drawn."""
+def a_file(values):
+    """Return a small exchange file built from the generated values."""
     member = {"id": "m", "role": "member", "name": "m", "cluster": "c"}
     return {
-        "sig": drawn["sig"],
-        "themes": [{"id": "x", "label": "X", "description": drawn["description"]}],
-        "networks": [{"id": "n", "name": "N"} | drawn["relation"]],
-        "clusters": [{"id": "c", "name": "C", "country": "EE"} | drawn["profile"]],
-        "members": [member, member | {"id": "e", "role": "external"} | drawn["place"]],
-        "offers": [{"id": "o", "cluster": "c"} | drawn["offer"]],
+        "sig": values["sig"],
+        "themes": [{"id": "x", "label": "X", "description": values["description"]}],
+        "networks": [{"id": "n", "name": "N"} | values["relation"]],
+        "clusters": [{"id": "c", "name": "C", "country": "EE"} | values["profile"]],
+        "members": [member, member | {"id": "e", "role": "external"} | values["place"]],
+        "offers": [{"id": "o", "cluster": "c"} | values["offer"]],
     }
 
 
@@ -253,31 +254,29 @@ def a_file(drawn):
     max_examples=20,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
-def test_whatever_is_accepted_moves_to_another_group_and_stays_as_it_is(
-    database, tmp_path, drawn
-):
+def test_any_valid_file_round_trips_between_groups(database, tmp_path, drawn):
     with database.begin() as session:
-        one, other = (sigs.add(session, Sig()).id for _ in range(2))
+        source, target = (sigs.add(session, Sig()).id for _ in range(2))
 
-    take(database, a_file(drawn), sig_id=one)
-    first = give(database, tmp_path / "one", one)
-    take(database, first, sig_id=other)
+    take(database, a_file(drawn), sig_id=source)
+    first = give(database, tmp_path / "one", source)
+    take(database, first, sig_id=target)
 
-    assert give(database, tmp_path / "two", other) == first
-    assert take(database, first, sig_id=one).is_empty
+    assert give(database, tmp_path / "two", target) == first
+    assert take(database, first, sig_id=source).is_empty
 
 
-def test_an_unknown_key_of_the_group_itself_is_kept(database, tmp_path):
+def test_unknown_group_keys_are_preserved(database, tmp_path):
     file = {"sig": {"name": "Digital health", "motto": "Together"}, "colour": "blue"}
     take(database, file)
 
     assert take(database, file).is_empty
     take(database, {"themes": [], "colour": "red"})
-    given = give(database, tmp_path)
-    assert (given["sig"]["motto"], given["colour"]) == ("Together", "red")
+    exported = give(database, tmp_path)
+    assert (exported["sig"]["motto"], exported["colour"]) == ("Together", "red")
 
 
-def test_a_series_that_says_what_is_usual_is_the_same_series(database, group):
+def test_explicit_default_in_series_is_not_a_change(database, group):
     group["meeting_series"][1]["replaces"] = None
     prepare(database, group)
 

@@ -8,13 +8,19 @@ import re
 import markdown
 import pytest
 
+from bot.domain.common import json_files
+from bot.domain.common.errors import ImportRejectedError
 from bot.domain.common.text import decode_slack, normalise, normalise_line
 from bot.domain.exchange.tables import csv_files
+from bot.domain.group.models import Sig
 from bot.services import exchange
+from storage.group import sigs
 
 from support.exchange_broken import BROKEN, BROKEN_LIFE
-from support.exchange_files import problems_of, take, the_corpus
+from support.exchange_broken_parts import PARTS, breaking
+from support.exchange_files import clock, give, problems_of, record, take, the_corpus
 from support.exchange_full import the_full_group
+from support.exchange_small import AT, a_position, held, talk, the_small_group
 from support.paths import DATA
 
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))
@@ -32,69 +38,69 @@ def corpus():
 
 
 def placed(corpus, entry, without=()):
-    """Put the inputs of an entry into records; return where each went."""
-    places, used = [], {}
-    for given in entry["inputs"]:
-        target = given["target"]
+    """Insert an entry's inputs into the corpus and return their locations."""
+    locations, used = [], {}
+    for item in entry["inputs"]:
+        target = item["target"]
         if target in without:
             continue
         kind, field = target.split(".")
         index = used.get(target, 0)
         used[target] = index + 1
-        there = corpus["white_paper"] if kind == "white_paper" else None
-        there = there or corpus[LISTS[kind]][index]
-        is_command = given["source"] == "command"
-        value = decode_slack(given["value"]) if is_command else given["value"]
-        there[field] = value
+        target_record = corpus["white_paper"] if kind == "white_paper" else None
+        target_record = target_record or corpus[LISTS[kind]][index]
+        is_command = item["source"] == "command"
+        value = decode_slack(item["value"]) if is_command else item["value"]
+        target_record[field] = value
         stored = normalise(value) if target in BLOCKS else normalise_line(value)
-        places.append((kind, index, field, stored))
-    return places
+        locations.append((kind, index, field, stored))
+    return locations
 
 
-def look_up(given, place):
-    kind, index, field, _ = place
+def look_up(exported, location):
+    kind, index, field, _ = location
     return (
-        given["white_paper"] if kind == "white_paper" else given[LISTS[kind]][index]
+        exported["white_paper"]
+        if kind == "white_paper"
+        else exported[LISTS[kind]][index]
     )[field]
 
 
 @pytest.mark.parametrize("entry", ADVERSARIAL["entries"], ids=lambda entry: entry["id"])
-def test_each_hostile_text_is_stored_and_given_back_as_text(
-    database, corpus, tmp_path, entry
-):
-    refused = entry["checks"].get("rejected_fields", [])
-    if refused or entry["disposition"] == "reject":
-        names = {name.split(".")[1] for name in refused}
+def test_hostile_text_round_trips_as_plain_text(database, corpus, tmp_path, entry):
+    rejected = entry["checks"].get("rejected_fields", [])
+    if rejected or entry["disposition"] == "reject":
+        names = {name.split(".")[1] for name in rejected}
         hostile = json.loads(json.dumps(corpus))
         placed(hostile, entry)
-        found = problems_of(database, hostile)
-        assert {problem.split(": ")[1] for problem in found} == names
-    places = placed(corpus, entry, without=refused)
+        errors = problems_of(database, hostile)
+        assert {problem.split(": ")[1] for problem in errors} == names
+    locations = placed(corpus, entry, without=rejected)
 
     report = take(database, corpus)
     out = tmp_path / "some/where/out"
     before = files_below(tmp_path)
-    written = exchange.export(database, None, out)
+    paths = exchange.export(database, None, out)
 
-    given = json.loads((out / "convenor.json").read_text("utf-8"))
-    for place in places:
-        assert look_up(given, place) == place[3]
-        assert without_guard(cell_of(out, place)) == without_guard(place[3])
-    check_files(entry, written, out)
-    assert files_below(tmp_path) - before == set(written)
+    exported = json.loads((out / "convenor.json").read_text("utf-8"))
+    for location in locations:
+        assert look_up(exported, location) == location[3]
+        assert without_guard(cell_of(out, location)) == without_guard(location[3])
+    check_files(entry, paths, out)
+    assert files_below(tmp_path) - before == set(paths)
     assert bool(report.doubts) == entry["checks"].get("duplicate_warning", False)
     assert take(database, corpus).is_empty
 
 
 def files_below(folder):
-    """Return the files except those of the database, which come and go."""
-    found = {path for path in folder.rglob("*") if path.is_file()}
-    return found - set(folder.glob("convenor.db*"))
+    """Return all files below a folder, except the database's transient ones."""
+    files = {path for path in folder.rglob("*") if path.is_file()}
+    return files - set(folder.glob("convenor.db*"))
 
 
-def cell_of(folder, place):
-    """Return what the table of the place shows; the paper's title is in no table."""
-    kind, index, field, text = place
+def cell_of(folder, location):
+    """Return the CSV cell at a location; the paper's title is in no table."""
+    kind, index, field, text = location
     if kind == "white_paper":
         return text
     with (folder / f"{LISTS[kind]}.csv").open(encoding="utf-8", newline="") as table:
@@ -105,13 +111,13 @@ def without_guard(text):
     return text.replace("'", "")
 
 
-def check_files(entry, written, folder):
-    # The names are the same for every group: no text of a record is part of one.
+def check_files(entry, paths, folder):
+    # File names are fixed: they never contain text from a record.
     names = {exchange.JSON_NAME, exchange.MARKDOWN_NAME, *csv_files({})}
-    assert set(written) == {folder / name for name in names}
+    assert set(paths) == {folder / name for name in names}
     assert {path.name for path in folder.iterdir()} == names
-    texts = {path.suffix: "" for path in written}
-    for path in written:
+    texts = {path.suffix: "" for path in paths}
+    for path in paths:
         texts[path.suffix] += path.read_bytes().decode("utf-8")
     for pattern in entry["checks"].get("csv_must_not_match", ()):
         assert not re.search(pattern, texts[".csv"])
@@ -123,9 +129,7 @@ def check_files(entry, written, folder):
         assert not re.search("[\x00-\x08\x0b-\x1f\x7f-\x9f]", text)
 
 
-def test_no_cell_and_no_line_of_a_table_looks_like_a_formula(
-    sqlite_database, corpus, tmp_path
-):
+def test_csv_export_escapes_formulas(sqlite_database, corpus, tmp_path):
     corpus["practices"][0] |= {
         "title": "=1+1",
         "summary": '"=2+2',
@@ -146,9 +150,7 @@ def test_no_cell_and_no_line_of_a_table_looks_like_a_formula(
     assert "\r" not in text
 
 
-def test_the_list_shows_hostile_titles_as_they_were_typed(
-    sqlite_database, corpus, tmp_path
-):
+def test_markdown_export_escapes_hostile_titles(sqlite_database, corpus, tmp_path):
     titles = [
         "<script>alert(1)</script> & more",
         "# Heading *bold* _it_ `code`",
@@ -162,14 +164,14 @@ def test_the_list_shows_hostile_titles_as_they_were_typed(
 
     text = (tmp_path / "out/convenor.md").read_text("utf-8")
     page = markdown.markdown(text, extensions=["extra", "sane_lists"])
-    shown = html.unescape(re.sub(r"<[^>]+>", "", page))
+    visible = html.unescape(re.sub(r"<[^>]+>", "", page))
     for title in titles:
-        assert title in shown
+        assert title in visible
     assert set(re.findall(r"<(\w+)", page)) <= {"h1", "h2", "ul", "li", "p", "strong"}
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "expected"),
     [
         pytest.param(b"", "isn't valid JSON", id="empty"),
         pytest.param(b"practices:\n - id: P-1", "isn't valid JSON", id="yaml"),
@@ -191,76 +193,76 @@ def test_the_list_shows_hostile_titles_as_they_were_typed(
         pytest.param(b'{"schema_version": "2.0"}', "can only read 1.0", id="version"),
     ],
 )
-def test_a_file_of_another_kind_is_refused_in_one_sentence(sqlite_database, data, said):
-    found = problems_of(sqlite_database, data)
+def test_non_exchange_file_gives_single_error(sqlite_database, data, expected):
+    errors = problems_of(sqlite_database, data)
 
-    assert len(found) == 1
-    assert said in found[0]
+    assert len(errors) == 1
+    assert expected in errors[0]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
-def test_a_group_is_read_however_an_editor_saved_it(sqlite_database, corpus, encoding):
+def test_import_accepts_bom_utf16_and_crlf(sqlite_database, corpus, encoding):
     take(sqlite_database, corpus)
     text = json.dumps(corpus, ensure_ascii=False, indent=2).replace("\n", "\r\n")
 
     assert take(sqlite_database, text.encode(encoding)).is_empty
 
 
-@pytest.mark.parametrize(("breaks", "expected"), BROKEN.values(), ids=BROKEN)
-def test_what_is_wrong_is_named_by_record_field_and_reason(
-    sqlite_database, corpus, breaks, expected
+@pytest.mark.parametrize(("corrupt", "expected"), BROKEN.values(), ids=BROKEN)
+def test_errors_name_record_field_and_reason(
+    sqlite_database, corpus, corrupt, expected
 ):
-    breaks(corpus)
+    corrupt(corpus)
 
-    found = problems_of(sqlite_database, corpus)
+    errors = problems_of(sqlite_database, corpus)
 
     for reason in expected:
-        assert any(problem.startswith(reason) for problem in found), found
+        assert any(problem.startswith(reason) for problem in errors), errors
 
 
-@pytest.mark.parametrize(("breaks", "said"), BROKEN_LIFE.values(), ids=BROKEN_LIFE)
-def test_each_field_is_checked_as_its_form_checks_it(sqlite_database, breaks, said):
+@pytest.mark.parametrize(("corrupt", "expected"), BROKEN_LIFE.values(), ids=BROKEN_LIFE)
+def test_fields_are_validated_like_their_forms(sqlite_database, corrupt, expected):
     group = the_full_group()
-    breaks(group)
+    corrupt(group)
 
     (problem,) = problems_of(sqlite_database, group)
 
-    assert problem.startswith(said)
+    assert problem.startswith(expected)
 
 
-def test_what_is_there_twice_is_named(sqlite_database):
+def test_duplicates_are_reported(sqlite_database):
     group = the_full_group()
     group["sig"]["objectives_history"][0]["revision"] = 2
     group["offers"][1]["id"] = "offer-1"
 
-    found = problems_of(sqlite_database, group)
+    errors = problems_of(sqlite_database, group)
 
-    assert found == [
+    assert errors == [
         "sig.objectives_history: Revision 2 appears twice.",
         "offers[0] offer-1: id: offer-1 appears twice.",
         "offers[1] offer-1: id: offer-1 appears twice.",
     ]
 
 
-def test_every_problem_of_a_large_file_is_listed(sqlite_database, corpus):
-    model = corpus["practices"][0]
+def test_all_errors_in_large_file_are_reported(sqlite_database, corpus):
+    template = corpus["practices"][0]
     practices = [
-        model | {"id": f"P-{number}", "title": "x" * 101 if number % 2 else "fine"}
+        template | {"id": f"P-{number}", "title": "x" * 101 if number % 2 else "fine"}
         for number in range(1, 5001)
     ]
-    found = problems_of(sqlite_database, corpus | {"practices": practices})
+    errors = problems_of(sqlite_database, corpus | {"practices": practices})
 
-    titles = [problem for problem in found if ": title: " in problem]
+    titles = [problem for problem in errors if ": title: " in problem]
     assert len(titles) == 2500
     assert titles[-1] == (
         "practices[4998] P-4999: title: That's 101 characters; the limit is 100."
     )
 
 
-def test_a_large_file_is_taken(database, corpus):
-    model = corpus["practices"][0]
+def test_large_file_is_imported(database, corpus):
+    template = corpus["practices"][0]
     practices = [
-        model | {"id": f"P-{number:02}", "title": f"Practice {number}"}
+        template | {"id": f"P-{number:02}", "title": f"Practice {number}"}
         for number in range(1, 1001)
     ]
     actions = [
@@ -270,3 +272,148 @@ def test_a_large_file_is_taken(database, corpus):
     report = take(database, value)
 
     assert len(report.added["practices"]) == 1000
+
+
+def test_misspelt_field_gives_warning(sqlite_database, corpus):
+    record(corpus, "practices", "P-01")["visiblity"] = "sig_only"
+    corpus["white_paper"]["sections"][2]["lockd"] = True
+    corpus["members"] = [
+        {"id": "m", "role": "member", "name": "m", "cluster": None, "expires": "x"}
+    ]
+
+    report = take(sqlite_database, corpus)
+
+    assert report.doubts == (
+        "m: unknown field expires.",
+        "P-01: unknown field visiblity.",
+        "Executive summary: unknown field lockd.",
+    )
+
+
+def test_misspelt_consent_field_is_rejected(sqlite_database, corpus):
+    record(corpus, "practices", "P-01")["consent"]["withdrawn_at"] = "2021-09-01"
+
+    errors = problems_of(sqlite_database, corpus)
+
+    assert errors == ["practices[0] P-01: consent.withdrawn_at: Unknown field."]
+
+
+def test_oversized_file_is_rejected(sqlite_database, tmp_path, monkeypatch):
+    monkeypatch.setattr(json_files, "MAX_BYTES", 2**20)
+    monkeypatch.setattr(exchange, "MAX_BYTES", 2**20)
+    (tmp_path / "large.json").write_bytes(b" " * (2**20 + 2))
+
+    with pytest.raises(ImportRejectedError, match="larger than 1 MB"):
+        exchange.import_file(sqlite_database, clock, tmp_path / "large.json")
+
+
+def test_overflowing_number_is_rejected(sqlite_database, corpus):
+    data = json.dumps(corpus)[:-1] + ', "x": [1.5, -1e999]}'
+
+    errors = problems_of(sqlite_database, data.encode())
+
+    assert errors == ["The file isn't valid JSON: -1e999 is too large a number."]
+
+
+@pytest.mark.parametrize(
+    ("part", "value", "where"),
+    [
+        pytest.param(
+            "practices",
+            "0001-01-01T00:00:00+14:00",
+            "practices[0] P-01: submitted_at",
+            id="submitted",
+        ),
+        pytest.param(
+            "meetings",
+            "0001-01-01T00:00",
+            "meetings[0] M-2021-01: starts_local",
+            id="first year",
+        ),
+        pytest.param(
+            "meetings",
+            "9999-12-31T23:59",
+            "meetings[0] M-2021-01: starts_local",
+            id="last year",
+        ),
+    ],
+)
+def test_year_out_of_range_is_rejected(sqlite_database, corpus, part, value, where):
+    corpus[part][0].pop("starts_utc", None)
+    corpus[part][0][where.rpartition(" ")[2]] = value
+
+    errors = problems_of(sqlite_database, corpus)
+
+    assert errors == [f"{where}: Enter a year from 1900 to 2200."]
+
+
+@pytest.mark.parametrize(
+    "value", [{}, {"name": "x", "version": "1.0", "practises": []}]
+)
+def test_file_without_known_records_is_rejected(sqlite_database, value):
+    (error,) = problems_of(sqlite_database, value)
+
+    assert error == (
+        "I can't find any records in this file. Please use a file created by "
+        "convenor export."
+    )
+
+
+@pytest.mark.parametrize(
+    "text", ["＝1+1", "＋1", "－1", "＠SUM(A1)", " =1+1", "\u00a0=1", '" =1', "a; =1"]
+)
+def test_csv_escapes_formulas_behind_spaces_or_full_width_signs(text):
+    table = csv_files({"themes": [{"id": "x", "label": text}]})["themes.csv"]
+
+    sign = next(char for char in "=＝＋－＠" if char in text)
+    assert f"'{sign}" in table
+
+
+HOSTILE = [
+    given["value"]
+    for entry in json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
+    for given in entry["inputs"]
+]
+
+
+@pytest.mark.parametrize("case", PARTS.values(), ids=PARTS)
+def test_errors_in_nested_records_are_reported(sqlite_database, case):
+    group = the_full_group()
+    corrupt, prefix, reason = breaking(case)
+    corrupt(group)
+
+    errors = problems_of(sqlite_database, group)
+
+    assert any(error.startswith(prefix) and reason in error for error in errors), errors
+
+
+def test_hostile_text_in_nested_records_round_trips(database, tmp_path):
+    with database.begin() as session:
+        source, target = (sigs.add(session, Sig()).id for _ in range(2))
+    file = held(talk(the_small_group()))
+    base = {"section": "methodology", "said_at": AT}
+    for index, text in enumerate(HOSTILE):
+        comment = base | {
+            "id": f"h-{index}",
+            "text": text[:900],
+            "proposal": text[:900],
+        }
+        file["white_paper"]["comments"].append(comment | {"answer": text[:150]})
+        note = {"position": index + 3, "text": text[:900]}
+        file["meetings"][0]["notes"].append(note)
+        answer = {"revision": 1, "text": text[:600], "person": "m"}
+        file["meetings"][0].setdefault("answers", []).append(answer)
+    objection = a_position("d", "object", reason="\n".join(HOSTILE)[:300])
+    file["recommendations"][0]["rounds"][0]["positions"].append(objection)
+
+    take(database, file, sig_id=source)
+    first = give(database, tmp_path / "one", source)
+    take(database, first, sig_id=target)
+
+    assert give(database, tmp_path / "two", target) == first
+    assert take(database, first, sig_id=source).is_empty
+    assert take(database, file, sig_id=source).is_empty
+    comments = first["white_paper"]["comments"][-len(HOSTILE) :]
+    assert [item["text"] for item in comments] == [
+        normalise(item[:900]) for item in HOSTILE
+    ]

@@ -1,11 +1,14 @@
 """Meetings and decisions made in Slack are exported and survive an import."""
 
+import copy
 import csv
 from dataclasses import fields, replace
 from datetime import UTC, date, datetime
 
 import pytest
+import sqlalchemy as sa
 
+from bot.domain.group.models import Sig
 from bot.domain.meetings import (
     AgendaItem,
     AgendaState,
@@ -16,11 +19,14 @@ from bot.domain.meetings import (
 )
 from bot.domain.minutes import Note
 from storage import meetings, minutes
-from storage.group import members
+from storage.group import members, sigs
 from storage.meetings import agendas, decisions
+from storage.tables import ActionItemRow, AgendaItemRow, MeetingNoteRow, MinutesRow
 
 from support.exchange_files import give, prepare, problems_of, record, take, the_corpus
 from support.exchange_full import SCHEDULED, WRITTEN, the_full_group
+from support.exchange_full_parts import COMMENTS, SERIES
+from support.exchange_small import exported, held, paper_of, talk, the_small_group
 
 UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
@@ -34,7 +40,7 @@ def corpus():
 
 
 def in_slack(database):
-    """Hold the last meeting of the sample as Slack does; return its points' ids."""
+    """Hold the sample's last meeting as if in Slack."""
     with database.begin() as session:
         meeting = meetings.find(session, 1, 12)
         chair = members.members_with(session, 1, ["chair"])[0]
@@ -66,7 +72,7 @@ def in_slack(database):
             thread_ts="1.2",
         )
         meetings.change(session, 1, held)
-        decided = Decision(
+        decision = Decision(
             number=0,
             text="Decided in Slack.",
             kind="consensus",
@@ -77,160 +83,162 @@ def in_slack(database):
             agenda_item_id=first.id,
             author_id=chair.id,
         )
-        decisions.add(session, 1, decided, meeting_id=meeting.id, source="decision-1")
+        decisions.add(session, 1, decision, meeting_id=meeting.id, source="decision-1")
 
 
 def as_it_is(database, number=12):
-    """Return a meeting, its notes, but for versions, which an import may raise."""
+    """Return a meeting and its notes, without versions, which an import may raise."""
     with database.read() as session:
-        found = meetings.find(session, 1, number)
-        agenda = tuple(replace(each, version=0) for each in found.agenda)
-        decided = tuple(replace(each, version=0) for each in found.decisions)
-        said = minutes.of_meeting(session, found.id)
-    return replace(found, version=0, agenda=agenda, decisions=decided), said
+        meeting = meetings.find(session, 1, number)
+        agenda = tuple(replace(item, version=0) for item in meeting.agenda)
+        meeting_decisions = tuple(
+            replace(item, version=0) for item in meeting.decisions
+        )
+        notes = minutes.of_meeting(session, meeting.id)
+    return replace(
+        meeting, version=0, agenda=agenda, decisions=meeting_decisions
+    ), notes
 
 
-def test_an_older_file_loses_nothing_that_slack_made(database, corpus):
+def test_older_file_keeps_data_added_in_slack(database, corpus):
     prepare(database, corpus)
     in_slack(database)
-    before, said = as_it_is(database)
+    before, notes = as_it_is(database)
     record(corpus, "meetings", MEETING)["note"] = "Changed in the file."
 
     report = take(database, corpus)
 
     assert report.changed["meetings"] == (MEETING,)
-    after, still_said = as_it_is(database)
+    after, notes_after = as_it_is(database)
     assert after == replace(before, note="Changed in the file.")
-    assert still_said == said
-    assert said[0].agenda_item_id == after.agenda[0].id
+    assert notes_after == notes
+    assert notes[0].agenda_item_id == after.agenda[0].id
     assert take(database, corpus).is_empty
 
 
-def test_points_are_known_by_their_title_when_the_file_moves_them(database, corpus):
+def test_reordered_agenda_items_are_matched_by_title(database, corpus):
     prepare(database, corpus)
     in_slack(database)
     before, _ = as_it_is(database)
     agenda = record(corpus, "meetings", MEETING)["agenda"]
     new = {"position": 1, "kind": "aob", "title": "Put first", "minutes": 5}
-    moved = [each | {"position": each["position"] + 1} for each in agenda]
+    moved = [item | {"position": item["position"] + 1} for item in agenda]
     record(corpus, "meetings", MEETING)["agenda"] = [new, *moved]
 
     take(database, corpus)
 
     after, _ = as_it_is(database)
-    ids = {each.title: each.id for each in after.agenda}
-    assert [each.title for each in after.agenda] == [
+    ids = {item.title: item.id for item in after.agenda}
+    assert [item.title for item in after.agenda] == [
         "Put first",
-        *(each.title for each in before.agenda),
+        *(item.title for item in before.agenda),
     ]
-    assert all(ids[each.title] == each.id for each in before.agenda)
+    assert all(ids[item.title] == item.id for item in before.agenda)
     assert after.agenda[1].state is AgendaState.DONE
     assert take(database, corpus).is_empty
 
 
-def test_a_point_with_another_title_keeps_its_place_and_what_was_said(database, corpus):
+def test_renamed_agenda_item_is_matched_by_position_and_keeps_notes(database, corpus):
     prepare(database, corpus)
     in_slack(database)
-    before, said = as_it_is(database)
+    before, notes = as_it_is(database)
     record(corpus, "meetings", MEETING)["agenda"][0]["title"] = "Another title"
     dropped = record(corpus, "meetings", MEETING)["agenda"].pop()
 
     take(database, corpus)
 
-    after, still_said = as_it_is(database)
+    after, notes_after = as_it_is(database)
     assert after.agenda[0] == replace(before.agenda[0], title="Another title")
-    assert still_said == said
-    assert dropped["title"] not in {each.title for each in after.agenda}
+    assert notes_after == notes
+    assert dropped["title"] not in {item.title for item in after.agenda}
     assert after.agenda[-1].title == "Proposed in Slack"
     assert take(database, corpus).is_empty
 
 
-def test_a_file_says_that_somebody_was_not_there_after_all(database, corpus, tmp_path):
+def test_import_corrects_attendance(database, corpus, tmp_path):
     prepare(database, corpus)
     attendance = record(corpus, "meetings", "M-2021-01")["attendance"]
-    gone = attendance["present"].pop()
-    attendance["absent"] = [*attendance["absent"], gone]
+    absentee = attendance["present"].pop()
+    attendance["absent"] = [*attendance["absent"], absentee]
 
     take(database, corpus)
 
-    given = record(give(database, tmp_path), "meetings", "M-2021-01")
-    assert given["attendance"] == attendance
+    data = record(give(database, tmp_path), "meetings", "M-2021-01")
+    assert data["attendance"] == attendance
 
 
-def test_a_meeting_held_in_slack_moves_to_another_database_as_it_is(
-    database, second_database, corpus, tmp_path
-):
+def test_meeting_held_in_slack_round_trips(database, second_database, corpus, tmp_path):
     prepare(database, corpus)
     in_slack(database)
-    given = give(database, tmp_path / "first")
+    data = give(database, tmp_path / "first")
 
-    take(second_database, given)
+    take(second_database, data)
 
     give(second_database, tmp_path / "second")
     for first in sorted((tmp_path / "first").iterdir()):
         assert first.read_bytes() == (tmp_path / "second" / first.name).read_bytes()
-    assert record(given, "meetings", MEETING)["began_at"] == "2026-11-20T09:02:07Z"
-    assert take(database, given).is_empty
+    assert record(data, "meetings", MEETING)["began_at"] == "2026-11-20T09:02:07Z"
+    assert take(database, data).is_empty
 
 
-def test_what_is_said_of_meetings_and_decisions_comes_back(database, tmp_path):
+def test_meeting_and_decision_fields_round_trip(database, tmp_path):
     group = the_full_group()
     record(group, "recommendations", "R-12")["decision"] = "D-21"
     prepare(database, group)
 
-    given = give(database, tmp_path / "out")
+    data = give(database, tmp_path / "out")
 
-    assert given["meetings"] == group["meetings"]
-    assert record(given, "meetings", MEETING).items() >= SCHEDULED.items()
-    assert given["decisions"] == [WRITTEN]
-    assert record(given, "recommendations", "R-12")["decision"] == "D-21"
-    assert take(database, given).is_empty
+    assert data["meetings"] == group["meetings"]
+    assert record(data, "meetings", MEETING).items() >= SCHEDULED.items()
+    assert data["decisions"] == [WRITTEN]
+    assert record(data, "recommendations", "R-12")["decision"] == "D-21"
+    assert take(database, data).is_empty
 
 
-def test_the_sample_fills_every_column_of_meetings_and_decisions(database):
-    """So that a field which is added later is not forgotten in a file."""
+def test_full_group_sets_every_meeting_and_decision_field(database):
+    """Ensure that a field added later is also added to the exchange format."""
     prepare(database, the_full_group())
 
     with database.read() as session:
-        found = meetings.find(session, 1, 12)
-        decided = meetings.find(session, 1, 1).decisions[0]
+        meeting = meetings.find(session, 1, 12)
+        decision = meetings.find(session, 1, 1).decisions[0]
         (written,) = meetings.decisions_outside(session, 1)
-    assert _empty(found) == {
-        *("decisions", "note", "moved_from"),  # the sample's own meetings say them
-        *("series_id", "thread_channel_id", "thread_ts"),  # of this database, of Slack
+    assert _empty(meeting) == {
+        *("decisions", "note", "moved_from"),  # set by other sample meetings
+        *("series_id", "thread_channel_id", "thread_ts"),  # local ids and Slack state
     }
-    assert _empty(found.agenda[0]) == {
+    assert _empty(meeting.agenda[0]) == {
         "practice",
     }
-    assert _empty(decided) & _empty(written) <= {"votes"}
-    assert decided.quorum_met is False
+    assert _empty(decision) & _empty(written) <= {"votes"}
+    assert decision.quorum_met is False
 
 
 def _empty(value):
     return {
-        each.name
-        for each in fields(value)
-        if getattr(value, each.name) in (None, "", (), 0)
-        and getattr(value, each.name) is not False
+        field.name
+        for field in fields(value)
+        if getattr(value, field.name) in (None, "", (), 0)
+        and getattr(value, field.name) is not False
     }
 
 
-def test_null_clears_what_may_be_empty(database, tmp_path):
+def test_null_clears_optional_fields(database, tmp_path):
     prepare(database, the_full_group())
     changes = dict.fromkeys(SCHEDULED)
-    point = {"position": 1, "title": "Welcome, apologies, agenda", "state": None}
+    item = {"position": 1, "title": "Welcome, apologies, agenda", "state": None}
 
-    take(database, {"meetings": [{"id": MEETING, "agenda": [point], **changes}]})
+    take(database, {"meetings": [{"id": MEETING, "agenda": [item], **changes}]})
 
-    given = record(give(database, tmp_path), "meetings", MEETING)
-    # Calendars know the meeting by these two.
-    kept = {"uid": SCHEDULED["uid"], "sequence": 3}
-    assert {name: given[name] for name in SCHEDULED if given[name]} == kept
-    assert given["agenda"][0]["network"] == "cebr"
-    assert given["agenda"][0]["state"] is None
+    data = record(give(database, tmp_path), "meetings", MEETING)
+    # Calendars identify the meeting by these two.
+    expected = {"uid": SCHEDULED["uid"], "sequence": 3}
+    assert {name: data[name] for name in SCHEDULED if data[name]} == expected
+    assert data["agenda"][0]["network"] == "cebr"
+    assert data["agenda"][0]["state"] is None
 
 
-def test_a_written_procedure_keeps_what_the_program_does_not_know(database, tmp_path):
+def test_written_procedure_keeps_unknown_keys(database, tmp_path):
     group = the_full_group()
     group["decisions"][0]["colour"] = ["blue"]
     prepare(database, group)
@@ -238,11 +246,11 @@ def test_a_written_procedure_keeps_what_the_program_does_not_know(database, tmp_
     report = take(database, {"decisions": [{"id": "D-21", "text": "Another text."}]})
 
     assert dict(report.changed) == {"decisions": ("D-21",)}
-    (given,) = give(database, tmp_path)["decisions"]
-    assert given == WRITTEN | {"text": "Another text.", "colour": ["blue"]}
+    (data,) = give(database, tmp_path)["decisions"]
+    assert data == WRITTEN | {"text": "Another text.", "colour": ["blue"]}
 
 
-def test_the_tables_and_the_list_hold_written_procedures(sqlite_database, tmp_path):
+def test_csv_and_markdown_include_written_procedures(sqlite_database, tmp_path):
     prepare(sqlite_database, the_full_group())
     give(sqlite_database, tmp_path)
 
@@ -250,11 +258,11 @@ def test_the_tables_and_the_list_hold_written_procedures(sqlite_database, tmp_pa
         last = list(csv.DictReader(table))[-1]
 
     assert (last["meeting"], last["id"]) == ("", "D-21")
-    written = (tmp_path / "convenor.md").read_text("utf-8")
-    assert "\n- **D&#45;21** Decided by written procedure. proposed\n" in written
+    text = (tmp_path / "convenor.md").read_text("utf-8")
+    assert "\n- **D&#45;21** Decided by written procedure. proposed\n" in text
 
 
-def test_a_decision_of_an_older_file_stays_decided_and_the_report_says_so(database):
+def test_older_file_does_not_reopen_decision_and_warns(database):
     prepare(database, the_full_group())
     older = give_decided(database)
 
@@ -268,7 +276,7 @@ def test_a_decision_of_an_older_file_stays_decided_and_the_report_says_so(databa
     assert after.decided_on == date(2026, 11, 20)
 
 
-def test_a_decision_stays_decided_where_a_file_moves_it_to_a_new_meeting(database):
+def test_decision_moved_to_new_meeting_stays_adopted(database):
     prepare(database, the_full_group())
     meeting = {"id": "M-99", "title": "Later", "starts_local": "2026-12-01T10:00"}
     meeting |= {"status": "held", **give_decided(database)}
@@ -282,17 +290,17 @@ def test_a_decision_stays_decided_where_a_file_moves_it_to_a_new_meeting(databas
 
 
 def give_decided(database):
-    """Adopt the written procedure in Slack; return what a file said before."""
+    """Adopt the written procedure, and return a file from before that."""
     with database.begin() as session:
-        found = decisions.find(session, 1, 21).decision
+        decision = decisions.find(session, 1, 21).decision
         adopted = replace(
-            found, status=DecisionStatus.ADOPTED, decided_on=date(2026, 11, 20)
+            decision, status=DecisionStatus.ADOPTED, decided_on=date(2026, 11, 20)
         )
         decisions.save(session, 1, adopted)
     return {"decisions": [WRITTEN]}
 
 
-def test_a_meeting_that_was_held_is_not_planned_again(database, corpus):
+def test_older_file_does_not_reschedule_held_meeting(database, corpus):
     prepare(database, corpus)
     in_slack(database)
 
@@ -306,7 +314,7 @@ def test_a_meeting_that_was_held_is_not_planned_again(database, corpus):
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "expected"),
     [
         ({"join_url": "ftp://example.org"}, "join_url: Please enter an address"),
         ({"place": "x" * 201}, "place: That's 201 characters; the limit is 200."),
@@ -339,17 +347,17 @@ def test_a_meeting_that_was_held_is_not_planned_again(database, corpus):
         ),
     ],
 )
-def test_a_wrong_value_of_a_meeting_is_named(sqlite_database, change, said):
+def test_invalid_meeting_field_is_reported(sqlite_database, change, expected):
     group = the_full_group()
     record(group, "meetings", MEETING).update(change)
 
     (problem,) = problems_of(sqlite_database, group)
 
-    assert problem.startswith(f"meetings[11] {MEETING}: {said}")
+    assert problem.startswith(f"meetings[11] {MEETING}: {expected}")
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "expected"),
     [
         ({"due_at": "tomorrow"}, "due_at: Enter a time such as"),
         ({"decided_on": "2026-02-30"}, "decided_on: Enter a date such as"),
@@ -357,16 +365,146 @@ def test_a_wrong_value_of_a_meeting_is_named(sqlite_database, change, said):
         ({"id": "D-2021-01"}, "id: D-2021-01 appears twice"),
     ],
 )
-def test_a_wrong_value_of_a_written_procedure_is_named(sqlite_database, change, said):
+def test_invalid_written_procedure_field_is_reported(sqlite_database, change, expected):
     group = the_full_group()
     group["decisions"][0] |= change
 
     (problem,) = problems_of(sqlite_database, group)
 
-    assert problem.startswith(f"decisions[0] {group['decisions'][0]['id']}: {said}")
+    assert problem.startswith(f"decisions[0] {group['decisions'][0]['id']}: {expected}")
 
 
-def test_a_wrong_quorum_is_named(sqlite_database):
+def test_invalid_quorum_is_reported(sqlite_database):
     (problem,) = problems_of(sqlite_database, {"sig": {"quorum_percent": 101}})
 
     assert problem == "sig.quorum_percent: Enter a number from 1 to 100."
+
+
+@pytest.fixture
+def file():
+    return the_small_group()
+
+
+def test_agenda_and_minutes_references_are_remapped_per_group(database, file):
+    with database.begin() as session:
+        first, second = (sigs.add(session, Sig()).id for _ in range(2))
+    take(database, held(file), sig_id=first)
+    # A file may list agenda items in a different order from their positions.
+    agenda = [{"title": "Two", "position": 2}, {"title": "One", "position": 1}]
+    file["meetings"][0]["agenda"] = agenda
+    file["meetings"][0]["notes"][0]["point"] = 1
+    file["action_items"][0]["point"] = 2
+
+    take(database, file, sig_id=second)
+
+    def stored(session, table, *ids):
+        return [session.get_one(table, row_id) for row_id in ids]
+
+    with database.read() as session:
+        notes = stored(session, MeetingNoteRow, 1, 3)
+        note_items = [
+            session.get_one(AgendaItemRow, row.agenda_item_id) for row in notes
+        ]
+        actions = stored(session, ActionItemRow, 1, 2)
+        action_items = [
+            session.get_one(AgendaItemRow, row.agenda_item_id) for row in actions
+        ]
+        minutes = stored(session, MinutesRow, 1, 2)
+        covered = [row.takes_in for row in minutes]
+    assert [row.title for row in note_items] == ["Two", "Two"]
+    assert [row.title for row in action_items] == ["One", "One"]
+    assert covered == [
+        {"note": 2, "decision": 0, "action": 1},
+        {"note": 4, "decision": 0, "action": 2},
+    ]
+
+
+def test_existing_notes_minutes_and_ballots_are_not_overwritten(
+    database, file, tmp_path
+):
+    take(database, held(file))
+    before = exported(database, tmp_path, "before")
+    file["meetings"][0]["notes"][0]["text"] = "Another note."
+    file["meetings"][0]["minutes"][0]["body_md"] = "Another text."
+    file["meetings"][0]["approval"]["approved_on"] = "2026-11-11"
+    file["decisions"][0]["ballots"][0]["choice"] = "against"
+
+    report = take(database, file)
+
+    assert report.is_empty
+    assert exported(database, tmp_path, "after") == before
+    suffix = "differs from the version in the file, which wasn't imported."
+    assert report.doubts == (
+        f"A version of the minutes of M-1 {suffix}",
+        f"Note 1 of M-1 {suffix}",
+        f"The vote of c on D-1 {suffix}",
+    )
+
+
+def test_series_are_imported_only_if_group_has_none(database, file, tmp_path):
+    file["meeting_series"] = SERIES
+    file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}
+    report = take(database, file)
+    assert "  new: the meeting series" in report.lines
+    assert "  unchanged: 1 record" in report.lines
+    before = exported(database, tmp_path, "before")
+    assert before["meeting_series"] == SERIES
+    file["meeting_series"] = [SERIES[0] | {"title": "Weekly"}]
+    new = file["meetings"][0] | {"id": "M-2", "title": "Next"}
+    file["meetings"].append(new | {"occurs_on": "2026-11-10"})
+
+    report = take(database, file)
+
+    after = exported(database, tmp_path, "after")
+    assert after["meeting_series"] == SERIES
+    assert "series" not in after["meetings"][1]
+    assert report.doubts == (
+        (
+            "The group already has its own meeting series, so those in the file "
+            "weren't imported."
+        ),
+    )
+
+
+def test_two_series_meetings_on_one_day_are_rejected(database, file):
+    file["meeting_series"] = SERIES
+    first = file["meetings"][0]
+    first |= {"series": "S-1", "occurs_on": "2026-11-03"}
+    file["meetings"].append(first | {"id": "M-2"})
+
+    assert problems_of(database, file) == [
+        "meetings[1] M-2: occurs_on: S-1 already has a meeting on that day.",
+    ]
+
+
+def count_statements(database, function):
+    """Return the number of SQL statements that a function executes."""
+    sent = []
+
+    def note(*_arguments):
+        sent.append(1)
+
+    event = database._engine, "before_cursor_execute", note
+    sa.event.listen(*event)
+    try:
+        function()
+    finally:
+        sa.event.remove(*event)
+    return len(sent)
+
+
+def test_export_query_count_does_not_grow_with_records(database, file, tmp_path):
+    take(database, held(talk(file)))
+    baseline = count_statements(database, lambda: exported(database, tmp_path, "few"))
+    larger = copy.deepcopy(file)
+    for number in range(20):
+        note = {"position": number + 3, "text": "A note."}
+        larger["meetings"][0]["notes"].append(note)
+        comment = COMMENTS[1] | {"id": f"more-{number}"}
+        paper_of(larger)["comments"].append(comment)
+    take(database, larger)
+
+    assert (
+        count_statements(database, lambda: exported(database, tmp_path, "many"))
+        == baseline
+    )

@@ -28,9 +28,9 @@ def corpus():
 
 @pytest.fixture
 def postgresql_database(postgresql_url):
-    opened = open_database(postgresql_url)
-    yield opened
-    opened.close()
+    database = open_database(postgresql_url)
+    yield database
+    database.close()
 
 
 def submit_in_slack(session, number=25, title="Made in Slack"):
@@ -38,8 +38,8 @@ def submit_in_slack(session, number=25, title="Made in Slack"):
     author = members.find_person(session, "T1", "U1")
     if author is None:
         author = members.add_person(session, Person(team_id="T1", user_id="U1"))
-        place = Membership(sig_id=1, person_id=author.id, role="member")
-        members.set_membership(session, place)
+        membership = Membership(sig_id=1, person_id=author.id, role="member")
+        members.set_membership(session, membership)
     new = a_practice(
         id=0,
         status="draft",
@@ -55,7 +55,7 @@ def submit_in_slack(session, number=25, title="Made in Slack"):
 
 
 @pytest.mark.parametrize("status", ["withdrawn", "rejected", "superseded"])
-def test_an_older_file_does_not_bring_a_practice_back(database, corpus, status):
+def test_older_file_does_not_undo_final_practice_status(database, corpus, status):
     prepare(database, corpus)
     ended = copy.deepcopy(corpus)
     record(ended, "practices", "P-01")["status"] = status
@@ -71,7 +71,7 @@ def test_an_older_file_does_not_bring_a_practice_back(database, corpus, status):
 
 
 @pytest.mark.parametrize(
-    ("held", "older"),
+    ("stored", "older"),
     [
         pytest.param(
             {"given_on": "2021-03-01", "attribution": "anonymous"},
@@ -101,8 +101,8 @@ def test_an_older_file_does_not_bring_a_practice_back(database, corpus, status):
         ),
     ],
 )
-def test_the_later_or_more_careful_consent_counts(database, corpus, held, older):
-    record(corpus, "practices", "P-01")["consent"] |= held
+def test_later_or_stricter_consent_wins(database, corpus, stored, older):
+    record(corpus, "practices", "P-01")["consent"] |= stored
     prepare(database, corpus)
     with database.read() as session:
         before = practices.get(session, 1, 1)
@@ -118,7 +118,7 @@ def test_the_later_or_more_careful_consent_counts(database, corpus, held, older)
     assert after.content.attribution == before.content.attribution
 
 
-def test_a_newer_consent_is_taken_with_its_attribution(database, corpus):
+def test_newer_consent_updates_attribution(database, corpus):
     prepare(database, corpus)
     consent = record(corpus, "practices", "P-01")["consent"]
     consent |= {"given_on": "2021-05-01", "attribution": "anonymous"}
@@ -133,7 +133,7 @@ def test_a_newer_consent_is_taken_with_its_attribution(database, corpus):
     assert after.content.attribution == "organisation"
 
 
-def test_an_attribution_once_said_by_a_file_does_not_outlive_a_change(
+def test_imported_attribution_does_not_override_later_change(
     database, second_database, corpus, tmp_path
 ):
     practice = record(corpus, "practices", "P-01")
@@ -143,8 +143,8 @@ def test_an_attribution_once_said_by_a_file_does_not_outlive_a_change(
         before = practices.get(session, 1, 1)
         content = replace(before.content, attribution="anonymous")
         practices.revise(session, before, replace(before, content=content))
-        word = a_consent(attribution="anonymous")
-        practices.set_consent(session, before.id, before.author_id, word)
+        consent = a_consent(attribution="anonymous")
+        practices.set_consent(session, before.id, before.author_id, consent)
 
     take(second_database, give(database, tmp_path / "out"))
 
@@ -163,20 +163,18 @@ def an_edition(**changes):
     } | changes
 
 
-def test_a_long_edition_can_be_imported_again(
-    database, second_database, corpus, tmp_path
-):
+def test_long_edition_round_trips(database, second_database, corpus, tmp_path):
     edition = an_edition(markdown="word " * 60_000, summary="s" * 250_000)
     corpus["white_paper"]["editions"] = [edition]
     prepare(database, corpus)
 
-    given = give(database, tmp_path / "one")
-    take(second_database, given)
+    exported = give(database, tmp_path / "one")
+    take(second_database, exported)
 
-    assert give(second_database, tmp_path / "two") == given
+    assert give(second_database, tmp_path / "two") == exported
 
 
-def test_another_edition_of_the_same_number_is_a_doubt(database, corpus, tmp_path):
+def test_conflicting_edition_gives_warning(database, corpus, tmp_path):
     corpus["white_paper"]["editions"] = [an_edition()]
     prepare(database, corpus)
     other = copy.deepcopy(corpus)
@@ -188,13 +186,11 @@ def test_another_edition_of_the_same_number_is_a_doubt(database, corpus, tmp_pat
     assert report.doubts == (
         "Edition 0.1 differs from the one in the file, which wasn't imported.",
     )
-    given = give(database, tmp_path / "out")
-    assert given["white_paper"]["editions"] == [an_edition()]
+    exported = give(database, tmp_path / "out")
+    assert exported["white_paper"]["editions"] == [an_edition()]
 
 
-def test_a_text_that_editors_changed_is_not_replaced_by_an_older_file(
-    database, corpus, tmp_path
-):
+def test_older_file_does_not_replace_edited_section(database, corpus, tmp_path):
     prepare(database, corpus)
     newer = copy.deepcopy(corpus)
     newer["white_paper"]["sections"][2]["body_md"] = "Written by the editors.\n"
@@ -214,15 +210,15 @@ def test_a_text_that_editors_changed_is_not_replaced_by_an_older_file(
     assert section["revision"] == 2
 
 
-def test_an_author_who_left_stays_the_author(database, corpus, tmp_path):
+def test_departed_author_is_kept(database, corpus, tmp_path):
     prepare(database, corpus)
     with database.begin() as session:
         _, author = submit_in_slack(session)
         remove_membership(session, 1, author.id)
-    given = give(database, tmp_path / "out")
-    record(given, "practices", "P-25")["resources"] = "Changed."
+    exported = give(database, tmp_path / "out")
+    record(exported, "practices", "P-25")["resources"] = "Changed."
 
-    report = take(database, given)
+    report = take(database, exported)
 
     assert dict(report.changed) == {"practices": ("P-25",)}
     with database.read() as session:
@@ -231,7 +227,7 @@ def test_an_author_who_left_stays_the_author(database, corpus, tmp_path):
     assert practice.content.resources == "Changed."
 
 
-def test_a_file_without_a_cluster_leaves_the_one_there_is(database, corpus):
+def test_null_cluster_keeps_stored_cluster(database, corpus):
     prepare(database, corpus)
     record(corpus, "practices", "P-01")["cluster"] = None
 
@@ -242,29 +238,27 @@ def test_a_file_without_a_cluster_leaves_the_one_there_is(database, corpus):
         assert practices.get(session, 1, 1).cluster_key == "cl-ee"
 
 
-def test_a_practice_made_in_slack_is_not_overwritten_by_another(
-    database, corpus, tmp_path
-):
+def test_practice_created_in_slack_is_not_overwritten(database, corpus, tmp_path):
     prepare(database, corpus)
     with database.begin() as session:
         submit_in_slack(session)
-    own = give(database, tmp_path / "own")
+    exported = give(database, tmp_path / "own")
     other = copy.deepcopy(record(corpus, "practices", "P-01"))
     corpus["practices"].append(other | {"id": "P-25", "title": "Another"})
 
-    found = problems_of(database, corpus)
+    errors = problems_of(database, corpus)
 
-    assert found == [
+    assert errors == [
         (
             "practices[24] P-25: The number 25 is already used by another practice "
             "in this group."
         )
     ]
-    assert take(database, own).is_empty
-    assert take(database, own).doubts == ()
+    assert take(database, exported).is_empty
+    assert take(database, exported).doubts == ()
 
 
-def test_a_changed_role_is_a_doubt(database, corpus):
+def test_role_change_gives_warning(database, corpus):
     member = {"id": "m-dk", "role": "observer", "name": "m", "cluster": "cl-dk"}
     take(database, corpus | {"members": [member]})
 
@@ -273,7 +267,7 @@ def test_a_changed_role_is_a_doubt(database, corpus):
     assert report.doubts == ("member m-dk: role observer -> chair",)
 
 
-def test_two_first_imports_at_once_make_one_group(database, corpus):
+def test_concurrent_first_imports_create_one_group(database, corpus):
     start, reports = threading.Barrier(2), []
 
     def run():
@@ -291,7 +285,7 @@ def test_two_first_imports_at_once_make_one_group(database, corpus):
         assert len(sigs.all_sigs(session)) == 1
 
 
-def test_a_number_taken_during_the_import_is_one_sentence(postgresql_database, corpus):
+def test_concurrent_number_clash_raises_not_saved(postgresql_database, corpus):
     database = postgresql_database
     prepare(database, corpus)
     corpus["practices"].append(corpus["practices"][0] | {"id": "P-25", "title": "New"})

@@ -25,23 +25,23 @@ def group():
 
 
 @pytest.fixture
-def full(sqlite_database):
-    """A SQLite database with the group in it."""
+def full_db(sqlite_database):
+    """A SQLite database with the full group."""
     prepare(sqlite_database, the_full_group())
     return sqlite_database
 
 
 @pytest.fixture
-def before(full, tmp_path):
-    """What that database gives."""
-    return give(full, tmp_path / "given")
+def before(full_db, tmp_path):
+    """The export of the full group."""
+    return give(full_db, tmp_path / "given")
 
 
 def bare(records, by="id"):
-    return [{by: each[by]} for each in records]
+    return [{by: item[by]} for item in records]
 
 
-def test_a_file_of_nothing_but_identifiers_changes_nothing(database, group, tmp_path):
+def test_file_with_only_ids_changes_nothing(database, group, tmp_path):
     prepare(database, group)
     before = give(database, tmp_path / "before")
     file = {name: bare(before[name]) for name in LISTS}
@@ -51,8 +51,8 @@ def test_a_file_of_nothing_but_identifiers_changes_nothing(database, group, tmp_
         "white_paper": {"sections": bare(before["white_paper"]["sections"], "key")},
     }
     file["meetings"] = [
-        {"id": each["id"], "decisions": bare(each["decisions"])}
-        for each in before["meetings"]
+        {"id": item["id"], "decisions": bare(item["decisions"])}
+        for item in before["meetings"]
     ]
 
     report = take(database, file)
@@ -61,21 +61,21 @@ def test_a_file_of_nothing_but_identifiers_changes_nothing(database, group, tmp_
     assert give(database, tmp_path / "after") == before
 
 
-def test_no_key_that_is_left_out_takes_anything_away(full, before):
+def test_omitting_any_key_changes_nothing(full_db, before):
     keys = [sorted(set().union(*before[name]) - {"id"}) for name in LISTS]
-    # The first key of every list at once, then the second: an import takes a while.
+    # Imports are slow, so omit one key from every list at a time.
     for left_out in zip_longest(*keys):
         missing = dict(zip(LISTS, left_out, strict=True))
         file = {
-            name: [{k: v for k, v in each.items() if k != key} for each in before[name]]
+            name: [{k: v for k, v in item.items() if k != key} for item in before[name]]
             for name, key in missing.items()
         }
 
-        assert take(full, file).is_empty, missing
+        assert take(full_db, file).is_empty, missing
 
 
 @pytest.mark.parametrize(
-    "place",
+    "location",
     [
         *(("clusters", "cl-ee", field) for field in sorted(PROFILE)),
         *(("networks", "cebr", field) for field in sorted(RELATION)),
@@ -87,21 +87,21 @@ def test_no_key_that_is_left_out_takes_anything_away(full, before):
         ("themes", "ai", "description"),
     ],
 )
-def test_null_clears(full, before, tmp_path, place):
-    name, key, said = place
-    assert record(before, name, key)[said] is not None
+def test_null_clears_field(full_db, before, tmp_path, location):
+    name, key, field = location
+    assert record(before, name, key)[field] is not None
 
-    report = take(full, {name: [{"id": key, said: None}]})
+    report = take(full_db, {name: [{"id": key, field: None}]})
 
-    after = give(full, tmp_path / "after")
+    after = give(full_db, tmp_path / "after")
     assert dict(report.changed) == {name: (key,)}
-    assert record(after, name, key).pop(said, None) is None
-    assert record(before, name, key).pop(said) is not None
+    assert record(after, name, key).pop(field, None) is None
+    assert record(before, name, key).pop(field) is not None
     assert after == before
 
 
 @pytest.mark.parametrize(
-    ("said", "usual"),
+    ("field", "default"),
     [
         ("holiday_countries", []),
         ("quiet_from", "20:00"),
@@ -109,17 +109,15 @@ def test_null_clears(full, before, tmp_path, place):
         ("objectives", ""),
     ],
 )
-def test_null_of_a_setting_is_what_a_new_group_has(full, before, tmp_path, said, usual):
-    take(full, {"sig": {said: None}})
+def test_null_setting_resets_to_default(full_db, before, tmp_path, field, default):
+    take(full_db, {"sig": {field: None}})
 
-    after = give(full, tmp_path / "after")["sig"]
+    after = give(full_db, tmp_path / "after")["sig"]
     del before["sig"]["objectives_history"], after["objectives_history"]
-    assert after == before["sig"] | {said: usual}
+    assert after == before["sig"] | {field: default}
 
 
-def test_an_older_file_without_the_new_fields_takes_none_away(
-    database, group, tmp_path
-):
+def test_older_file_keeps_fields_it_lacks(database, group, tmp_path):
     prepare(database, group)
     before = give(database, tmp_path / "before")
     older = the_corpus()
@@ -136,7 +134,7 @@ def test_an_older_file_without_the_new_fields_takes_none_away(
     assert take(database, older).is_empty
 
 
-def test_a_contact_is_not_hidden_by_an_older_file(database, group, tmp_path):
+def test_older_file_keeps_latest_contact_date(database, group, tmp_path):
     prepare(database, group)
     file = {"networks": [{"id": "cebr", "last_contact_on": "2026-10-31"}]}
 
@@ -144,28 +142,28 @@ def test_a_contact_is_not_hidden_by_an_older_file(database, group, tmp_path):
     file["networks"][0]["last_contact_on"] = "2026-11-20"
     take(database, file)
 
-    given = give(database, tmp_path / "out")
-    assert given["networks"][0]["last_contact_on"] == "2026-11-20"
+    exported = give(database, tmp_path / "out")
+    assert exported["networks"][0]["last_contact_on"] == "2026-11-20"
 
 
-def test_a_region_that_is_another_one_loses_what_was_said_of_the_old(full, tmp_path):
-    take(full, {"clusters": [{"id": "cl-ee", "nuts": "EE008"}]})
+def test_new_nuts_code_clears_region_name_and_edition(full_db, tmp_path):
+    take(full_db, {"clusters": [{"id": "cl-ee", "nuts": "EE008"}]})
 
-    cluster = give(full, tmp_path / "out")["clusters"][0]
+    cluster = give(full_db, tmp_path / "out")["clusters"][0]
     assert (cluster["nuts"], cluster["nuts_name"]) == ("EE008", None)
     assert "nuts_version" not in cluster
 
 
-def test_a_meeting_that_is_moved_needs_no_second_time(full, tmp_path):
+def test_new_local_start_recomputes_utc_start(full_db, tmp_path):
     file = {"meetings": [{"id": "M-2021-01", "starts_local": "2021-01-12T16:00"}]}
 
-    take(full, file)
+    take(full_db, file)
 
-    meeting = give(full, tmp_path / "out")["meetings"][0]
+    meeting = give(full_db, tmp_path / "out")["meetings"][0]
     assert meeting["starts_utc"] == "2021-01-12T15:00Z"
 
 
-def test_what_members_decided_about_an_offer_outlives_a_file(database, group, tmp_path):
+def test_import_cannot_reopen_offer_or_make_it_printable(database, group, tmp_path):
     prepare(database, group)
     file = {
         "offers": [
@@ -183,7 +181,7 @@ def test_what_members_decided_about_an_offer_outlives_a_file(database, group, tm
     )
 
 
-def test_a_file_does_not_part_merged_themes(database, group, tmp_path):
+def test_import_cannot_unmerge_themes(database, group, tmp_path):
     prepare(database, group)
 
     report = take(database, {"themes": [{"id": "skills", "merged_into": None}]})
@@ -192,43 +190,43 @@ def test_a_file_does_not_part_merged_themes(database, group, tmp_path):
     assert report.doubts == ("theme skills: remains merged into ai.",)
 
 
-def test_whoever_left_stays_where_they_are_named(database, group, tmp_path):
+def test_references_to_departed_members_are_kept(database, group, tmp_path):
     prepare(database, group)
     with database.begin() as session:
         manager = members.find_person(session, "T0HOME", "U0EE")
         remove_membership(session, 1, manager.id)
-    given = give(database, tmp_path / "out")
-    given["networks"][0]["next_step"] = "Write."
-    given["offers"][1]["text"] = "Who has tested it?"
-    record(given, "members", "ext-hta")["purpose"] = "Advice"
+    exported = give(database, tmp_path / "out")
+    exported["networks"][0]["next_step"] = "Write."
+    exported["offers"][1]["text"] = "Who has tested it?"
+    record(exported, "members", "ext-hta")["purpose"] = "Advice"
 
-    take(database, given)
+    take(database, exported)
 
     with database.read() as session:
         need = matching.first(session, 1, nonce="need-1")
         network = networks.networks(session, 1)[0]
-        (external,) = (
-            each.place
-            for each in members.roster(session, 1)
-            if each.place.purpose == "Advice"
+        (guest,) = (
+            item.place
+            for item in members.roster(session, 1)
+            if item.place.purpose == "Advice"
         )
     assert (need.person_id, need.text) == (manager.id, "Who has tested it?")
     assert network.liaison_person_id == manager.id
-    assert external.invited_by == manager.id
+    assert guest.invited_by == manager.id
 
 
-def test_an_earlier_text_of_the_objectives_is_kept(database, tmp_path):
+def test_replaced_objectives_are_archived(database, tmp_path):
     first = take(database, {"sig": {"objectives": "The first text."}}).sig
 
     take(database, {"sig": {"objectives": "The second text."}})
 
     with database.read() as session:
         history = sigs.objectives(session, first.id)
-    assert [each.text for each in history] == ["The first text.", "The second text."]
+    assert [item.text for item in history] == ["The first text.", "The second text."]
     assert take(database, {"sig": {"objectives": "The second text."}}).is_empty
 
 
-def test_a_history_that_tells_another_text_is_a_doubt(database, group, tmp_path):
+def test_conflicting_objectives_history_gives_warning(database, group, tmp_path):
     prepare(database, group)
     before = give(database, tmp_path / "before")
     group["sig"]["objectives_history"][0]["text"] = "Something else."
@@ -245,12 +243,14 @@ def test_a_history_that_tells_another_text_is_a_doubt(database, group, tmp_path)
     assert give(database, tmp_path / "after") == before
 
 
-def test_what_only_slack_decides_is_not_in_a_file(database, group, tmp_path):
+def test_slack_channel_state_is_neither_exported_nor_imported(
+    database, group, tmp_path
+):
     with database.begin() as session:
         sig = sigs.add(session, Sig(chairs_channel_id="C1", is_shared=True))
         person = members.add_person(session, Person(team_id="T1", user_id="U1"))
-        place = Membership(sig_id=sig.id, person_id=person.id, role="chair")
-        members.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role="chair")
+        members.set_membership(session, membership)
 
     prepare(database, group)
 
@@ -261,7 +261,7 @@ def test_what_only_slack_decides_is_not_in_a_file(database, group, tmp_path):
     assert "C1" not in (tmp_path / "out/convenor.json").read_text()
 
 
-def test_open_offers_follow_their_cluster_into_the_one_that_speaks_for_it(full, group):
+def test_open_offers_move_to_successor_cluster(full_db, group):
     pair = {"predecessor": "cl-ee", "successor": "cl-fr"}
     names = {"predecessor_name": "Estonia", "successor_name": "France"}
     merger = {
@@ -271,10 +271,10 @@ def test_open_offers_follow_their_cluster_into_the_one_that_speaks_for_it(full, 
         "parts": [pair | names],
     }
 
-    take(full, {"successions": [merger], "offers": [group["offers"][1]]})
+    take(full_db, {"successions": [merger], "offers": [group["offers"][1]]})
 
-    with full.read() as session:
+    with full_db.read() as session:
         need = matching.first(session, 1, nonce="need-1")
-        merged = [each for each in themes.all_themes(session, 1) if each.merged_into]
+        merged = [item for item in themes.all_themes(session, 1) if item.merged_into]
     assert need.cluster_name == record(group, "clusters", "cl-fr")["name"]
-    assert [each.slug for each in merged] == ["skills"]
+    assert [item.slug for item in merged] == ["skills"]

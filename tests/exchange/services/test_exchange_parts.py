@@ -34,7 +34,7 @@ def file():
     return the_small_group()
 
 
-def test_a_history_that_goes_on_is_taken_as_it_is(database, file, tmp_path):
+def test_continued_section_history_is_imported_in_full(database, file, tmp_path):
     take(database, file)
     newer = copy.deepcopy(file)
     summary_of(newer).update(
@@ -45,12 +45,12 @@ def test_a_history_that_goes_on_is_taken_as_it_is(database, file, tmp_path):
 
     report = take(database, newer)
 
-    given = exported(database, tmp_path)
+    data = exported(database, tmp_path)
     assert report.doubts == ()
-    assert summary_of(given)["body_md"] == "Four."
-    assert summary_of(given)["revisions"] == summary_of(newer)["revisions"]
+    assert summary_of(data)["body_md"] == "Four."
+    assert summary_of(data)["revisions"] == summary_of(newer)["revisions"]
     assert take(database, newer).is_empty
-    # What is older than that says nothing new.
+    # The older file now adds nothing.
     after = take(database, file)
     assert after.is_empty
     assert after.doubts == (
@@ -61,7 +61,7 @@ def test_a_history_that_goes_on_is_taken_as_it_is(database, file, tmp_path):
     )
 
 
-def test_another_history_replaces_no_text_and_is_a_doubt(database, file, tmp_path):
+def test_divergent_history_keeps_stored_revisions_and_warns(database, file, tmp_path):
     take(database, file)
     other = copy.deepcopy(file)
     summary_of(other).update(
@@ -72,29 +72,29 @@ def test_another_history_replaces_no_text_and_is_a_doubt(database, file, tmp_pat
 
     report = take(database, other)
 
-    given = summary_of(exported(database, tmp_path))
-    assert given["body_md"] == "Other three."
-    assert given["revisions"] == [text(1, "One."), text(2, "Two.")]
-    (doubt,) = report.doubts
-    assert doubt.startswith(
+    data = summary_of(exported(database, tmp_path))
+    assert data["body_md"] == "Other three."
+    assert data["revisions"] == [text(1, "One."), text(2, "Two.")]
+    (warning,) = report.doubts
+    assert warning.startswith(
         "The history of executive_summary differs from the version in the file,"
         " which wasn't imported."
     )
 
 
-def test_a_text_changed_in_the_file_is_nobodys(database, file, tmp_path):
+def test_text_edited_in_file_has_no_author(database, file, tmp_path):
     take(database, file)
     summary_of(file)["body_md"] = "Changed by hand."
 
     report = take(database, file)
 
-    given = summary_of(exported(database, tmp_path))
+    data = summary_of(exported(database, tmp_path))
     assert report.doubts == ()
-    assert given["revision"] == 3
-    assert [each["revision"] for each in given["revisions"]] == [1, 2]
+    assert data["revision"] == 3
+    assert [item["revision"] for item in data["revisions"]] == [1, 2]
 
 
-def test_older_texts_come_to_a_group_that_never_had_them(database, file, tmp_path):
+def test_missing_older_revisions_are_added(database, file, tmp_path):
     older = copy.deepcopy(file)
     del summary_of(older)["revisions"]
     take(database, older)
@@ -107,7 +107,7 @@ def test_older_texts_come_to_a_group_that_never_had_them(database, file, tmp_pat
     ]
 
 
-def test_the_later_word_of_each_cluster_counts(database, file, tmp_path):
+def test_latest_position_per_cluster_wins(database, file, tmp_path):
     take(database, file)
     other = copy.deepcopy(file)
     other["recommendations"][0]["rounds"][0]["positions"] = [
@@ -120,18 +120,18 @@ def test_the_later_word_of_each_cluster_counts(database, file, tmp_path):
 
     take(database, other)
 
-    (asked,) = exported(database, tmp_path)["recommendations"][0]["rounds"]
-    assert asked["positions"] == [a_position("c", "support"), changed]
+    (round_,) = exported(database, tmp_path)["recommendations"][0]["rounds"]
+    assert round_["positions"] == [a_position("c", "support"), changed]
     with database.read() as session:
-        (proposed,) = recommendations.listed(session, 1)
-    assert {each.cluster: each.stance for each in proposed.positions} == {
+        (recommendation,) = recommendations.listed(session, 1)
+    assert {item.cluster: item.stance for item in recommendation.positions} == {
         "c": Stance.SUPPORT,
         "d": Stance.OBJECT,
     }
-    assert all(isinstance(each, ClusterStance) for each in proposed.positions)
+    assert all(isinstance(item, ClusterStance) for item in recommendation.positions)
 
 
-def test_what_a_round_brought_about_outlives_an_older_file(database, file, tmp_path):
+def test_round_outcome_survives_older_file(database, file, tmp_path):
     newer = copy.deepcopy(file)
     newer["recommendations"][0] |= {
         "status": "adopted",
@@ -149,44 +149,44 @@ def test_what_a_round_brought_about_outlives_an_older_file(database, file, tmp_p
     assert report.doubts == ("R-1 remains adopted, although the file says discussed.",)
 
 
-def test_comments_move_to_another_group_with_its_own_ids(database, file, tmp_path):
+def test_comment_ids_are_remapped_in_another_group(database, file, tmp_path):
     with database.begin() as session:
-        one, other = (sigs.add(session, Sig()).id for _ in range(2))
-    take(database, talk(file), sig_id=one)
-    first = exported(database, tmp_path, "one", one)
-    take(database, first, sig_id=other)
+        source, target = (sigs.add(session, Sig()).id for _ in range(2))
+    take(database, talk(file), sig_id=source)
+    first = exported(database, tmp_path, "one", source)
+    take(database, first, sig_id=target)
 
-    assert exported(database, tmp_path, "two", other) == first
-    for sig_id in (one, other):
+    assert exported(database, tmp_path, "two", target) == first
+    for sig_id in (source, target):
         assert take(database, first, sig_id=sig_id).is_empty
     with database.read() as session:
-        who = directory.directory(session, other)
-        listed = comments.listed(session, other)
-        windows = {each.id: each for each in comments.windows(session, other)}
-        (position,) = (each for each in listed if each.kind is CommentKind.POSITION)
+        keys = directory.directory(session, target)
+        stored = comments.listed(session, target)
+        windows = {item.id: item for item in comments.windows(session, target)}
+        (position,) = (item for item in stored if item.kind is CommentKind.POSITION)
         nonce = position_nonce(
             position.section_id,
-            who.find("c")[1],
+            keys.find("c")[1],
             windows[position.window_id],
         )
-        assert comments.first(session, other, nonce=nonce) == position
-        kept = sections.find(session, other, position.section_id)
-    # Ids and not keys: those of the group itself.
-    assert position.consolidates == (listed[0].id,)
-    assert (kept.section.key, position.person_id) == (
+        assert comments.first(session, target, nonce=nonce) == position
+        section = sections.find(session, target, position.section_id)
+    # References are stored as the target group's own ids.
+    assert position.consolidates == (stored[0].id,)
+    assert (section.section.key, position.person_id) == (
         "executive_summary",
-        who.find("m")[0],
+        keys.find("m")[0],
     )
 
 
-def test_what_was_said_here_is_not_said_otherwise_by_a_file(database, file, tmp_path):
+def test_existing_comments_are_not_overwritten(database, file, tmp_path):
     take(database, talk(file))
     before = exported(database, tmp_path, "before")
-    talks = paper_of(file)
-    talks["comments"][0] |= {"text": "Another text.", "state": "open", "answer": ""}
-    talks["comment_windows"][0]["closes_at"] = "2026-12-31T22:00Z"
-    talks["edited_drafts"][0]["conflicts"][0]["state"] = "open"
-    talks["comments"][2]["text"] = "Another position."
+    paper = paper_of(file)
+    paper["comments"][0] |= {"text": "Another text.", "state": "open", "answer": ""}
+    paper["comment_windows"][0]["closes_at"] = "2026-12-31T22:00Z"
+    paper["edited_drafts"][0]["conflicts"][0]["state"] = "open"
+    paper["comments"][2]["text"] = "Another position."
 
     report = take(database, file)
 
@@ -205,20 +205,20 @@ def test_what_was_said_here_is_not_said_otherwise_by_a_file(database, file, tmp_
     )
 
 
-def test_an_open_comment_is_answered_by_a_file(database, file, tmp_path):
+def test_import_answers_open_comment(database, file, tmp_path):
     take(database, talk(file))
     answered = {"state": "accepted", "answer": "Thank you.", "answered_by": "m"}
     paper_of(file)["comments"][1] |= answered
 
     report = take(database, file)
 
-    given = paper_of(exported(database, tmp_path))["comments"][1]
-    assert answered.items() <= given.items()
+    data = paper_of(exported(database, tmp_path))["comments"][1]
+    assert answered.items() <= data.items()
     assert report.doubts == ()
     assert take(database, file).is_empty
 
 
-def test_roles_that_somebody_chose_stay(database, file):
+def test_corrected_contributor_roles_are_kept(database, file):
     file["members"][0] |= {"credit": ["methodology"], "credit_by": "m"}
     take(database, file)
     file["members"][0]["credit"] = ["software"]
@@ -233,7 +233,7 @@ def test_roles_that_somebody_chose_stay(database, file):
     assert take(database, {"members": [{"id": "m", "credit": None}]}).is_empty
 
 
-# What a file of the program's version before these did not have.
+# Keys that files from earlier releases do not have.
 _NEWER = {
     *("revisions", "comment_windows", "comments", "edited_drafts", "rounds"),
     *("notes", "minutes", "answers", "approval", "ballots", "point", "carried"),
@@ -243,18 +243,18 @@ _NEWER = {
 
 def without_newer(value):
     if isinstance(value, list):
-        return [without_newer(each) for each in value]
+        return [without_newer(item) for item in value]
     if isinstance(value, dict):
         return {
-            name: without_newer(each)
-            for name, each in value.items()
-            # A point of an agenda takes so many minutes; they were always there.
-            if name not in _NEWER or (name == "minutes" and isinstance(each, int))
+            name: without_newer(item)
+            for name, item in value.items()
+            # An agenda item's duration is also called "minutes", and is not new.
+            if name not in _NEWER or (name == "minutes" and isinstance(item, int))
         }
     return value
 
 
-def test_a_file_of_an_earlier_version_takes_nothing_away(database, file, tmp_path):
+def test_file_from_earlier_release_removes_nothing(database, file, tmp_path):
     take(database, held(talk(file)))
     before = exported(database, tmp_path, "before")
     older = without_newer(before)
@@ -267,43 +267,43 @@ def test_a_file_of_an_earlier_version_takes_nothing_away(database, file, tmp_pat
     assert exported(database, tmp_path, "after") == before
 
 
-def test_a_file_of_an_earlier_version_makes_a_group(database, file, tmp_path):
+def test_file_from_earlier_release_creates_group(database, file, tmp_path):
     older = without_newer(held(talk(file)))
 
     take(database, older)
 
-    given = exported(database, tmp_path)
-    assert summary_of(given)["body_md"] == summary_of(older)["body_md"]
-    assert without_newer(given) == given
+    data = exported(database, tmp_path)
+    assert summary_of(data)["body_md"] == summary_of(older)["body_md"]
+    assert without_newer(data) == data
 
 
-def test_whoever_left_stays_who_wrote_and_spoke(database, file, tmp_path):
+def test_departed_member_stays_author(database, file, tmp_path):
     file["recommendations"][0] |= {"author": "m", "author_cluster": "c"}
     take(database, held(talk(file)))
     with database.begin() as session:
         person_id = directory.directory(session, 1).find("m")[0]
         remove_membership(session, 1, person_id)
-    given = exported(database, tmp_path)
-    given["recommendations"][0]["title"] = "Do it now"
-    summary_of(given)["title"] = "Summary"
-    given["meetings"][0]["title"] = "The first"
+    data = exported(database, tmp_path)
+    data["recommendations"][0]["title"] = "Do it now"
+    summary_of(data)["title"] = "Summary"
+    data["meetings"][0]["title"] = "The first"
 
-    report = take(database, given)
+    report = take(database, data)
 
     assert set(report.changed) == {"recommendations", "white_paper", "meetings"}
     with database.read() as session:
-        (proposed,) = recommendations.listed(session, 1)
+        (recommendation,) = recommendations.listed(session, 1)
         summary = sections.list_sections(session, 1)[0]
         texts = sections.revisions(session, summary.id)
-        said = comments.listed(session, 1)
+        stored = comments.listed(session, 1)
         note = session.get_one(MeetingNoteRow, 1)
-    assert proposed.author_id == person_id
-    assert {each.author_id for each in texts} == {person_id}
-    assert said[0].person_id == person_id
+    assert recommendation.author_id == person_id
+    assert {item.author_id for item in texts} == {person_id}
+    assert stored[0].person_id == person_id
     assert note.author_id == person_id
 
 
-def test_times_are_kept_to_the_second_and_beyond(database, file):
+def test_timestamps_keep_microseconds(database, file):
     exact = "2026-11-01T08:00:01.000002Z"
     summary_of(file)["revisions"] = [text(1, "One.", at=exact), text(2)]
     take(database, file)

@@ -18,7 +18,7 @@ def corpus():
     return the_corpus()
 
 
-def test_people_come_with_their_slack_accounts(database, corpus, tmp_path):
+def test_people_are_imported_with_slack_accounts(database, corpus, tmp_path):
     corpus["roles"][0] |= {"slack_user_id": "U0CHAIR", "slack_team_id": "T0HOME"}
     corpus["members"] = [
         {
@@ -53,13 +53,13 @@ def test_people_come_with_their_slack_accounts(database, corpus, tmp_path):
     assert actor.role == "reviewer"
     assert chair.key == "chair"
     assert practice.author_user_id == "U0DK"
-    given = give(database, tmp_path / "out")
-    del given["sig"]
-    assert given == corpus
+    exported = give(database, tmp_path / "out")
+    del exported["sig"]
+    assert exported == corpus
     assert take(database, corpus).is_empty
 
 
-def test_people_who_joined_in_slack_are_exported_and_found_again(
+def test_member_keyed_by_slack_account_round_trips(
     database, second_database, corpus, tmp_path
 ):
     corpus["members"] = [
@@ -75,17 +75,17 @@ def test_people_who_joined_in_slack_are_exported_and_found_again(
     record(corpus, "action_items", "A-2021-30")["owner"] = "T1.U7"
     prepare(database, corpus)
 
-    given = give(database, tmp_path / "out")
-    take(second_database, given)
+    exported = give(database, tmp_path / "out")
+    take(second_database, exported)
 
     with second_database.read() as session:
         person = members.find_person(session, "T1", "U7")
-        owners = {each.number: each.owner for each in actions.all_actions(session, 1)}
+        owners = {item.number: item.owner for item in actions.all_actions(session, 1)}
     assert person is not None
     assert owners[30] == "T1.U7"
 
 
-def test_an_older_file_neither_renames_nor_revives_people(
+def test_older_file_neither_renames_nor_reactivates_people(
     database, second_database, corpus, tmp_path
 ):
     prepare(database, corpus)
@@ -97,11 +97,11 @@ def test_an_older_file_neither_renames_nor_revives_people(
         members.save_person(session, replace(editor, state=PersonState.LEFT))
 
     report = take(database, corpus)
-    given = give(database, tmp_path / "one")
-    take(second_database, given)
+    exported = give(database, tmp_path / "one")
+    take(second_database, exported)
 
     assert report.is_empty
-    assert given["roles"] == [
+    assert exported["roles"] == [
         corpus["roles"][0]
         | {
             "slack_user_id": "U1",
@@ -110,12 +110,12 @@ def test_an_older_file_neither_renames_nor_revives_people(
         },
         corpus["roles"][1] | {"state": "left"},
     ]
-    assert give(second_database, tmp_path / "two") == given
+    assert give(second_database, tmp_path / "two") == exported
     with second_database.read() as session:
         assert members.members_with(session, 1, ["secretariat"]) == ()
 
 
-def test_an_older_file_does_not_revive_a_withdrawn_consent(database, corpus, tmp_path):
+def test_older_file_does_not_restore_withdrawn_consent(database, corpus, tmp_path):
     prepare(database, corpus)
     withdrawn = copy.deepcopy(corpus)
     record(withdrawn, "practices", "P-05")["consent"]["withdrawn_on"] = "2021-06-01"
@@ -123,13 +123,13 @@ def test_an_older_file_does_not_revive_a_withdrawn_consent(database, corpus, tmp
 
     report = take(database, corpus)
 
-    given = give(database, tmp_path / "out")
+    exported = give(database, tmp_path / "out")
     assert report.is_empty
-    consent = record(given, "practices", "P-05")["consent"]
+    consent = record(exported, "practices", "P-05")["consent"]
     assert consent["withdrawn_on"] == "2021-06-01"
 
 
-def test_a_text_under_revision_is_exchanged_with_the_accepted_one(
+def test_pending_revision_round_trips_with_accepted_text(
     database, second_database, corpus, tmp_path
 ):
     prepare(database, corpus)
@@ -140,20 +140,20 @@ def test_a_text_under_revision_is_exchanged_with_the_accepted_one(
             session, before, replace(before, status="submitted", content=content)
         )
 
-    given = give(database, tmp_path / "one")
-    take(second_database, given)
+    exported = give(database, tmp_path / "one")
+    take(second_database, exported)
 
     with second_database.read() as session:
         newest = practices.get(session, 1, 3)
-        printed = practices.numbered(session, 1)[2]
+        published = practices.numbered(session, 1)[2]
     assert (newest.content.title, newest.status) == ("Newer", "submitted")
-    assert printed.content.title == corpus["practices"][2]["title"]
-    assert printed.is_printable
-    assert give(second_database, tmp_path / "two") == given
-    assert take(second_database, given).is_empty
+    assert published.content.title == corpus["practices"][2]["title"]
+    assert published.is_printable
+    assert give(second_database, tmp_path / "two") == exported
+    assert take(second_database, exported).is_empty
 
 
-def test_editions_travel_along(database, second_database, corpus, tmp_path):
+def test_editions_round_trip(database, second_database, corpus, tmp_path):
     corpus["white_paper"]["editions"] = [
         {
             "version": "0.1",
@@ -166,14 +166,14 @@ def test_editions_travel_along(database, second_database, corpus, tmp_path):
     ]
     prepare(database, corpus)
 
-    given = give(database, tmp_path / "one")
-    take(second_database, given)
+    exported = give(database, tmp_path / "one")
+    take(second_database, exported)
 
-    assert given["white_paper"]["editions"] == corpus["white_paper"]["editions"]
-    assert give(second_database, tmp_path / "two") == given
+    assert exported["white_paper"]["editions"] == corpus["white_paper"]["editions"]
+    assert give(second_database, tmp_path / "two") == exported
 
 
-def test_a_role_gets_its_account_from_a_later_file(database, corpus):
+def test_later_file_links_slack_account_to_role(database, corpus):
     prepare(database, corpus)
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
 
@@ -184,20 +184,20 @@ def test_a_role_gets_its_account_from_a_later_file(database, corpus):
         assert members.find_person(session, "T1", "U1").key == "chair"
 
 
-def test_a_role_does_not_change_hands_by_a_file(database, corpus, tmp_path):
+def test_import_cannot_move_role_to_another_account(database, corpus, tmp_path):
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
     prepare(database, corpus)
     before = give(database, tmp_path / "before")
     corpus["roles"][0]["slack_user_id"] = "U2"
     corpus["themes"][0]["label"] = "Changed"
 
-    found = problems_of(database, corpus)
+    errors = problems_of(database, corpus)
 
-    assert found == ["chair belongs to another Slack account."]
+    assert errors == ["chair belongs to another Slack account."]
     assert give(database, tmp_path / "after") == before
 
 
-def test_one_account_in_two_groups_is_one_person(database, corpus):
+def test_account_in_two_groups_is_one_person(database, corpus):
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
     with database.begin() as session:
         first = sigs.add(session, Sig(name="First"))
@@ -214,24 +214,24 @@ def test_one_account_in_two_groups_is_one_person(database, corpus):
     assert [actor.role for actor in actors] == ["chair", "chair"]
 
 
-def test_an_account_known_by_another_name_is_not_renamed(database, corpus, tmp_path):
+def test_account_with_another_key_is_rejected(database, corpus, tmp_path):
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
     prepare(database, corpus)
     before = give(database, tmp_path / "before")
     corpus["roles"][0]["id"] = "boss"
 
-    found = problems_of(database, {"roles": corpus["roles"]})
+    errors = problems_of(database, {"roles": corpus["roles"]})
 
-    assert found == ["The Slack account of boss already belongs to chair."]
+    assert errors == ["The Slack account of boss already belongs to chair."]
     assert give(database, tmp_path / "after") == before
 
 
-def test_somebody_who_joined_in_slack_takes_the_name_of_the_file(database, corpus):
+def test_member_who_joined_in_slack_gets_key_from_file(database, corpus):
     with database.begin() as session:
         sig = sigs.add(session, Sig())
         person = members.add_person(session, Person(team_id="T1", user_id="U1"))
-        place = Membership(sig_id=sig.id, person_id=person.id, role="chair")
-        members.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role="chair")
+        members.set_membership(session, membership)
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
 
     prepare(database, corpus)
@@ -241,7 +241,7 @@ def test_somebody_who_joined_in_slack_takes_the_name_of_the_file(database, corpu
         assert directory(session, sig.id).people[person.id] == "chair"
 
 
-def test_the_file_of_another_group_brings_nobody_back(database, corpus):
+def test_import_does_not_reactivate_person_from_another_group(database, corpus):
     with database.begin() as session:
         person = members.add_person(session, Person(team_id="T1", user_id="U1"))
         members.save_person(session, replace(person, state=PersonState.LEFT))
@@ -254,19 +254,19 @@ def test_the_file_of_another_group_brings_nobody_back(database, corpus):
     assert take(database, corpus).is_empty
 
 
-def test_somebody_who_changes_the_list_keeps_the_rest(database, corpus, tmp_path):
+def test_moving_person_to_another_list_keeps_other_fields(database, corpus, tmp_path):
     prepare(database, corpus)
     role = corpus["roles"][0]
 
     take(database, {"members": [{"id": "chair", "role": "editor", "name": "n"}]})
 
-    given = give(database, tmp_path / "out")
-    assert [each["id"] for each in given["roles"]] == ["secretariat"]
-    (member,) = given["members"]
+    exported = give(database, tmp_path / "out")
+    assert [item["id"] for item in exported["roles"]] == ["secretariat"]
+    (member,) = exported["members"]
     assert (member["role"], member["cluster"]) == ("editor", role["cluster"])
 
 
-def test_each_group_has_its_own_names_for_people(database, corpus, tmp_path):
+def test_person_keys_are_per_group(database, corpus, tmp_path):
     with database.begin() as session:
         first, second = (sigs.add(session, Sig(name=name)).id for name in "AB")
     account = {"slack_user_id": "U1", "slack_team_id": "T1"}
@@ -274,14 +274,16 @@ def test_each_group_has_its_own_names_for_people(database, corpus, tmp_path):
     corpus["roles"][0] |= account
     take(database, corpus, sig_id=first)
     other = copy.deepcopy(corpus)
-    # There somebody else is the chair, and the chair of here a member.
+    # In the second group, this person is a member and someone else is chair.
     del other["roles"][0]["slack_user_id"], other["roles"][0]["slack_team_id"]
     member = {"id": "m", "role": "member", "cluster": "cl-ee"}
     other["members"] = [member | account | {"name": "chair of the group"}]
 
     take(database, other, sig_id=second)
 
-    one, two = (give(database, tmp_path / f"{each}", each) for each in (first, second))
+    one, two = (
+        give(database, tmp_path / f"{sig_id}", sig_id) for sig_id in (first, second)
+    )
     assert one["roles"] == corpus["roles"]
     assert two["roles"] == other["roles"]
     assert two["members"] == other["members"]
@@ -289,7 +291,7 @@ def test_each_group_has_its_own_names_for_people(database, corpus, tmp_path):
     assert take(database, two, sig_id=second).is_empty
 
 
-def test_the_name_of_somebody_who_was_erased_is_free(database, corpus):
+def test_erased_persons_key_can_be_reused(database, corpus):
     prepare(database, corpus)
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
@@ -302,7 +304,7 @@ def test_the_name_of_somebody_who_was_erased_is_free(database, corpus):
         assert members.members_with(session, 1, ["chair"])[0].id != chair.id
 
 
-def test_a_later_file_brings_both_texts_of_a_practice(database, corpus, tmp_path):
+def test_later_file_imports_accepted_and_pending_texts(database, corpus, tmp_path):
     prepare(database, corpus)
     practice = record(corpus, "practices", "P-03")
     accepted = {
@@ -320,14 +322,14 @@ def test_a_later_file_brings_both_texts_of_a_practice(database, corpus, tmp_path
     take(database, corpus)
 
     with database.read() as session:
-        printed = practices.numbered(session, 1)[2]
+        published = practices.numbered(session, 1)[2]
         newest = practices.get(session, 1, 3)
-    assert (printed.content.title, printed.status) == (
+    assert (published.content.title, published.status) == (
         "A text accepted elsewhere",
         "accepted",
     )
     assert newest.content.title == "The newest text"
     assert take(database, corpus).is_empty
-    given = give(database, tmp_path / "out")
-    del given["sig"]
-    assert given == corpus
+    exported = give(database, tmp_path / "out")
+    del exported["sig"]
+    assert exported == corpus

@@ -65,87 +65,92 @@ FULL = {
 
 
 @pytest.fixture
-def board(database):
+def practice_group(database):
     cast = {name: CAST[name] for name in ("chair", "author", "denmark", "portugal")}
     return Board(database, cast=cast)
 
 
 @pytest.fixture
-def group(board):
-    """A practice of every state, and one that says all that can be said."""
+def group(practice_group):
+    """A group with a practice in every state, and one with every field set."""
     network = Network(slug="ehn", name="E", kind="project", relation="member")
-    with board.database.begin() as session:
-        networks.ROWS.add(session, board.sig.id, network)
-    board.submit(**FULL)
-    reviewed = board.submit(title="Reviewed by two")
+    with practice_group.database.begin() as session:
+        networks.ROWS.add(session, practice_group.sig.id, network)
+    practice_group.submit(**FULL)
+    reviewed = practice_group.submit(title="Reviewed by two")
     for name in ("denmark", "portugal"):
-        board.review(name, reviewed, ACCEPT)
-    board.edit("author", reviewed, evidence="A new text that waits.")
-    asked = board.submit(title="Asked for changes")
-    board.review("denmark", asked, CHANGES)
-    board.edit("author", asked, evidence="412 checks since 2024.")
-    changed = board.submit(title="Changes are asked for")
-    board.review("denmark", changed, CHANGES)
-    taken = board.submit(title="Under review")
-    board.review("portugal", taken, DECLINE)
-    ruled = board.submit(title="Accepted alone")
+        practice_group.review(name, reviewed, ACCEPT)
+    practice_group.edit("author", reviewed, evidence="A new text that waits.")
+    resubmitted = practice_group.submit(title="Asked for changes")
+    practice_group.review("denmark", resubmitted, CHANGES)
+    practice_group.edit("author", resubmitted, evidence="412 checks since 2024.")
+    awaiting_changes = practice_group.submit(title="Changes are asked for")
+    practice_group.review("denmark", awaiting_changes, CHANGES)
+    in_review = practice_group.submit(title="Under review")
+    practice_group.review("portugal", in_review, DECLINE)
+    ruled = practice_group.submit(title="Accepted alone")
     label = PracticeLabel.LESSONS_LEARNT
-    board.decide(practices.accept, "chair", ruled, label=label)
-    rejected = board.submit(title="Rejected")
-    board.decide(practices.reject, "chair", rejected, reason="It is\nadvertisement.")
-    newer = board.submit(title="The newer one")
-    board.decide(practices.accept, "chair", newer)
-    board.decide(practices.supersede, "chair", ruled, newer=newer.number)
-    gone = board.submit(title="Withdrawn")
-    board.decide(practices.withdraw, "author", gone)
-    idea = board.share(what="An idea", where="Latvia", result="Too early to say")
-    board.decide(practices.leave_open, "author", idea, field="transfer")
-    printed = board.submit(title="Printed")
-    board.decide(practices.accept, "chair", printed)
-    with board.database.begin() as session:
+    practice_group.decide(practices.accept, "chair", ruled, label=label)
+    rejected = practice_group.submit(title="Rejected")
+    practice_group.decide(
+        practices.reject, "chair", rejected, reason="It is\nadvertisement."
+    )
+    newer = practice_group.submit(title="The newer one")
+    practice_group.decide(practices.accept, "chair", newer)
+    practice_group.decide(practices.supersede, "chair", ruled, newer=newer.number)
+    withdrawn = practice_group.submit(title="Withdrawn")
+    practice_group.decide(practices.withdraw, "author", withdrawn)
+    idea = practice_group.share(
+        what="An idea", where="Latvia", result="Too early to say"
+    )
+    practice_group.decide(practices.leave_open, "author", idea, field="transfer")
+    published = practice_group.submit(title="Printed")
+    practice_group.decide(practices.accept, "chair", published)
+    with practice_group.database.begin() as session:
         practices.publish(
-            UnitOfWork(session=session, sig=board.sig, now=board.clock()), printed.id
+            UnitOfWork(
+                session=session, sig=practice_group.sig, now=practice_group.clock()
+            ),
+            published.id,
         )
-    return board
+    return practice_group
 
 
-def all_of(board):
-    with board.database.read() as session:
+def all_of(practice_group):
+    with practice_group.database.read() as session:
         return [
-            practice_rows.get(session, board.sig.id, number)
-            for number in range(1, board.submitted + 1)
+            practice_rows.get(session, practice_group.sig.id, number)
+            for number in range(1, practice_group.submitted + 1)
         ]
 
 
-def test_the_practices_leave_out_nothing_that_can_be_said(group):
-    """So that a field which is added later is not forgotten in a file."""
-    known = all_of(group)
+def test_fixture_covers_every_field_and_status(group):
+    """Ensure that a field added later is also added to the exchange format."""
+    stored = all_of(group)
 
-    assert not _unused(PracticeContent, [each.content for each in known]) - {
-        *("nuts_name", "provenance"),  # only files say them: see the sample group
+    assert not _unused(PracticeContent, [p.content for p in stored]) - {
+        *("nuts_name", "provenance"),  # set only by imports; see the sample group
     }
-    assert not _unused(Practice, known) - {
-        *("key", "author_name"),  # of files and of people
+    assert not _unused(Practice, stored) - {
+        *("key", "author_name"),  # set only by imports and profiles
     }
-    assert not _unused(
-        PublicationConsent, [each.consent for each in known if each.consent]
-    ) - {"withdrawn_on"}
-    assert {each.status for each in known} == set(PracticeStatus) - {
-        PracticeStatus.DRAFT
+    assert not _unused(PublicationConsent, [p.consent for p in stored if p.consent]) - {
+        "withdrawn_on"
     }
+    assert {p.status for p in stored} == set(PracticeStatus) - {PracticeStatus.DRAFT}
 
 
 def _unused(kind, values):
-    """Return the fields that say the same as their default in all values."""
+    """Return the fields that have their default in all values."""
     return {
-        each.name
-        for each in fields(kind)
-        if each.default is not MISSING
-        and all(getattr(value, each.name) == each.default for value in values)
+        field.name
+        for field in fields(kind)
+        if field.default is not MISSING
+        and all(getattr(value, field.name) == field.default for value in values)
     }
 
 
-def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
+def test_reexport_from_empty_database_is_byte_identical(
     group, second_database, tmp_path
 ):
     first = exchange.export(group.database, None, tmp_path / "first")
@@ -153,32 +158,34 @@ def test_export_and_import_into_an_empty_database_gives_the_same_bytes(
     second = exchange.export(second_database, None, tmp_path / "second")
 
     assert [path.name for path in first] == [path.name for path in second]
-    for one, other in zip(first, second, strict=True):
-        assert one.read_bytes() == other.read_bytes()
+    for a, b in zip(first, second, strict=True):
+        assert a.read_bytes() == b.read_bytes()
 
 
-def test_the_texts_and_what_was_decided_are_the_same(group, second_database, tmp_path):
+def test_content_consent_and_workflow_state_round_trip(
+    group, second_database, tmp_path
+):
     take(second_database, give(group.database, tmp_path / "out"))
 
     with second_database.read() as session:
-        moved = [practice_rows.get(session, 1, each.number) for each in all_of(group)]
-        printed = practice_rows.numbered(session, 1)
+        moved = [practice_rows.get(session, 1, p.number) for p in all_of(group)]
+        published = practice_rows.numbered(session, 1)
 
-    for mine, theirs in zip(all_of(group), moved, strict=True):
-        assert theirs.content == mine.content
-        assert theirs.consent == mine.consent
+    for original, copy in zip(all_of(group), moved, strict=True):
+        assert copy.content == original.content
+        assert copy.consent == original.consent
         for name in ("status", "label", "is_ruling", "reason", "superseded_by"):
-            assert getattr(theirs, name) == getattr(mine, name)
+            assert getattr(copy, name) == getattr(original, name)
     with group.database.read() as session:
         expected = practice_rows.numbered(session, group.sig.id)
-    assert [each.content for each in printed] == [each.content for each in expected]
+    assert [p.content for p in published] == [p.content for p in expected]
 
 
-def test_the_same_file_again_changes_nothing(group, second_database, tmp_path):
-    given = give(group.database, tmp_path / "out")
+def test_repeated_import_changes_nothing(group, second_database, tmp_path):
+    exported = give(group.database, tmp_path / "out")
 
-    assert take(group.database, given).is_empty
-    assert not take(second_database, given).is_empty
-    again = take(second_database, given)
-    assert again.is_empty
-    assert again.doubts == ()
+    assert take(group.database, exported).is_empty
+    assert not take(second_database, exported).is_empty
+    report = take(second_database, exported)
+    assert report.is_empty
+    assert report.doubts == ()

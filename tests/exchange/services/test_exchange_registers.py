@@ -30,7 +30,7 @@ def exported(database, sig, folder):
 
 
 def enrich(database, sig):
-    """Fill what the sample's file does not say."""
+    """Set the fields that the sample file leaves empty."""
     with database.begin() as session:
         cluster = clusters.clusters(session, sig.id)[0]
         profile = {
@@ -74,7 +74,7 @@ def registers(database, sig_id):
         )
 
 
-def test_a_group_moves_with_its_profiles_and_merged_themes(
+def test_profiles_and_merged_themes_round_trip(
     database, second_database, sig, tmp_path
 ):
     enrich(database, sig)
@@ -84,14 +84,14 @@ def test_a_group_moves_with_its_profiles_and_merged_themes(
     second = exported(second_database, moved, tmp_path / "second")
 
     assert second.read_bytes() == first.read_bytes()
-    known = {each["id"]: each for each in json.loads(first.read_text())["themes"]}
-    assert known["skills"]["merged_into"] == "ai"
+    by_slug = {theme["id"]: theme for theme in json.loads(first.read_text())["themes"]}
+    assert by_slug["skills"]["merged_into"] == "ai"
     (cluster, *_), _, _ = registers(second_database, moved.id)
     assert cluster.hubs[0] == Hub(city="Tartu", nuts="EE008")
     assert cluster.staff_fte == 2.5
 
 
-def test_an_older_file_takes_nothing_away(database, sig, tmp_path):
+def test_older_file_keeps_register_details(database, sig, tmp_path):
     older = exported(database, sig, tmp_path / "older")
     enrich(database, sig)
     before = registers(database, sig.id)
@@ -107,29 +107,29 @@ def test_an_older_file_takes_nothing_away(database, sig, tmp_path):
     old, new = before[0][0], after[0][0]
     assert new == replace(old, members_total=99, version=new.version)
     assert after[1][0] == replace(before[1][0], name="Another name")
-    assert [each.merged_into for each in after[2]] == [
-        each.merged_into for each in before[2]
+    assert [theme.merged_into for theme in after[2]] == [
+        theme.merged_into for theme in before[2]
     ]
     assert exchange.import_file(database, clock, older).is_empty
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "expected"),
     [
         ({"merged_into": "nowhere"}, "Unknown reference: nowhere"),
         ({"merged_into": "ai"}, "can't be merged with itself"),
     ],
 )
-def test_a_theme_that_leads_nowhere_is_refused(sqlite_database, change, said):
+def test_invalid_merge_target_is_rejected(sqlite_database, change, expected):
     raw = json.dumps({"themes": [{"id": "ai", "label": "AI"} | change]})
 
-    with pytest.raises(ImportRejectedError) as refused:
+    with pytest.raises(ImportRejectedError) as caught:
         exchange.import_file(sqlite_database, clock, raw.encode())
 
-    assert said in str(refused.value.problems)
+    assert expected in str(caught.value.problems)
 
 
-def test_themes_that_lead_in_a_circle_stay(sqlite_database):
+def test_cyclic_theme_merges_are_ignored(sqlite_database):
     raw = {
         "themes": [
             {"id": "a", "label": "A", "merged_into": "b"},
@@ -142,4 +142,8 @@ def test_themes_that_lead_in_a_circle_stay(sqlite_database):
     sig = exchange.import_file(sqlite_database, clock, json.dumps(raw).encode()).sig
 
     with sqlite_database.read() as session:
-        assert [each.slug for each in themes.themes(session, sig.id)] == ["a", "b", "d"]
+        assert [theme.slug for theme in themes.themes(session, sig.id)] == [
+            "a",
+            "b",
+            "d",
+        ]

@@ -25,14 +25,14 @@ from support.exchange_full import the_full_group
 
 @pytest.fixture
 def folder(sqlite_database, tmp_path):
-    """Return the export of a group that says everything that can be said."""
+    """Return the folder with the full group's export."""
     prepare(sqlite_database, the_full_group())
     exchange.export(sqlite_database, None, tmp_path / "out")
     return tmp_path / "out"
 
 
 def bring(database, file, *changes, separator=",", end="\n", name=None):
-    """Bring a table back as a spreadsheet saves it after a cell was changed."""
+    """Edit a table, save it as a spreadsheet program would, and import it."""
     text = file.read_text(encoding="utf-8")
     for old, new in changes:
         assert old in text
@@ -48,16 +48,14 @@ def bring(database, file, *changes, separator=",", end="\n", name=None):
 @pytest.mark.parametrize(
     ("separator", "end"), [(",", "\n"), (";", "\r\n"), ("\t", "\r\n")]
 )
-def test_every_table_that_was_written_says_nothing_new(
-    sqlite_database, folder, separator, end
-):
+def test_unedited_tables_change_nothing(sqlite_database, folder, separator, end):
     for file in sorted(folder.glob("*.csv")):
         if file.read_text(encoding="utf-8").strip():
             report = bring(sqlite_database, file, separator=separator, end=end)
             assert report.is_empty, file.name
 
 
-def test_a_changed_cell_changes_its_record_alone(sqlite_database, folder, tmp_path):
+def test_edited_cell_changes_only_its_record(sqlite_database, folder, tmp_path):
     before = give(sqlite_database, tmp_path / "before")
     name = before["clusters"][0]["name"]
 
@@ -75,9 +73,9 @@ def test_a_changed_cell_changes_its_record_alone(sqlite_database, folder, tmp_pa
     assert after["practices"] == before["practices"]
 
 
-def test_a_changed_point_stays_in_its_meeting(sqlite_database, folder, tmp_path):
+def test_edited_agenda_item_stays_in_its_meeting(sqlite_database, folder, tmp_path):
     before = give(sqlite_database, tmp_path / "before")
-    meeting = next(each for each in before["meetings"] if each["agenda"])
+    meeting = next(item for item in before["meetings"] if item["agenda"])
     title = meeting["agenda"][0]["title"]
 
     bring(sqlite_database, folder / "agenda_items.csv", (title, "Another point"))
@@ -87,89 +85,87 @@ def test_a_changed_point_stays_in_its_meeting(sqlite_database, folder, tmp_path)
     assert after["agenda"][1:] == meeting["agenda"][1:]
 
 
-def test_a_form_is_no_table_of_an_export():
+def test_form_csv_is_not_an_export_table():
     assert not exchange_tables.table_name(
         "practices.csv", "Question,Help,Answer\nTitle,,x\n"
     )
 
 
-def test_the_command_line_takes_a_table_as_excel_saves_it(
-    sqlite_database, sqlite_url, folder, tmp_path
-):
+def test_cli_imports_csv_saved_by_excel(sqlite_database, sqlite_url, folder, tmp_path):
     saved = tmp_path / "Clusters.csv"
     text = (folder / "clusters.csv").read_text(encoding="utf-8")
     saved.write_text(text, encoding="utf-8-sig", newline="\r\n")
 
-    words = ["import", str(saved), "--database-url", sqlite_url]
-    result = CliRunner().invoke(app, words)
+    args = ["import", str(saved), "--database-url", sqlite_url]
+    result = CliRunner().invoke(app, args)
 
     assert "Nothing to change" in result.output
 
 
 @pytest.fixture
-def from_slack(sqlite_database, folder, tmp_path):
-    """Return the tables that people take out of Slack, of that group."""
+def slack_exports(sqlite_database, folder, tmp_path):
+    """Return a folder with the full group's tables as exported from Slack."""
     with sqlite_database.read() as session:
         (sig,) = sigs.all_sigs(session)
-        who = directory(session, sig.id)
-        items = actions.all_actions(session, sig.id, who=who)
-        found = common.views_of(session, sig.id, items, who=who)
-        listed = practice_rows.numbered(session, sig.id)
-        themes = {each.slug: each.label for each in theme_rows.themes(session, sig.id)}
-    (tmp_path / "practices.csv").write_bytes(exports.to_csv(listed, themes))
-    (tmp_path / "actions.csv").write_bytes(action_files.table(found, clock().date()))
-    (tmp_path / "actions.json").write_bytes(action_files.exchange(found))
+        keys = directory(session, sig.id)
+        items = actions.all_actions(session, sig.id, who=keys)
+        views = common.views_of(session, sig.id, items, who=keys)
+        stored = practice_rows.numbered(session, sig.id)
+        themes = {item.slug: item.label for item in theme_rows.themes(session, sig.id)}
+    (tmp_path / "practices.csv").write_bytes(exports.to_csv(stored, themes))
+    (tmp_path / "actions.csv").write_bytes(action_files.table(views, clock().date()))
+    (tmp_path / "actions.json").write_bytes(action_files.exchange(views))
     return tmp_path
 
 
 @pytest.mark.parametrize("name", ["practices.csv", "actions.csv", "actions.json"])
-def test_a_table_from_slack_says_nothing_new(sqlite_url, from_slack, name):
-    words = ["import", str(from_slack / name), "--database-url", sqlite_url]
+def test_unedited_slack_export_changes_nothing(sqlite_url, slack_exports, name):
+    args = ["import", str(slack_exports / name), "--database-url", sqlite_url]
 
-    result = CliRunner().invoke(app, words)
+    result = CliRunner().invoke(app, args)
 
     assert result.output == f"{name}\n  {reimport.NO_CHANGES}\n"
 
 
 @pytest.mark.parametrize(
-    ("name", "cell", "said"),
+    ("name", "cell", "expected"),
     [
         ("practices.csv", ("Title", "At sea"), ("practices", "title", "At sea")),
         ("actions.csv", ("State", "done"), ("action_items", "status", "done")),
     ],
 )
-def test_the_command_line_takes_what_was_changed_in_a_table_from_slack(  # noqa: PLR0917
-    sqlite_database, sqlite_url, from_slack, name, cell, said
+def test_cli_imports_edits_to_slack_export(  # noqa: PLR0917
+    sqlite_database, sqlite_url, slack_exports, name, cell, expected
 ):
-    file, (listed, field, value) = from_slack / name, said
-    head, *rows = csv.reader(io.StringIO(file.read_text(encoding="utf-8-sig")))
+    file, (list_name, field, value) = slack_exports / name, expected
+    header, *rows = csv.reader(io.StringIO(file.read_text(encoding="utf-8-sig")))
     row = next(row for row in rows if {"open", "accepted"} & {*row})
-    row[head.index(cell[0])] = cell[1]
+    row[header.index(cell[0])] = cell[1]
     with file.open("w", encoding="cp1252", errors="replace", newline="") as saved:
-        csv.writer(saved, delimiter=";").writerows([head, row])
-    before = give(sqlite_database, from_slack / "before")[listed]
-    words = ["import", str(file), "--yes", "--database-url", sqlite_url]
+        csv.writer(saved, delimiter=";").writerows([header, row])
+    before = give(sqlite_database, slack_exports / "before")[list_name]
+    args = ["import", str(file), "--yes", "--database-url", sqlite_url]
 
-    assert "changed: 1 " in CliRunner().invoke(app, words).output
+    assert "changed: 1 " in CliRunner().invoke(app, args).output
 
-    after = give(sqlite_database, from_slack / "after")[listed]
-    (now,) = [each for each in after if each not in before]
-    assert now[field] == value
-    assert reimport.NO_CHANGES in CliRunner().invoke(app, words).output
+    after = give(sqlite_database, slack_exports / "after")[list_name]
+    (changed,) = [item for item in after if item not in before]
+    assert changed[field] == value
+    assert reimport.NO_CHANGES in CliRunner().invoke(app, args).output
 
 
-def test_practices_from_slack_come_into_a_group_that_lacks_their_themes(
+def test_practice_export_brings_referenced_themes(
     sqlite_database, second_database, folder, tmp_path
 ):
     with sqlite_database.read() as session:
         (sig,) = sigs.all_sigs(session)
-        listed = practice_rows.numbered(session, sig.id)
-    referred = practices.referred(sqlite_database, sig.id, listed)
+        stored = practice_rows.numbered(session, sig.id)
+    referred = practices.referred(sqlite_database, sig.id, stored)
 
-    take(second_database, exports.to_json(listed, referred))
-    again = take(sqlite_database, exports.to_json(listed, referred))
+    take(second_database, exports.to_json(stored, referred))
+    report = take(sqlite_database, exports.to_json(stored, referred))
 
-    given = give(second_database, tmp_path / "second")
-    assert len(given["practices"]) == len(listed)
-    assert {each["id"] for each in given["themes"]} >= set(listed[0].content.themes)
-    assert again.is_empty
+    exported = give(second_database, tmp_path / "second")
+    assert len(exported["practices"]) == len(stored)
+    assert {item["id"] for item in exported["themes"]} >= set(stored[0].content.themes)
+    assert report.is_empty

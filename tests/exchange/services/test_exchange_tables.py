@@ -13,66 +13,67 @@ from support.exchange_full import the_full_group
 from support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "exchange-format.md"
-# A column that says only this in the full group says nothing.
+# A column with only these values is not exercised by the full group.
 _NOTHING = {"None", "''", "[]", "{}", "False", "0"}
 
 
 @pytest.fixture
-def full(database):
+def full_db(database):
     prepare(database, the_full_group())
     return database
 
 
 def values_in(database):
-    """Return how often each value stands in each column; of an id, if there is one."""
-    found = {}
+    """Count each column's values; for ids, only whether they are set."""
+    counts = {}
     with database.read() as session:
         for table, columns in carried_columns().items():
             rows = session.connection().execute(sa.select(*columns)).all()
-            for place, column in enumerate(columns):
+            for index, column in enumerate(columns):
                 is_link = column.primary_key or bool(column.foreign_keys)
-                values = [row[place] for row in rows]
+                values = [row[index] for row in rows]
                 if is_link:
                     values = [value is not None for value in values]
-                found[f"{table.name}.{column.name}"] = Counter(map(repr, values))
-    return found
+                counts[f"{table.name}.{column.name}"] = Counter(map(repr, values))
+    return counts
 
 
 def carried_columns():
-    """Return the columns that a file carries, by table."""
+    """Return the exported columns, by table."""
     return {
         metadata.tables[name]: [
-            column for column in metadata.tables[name].c if column.name not in left_out
+            column for column in metadata.tables[name].c if column.name not in excluded
         ]
-        for name, left_out in CARRIED.items()
+        for name, excluded in CARRIED.items()
     }
 
 
-def test_each_table_is_carried_or_has_a_reason_why_not():
-    """A new table is carried by the exchange files, or says in one place why not."""
-    named = [*CARRIED, *LEFT_OUT]
+def test_every_table_is_exported_or_excluded_with_reason():
+    tables = [*CARRIED, *LEFT_OUT]
 
-    assert sorted(named) == sorted(metadata.tables)
+    assert sorted(tables) == sorted(metadata.tables)
     assert all(len(reason.split()) > 2 for reason in LEFT_OUT.values())
 
 
-def test_each_column_that_is_left_out_is_one_of_its_table():
-    for name, left_out in CARRIED.items():
-        assert left_out.keys() <= set(metadata.tables[name].c.keys()), name
-        assert all(len(reason.split()) > 2 for reason in left_out.values()), name
+def test_excluded_columns_exist_and_have_reasons():
+    for name, excluded in CARRIED.items():
+        assert excluded.keys() <= set(metadata.tables[name].c.keys()), name
+        assert all(len(reason.split()) > 2 for reason in excluded.values()), name
 
 
-def test_the_full_group_says_something_in_each_column_that_is_carried(full):
-    """So that a column which is added later is not forgotten in a file."""
-    silent = [
-        name for name, found in values_in(full).items() if not found.keys() - _NOTHING
+def test_full_group_fills_every_exported_column(full_db):
+    """Ensure that a column added later is also added to the exchange format."""
+    empty = [
+        name
+        for name, counts in values_in(full_db).items()
+        if not counts.keys() - _NOTHING
     ]
 
-    assert silent == []
+    assert empty == []
 
 
-def test_each_column_that_is_carried_comes_back(full, second_database, tmp_path):
-    take(second_database, give(full, tmp_path / "out"))
+def test_every_exported_column_round_trips(full_db, second_database, tmp_path):
+    take(second_database, give(full_db, tmp_path / "out"))
 
-    here, there = values_in(full), values_in(second_database)
-    assert {name for name in here if there[name] != here[name]} == set()
+    source, target = values_in(full_db), values_in(second_database)
+    assert {name for name in source if target[name] != source[name]} == set()

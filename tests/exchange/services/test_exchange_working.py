@@ -31,111 +31,117 @@ TYPED = {
 
 
 @pytest.fixture
-def desk(database):
-    desk = a_desk(database)
-    desk.estonian = desk.group.add(Role.MEMBER, "UEE", desk.group.estonia)
-    return desk
+def paper(database):
+    paper = a_desk(database)
+    paper.estonian = paper.group.add(Role.MEMBER, "UEE", paper.group.estonia)
+    return paper
 
 
-def later(desk, days):
-    return (desk.group.clock() + timedelta(days=days)).date().isoformat()
+def later(paper, days):
+    return (paper.group.clock() + timedelta(days=days)).date().isoformat()
 
 
-def ask_about_a_recommendation(desk):
-    found = desk.do(recommendations.propose, desk.estonian, nonce="form", typed=TYPED)
-    desk.do(
+def ask_about_a_recommendation(paper):
+    result = paper.do(
+        recommendations.propose, paper.estonian, nonce="form", typed=TYPED
+    )
+    paper.do(
         rounds.open_round,
-        desk.chair,
+        paper.chair,
         number=1,
-        version=found.proposed.version,
-        typed={"closes_on": later(desk, 20)},
+        version=result.proposed.version,
+        typed={"closes_on": later(paper, 20)},
     )
     objection = RoundReply(stance=Stance.OBJECT, reason="Who pays?", is_printed=True)
-    desk.do(rounds.record_reply, desk.estonian, number=1, answer=objection)
+    paper.do(rounds.record_reply, paper.estonian, number=1, answer=objection)
 
 
-def speak_about_the_paper(desk):
-    typed = {"until": later(desk, 10), "note": "Before the meeting."}
-    desk.do(comment_periods.open_period, desk.chair, nonce="w", typed=typed)
-    section_id = desk.kept("introduction").id
-    said = desk.do(
+def speak_about_the_paper(paper):
+    values = {"until": later(paper, 10), "note": "Before the meeting."}
+    paper.do(comment_periods.open_period, paper.chair, nonce="w", typed=values)
+    section_id = paper.kept("introduction").id
+    comment = paper.do(
         comment_service.add_comment,
-        desk.estonian,
+        paper.estonian,
         section_id=section_id,
         nonce="c",
         typed={"text": "", "proposal": "Shorter."},
     )
     state(
-        desk.group, desk.estonian, section_id, "Too long.", consolidates=[str(said.id)]
+        paper.group,
+        paper.estonian,
+        section_id,
+        "Too long.",
+        consolidates=[str(comment.id)],
     )
 
 
-def state(group, who, section_id, text, *, version=1, consolidates=()):
+def state(group, caller, section_id, text, *, version=1, consolidates=()):
     return group.do(
         comment_service.save_position,
-        who,
+        caller,
         section_id=section_id,
         version=version,
         typed={"text": text, "consolidates": list(consolidates)},
     )
 
 
-def leave_a_conflict(desk):
-    draft = desk.draft()
-    desk.write("introduction", "As Slack has it.\n")
-    desk.bring(draft.replace("Our method.", "How the file says it."))
+def leave_a_conflict(paper):
+    draft = paper.draft()
+    paper.write("introduction", "As Slack has it.\n")
+    paper.bring(draft.replace("Our method.", "How the file says it."))
 
 
-def test_a_group_at_work_goes_on_where_it_was(desk, second_database, tmp_path):
-    ask_about_a_recommendation(desk)
-    speak_about_the_paper(desk)
-    leave_a_conflict(desk)
-    database, sig = desk.group.database, desk.group.sig
+def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_path):
+    ask_about_a_recommendation(paper)
+    speak_about_the_paper(paper)
+    leave_a_conflict(paper)
+    database, sig = paper.group.database, paper.group.sig
 
     first = exchange.export(database, None, tmp_path / "first")
     report = take(second_database, (tmp_path / "first/convenor.json").read_bytes())
     second = exchange.export(second_database, None, tmp_path / "second")
 
     assert report.doubts == ()
-    for one, other in zip(first, second, strict=True):
-        assert one.read_bytes() == other.read_bytes()
-    there = report.sig
-    with database.read() as here, second_database.read() as moved:
-        asked, still_asked = (
+    for a, b in zip(first, second, strict=True):
+        assert a.read_bytes() == b.read_bytes()
+    target = report.sig
+    with database.read() as source, second_database.read() as moved:
+        original, copy = (
             consensus.listed(session, sig_id)[0]
-            for session, sig_id in ((here, sig.id), (moved, there.id))
+            for session, sig_id in ((source, sig.id), (moved, target.id))
         )
-        (conflict,) = editions.conflicts(moved, there.id)
+        (conflict,) = editions.conflicts(moved, target.id)
         texts = [
-            [each.body for each in sections.revisions(session, kept.id)]
-            for session, sig_id in ((here, sig.id), (moved, there.id))
-            for kept in sections.list_sections(session, sig_id)
+            [revision.body for revision in sections.revisions(session, section.id)]
+            for session, sig_id in ((source, sig.id), (moved, target.id))
+            for section in sections.list_sections(session, sig_id)
         ]
-    assert still_asked.positions == asked.positions
-    assert still_asked.round == asked.round
+    assert copy.positions == original.positions
+    assert copy.round == original.round
     assert "How the file says it." in conflict.edited
     half = len(texts) // 2
     assert texts[:half] == texts[half:]
 
 
-def test_people_go_on_with_what_came_in_a_file(desk, second_database, tmp_path):
-    ask_about_a_recommendation(desk)
-    speak_about_the_paper(desk)
-    leave_a_conflict(desk)
+def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
+    ask_about_a_recommendation(paper)
+    speak_about_the_paper(paper)
+    leave_a_conflict(paper)
 
-    report = take(second_database, give(desk.group.database, tmp_path))
+    report = take(second_database, give(paper.group.database, tmp_path))
 
     moved = Group.__new__(Group)
-    moved.database, moved.channel = second_database, desk.group.channel
-    moved.clock, moved.sig = desk.group.clock, report.sig
-    estonian, chair = reload(moved, desk.estonian), reload(moved, desk.chair)
+    moved.database, moved.channel = second_database, paper.group.channel
+    moved.clock, moved.sig = paper.group.clock, report.sig
+    estonian, chair = reload(moved, paper.estonian), reload(moved, paper.chair)
     answer = RoundReply(stance=Stance.SUPPORT)
-    said = moved.do(rounds.record_reply, estonian, number=1, answer=answer).standing
+    standing = moved.do(rounds.record_reply, estonian, number=1, answer=answer).standing
     with second_database.read() as session:
         positions = [
-            each
-            for each in comments.listed(session, moved.sig.id)
-            if each.kind is CommentKind.POSITION
+            c
+            for c in comments.listed(session, moved.sig.id)
+            if c.kind is CommentKind.POSITION
         ]
     (position,) = positions
     changed = state(
@@ -146,7 +152,7 @@ def test_people_go_on_with_what_came_in_a_file(desk, second_database, tmp_path):
         version=position.version,
     )
     (conflict,) = moved.do(whitepaper_imports.list_conflicts, chair)
-    assert said.tally.is_consensus
+    assert standing.tally.is_consensus
     assert changed.comment.id == position.id
     assert conflict.key == "introduction"
     moved.clock.moment += timedelta(days=30)

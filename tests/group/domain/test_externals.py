@@ -29,11 +29,11 @@ GIVEN = {
 
 
 def read(**changes):
-    typed = FormReader(GIVEN | changes)
-    return rules.read_terms(typed, sponsors={7, 8}, today=TODAY), typed.problems
+    form = FormReader(GIVEN | changes)
+    return rules.read_terms(form, sponsors={7, 8}, today=TODAY), form.problems
 
 
-def test_terms_are_read():
+def test_terms_are_parsed():
     terms, problems = read()
 
     assert problems == {}
@@ -65,31 +65,33 @@ def test_terms_are_read():
         ("meetings", "next"),
     ],
 )
-def test_terms_that_cannot_be_are_explained_beside_the_field(field, value):
+def test_invalid_terms_give_field_error(field, value):
     assert list(read(**{field: value})[1]) == [field]
 
 
-@pytest.mark.parametrize("last", ["2026-11-21", "2028-11-21"])
-def test_the_first_and_the_last_day_that_are_allowed(last):
-    assert read(expires_on=last)[1] == {}
+@pytest.mark.parametrize("last_day", ["2026-11-21", "2028-11-21"])
+def test_earliest_and_latest_end_dates_are_accepted(last_day):
+    assert read(expires_on=last_day)[1] == {}
 
 
 @given(st.dates(date(2020, 1, 1), date(2035, 1, 1)))
-def test_going_on_is_later_and_never_beyond_two_years(last):
+def test_extension_is_in_future_and_within_two_years(last):
     after = rules.extended(min(last, rules.latest_end(TODAY)), TODAY)
 
     assert TODAY < after <= rules.latest_end(TODAY)
 
 
 @pytest.mark.parametrize(
-    ("last", "expected"),
+    ("last_day", "expected"),
     [(date(2026, 11, 20), True), (TODAY, False), (None, False)],
 )
-def test_access_ends_after_the_last_day(last, expected):
-    place = Membership(sig_id=1, person_id=1, role=Role.EXTERNAL, expires_on=last)
+def test_access_expires_after_last_day(last_day, expected):
+    membership = Membership(
+        sig_id=1, person_id=1, role=Role.EXTERNAL, expires_on=last_day
+    )
 
-    assert rules.has_expired(place, TODAY) is expected
-    assert not rules.has_expired(replace(place, role=Role.MEMBER), TODAY)
+    assert rules.has_expired(membership, TODAY) is expected
+    assert not rules.has_expired(replace(membership, role=Role.MEMBER), TODAY)
 
 
 EXTERNAL = Membership(
@@ -107,14 +109,14 @@ EXTERNAL = Membership(
         pytest.param(a_member(5, Role.MEMBER), False, id="no cluster"),
     ],
 )
-def test_who_decides_about_an_external(reader, allowed):
+def test_who_may_manage_guest(reader, allowed):
     assert rules.is_sponsor(reader, EXTERNAL) is allowed
     if not allowed:
         with pytest.raises(NotAllowedError, match="invited by another cluster"):
             rules.require_sponsor(reader, EXTERNAL)
 
 
-def test_a_cluster_of_nobody_sponsors_nothing():
+def test_member_without_cluster_is_not_sponsor():
     orphan = replace(EXTERNAL, sponsor_cluster_id=None, invited_by=None)
 
     assert not rules.is_sponsor(a_member(5, Role.MEMBER), orphan)
@@ -124,21 +126,21 @@ def warned(*people):
     return [person.id for person in rules.expiry_recipients(people, EXTERNAL)]
 
 
-def test_whoever_invited_is_warned_else_the_cluster_else_the_chairs():
+def test_warning_goes_to_inviter_then_sponsor_then_chairs():
     inviter, colleague = a_member(3, Role.MEMBER, 8), a_member(2, Role.ALTERNATE, 7)
     chair, secretariat = a_member(1, Role.CHAIR), a_member(4, Role.SECRETARIAT)
-    gone = a_member(3, Role.MEMBER, 8, state=PersonState.LEFT)
+    deactivated = a_member(3, Role.MEMBER, 8, state=PersonState.LEFT)
     unreachable = replace(colleague, person=Person(id=2))
 
     assert warned(chair, colleague, inviter) == [3]
-    assert warned(chair, colleague, gone) == [2]
-    assert warned(chair, unreachable, gone) == [1]
+    assert warned(chair, colleague, deactivated) == [2]
+    assert warned(chair, unreachable, deactivated) == [1]
     assert warned(secretariat) == [4]
     assert warned() == []
     assert warned(a_member(3, Role.EXTERNAL), chair) == [1]
 
 
-def test_the_warning_comes_a_week_before_in_the_morning_of_the_reader():
+def test_warning_is_due_week_before_in_recipients_morning():
     reader = Person(id=1, zone="Europe/Tallinn")
 
     due = rules.warning_due(SIG, reader, date(2027, 3, 8))
@@ -146,7 +148,7 @@ def test_the_warning_comes_a_week_before_in_the_morning_of_the_reader():
     assert due == datetime(2027, 3, 1, 7, tzinfo=UTC)
 
 
-def test_quiet_hours_move_the_warning():
+def test_quiet_hours_delay_warning():
     sig = replace(SIG, quiet_from=time(20), quiet_until=time(10, 30))
 
     due = rules.warning_due(sig, Person(id=1), date(2027, 3, 8))
@@ -154,5 +156,5 @@ def test_quiet_hours_move_the_warning():
     assert due == datetime(2027, 3, 1, 9, 30, tzinfo=UTC)
 
 
-def test_a_last_day_ends_at_midnight_in_the_home_zone():
+def test_day_ends_at_midnight_in_group_zone():
     assert SIG.end_of(date(2027, 3, 8)) == datetime(2027, 3, 8, 23, tzinfo=UTC)

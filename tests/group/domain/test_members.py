@@ -18,7 +18,7 @@ from support.factories import NOW, a_member
 ESTONIA = Cluster(id=1, key="cl-ee", name="Terviseklaster", country="EE", acronym="TK")
 
 
-def test_the_member_votes_before_those_with_another_task_and_the_alternate():
+def test_member_votes_before_other_roles_and_alternate():
     people = [
         a_member(1, Role.ALTERNATE, 7),
         a_member(2, Role.CHAIR, 7),
@@ -31,7 +31,7 @@ def test_the_member_votes_before_those_with_another_task_and_the_alternate():
     assert rules.representatives(people) == {7: 3, 8: 5}
 
 
-def test_nobody_votes_whose_account_is_deactivated():
+def test_deactivated_member_does_not_vote():
     people = [
         a_member(1, Role.MEMBER, 7, state=PersonState.LEFT),
         a_member(2, Role.ALTERNATE, 7),
@@ -49,47 +49,49 @@ def test_nobody_votes_whose_account_is_deactivated():
         )
     )
 )
-def test_a_cluster_has_one_vote_and_a_member_of_it_has_that_vote(people):
+def test_each_cluster_has_one_voter_from_its_members(people):
     members = [
         a_member(number, role, cluster, state=state)
         for number, (role, cluster, state) in enumerate(people, start=1)
     ]
 
-    found = rules.representatives(members)
+    voters = rules.representatives(members)
 
-    voices = [
+    eligible = [
         m for m in members if m.is_active and m.place.role in REPRESENTATIVE_ROLES
     ]
-    assert set(found) == {m.place.cluster_id for m in voices} - {None}
-    by_id = {m.person.id: m for m in voices}
-    assert all(by_id[who].place.cluster_id == cluster for cluster, who in found.items())
+    assert set(voters) == {m.place.cluster_id for m in eligible} - {None}
+    by_id = {m.person.id: m for m in eligible}
+    assert all(
+        by_id[person].place.cluster_id == cluster for cluster, person in voters.items()
+    )
 
 
-def test_the_second_of_a_cluster_comes_in_as_its_alternate():
+def test_second_person_of_cluster_becomes_alternate():
     people = [a_member(1, Role.MEMBER, 7), a_member(2, Role.CHAIR, 8)]
 
     assert rules.role_of_newcomer(people, 7) is Role.ALTERNATE
     assert rules.role_of_newcomer(people, 8) is Role.MEMBER
     assert rules.role_of_newcomer(people, None) is Role.MEMBER
-    gone = [replace(people[0], person=replace(people[0].person, state="left"))]
-    assert rules.role_of_newcomer(gone, 7) is Role.MEMBER
+    deactivated = [replace(people[0], person=replace(people[0].person, state="left"))]
+    assert rules.role_of_newcomer(deactivated, 7) is Role.MEMBER
 
 
-def step(members, person_id, wanted):
-    """Change somebody's role or, with None, end their place; as the rules allow."""
-    found = next((m for m in members if m.person.id == person_id), None)
-    if found is None:
+def step(members, person_id, role):
+    """Change a role, or end the membership if it is None, where the rules allow."""
+    member = next((m for m in members if m.person.id == person_id), None)
+    if member is None:
         return members
-    if found.place.role is Role.CHAIR and wanted is not Role.CHAIR:
+    if member.place.role is Role.CHAIR and role is not Role.CHAIR:
         try:
             rules.require_chair_left(members, person_id)
         except NotAllowedError:
             return members
     others = [m for m in members if m.person.id != person_id]
-    if wanted is None:
+    if role is None:
         return others
-    place = replace(found.place, role=wanted)
-    return [*others, replace(found, place=place)]
+    membership = replace(member.place, role=role)
+    return [*others, replace(member, place=membership)]
 
 
 @given(
@@ -98,16 +100,16 @@ def step(members, person_id, wanted):
         max_size=40,
     )
 )
-def test_whatever_people_do_a_chair_is_left(steps):
+def test_group_always_keeps_a_chair(steps):
     members = [a_member(1, Role.CHAIR), *(a_member(n) for n in range(2, 6))]
 
-    for person_id, wanted in steps:
-        members = step(members, person_id, wanted)
+    for person_id, role in steps:
+        members = step(members, person_id, role)
 
         assert any(m.is_in_slack and m.place.role is Role.CHAIR for m in members)
 
 
-def test_a_chair_without_an_account_does_not_count():
+def test_chair_without_slack_account_does_not_count():
     role_only = a_member(2, Role.CHAIR)
     role_only = replace(role_only, person=replace(role_only.person, user_id=None))
     people = [a_member(1, Role.CHAIR), role_only]
@@ -123,18 +125,18 @@ def change(role, cluster_id=None, *, is_outside=False):
     )
 
 
-def test_a_role_without_a_voice_has_no_cluster():
+def test_non_voting_role_loses_cluster():
     assert change(Role.OBSERVER, 5).cluster_id is None
     assert change(Role.SECRETARIAT, 5).cluster_id is None
     assert change(Role.REVIEWER, 5).cluster_id == 5
 
 
-def test_what_limits_an_external_ends_with_the_role():
-    place = replace(
+def test_role_change_clears_guest_limits():
+    membership = replace(
         a_member(1, Role.EXTERNAL).place, may_submit=False, expires_on=NOW.date()
     )
 
-    changed = rules.with_role(place, Role.MEMBER, None, is_outside=False)
+    changed = rules.with_role(membership, Role.MEMBER, None, is_outside=False)
 
     assert (changed.may_submit, changed.expires_on) == (True, None)
 
@@ -147,7 +149,7 @@ def test_what_limits_an_external_ends_with_the_role():
         pytest.param("cluster", Role.ALTERNATE, {}, id="alternate of nobody"),
     ],
 )
-def test_places_that_cannot_be_are_explained_beside_the_field(field, role, options):
+def test_invalid_role_change_gives_field_error(field, role, options):
     with pytest.raises(InvalidInputError) as caught:
         change(role, **options)
 
@@ -158,35 +160,35 @@ def test_places_that_cannot_be_are_explained_beside_the_field(field, role, optio
     "name",
     ["TERVISEKLASTER", "terviseklaster.", "Térviseklaster", "tk", "Тervisеklaster"],
 )
-def test_a_cluster_that_is_listed_is_recognised(name):
+def test_listed_cluster_is_recognised_despite_spelling(name):
     assert rules.same_cluster(name, [ESTONIA]) == ESTONIA
 
 
-def test_a_proposal_is_tidied():
-    typed = FormReader(
+def test_proposal_is_normalised():
+    form = FormReader(
         {"name": " Health  valley ", "country": "NL", "website": "x.example"}
     )
-    proposed = rules.read_proposed(typed)
+    proposed = rules.read_proposed(form)
 
-    assert typed.problems == {}
+    assert form.problems == {}
     assert proposed == rules.ProposedCluster(
         name="Health valley", country="NL", website="https://x.example"
     )
 
 
-def test_what_a_proposal_lacks_is_said_beside_the_field():
-    typed = FormReader({"name": "", "country": "XX", "website": "javascript:alert(1)"})
-    rules.read_proposed(typed)
+def test_invalid_proposal_gives_field_errors():
+    form = FormReader({"name": "", "country": "XX", "website": "javascript:alert(1)"})
+    rules.read_proposed(form)
 
-    assert set(typed.problems) == {"name", "country", "website"}
+    assert set(form.problems) == {"name", "country", "website"}
 
 
 @pytest.mark.parametrize(
-    ("typed", "fits"),
+    ("text", "matches"),
     [("", True), ("tervise", True), ("ÉSTONIA", True), ("tk est", True), ("x", False)],
 )
-def test_clusters_are_found_by_parts_of_name_acronym_and_country(typed, fits):
-    assert bool(rules.matching([ESTONIA], typed)) is fits
+def test_cluster_search_matches_name_acronym_and_country(text, matches):
+    assert bool(rules.matching([ESTONIA], text)) is matches
 
 
 @pytest.mark.parametrize(
@@ -199,5 +201,5 @@ def test_clusters_are_found_by_parts_of_name_acronym_and_country(typed, fits):
         ("", None),
     ],
 )
-def test_an_account_is_read_as_slack_writes_it(text, account):
+def test_user_id_is_parsed_from_mention(text, account):
     assert rules.account_in(text) == account

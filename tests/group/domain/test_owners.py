@@ -32,7 +32,7 @@ def names(match):
 
 
 @pytest.mark.parametrize(
-    ("written", "meant"),
+    ("text", "expected"),
     [
         ("Piet", "Piet van Proef"),
         ("@piet", "Piet van Proef"),
@@ -57,32 +57,32 @@ def names(match):
         ("Newcomer (BioWerk)", "BioWerk Nord"),
     ],
 )
-def test_one_owner(written, meant):
-    assert GROUP.resolve(written).owner.name == meant
+def test_name_resolves_to_one_owner(text, expected):
+    assert GROUP.resolve(text).owner.name == expected
 
 
 @pytest.mark.parametrize(
-    ("written", "meant"),
+    ("text", "expected"),
     [
         ("Anna", ["Anna Example", "Anna Muster"]),
         ("Germany", ["BioWerk Nord", "MedTal Süd"]),
     ],
 )
-def test_two_matches_are_a_question(written, meant):
-    match = GROUP.resolve(written)
-    assert (match.is_ambiguous, match.owner, names(match)) == (True, None, meant)
+def test_several_matches_are_ambiguous(text, expected):
+    match = GROUP.resolve(text)
+    assert (match.is_ambiguous, match.owner, names(match)) == (True, None, expected)
 
 
 @pytest.mark.parametrize(
-    "written",
+    "text",
     ["", "Olga", "Anna Other", "Gone", "Health", "cluster", "de", "France", "x" * 9999],
 )
-def test_nobody(written):
-    assert not GROUP.resolve(written).is_known
+def test_unknown_name_matches_no_one(text):
+    assert not GROUP.resolve(text).is_known
 
 
 @pytest.mark.parametrize(
-    "written",
+    "text",
     [
         "All",
         "each cluster",
@@ -93,23 +93,23 @@ def test_nobody(written):
         "todos los socios",
     ],
 )
-def test_everyone(written):
-    assert GROUP.resolve(written).is_all
+def test_everyone_is_recognised_in_any_language(text):
+    assert GROUP.resolve(text).is_all
 
 
-def test_several_owners_are_split_but_not_a_name_with_an_ampersand():
-    several = GROUP.resolve_each("Piet, THC & Olga")
-    assert [names(each) for each in several] == [
+def test_owner_list_is_split_except_names_with_ampersand():
+    matches = GROUP.resolve_each("Piet, THC & Olga")
+    assert [names(match) for match in matches] == [
         ["Piet van Proef"],
         ["Tallinn Health Cluster"],
         [],
     ]
-    assert several[2].written == "Olga"
+    assert matches[2].written == "Olga"
     assert len(GROUP.resolve_each("Health & Care Delta")) == 1
 
 
 @pytest.mark.parametrize(
-    ("line", "written", "rest"),
+    ("line", "owners", "rest"),
     [
         ("Piet to send it to Anna", ["Piet"], "send it to Anna"),
         ("All: fill in the survey", ["All"], "fill in the survey"),
@@ -120,16 +120,16 @@ def test_several_owners_are_split_but_not_a_name_with_an_ampersand():
         ("Estonia to be put on the map", [], "Estonia to be put on the map"),
     ],
 )
-def test_a_typed_line(line, written, rest):
+def test_line_is_split_into_owners_and_task(line, owners, rest):
     matches, text = GROUP.split_line(line)
-    assert ([match.written for match in matches], text) == (written, rest)
+    assert ([match.written for match in matches], text) == (owners, rest)
 
 
-def test_the_organisation_tells_which_attendee_is_meant():
+def test_organisation_disambiguates_attendee():
     assert names(GROUP.attendee("Anna", "BioWerk")) == ["Anna Muster"]
     assert names(GROUP.attendee("Piet van Proef", "THC")) == ["Piet van Proef"]
 
 
-def test_a_stand_in_attends_for_their_cluster():
+def test_unknown_attendee_resolves_to_their_cluster():
     owner = GROUP.attendee("Olga Ersatz", "MedTal Süd").owner
     assert (owner.person, owner.cluster.key) == (None, "ms")

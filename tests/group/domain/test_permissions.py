@@ -79,33 +79,33 @@ def an_actor(role):
 
 @pytest.mark.parametrize("permission", Permission)
 @pytest.mark.parametrize("role", Role)
-def test_the_whole_table(role, permission):
+def test_permission_matrix(role, permission):
     expected = role.value in EXPECTED[permission].split()
 
     assert may(an_actor(role), permission, today=TODAY) is expected
 
 
-def test_no_permission_is_missing_from_the_table():
+def test_table_covers_every_permission():
     assert set(TABLE) == set(Permission)
 
 
 @pytest.mark.parametrize(
     ("days", "expected"), [(-1, False), (0, True), (1, True)], ids=str
 )
-def test_an_external_may_until_the_last_day_inclusive(days, expected):
+def test_guest_access_includes_last_day(days, expected):
     actor = replace(an_actor(Role.EXTERNAL), expires_on=TODAY + timedelta(days=days))
 
     assert may(actor, Permission.SUBMIT_PRACTICE, today=TODAY) is expected
 
 
-def test_an_external_who_may_not_submit_is_told_who_may():
+def test_guest_who_may_not_submit_is_told_who_can():
     actor = replace(an_actor(Role.EXTERNAL), may_submit=False)
 
     with pytest.raises(NotAllowedError, match="Only members and invited guests can"):
         require(actor, Permission.SUBMIT_PRACTICE, today=TODAY)
 
 
-def test_the_limits_of_externals_do_not_touch_members():
+def test_guest_limits_do_not_apply_to_members():
     actor = replace(
         an_actor(Role.MEMBER), may_submit=False, expires_on=TODAY - timedelta(days=9)
     )

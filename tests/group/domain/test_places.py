@@ -20,7 +20,7 @@ GROUP = json.loads(SAMPLE.read_text("utf-8"))
 
 
 @pytest.mark.parametrize(
-    ("code", "said"),
+    ("code", "expected"),
     [
         ("EL", "GR for Greece"),
         ("UK", "GB for the United Kingdom"),
@@ -29,16 +29,16 @@ GROUP = json.loads(SAMPLE.read_text("utf-8"))
         (None, "I don't recognise this country code"),
     ],
 )
-def test_a_country_that_does_not_exist_is_refused(code, said):
-    assert said in check_country(code)
+def test_unknown_country_is_rejected(code, expected):
+    assert expected in check_country(code)
 
 
-def test_a_country_that_exists_is_fine():
+def test_known_country_is_accepted():
     assert check_country("GR") is check_country("GB") is None
 
 
 @pytest.mark.parametrize(
-    ("code", "country", "edition", "said"),
+    ("code", "country", "edition", "expected"),
     [
         pytest.param(
             "GR30", "GR", None, "NUTS codes use EL for Greece: EL30.", id="GR"
@@ -83,8 +83,8 @@ def test_a_country_that_exists_is_fine():
         ),
     ],
 )
-def test_a_nuts_code_that_does_not_fit_is_refused(code, country, edition, said):
-    assert said in check_nuts(code, country, edition)
+def test_invalid_nuts_code_is_rejected(code, country, edition, expected):
+    assert expected in check_nuts(code, country, edition)
 
 
 @pytest.mark.parametrize(
@@ -100,18 +100,20 @@ def test_a_nuts_code_that_does_not_fit_is_refused(code, country, edition, said):
         ("DK", "DK", "2024"),
     ],
 )
-def test_a_nuts_code_that_exists_is_fine(code, country, edition):
+def test_valid_nuts_code_is_accepted(code, country, edition):
     assert check_nuts(code, country, edition) is None
 
 
-def test_all_codes_of_the_sample_group_are_known():
-    places = [*GROUP["clusters"], *GROUP["practices"]]
-    codes = {(each["nuts"], each["country"]) for each in places if each.get("nuts")}
+def test_sample_group_nuts_codes_are_valid():
+    records = [*GROUP["clusters"], *GROUP["practices"]]
+    codes = {
+        (record["nuts"], record["country"]) for record in records if record.get("nuts")
+    }
 
     assert [pair for pair in sorted(codes) if check_nuts(*pair, "2021")] == []
 
 
-def test_the_editions_have_as_many_regions_as_eurostat_says():
+def test_region_counts_match_eurostat():
     union = "AT BE BG CY CZ DE DK EE EL ES FI FR HR HU IE IT LT LU LV MT NL PL PT RO SE"
     members = {*union.split(), "SI", "SK"}
 
@@ -124,14 +126,14 @@ def test_the_editions_have_as_many_regions_as_eurostat_says():
     assert [count("2024", length) for length in (3, 4, 5)] == [92, 244, 1165]
 
 
-def test_prefixes_and_countries_translate_both_ways():
+def test_nuts_prefixes_and_countries_convert_both_ways():
     assert to_nuts_prefix("GR") == "EL"
     assert all(from_nuts_prefix(to_nuts_prefix(code)) for code in COUNTRIES)
     assert from_nuts_prefix(to_nuts_prefix("GB")) == "GB"
 
 
 @pytest.mark.parametrize(
-    ("typed", "zone"),
+    ("text", "zone"),
     [
         ("Europe/Brussels", "Europe/Brussels"),
         ("europe/brussels", "Europe/Brussels"),
@@ -143,11 +145,11 @@ def test_prefixes_and_countries_translate_both_ways():
         ("posix/Europe/Brussels", None),
     ],
 )
-def test_a_time_zone_is_found_as_people_type_it(typed, zone):
-    assert find_zone(typed) == zone
+def test_find_zone_accepts_cities_and_any_case(text, zone):
+    assert find_zone(text) == zone
 
 
-def test_a_time_zone_that_does_not_exist_is_answered_with_the_nearest():
+def test_unknown_zone_suggests_closest_match():
     assert check_zone("Europe/Brussels") is None
     assert check_zone("Europe/Brussel").endswith("Did you mean Europe/Brussels?")
     assert "such as Europe/Brussels" in check_zone("Mars/Olympus")

@@ -1,4 +1,4 @@
-"""Validation, advice and sort order of the registers."""
+"""Validation, profile tips and sort order of the registers."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -13,13 +13,13 @@ TODAY = date(2026, 11, 21)
 CLUSTER = Cluster(key="cl-x", name="Health cluster", country="DK")
 NETWORK = Network(slug="n", name="N", kind="network", relation="liaison")
 THEMES = [
-    Theme(slug=slug, label=slug, position=place)
-    for place, slug in enumerate(("a", "b", "c"), 1)
+    Theme(slug=slug, label=slug, position=position)
+    for position, slug in enumerate(("a", "b", "c"), 1)
 ]
 
 
 @pytest.mark.parametrize(
-    ("field", "value", "said"),
+    ("field", "value", "expected"),
     [
         ("members_total", "about 80", "enter a whole number"),
         ("members_total", "99999999", "enter a whole number"),
@@ -44,29 +44,29 @@ THEMES = [
         ("membership_criteria", "x" * 501, "That's 501 characters; the limit is 500."),
     ],
 )
-def test_a_profile_that_cannot_be_is_refused_beside_its_field(field, value, said):
-    typed = FormReader({field: value})
+def test_invalid_profile_value_gives_field_error(field, value, expected):
+    form = FormReader({field: value})
 
-    cluster_profiles.read_profile(typed, CLUSTER, networks={"scanbalt"}, today=TODAY)
+    cluster_profiles.read_profile(form, CLUSTER, networks={"scanbalt"}, today=TODAY)
 
-    assert list(typed.problems) == [field]
-    assert said in typed.problems[field]
+    assert list(form.problems) == [field]
+    assert expected in form.problems[field]
 
 
-def test_what_a_file_said_stays_though_no_list_offers_it():
-    known = replace(CLUSTER, kind="think_tank", scope="planetary", networks=("old",))
+def test_imported_values_outside_menus_are_kept():
+    stored = replace(CLUSTER, kind="think_tank", scope="planetary", networks=("old",))
     basics = FormReader({"name": "X", "country": "DK", "kind": "think_tank"})
     profile = FormReader({"networks": ["old"]})
 
-    changed = cluster_profiles.read_basics(basics, known)
-    changed = cluster_profiles.read_profile(profile, changed, networks=(), today=TODAY)
+    updated = cluster_profiles.read_basics(basics, stored)
+    updated = cluster_profiles.read_profile(profile, updated, networks=(), today=TODAY)
 
     assert basics.problems == profile.problems == {}
-    assert (changed.kind, changed.networks) == ("think_tank", ("old",))
+    assert (updated.kind, updated.networks) == ("think_tank", ("old",))
 
 
 @pytest.mark.parametrize(
-    ("count", "said"),
+    ("count", "expected"),
     [
         (4, "This group expects 5 to 10 clusters; there are 4."),
         (1, "This group expects 5 to 10 clusters; there is 1."),
@@ -75,11 +75,11 @@ def test_what_a_file_said_stays_though_no_list_offers_it():
         (11, "This group expects 5 to 10 clusters; there are 11."),
     ],
 )
-def test_another_number_of_clusters_is_a_remark(count, said):
-    assert cluster_profiles.size_note(count, 5, 10) == said
+def test_size_note_appears_outside_expected_range(count, expected):
+    assert cluster_profiles.size_note(count, 5, 10) == expected
 
 
-def test_a_full_profile_gets_no_advice():
+def test_complete_profile_has_no_tips():
     full = replace(
         CLUSTER,
         website="https://example.org",
@@ -94,7 +94,7 @@ def test_a_full_profile_gets_no_advice():
 
 
 @pytest.mark.parametrize(
-    ("days", "ended", "silent"),
+    ("days", "ended", "is_due"),
     [
         (None, None, True),
         (90, None, True),
@@ -103,20 +103,20 @@ def test_a_full_profile_gets_no_advice():
         (200, TODAY + timedelta(days=1), True),
     ],
 )
-def test_a_network_is_silent_after_ninety_days(days, ended, silent):
+def test_contact_is_due_after_ninety_days(days, ended, is_due):
     last = None if days is None else TODAY - timedelta(days=days)
     network = replace(NETWORK, last_contact_on=last, ended_on=ended)
 
-    assert networks.needs_contact(network, TODAY) is silent
+    assert networks.needs_contact(network, TODAY) is is_due
 
 
-def test_networks_that_wait_longest_come_first_and_those_that_ended_last():
+def test_networks_sort_by_overdue_contact_with_ended_last():
     def network(slug, days=None, ended=None):
         last = None if days is None else TODAY - timedelta(days=days)
-        found = replace(NETWORK, slug=slug, name=slug, last_contact_on=last)
-        return replace(found, ended_on=ended)
+        base = replace(NETWORK, slug=slug, name=slug, last_contact_on=last)
+        return replace(base, ended_on=ended)
 
-    known = [
+    records = [
         network("fresh", 3),
         network("over", 3, TODAY),
         network("old", 120),
@@ -125,23 +125,23 @@ def test_networks_that_wait_longest_come_first_and_those_that_ended_last():
         network("also fresh", 30),
     ]
 
-    found = [each.slug for each in networks.ordered(known, TODAY)]
+    slugs = [record.slug for record in networks.ordered(records, TODAY)]
 
-    assert found == ["never", "older", "old", "also fresh", "fresh", "over"]
+    assert slugs == ["never", "older", "old", "also fresh", "fresh", "over"]
 
 
-def test_an_older_contact_never_hides_a_later_one():
-    known = replace(NETWORK, last_contact_on=date(2026, 11, 1), next_step="Call")
-    typed = FormReader({"day": "2026-10-01", "next_step": "Write"})
+def test_older_contact_keeps_latest_date():
+    stored = replace(NETWORK, last_contact_on=date(2026, 11, 1), next_step="Call")
+    form = FormReader({"day": "2026-10-01", "next_step": "Write"})
 
-    changed = networks.read_contact(typed, known, today=TODAY)
+    updated = networks.read_contact(form, stored, today=TODAY)
 
-    assert changed.last_contact_on == date(2026, 11, 1)
-    assert changed.next_step == "Write"
+    assert updated.last_contact_on == date(2026, 11, 1)
+    assert updated.next_step == "Write"
 
 
 @pytest.mark.parametrize(
-    ("day", "said"),
+    ("day", "expected"),
     [
         ("2026-11-22", "in the future"),
         ("", "Please select a date."),
@@ -149,12 +149,12 @@ def test_an_older_contact_never_hides_a_later_one():
         ("2026-02-30", "enter a date, for example"),
     ],
 )
-def test_a_contact_needs_a_day_that_was(day, said):
-    typed = FormReader({"day": day})
+def test_contact_date_must_be_valid_and_not_in_future(day, expected):
+    form = FormReader({"day": day})
 
-    networks.read_contact(typed, NETWORK, today=TODAY)
+    networks.read_contact(form, NETWORK, today=TODAY)
 
-    assert said in typed.problems["day"]
+    assert expected in form.problems["day"]
 
 
 @pytest.mark.parametrize(
@@ -166,18 +166,18 @@ def test_a_contact_needs_a_day_that_was(day, said):
         (None, ("a", "b", "c")),
     ],
 )
-def test_a_theme_moves_behind_another(after, order):
+def test_theme_moves_after_another(after, order):
     assert themes.read_order(FormReader({"after": after}), THEMES, "b") == order
 
 
-def test_the_place_of_a_theme_is_behind_the_one_before():
-    found = [themes.preceding_slug(THEMES, slug) for slug in ("a", "b", "c", "new")]
+def test_preceding_slug():
+    slugs = [themes.preceding_slug(THEMES, slug) for slug in ("a", "b", "c", "new")]
 
-    assert found == ["first", "a", "b", "c"]
+    assert slugs == ["first", "a", "b", "c"]
 
 
-def test_old_short_names_lead_to_the_last_successor():
+def test_merged_slugs_resolve_to_final_successor():
     a, b, c = THEMES
-    known = [replace(a, merged_into="b"), replace(b, merged_into="c"), c]
+    merged = [replace(a, merged_into="b"), replace(b, merged_into="c"), c]
 
-    assert themes.successors(known) == {"a": "c", "b": "c", "c": "c"}
+    assert themes.successors(merged) == {"a": "c", "b": "c", "c": "c"}

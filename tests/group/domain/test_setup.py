@@ -36,13 +36,13 @@ ANSWERS = {
 }
 
 
-def problems_of(**typed):
+def problems_of(**values):
     with pytest.raises(InvalidInputError) as caught:
-        apply_settings(ANSWERS | typed, FIELDS, to=Sig())
+        apply_settings(ANSWERS | values, FIELDS, to=Sig())
     return caught.value.fields
 
 
-def test_good_answers_become_the_group():
+def test_valid_values_are_applied():
     sig = apply_settings(ANSWERS, FIELDS, to=Sig(id=3, version=4))
 
     assert sig == Sig(
@@ -64,7 +64,7 @@ def test_good_answers_become_the_group():
 
 
 @pytest.mark.parametrize(
-    ("field", "given", "said"),
+    ("field", "value", "expected"),
     [
         ("name", " \u200b ", "Please enter a name for the group."),
         ("name", "x" * 151, "That's 151 characters; the limit is 150."),
@@ -102,14 +102,14 @@ def test_good_answers_become_the_group():
         ),
     ],
 )
-def test_a_bad_answer_is_explained_beside_its_field(field, given, said):
-    problems = problems_of(**{field: given})
+def test_invalid_value_gives_field_error(field, value, expected):
+    problems = problems_of(**{field: value})
 
     assert list(problems) == [field]
-    assert said in problems[field]
+    assert expected in problems[field]
 
 
-def test_every_bad_answer_is_explained_at_once():
+def test_all_errors_are_reported_together():
     assert set(problems_of(name="", zone="Moon", language="")) == {
         "name",
         "zone",
@@ -117,13 +117,13 @@ def test_every_bad_answer_is_explained_at_once():
     }
 
 
-def test_a_step_changes_only_its_own_fields():
+def test_step_changes_only_its_fields():
     sig = apply_settings(ANSWERS | {"zone": "Moon"}, STEPS[0], to=Sig())
 
     assert sig == Sig(name="Digitalisation SIG", objectives=sig.objectives)
 
 
-def test_what_a_group_has_already_is_never_refused():
+def test_current_values_are_always_accepted():
     imported = Sig(
         name="x" * 200, licence="All rights reserved", language="sgn", zone="Local/Time"
     )
@@ -131,7 +131,7 @@ def test_what_a_group_has_already_is_never_refused():
     assert apply_settings(form_values(imported), FIELDS, to=imported) == imported
 
 
-def test_the_settings_of_a_new_group_pass_as_they_are_but_for_its_name():
+def test_defaults_are_valid_but_name_is_required():
     start = replace(Sig(), name="")
 
     with pytest.raises(InvalidInputError, match="enter a name for the group"):
@@ -156,12 +156,12 @@ def test_the_settings_of_a_new_group_pass_as_they_are_but_for_its_name():
         quiet_until=st.times().map(lambda t: t.replace(second=0, microsecond=0)),
     )
 )
-def test_what_the_form_shows_of_a_group_makes_the_same_group_again(sig):
+def test_form_values_round_trip(sig):
     assert apply_settings(form_values(sig), FIELDS, to=Sig()) == sig
 
 
 @given(st.dictionaries(st.sampled_from(FIELDS), st.text(max_size=40)))
-def test_whatever_is_typed_is_taken_or_explained(typed):
+def test_any_input_is_accepted_or_gives_field_errors(typed):
     problems = {}
     try:
         apply_settings(typed, FIELDS, to=Sig())
@@ -176,12 +176,12 @@ def test_whatever_is_typed_is_taken_or_explained(typed):
     ("low", "high", "usual"),
     [(5, 10, True), (6, 8, True), (4, 10, False), (5, 11, False)],
 )
-def test_five_to_ten_clusters_are_usual(low, high, usual):
+def test_usual_size_is_five_to_ten(low, high, usual):
     assert group_settings.is_usual_size(low, high) is usual
 
 
 @pytest.mark.parametrize(
-    ("typed", "first"),
+    ("text", "first"),
     [
         ("brussels", "Europe/Brussels"),
         ("EUROPE/LIS", "Europe/Lisbon"),
@@ -192,19 +192,19 @@ def test_five_to_ten_clusters_are_usual(low, high, usual):
         ("Atlantis", None),
     ],
 )
-def test_a_zone_is_found_as_people_type_it(typed, first):
-    assert next(iter(find_zones(typed)), None) == first
+def test_find_zones_ignores_case_and_accents(text, first):
+    assert next(iter(find_zones(text)), None) == first
 
 
-def test_without_a_word_the_zones_of_europe_come_first_and_not_too_many():
-    found = find_zones("")
+def test_empty_search_lists_european_zones_first_up_to_limit():
+    zones = find_zones("")
 
-    assert len(found) == 100
-    assert found[0] == "Europe/Amsterdam"
+    assert len(zones) == 100
+    assert zones[0] == "Europe/Amsterdam"
     assert not {"Factory", "localtime"} & group_settings.zones()
 
 
-def test_all_languages_of_iso_639_1_are_there():
+def test_all_iso_639_1_languages_are_listed():
     assert len(LANGUAGES) == 183
     assert all(len(code) == 2 and name for code, name in LANGUAGES.items())
     assert set(EUROPEAN) <= set(LANGUAGES)

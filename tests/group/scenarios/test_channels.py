@@ -22,24 +22,26 @@ HOME, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
 
 @pytest.fixture
 def settings(settings):
-    """No channel in the settings: groups are set up in Slack alone."""
+    """No configured channel: groups are only set up in Slack."""
     return settings.model_copy(update={"convenor_channel": None, "convenor_chairs": ()})
 
 
 @pytest.fixture
 def admin(slack, convenor):
-    """An admin who has set a group up in the home channel and leads it."""
+    """An admin who has set up a group and chairs it."""
     subscribe(slack)
-    space = slack.workspace
-    space.add_channel(id=NEW, members=["UADMIN", "UMEMBER"], bot_is_member=False)
-    space.add_channel(id=PRIVATE, members=["UADMIN"], private=True, bot_is_member=False)
+    workspace = slack.workspace
+    workspace.add_channel(id=NEW, members=["UADMIN", "UMEMBER"], bot_is_member=False)
+    workspace.add_channel(
+        id=PRIVATE, members=["UADMIN"], private=True, bot_is_member=False
+    )
     admin = an_admin(slack)
     set_up(slack, admin, HOME)
     slack.wait_until(lambda: seen(admin, HOME, "has been set up in this channel"))
     return admin
 
 
-def test_a_channel_is_greeted_once_with_what_to_do(slack, convenor, admin):
+def test_bot_greets_new_channel_once(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
     slack.redeliver_last()
@@ -53,7 +55,7 @@ def test_a_channel_is_greeted_once_with_what_to_do(slack, convenor, admin):
     assert "A workspace admin or owner can start a group" in greeting
 
 
-def test_the_home_of_a_group_is_not_greeted(slack, convenor, admin):
+def test_bot_does_not_greet_groups_own_channel(slack, convenor, admin):
     slack.admin.remove_bot(HOME)
     slack.wait_until(lambda: told(admin, "I'm no longer in the channel"))
 
@@ -63,15 +65,13 @@ def test_the_home_of_a_group_is_not_greeted(slack, convenor, admin):
     assert in_all(convenor, MessageKind.BOT_GREETING) == 0
 
 
-def test_other_people_who_join_are_not_greeted(slack, convenor, admin):
+def test_user_joining_unused_channel_triggers_no_greeting(slack, convenor, admin):
     slack.person("UGUEST").join(NEW)
 
     assert in_all(convenor, MessageKind.BOT_GREETING) == 0
 
 
-def test_who_joins_the_channel_of_a_group_is_greeted_once_and_alone(
-    slack, convenor, admin
-):
+def test_newcomer_gets_one_welcome_dm(slack, convenor, admin):
     newcomer = slack.person("UNEW")
     for name in ("UGUEST", "USTRANGER", "UNEW", "UADMIN"):
         slack.person(name).leave(HOME)
@@ -89,7 +89,7 @@ def test_who_joins_the_channel_of_a_group_is_greeted_once_and_alone(
     assert in_all(convenor, MessageKind.MEMBER_GREETING) == 1
 
 
-def test_archived_told_once_and_moved_to_another_channel(slack, convenor, admin):
+def test_archived_channel_notifies_once_and_group_can_move(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
 
@@ -110,7 +110,7 @@ def test_archived_told_once_and_moved_to_another_channel(slack, convenor, admin)
     assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
 
 
-def test_what_was_to_be_said_waits_until_the_channel_is_back(slack, convenor, admin):
+def test_messages_are_held_until_channel_is_unarchived(slack, convenor, admin):
     slack.admin.archive(HOME)
     slack.wait_until(lambda: told(admin, "has been archived"))
     say_again(convenor)
@@ -127,27 +127,25 @@ def test_what_was_to_be_said_waits_until_the_channel_is_back(slack, convenor, ad
 
 
 @pytest.mark.parametrize(
-    "way",
+    "case",
     [
         ("delete", "has been deleted", MessageKind.CHANNEL_DELETED),
         ("remove_bot", "no longer in the channel", MessageKind.CHANNEL_LEFT),
         ("archive", "has been archived", MessageKind.CHANNEL_ARCHIVED),
     ],
 )
-def test_however_the_channel_is_lost_those_who_lead_hear_once(
-    slack, convenor, admin, way
-):
-    happens, said, kind = way
-    getattr(slack.admin, happens)(HOME)
+def test_lost_channel_notifies_leaders_once(slack, convenor, admin, case):
+    event, expected, kind = case
+    getattr(slack.admin, event)(HOME)
 
-    slack.wait_until(lambda: told(admin, said))
+    slack.wait_until(lambda: told(admin, expected))
     slack.redeliver_last()
     assert in_all(convenor, kind) == 1
     assert state(convenor) is SigState.ARCHIVED
     assert slack.person("UMEMBER").direct_messages() == []
 
 
-def test_events_in_the_wrong_order_end_with_what_is_true(slack, convenor, admin):
+def test_out_of_order_events_end_in_current_state(slack, convenor, admin):
     archived = slack.admin.archive(HOME)
     slack.wait_until(lambda: told(admin, "has been archived"))
     slack.admin.unarchive(HOME)
@@ -160,7 +158,7 @@ def test_events_in_the_wrong_order_end_with_what_is_true(slack, convenor, admin)
     assert state(convenor) is SigState.ACTIVE
 
 
-def test_a_group_follows_its_channel_to_another_id(slack, convenor, admin):
+def test_group_follows_channel_id_change(slack, convenor, admin):
     slack.admin.change_id(HOME, "CRENAMED")
     slack.wait_until(lambda: home(convenor) == "CRENAMED")
 
@@ -168,10 +166,10 @@ def test_a_group_follows_its_channel_to_another_id(slack, convenor, admin):
     admin.command("/sig", "setup", channel="CRENAMED")
 
     slack.wait_until(lambda: admin.view is not None)
-    assert "Prevention SIG" in str(admin.view)  # the settings of the same group
+    assert "Prevention SIG" in str(admin.view)  # the same group's settings
 
 
-def test_that_others_can_read_the_channel_is_told_once(slack, convenor, admin):
+def test_shared_channel_notifies_once(slack, convenor, admin):
     slack.admin.share(HOME, with_team="TOTHER")
     slack.wait_until(lambda: told(admin, "now shared with another workspace"))
     slack.redeliver_last()
@@ -181,16 +179,14 @@ def test_that_others_can_read_the_channel_is_told_once(slack, convenor, admin):
     assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
 
 
-def test_a_slow_answer_about_a_channel_does_not_undo_a_later_one(
-    slack, convenor, admin
-):
+def test_slow_lookup_does_not_overwrite_newer_state(slack, convenor, admin):
     class Slow(WebClient):
-        def conversations_info(self, **asked):
-            answer = super().conversations_info(**asked)
+        def conversations_info(self, **kwargs):
+            response = super().conversations_info(**kwargs)
             slack.admin.unshare(HOME, with_team="TOTHER")
-            with suppress(TimeoutError):  # the event may overtake this answer
+            with suppress(TimeoutError):  # the event may overtake this lookup
                 slack.wait_until(lambda: not group(convenor).is_shared, 1)
-            return answer
+            return response
 
     slack.admin.share(HOME, with_team="TOTHER")
     slack.wait_until(lambda: told(admin, "now shared with another workspace"))
@@ -202,7 +198,7 @@ def test_a_slow_answer_about_a_channel_does_not_undo_a_later_one(
     slack.wait_until(lambda: not group(convenor).is_shared)
 
 
-def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, admin):
+def test_setup_form_warns_of_already_shared_channel(slack, convenor, admin):
     slack.wait_until(lambda: admin.view is None)
     admin.command("/sig", "setup", channel="CSIG")
     slack.wait_until(lambda: admin.view is not None)
@@ -214,7 +210,7 @@ def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, ad
     assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 0
 
 
-def test_while_slack_does_not_answer_the_event_itself_counts(slack, convenor, admin):
+def test_event_state_is_used_when_lookup_fails(slack, convenor, admin):
     slack.faults.refuse("internal_error", method="conversations.info")
 
     slack.admin.archive(HOME)
@@ -222,21 +218,17 @@ def test_while_slack_does_not_answer_the_event_itself_counts(slack, convenor, ad
     slack.wait_until(lambda: told(admin, "has been archived"))
 
 
-def test_what_happened_while_the_bot_was_off_is_noticed_at_the_start(
-    slack, convenor, admin, start
-):
+def test_startup_catches_up_on_missed_channel_events(slack, convenor, admin, start):
     convenor.close()
     slack.workspace.channels[HOME].archived = True
 
-    again = start()
+    restarted = start()
 
     slack.wait_until(lambda: told(admin, "has been archived"))
-    assert state(again) is SigState.ARCHIVED
+    assert state(restarted) is SigState.ARCHIVED
 
 
-def test_a_lost_group_is_found_when_somebody_types_in_its_channel(
-    slack, convenor, admin
-):
+def test_setup_command_reactivates_group_after_missed_event(slack, convenor, admin):
     slack.admin.remove_bot(HOME)
     slack.wait_until(lambda: told(admin, "no longer in the channel"))
     slack.installation.events = set()
@@ -247,7 +239,7 @@ def test_a_lost_group_is_found_when_somebody_types_in_its_channel(
     slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
 
 
-def test_a_member_cannot_press_the_offer_of_another(slack, convenor, admin):
+def test_demoted_user_cannot_move_group(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.admin.archive(HOME)
     slack.wait_until(lambda: told(admin, "has been archived"))
@@ -262,7 +254,7 @@ def test_a_member_cannot_press_the_offer_of_another(slack, convenor, admin):
     assert home(convenor) == HOME
 
 
-def test_a_group_of_the_settings_that_moved_stays_moved(slack, admin, settings, start):
+def test_configured_group_stays_moved_after_restart(slack, admin, settings, start):
     configured = settings.model_copy(update={"convenor_channel": HOME})
     start(configured).close()
     slack.admin.invite_bot(NEW)
@@ -276,11 +268,11 @@ def test_a_group_of_the_settings_that_moved_stays_moved(slack, admin, settings, 
     slack.workspace.channels[HOME].archived = False
     bot.close()
 
-    again = start(configured)
-    again.set_up()
+    restarted = start(configured)
+    restarted.set_up()
 
-    assert home(again) == NEW
-    assert len(groups(again)) == 1
+    assert home(restarted) == NEW
+    assert len(groups(restarted)) == 1
 
 
 def groups(convenor):
@@ -289,8 +281,8 @@ def groups(convenor):
 
 
 def group(convenor):
-    (only,) = groups(convenor)
-    return only
+    (sig,) = groups(convenor)
+    return sig
 
 
 def home(convenor):
@@ -307,7 +299,7 @@ def demote(convenor):
 
 
 def say_again(convenor):
-    """Put another message for the channel into the outbox."""
+    """Enqueue another message for the channel."""
     sig, now = group(convenor), convenor.deps.clock()
     message = OutboxMessage(
         key="again",
@@ -322,7 +314,7 @@ def say_again(convenor):
 
 
 def in_all(convenor, kind):
-    """Let everything that was begun come to its end; count what was ever to be said."""
+    """Wait for pending work, then count all outbox messages of a kind."""
     assert convenor.close()
     with convenor.deps.db.read() as session:
         query = select(OutboxRow).where(OutboxRow.kind == kind)

@@ -30,34 +30,34 @@ def clock():
 
 @pytest.fixture
 def start(slack, start):
-    """Start a bot; UMEMBER speaks for Estonia."""
+    """Start a bot in which UMEMBER represents Estonia."""
 
-    def run_settled():
+    def start_seeded():
         convenor = start()
         settle(slack, convenor)
         return convenor
 
-    return run_settled
+    return start_seeded
 
 
 def settle(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
-        known = cluster_rows.clusters(session, sig.id)
-        if known:
+        existing = cluster_rows.clusters(session, sig.id)
+        if existing:
             return
         for key in ("Estonia", "Latvia"):
             added = Cluster(key=key.lower(), name=key, country="EE")
             cluster_rows.add_cluster(session, sig.id, added)
         member = member_rows.find_person(session, slack.team_id, "UMEMBER")
         estonia = cluster_rows.clusters(session, sig.id)[0]
-        place = Membership(
+        membership = Membership(
             sig_id=sig.id,
             person_id=member.id,
             role=Role.MEMBER,
             cluster_id=estonia.id,
         )
-        member_rows.set_membership(session, place)
+        member_rows.set_membership(session, membership)
 
 
 def invite(slack, person, user, **changes):
@@ -67,86 +67,84 @@ def invite(slack, person, user, **changes):
     return person.submit()
 
 
-def come_in(slack, external, button):
-    """Press a button of the invitation for the first time and read the notice."""
-    external.press(external.direct_messages()[0], button)
-    slack.wait_until(lambda: external.view is not None)
-    assert "*Your data:*" in str(external.view["blocks"])
-    assert "Which cluster" not in str(external.view["blocks"])
-    assert external.submit().errors == {}
+def come_in(slack, guest, button):
+    """Press an invitation button for the first time and accept the privacy notice."""
+    guest.press(guest.direct_messages()[0], button)
+    slack.wait_until(lambda: guest.view is not None)
+    assert "*Your data:*" in str(guest.view["blocks"])
+    assert "Which cluster" not in str(guest.view["blocks"])
+    assert guest.submit().errors == {}
 
 
-def test_an_external_of_another_workspace_is_invited_and_shares_a_practice(
-    slack, convenor
-):
-    member, external = slack.person("UMEMBER"), slack.person("USTRANGER")
+def test_guest_from_other_workspace_is_invited_and_shares_practice(slack, convenor):
+    member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(
         lambda: seen(member, CHANNEL, "has been invited. I'll let them know")
     )
-    slack.wait_until(external.direct_messages)
-    (told,) = external.direct_messages()
-    assert "by *Estonia*: Advice on wards" in told.text
-    assert "until 8 March 2027" in told.text
+    slack.wait_until(guest.direct_messages)
+    (invitation,) = guest.direct_messages()
+    assert "by *Estonia*: Advice on wards" in invitation.text
+    assert "until 8 March 2027" in invitation.text
 
-    come_in(slack, external, "Share a practice")
-    slack.wait_until(lambda: external.view is not None)
-    ask_more(slack, external)
-    external.fill(STEP_1)
-    assert external.submit().errors == {}
-    fill(slack, external, STEP_2)
-    assert external.submit().errors == {}
+    come_in(slack, guest, "Share a practice")
+    slack.wait_until(lambda: guest.view is not None)
+    ask_more(slack, guest)
+    guest.fill(STEP_1)
+    assert guest.submit().errors == {}
+    fill(slack, guest, STEP_2)
+    assert guest.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
 
     with convenor.deps.db.read() as session:
         person = member_rows.find_person(session, "TOTHER", "USTRANGER")
     assert person.notice_version is not None
-    external.press(told, "My practices")
-    slack.wait_until(lambda: seen(external, CHANNEL, "Your practices: 1"))
+    guest.press(invitation, "My practices")
+    slack.wait_until(lambda: seen(guest, CHANNEL, "Your practices: 1"))
     assert slack.complaints == []
 
 
-def test_an_external_sees_nothing_that_is_for_members(slack, convenor):
-    member, external = slack.person("UMEMBER"), slack.person("UGUEST")
+def test_guest_cannot_see_members_only_content(slack, convenor):
+    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
     secret = {"visibility": "sig_only", "consent": ["rights", "patients"]}
     title = {"title": "Only for us"}
     share(slack, member, channel=CHANNEL, step_1=STEP_1 | title, step_2=STEP_2 | secret)
     assert invite(slack, member, "UGUEST").errors == {}
-    slack.wait_until(external.direct_messages)
-    external.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: external.view is not None)
-    external.submit()
-    slack.wait_until(lambda: seen(external, CHANNEL, "No one has shared a practice"))
+    slack.wait_until(guest.direct_messages)
+    guest.command("/practice", "list", channel=CHANNEL)
+    slack.wait_until(lambda: guest.view is not None)
+    guest.submit()
+    slack.wait_until(lambda: seen(guest, CHANNEL, "No one has shared a practice"))
 
     for text in ("show P-1", "edit P-1", "withdraw P-1", "accept P-1", "mine"):
-        external.command("/practice", text, channel=CHANNEL)
+        guest.command("/practice", text, channel=CHANNEL)
     for text in ("members", "members show @member", "clusters", "networks", "status"):
-        external.command("/sig", text, channel=CHANNEL)
-    external.press(seen(external, CHANNEL, "(members only)")[0], "Read")
-    slack.wait_until(lambda: len(seen(external, CHANNEL, "can see")) >= 3)
-    external.command("/sig", "help", channel=CHANNEL)
-    slack.wait_until(lambda: seen(external, CHANNEL, "`/sig setup`"))
+        guest.command("/sig", text, channel=CHANNEL)
+    guest.press(seen(guest, CHANNEL, "(members only)")[0], "Read")
+    slack.wait_until(lambda: len(seen(guest, CHANNEL, "can see")) >= 3)
+    guest.command("/sig", "help", channel=CHANNEL)
+    slack.wait_until(lambda: seen(guest, CHANNEL, "`/sig setup`"))
 
-    assert external.view is None
-    everything = str(external.messages(CHANNEL)) + str(external.direct_messages())
+    assert guest.view is None
+    everything = str(guest.messages(CHANNEL)) + str(guest.direct_messages())
     assert "Only for us" not in everything
     assert "<@UOTHER>" not in everything
 
 
-def test_who_may_not_share_is_not_offered_to(slack, convenor):
-    member, external = slack.person("UMEMBER"), slack.person("UGUEST")
+def test_guest_without_may_submit_gets_no_share_button(slack, convenor):
+    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
     assert invite(slack, member, "UGUEST", may_submit="no").errors == {}
-    slack.wait_until(external.direct_messages)
-    (told,) = external.direct_messages()
-    assert "Share" not in str(told.blocks)
+    slack.wait_until(guest.direct_messages)
+    (invitation,) = guest.direct_messages()
+    assert "Share" not in str(invitation.blocks)
 
-    external.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(external, CHANNEL, "invited guests can"))
+    guest.command("/practice", channel=CHANNEL)
+    slack.wait_until(lambda: seen(guest, CHANNEL, "invited guests can"))
 
-    assert external.view is None
+    assert guest.view is None
 
 
-def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
+def test_invitation_errors_keep_input(slack, convenor):
     member = slack.person("UMEMBER")
 
     outcome = invite(
@@ -155,8 +153,8 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     assert set(outcome.errors) == {"person", "expires_on", "meetings"}
     assert "already in the group" in outcome.errors["person"]
     fill(slack, member, {"expires_on": "2027-03-08", "meetings": "M-2"})
-    typed = member.view["state"]["values"]["purpose"]["value"]["value"]
-    assert typed == INVITATION["purpose"]
+    purpose = member.view["state"]["values"]["purpose"]["value"]["value"]
+    assert purpose == INVITATION["purpose"]
     fill(slack, member, {"person": "UGUEST"})
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
@@ -173,13 +171,13 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "Meetings: all"))
 
 
-def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
+def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
     convenor = start()
-    member, external = slack.person("UMEMBER"), slack.person("USTRANGER")
+    member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
-    slack.wait_until(external.direct_messages)
-    come_in(slack, external, "My practices")
-    slack.wait_until(lambda: seen(external, CHANNEL, "haven't shared any practices"))
+    slack.wait_until(guest.direct_messages)
+    come_in(slack, guest, "My practices")
+    slack.wait_until(lambda: seen(guest, CHANNEL, "haven't shared any practices"))
     tick(convenor)
     assert member.direct_messages() == []
     convenor.close()
@@ -195,21 +193,21 @@ def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
     assert "* for <@USTRANGER> (University hospital)" in warning.text
     assert "ends on 8 March 2027" in warning.text
     clock.moment += timedelta(days=8)
-    external.press(external.direct_messages()[0], "My practices")
-    slack.wait_until(lambda: seen(external, "DSTRANGER", "ended on 8 March"))
+    guest.press(guest.direct_messages()[0], "My practices")
+    slack.wait_until(lambda: seen(guest, "DSTRANGER", "ended on 8 March"))
 
     member.press(warning, "Extend by 6 months")
     member.press(warning, "Extend by 6 months")
-    words = "extended until 9 September 2027"
-    slack.wait_until(lambda: words in str(member.direct_messages()))
-    external.press(external.direct_messages()[0], "My practices")
+    expected = "extended until 9 September 2027"
+    slack.wait_until(lambda: expected in str(member.direct_messages()))
+    guest.press(guest.direct_messages()[0], "My practices")
     slack.wait_until(
-        lambda: len(seen(external, CHANNEL, "haven't shared any practices")) == 2
+        lambda: len(seen(guest, CHANNEL, "haven't shared any practices")) == 2
     )
     assert slack.complaints == []
 
 
-def test_letting_it_end_needs_nothing_more(slack, start, clock):
+def test_let_expire_confirms_and_removes_buttons(slack, start, clock):
     convenor = start()
     member = slack.person("UMEMBER")
     assert invite(slack, member, "UGUEST").errors == {}
@@ -224,7 +222,7 @@ def test_letting_it_end_needs_nothing_more(slack, start, clock):
     assert "Extend" not in str(member.direct_messages()[0].blocks)
 
 
-def test_a_stranger_presses_the_buttons_of_others_and_nothing_happens(slack, convenor):
+def test_outsider_does_not_see_member_list(slack, convenor):
     stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
     chair.command("/sig", "members", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "3 people"))

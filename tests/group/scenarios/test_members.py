@@ -38,12 +38,12 @@ def place_of(slack, convenor, user):
         return person and member_rows.any_membership(session, sig.id, person.id)
 
 
-def give(slack, convenor, user, **place):
+def give(slack, convenor, user, **fields):
     with convenor.deps.db.begin() as session:
         person = member_rows.find_person(session, slack.team_id, user)
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
         values = {"sig_id": sig.id, "person_id": person.id, "role": Role.MEMBER}
-        member_rows.set_membership(session, Membership(**(values | place)))
+        member_rows.set_membership(session, Membership(**(values | fields)))
 
 
 def type_first(slack, person, text="", command="/practice"):
@@ -53,31 +53,29 @@ def type_first(slack, person, text="", command="/practice"):
     return person.view
 
 
-def ask(slack, person, text, words):
+def ask(slack, person, text, expected):
     person.command("/sig", text, channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, words))
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: seen(person, CHANNEL, expected))
+    return seen(person, CHANNEL, expected)[-1]
 
 
-def test_a_newcomer_reads_the_notice_chooses_a_cluster_and_is_in_the_form(
-    slack, convenor, estonia
-):
+def test_newcomer_joins_and_original_command_resumes(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
 
     view = type_first(slack, newcomer, command="/action")
     assert "Which cluster" in str(view["blocks"])
     newcomer.press(view, "Read more")
     slack.wait_until(lambda: "Who is responsible" in str(newcomer.view))
-    for words in ("<@UCHAIR>", "Your rights"):
-        assert words in str(newcomer.view["blocks"])
+    for expected in ("<@UCHAIR>", "Your rights"):
+        assert expected in str(newcomer.view["blocks"])
     newcomer.close_view()
     newcomer.fill({"cluster": "Estonia"})
     assert newcomer.submit().errors == {}
     slack.wait_until(lambda: newcomer.view is not None)
 
     assert newcomer.view["callback_id"] == "action_new"
-    (said,) = seen(newcomer, CHANNEL, "You represent *Estonia*")
-    assert said.ephemeral
+    (greeting,) = seen(newcomer, CHANNEL, "You represent *Estonia*")
+    assert greeting.ephemeral
     assert seen(slack.person("UMEMBER"), CHANNEL, "Welcome") == []
     assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
     newcomer.close_view()
@@ -87,7 +85,7 @@ def test_a_newcomer_reads_the_notice_chooses_a_cluster_and_is_in_the_form(
     assert slack.complaints == []
 
 
-def test_everybody_can_read_what_happens_with_their_data(slack, convenor):
+def test_privacy_notice_is_readable_without_joining(slack, convenor):
     newcomer = slack.person("UNEW")
 
     newcomer.command("/sig", "privacy", channel=CHANNEL)
@@ -96,7 +94,7 @@ def test_everybody_can_read_what_happens_with_their_data(slack, convenor):
     assert place_of(slack, convenor, "UNEW") is None
 
 
-def test_who_closes_the_welcome_is_as_before(slack, convenor, estonia):
+def test_closing_welcome_does_not_join(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
     type_first(slack, newcomer, command="/action")
     newcomer.close_view()
@@ -105,7 +103,7 @@ def test_who_closes_the_welcome_is_as_before(slack, convenor, estonia):
     type_first(slack, newcomer, command="/action")
 
 
-def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, estonia):
+def test_duplicate_welcome_submission_joins_and_resumes_once(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
     type_first(slack, newcomer, "mine")
     newcomer.fill({"cluster": "Estonia"})
@@ -124,7 +122,7 @@ def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, es
     assert len(seen(newcomer, CHANNEL, "haven't shared any practices yet")) == 1
 
 
-def test_a_button_that_a_newcomer_presses_goes_on_too(slack, convenor, estonia):
+def test_button_press_resumes_after_joining(slack, convenor, estonia):
     member, newcomer = slack.person("UMEMBER"), slack.person("UNEW")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -144,7 +142,7 @@ def test_a_button_that_a_newcomer_presses_goes_on_too(slack, convenor, estonia):
     assert newcomer.view["title"]["text"] == "P-1"
 
 
-def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, estonia):
+def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
     type_first(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
@@ -160,20 +158,20 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     assert place_of(slack, convenor, "UNEW").cluster_id is not None
 
     slack.wait_until(chair.direct_messages)
-    (asked,) = chair.direct_messages()
-    assert "Health &lt;Lithuania&gt;*, Lithuania, <https://example.org>" in asked.text
-    question = asked.text
-    chair.press(asked, "Confirm cluster")
+    (request,) = chair.direct_messages()
+    assert "Health &lt;Lithuania&gt;*, Lithuania, <https://example.org>" in request.text
+    original_text = request.text
+    chair.press(request, "Confirm cluster")
     slack.wait_until(newcomer.direct_messages)
 
     assert "You represent it" in newcomer.direct_messages()[0].text
-    slack.wait_until(lambda: chair.direct_messages()[0].text != question)
+    slack.wait_until(lambda: chair.direct_messages()[0].text != original_text)
     assert "confirmed it" in chair.direct_messages()[0].text
     assert "Confirm cluster" not in str(chair.direct_messages()[0].blocks)
     assert slack.complaints == []
 
 
-def test_a_declined_proposal_leads_to_another_choice(slack, convenor, estonia):
+def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
     type_first(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
@@ -198,25 +196,25 @@ def test_a_declined_proposal_leads_to_another_choice(slack, convenor, estonia):
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "already belong to *Estonia*"))
 
 
-def test_among_many_clusters_one_types_a_few_letters(slack, convenor):
+def test_many_clusters_use_search_field(slack, convenor):
     names = [f"Cluster {number:03}" for number in range(120)]
     add_clusters(slack, convenor, *names, "Põhjala")
     newcomer = slack.person("UNEW")
     type_first(slack, newcomer, "mine")
 
-    found = newcomer.options("cluster", "pohjala")
-    texts = [option["text"]["text"] for option in found]
+    options = newcomer.options("cluster", "pohjala")
+    texts = [option["text"]["text"] for option in options]
     assert texts == [
         "Põhjala",
         "My cluster isn't listed",
         "I don't represent a cluster",
     ]
-    newcomer.fill({"cluster": found[0]})
+    newcomer.fill({"cluster": options[0]})
     assert newcomer.submit().errors == {}
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "You represent *Põhjala*"))
 
 
-def test_a_known_person_reads_the_notice_only(slack, convenor, estonia):
+def test_existing_member_sees_only_updated_notice(slack, convenor, estonia):
     member = slack.person("UMEMBER")
     with convenor.deps.db.begin() as session:
         session.connection().exec_driver_sql(
@@ -233,7 +231,7 @@ def test_a_known_person_reads_the_notice_only(slack, convenor, estonia):
     assert seen(member, CHANNEL, "Welcome") == []
 
 
-def test_a_form_that_is_open_goes_on_when_the_notice_changes(slack, convenor):
+def test_open_form_survives_notice_change(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
@@ -244,7 +242,7 @@ def test_a_form_that_is_open_goes_on_when_the_notice_changes(slack, convenor):
     slack.wait_until(lambda: "has been saved" in str(member.view))
 
 
-def test_a_command_too_long_to_keep_is_asked_for_again(slack, convenor, estonia):
+def test_overlong_command_must_be_repeated(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
     type_first(slack, newcomer, f"show {'x' * 3000}")
     newcomer.fill({"cluster": "Estonia"})
@@ -253,20 +251,18 @@ def test_a_command_too_long_to_keep_is_asked_for_again(slack, convenor, estonia)
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "too long to save"))
 
 
-def test_the_list_shows_clusters_roles_and_votes_to_the_reader_alone(
-    slack, convenor, estonia
-):
+def test_member_list_is_ephemeral_and_shows_roles_and_votes(slack, convenor, estonia):
     give(slack, convenor, "UMEMBER", cluster_id=estonia.id)
     give(slack, convenor, "UOTHER", cluster_id=estonia.id, role=Role.ALTERNATE)
     member = slack.person("UMEMBER")
 
-    shown = ask(slack, member, "members", "3 people")
+    reply = ask(slack, member, "members", "3 people")
 
-    assert shown.ephemeral
-    assert "*Estonia*" in shown.text
-    assert "<@UMEMBER> — Member, cluster representative" in shown.text
-    assert "<@UOTHER> — Alternate\n" in f"{shown.text}\n"
-    assert "Change role" not in str(shown.blocks)
+    assert reply.ephemeral
+    assert "*Estonia*" in reply.text
+    assert "<@UMEMBER> — Member, cluster representative" in reply.text
+    assert "<@UOTHER> — Alternate\n" in f"{reply.text}\n"
+    assert "Change role" not in str(reply.blocks)
     assert ask(slack, member, "members chair", "1 person")
     assert ask(slack, member, "members zzz", "No one matches")
     card = ask(slack, member, "members show @other", "Joined on")
@@ -274,7 +270,7 @@ def test_the_list_shows_clusters_roles_and_votes_to_the_reader_alone(
     assert ask(slack, member, "members show", "Who do you mean?")
 
 
-def test_a_long_list_turns_its_pages_in_place(slack, convenor):
+def test_member_list_pages_in_place(slack, convenor):
     for number in range(20):
         user = f"UX{number:02}"
         slack.workspace.add_user(id=user, name=f"x-{number:02}")
@@ -284,8 +280,8 @@ def test_a_long_list_turns_its_pages_in_place(slack, convenor):
             add(session, sig, slack.team_id, f"UX{number:02}")
     member = slack.person("UMEMBER")
 
-    shown = ask(slack, member, "members", "23 people, 1 to 15")
-    member.press(shown, "Next")
+    reply = ask(slack, member, "members", "23 people, 1 to 15")
+    member.press(reply, "Next")
     slack.wait_until(lambda: seen(member, CHANNEL, "16 to 23"))
 
     assert seen(member, CHANNEL, "1 to 15") == []
@@ -293,16 +289,16 @@ def test_a_long_list_turns_its_pages_in_place(slack, convenor):
 
 def add(session, sig, team, user):
     person = member_rows.add_person(session, Person(team_id=team, user_id=user))
-    place = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
-    member_rows.set_membership(session, place)
+    membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
+    member_rows.set_membership(session, membership)
 
 
-def test_the_chair_appoints_another_and_may_leave_then(slack, convenor, estonia):
+def test_chair_can_leave_after_appointing_another(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     assert ask(slack, chair, "members leave", "appoint another one first")
 
-    shown = ask(slack, chair, "members", "3 people")
-    chair.press(shown, "Change role or cluster")
+    reply = ask(slack, chair, "members", "3 people")
+    chair.press(reply, "Change role or cluster")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"person": "UMEMBER"})
     assert chair.submit().errors == {}
@@ -310,15 +306,15 @@ def test_the_chair_appoints_another_and_may_leave_then(slack, convenor, estonia)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Chair"))
 
-    question = ask(slack, chair, "members leave", "Leave *")
-    chair.press(question, "Leave group")
+    confirmation = ask(slack, chair, "members leave", "Leave *")
+    chair.press(confirmation, "Leave group")
     slack.wait_until(lambda: seen(chair, CHANNEL, "You've left"))
     assert place_of(slack, convenor, "UCHAIR") is None
     assert place_of(slack, convenor, "UMEMBER").role is Role.CHAIR
     assert ask(slack, member, "members remove @member", "appoint another one first")
 
 
-def test_a_stale_form_is_answered_and_changes_nothing(slack, convenor, estonia):
+def test_stale_role_form_is_rejected(slack, convenor, estonia):
     chair = slack.person("UCHAIR")
     chair.command("/sig", "members change @member", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
@@ -330,13 +326,13 @@ def test_a_stale_form_is_answered_and_changes_nothing(slack, convenor, estonia):
     assert chair.view["state"]["values"]["role"]["value"]["selected_option"]
 
 
-def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
+def test_removed_member_is_blocked_until_restored(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    question = ask(slack, chair, "members remove @member", "Remove <@UMEMBER>")
-    chair.press(question, "Remove", confirm=False)
+    confirmation = ask(slack, chair, "members remove @member", "Remove <@UMEMBER>")
+    chair.press(confirmation, "Remove", confirm=False)
     assert place_of(slack, convenor, "UMEMBER") is not None
 
-    chair.press(question, "Remove")
+    chair.press(confirmation, "Remove")
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been removed from the group"))
     member.command("/practice", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "To rejoin, please ask its chair"))
@@ -350,7 +346,7 @@ def test_somebody_is_taken_out_kept_out_and_put_back(slack, convenor, estonia):
     assert member.view["callback_id"] == "practice_step_1"
 
 
-def test_somebody_new_is_given_a_role_but_no_bot_is(slack, convenor, estonia):
+def test_role_can_be_given_to_new_user_but_not_bot(slack, convenor, estonia):
     chair = slack.person("UCHAIR")
     slack.workspace.add_user(id="UROBOT", name="robot", is_bot=True)
     chair.command("/sig", "members change", channel=CHANNEL)
@@ -370,18 +366,18 @@ def test_somebody_new_is_given_a_role_but_no_bot_is(slack, convenor, estonia):
     assert "Which cluster" not in str(view)
 
 
-def test_a_member_cannot_change_anybody(slack, convenor, estonia):
+def test_member_cannot_manage_members(slack, convenor, estonia):
     member = slack.person("UMEMBER")
 
     for text in ("members change @other", "members remove @other", "members change"):
         member.command("/sig", text, channel=CHANNEL)
-    words = "chair or secretariat can"
-    slack.wait_until(lambda: len(seen(member, CHANNEL, words)) == 3)
+    expected = "chair or secretariat can"
+    slack.wait_until(lambda: len(seen(member, CHANNEL, expected)) == 3)
 
     assert member.view is None
 
 
-def test_a_deactivated_chair_is_raised_with_the_secretariat(slack, convenor, estonia):
+def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     give(slack, convenor, "UMEMBER", role=Role.SECRETARIAT)
     secretariat = slack.person("UMEMBER")
 
@@ -389,8 +385,8 @@ def test_a_deactivated_chair_is_raised_with_the_secretariat(slack, convenor, est
     slack.wait_until(secretariat.direct_messages)
     slack.admin.change_user("UCHAIR", real_name="Gone")
 
-    (told,) = secretariat.direct_messages()
-    assert "To appoint a new one" in told.text
+    (notice,) = secretariat.direct_messages()
+    assert "To appoint a new one" in notice.text
     slack.admin.change_user("UCHAIR", deleted=False)
     chair = slack.person("UCHAIR")
     assert ask(slack, chair, "members", "3 people")

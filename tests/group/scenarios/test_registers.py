@@ -17,7 +17,7 @@ CHANNEL = "CSIG"
 
 @pytest.fixture
 def group(convenor):
-    """A group with two clusters, a network, and a member who speaks for the first."""
+    """A group with two clusters, a network, and a member of the first cluster."""
     db = convenor.deps.db
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -29,8 +29,8 @@ def group(convenor):
             Network(slug="sb", name="ScanBalt", kind="network", relation="liaison"),
         )
         member = members.find_person(session, TEAM, "UMEMBER")
-        place = members.membership(session, sig.id, member.id)
-        members.set_membership(session, replace(place, cluster_id=own.id))
+        membership = members.membership(session, sig.id, member.id)
+        members.set_membership(session, replace(membership, cluster_id=own.id))
     return db
 
 
@@ -43,24 +43,24 @@ def with_role(db, user, role):
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         person = members.find_person(session, TEAM, user)
-        place = Membership(sig_id=sig.id, person_id=person.id, role=role)
-        members.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=role)
+        members.set_membership(session, membership)
 
 
-def ask(slack, person, text, words):
-    """Type a command and return the newest answer that has these words."""
-    before = len(seen(person, CHANNEL, words))
+def ask(slack, person, text, expected):
+    """Run a command and return the latest reply containing ``expected``."""
+    before = len(seen(person, CHANNEL, expected))
     assert person.command("/sig", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(seen(person, CHANNEL, expected)) > before)
+    return seen(person, CHANNEL, expected)[-1]
 
 
-def answer(slack, person, message, button, words, **which):
-    """Press a button and return the newest answer that has these words."""
-    before = len(seen(person, CHANNEL, words))
-    person.press(message, button, **which)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+def answer(slack, person, message, button, expected, **kwargs):
+    """Press a button and return the latest reply containing ``expected``."""
+    before = len(seen(person, CHANNEL, expected))
+    person.press(message, button, **kwargs)
+    slack.wait_until(lambda: len(seen(person, CHANNEL, expected)) > before)
+    return seen(person, CHANNEL, expected)[-1]
 
 
 def open_form(slack, person, text):
@@ -78,7 +78,7 @@ def typed(person, name):
     return state.get("value") or state.get("selected_option", {}).get("value")
 
 
-def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
+def test_chair_adds_cluster_and_errors_keep_input(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
     fill(
@@ -118,13 +118,13 @@ def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
 
     (card,) = seen(chair, CHANNEL, "Saved. *Medtech cluster*")
     assert card.ephemeral
-    for words in ("82 members", "0 people, 0 practices", "Patras, EL63; Volos"):
-        assert words in card.text
+    for expected in ("82 members", "0 people, 0 practices", "Patras, EL63; Volos"):
+        assert expected in card.text
     assert "EL30 Attica (NUTS 2024) · Athens · Europe/Athens" in str(card.blocks)
     assert slack.complaints == []
 
 
-def test_a_submission_that_comes_twice_adds_one_cluster(slack, convenor):
+def test_duplicate_submission_adds_one_cluster(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
     fill(slack, chair, {"name": "Medtech cluster", "country": "DK"})
@@ -133,13 +133,11 @@ def test_a_submission_that_comes_twice_adds_one_cluster(slack, convenor):
     assert chair.submit().errors == {}
 
     assert "2 of 2" in str(chair.view["blocks"][0])
-    listed = ask(slack, chair, "clusters", "*1 cluster*")
-    assert "expects 5 to 10 clusters; there is 1" in listed.text
+    listing = ask(slack, chair, "clusters", "*1 cluster*")
+    assert "expects 5 to 10 clusters; there is 1" in listing.text
 
 
-def test_a_name_that_reads_the_same_is_answered_with_the_one_that_is_there(
-    slack, group
-):
+def test_lookalike_cluster_name_is_rejected(slack, group):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
     fill(slack, chair, {"name": "HEALTH-CLUSTER  est\u043enia", "country": "EE"})
@@ -153,7 +151,7 @@ def test_a_name_that_reads_the_same_is_answered_with_the_one_that_is_there(
     assert "2 clusters" in ask(slack, chair, "clusters", "*2 clusters*").text
 
 
-def test_a_member_edits_their_own_cluster_and_no_other(slack, group):
+def test_member_edits_only_own_cluster(slack, group):
     member = slack.person("UMEMBER")
     open_form(slack, member, "clusters edit")
     fill(slack, member, {"city": "Tartu"})
@@ -169,11 +167,11 @@ def test_a_member_edits_their_own_cluster_and_no_other(slack, group):
 
     ask(slack, member, "clusters edit denmark", "add and edit clusters")
     ask(slack, member, "clusters add", "add and edit clusters")
-    shown = ask(slack, member, "clusters show cl-dk", "Life science Denmark")
-    assert "Edit" not in str(shown.blocks)
+    other_card = ask(slack, member, "clusters show cl-dk", "Life science Denmark")
+    assert "Edit" not in str(other_card.blocks)
 
 
-def test_going_back_keeps_what_the_second_step_says(slack, group):
+def test_back_button_keeps_profile_input(slack, group):
     member = slack.person("UMEMBER")
     open_form(slack, member, "clusters edit cl-ee")
     member.submit()
@@ -193,7 +191,7 @@ def test_going_back_keeps_what_the_second_step_says(slack, group):
     assert typed(member, "members_total") == "twelve"
 
 
-def test_of_two_editors_the_second_sees_both_texts(slack, group):
+def test_edit_conflict_shows_both_versions(slack, group):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     open_form(slack, chair, "clusters edit cl-ee")
     open_form(slack, member, "clusters edit cl-ee")
@@ -213,35 +211,35 @@ def test_of_two_editors_the_second_sees_both_texts(slack, group):
     assert "Tallinn" in str(card.blocks)
 
 
-def test_a_list_of_sixty_clusters_keeps_its_place(slack, convenor):
+def test_cluster_list_keeps_page_after_viewing_card(slack, convenor):
     chair = slack.person("UCHAIR")
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         for number in range(60):
             _cluster(session, sig, f"cl-{number:02}-dk", f"Cluster {number:02}")
 
-    listed = ask(slack, chair, "clusters", "*60 clusters*, 1 to 10")
-    assert "there are 60" in listed.text
-    listed = answer(slack, chair, listed, "Next", "11 to 20")
-    assert "Cluster 19" in listed.text
-    shown = answer(slack, chair, listed, "View", "*Cluster 15*", value="16")
-    assert "Denmark" in str(shown.blocks)
-    (still,) = seen(chair, CHANNEL, "11 to 20")
-    listed = answer(slack, chair, still, "Previous", "*60 clusters*, 1 to 10")
+    listing = ask(slack, chair, "clusters", "*60 clusters*, 1 to 10")
+    assert "there are 60" in listing.text
+    listing = answer(slack, chair, listing, "Next", "11 to 20")
+    assert "Cluster 19" in listing.text
+    card = answer(slack, chair, listing, "View", "*Cluster 15*", value="16")
+    assert "Denmark" in str(card.blocks)
+    (page,) = seen(chair, CHANNEL, "11 to 20")
+    listing = answer(slack, chair, page, "Previous", "*60 clusters*, 1 to 10")
 
-    assert "Previous" not in str(listed.blocks)
+    assert "Previous" not in str(listing.blocks)
     assert slack.complaints == []
 
 
-def test_clusters_of_the_past_are_listed_last_and_offered_nowhere(slack, group):
+def test_former_clusters_are_listed_last_and_not_offered(slack, group):
     chair, other = slack.person("UCHAIR"), slack.person("UOTHER")
     with group.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         old = next(c for c in clusters.clusters(session, sig.id) if c.key == "cl-dk")
         clusters.update_cluster(session, sig.id, replace(old, status="merged"))
 
-    listed = ask(slack, chair, "clusters", "*1 cluster*")
-    assert listed.text.endswith(
+    listing = ask(slack, chair, "clusters", "*1 cluster*")
+    assert listing.text.endswith(
         "Denmark, Cluster organisation, former: merged into another"
     )
     other.command("/practice", "new", channel=CHANNEL)
@@ -252,9 +250,7 @@ def test_clusters_of_the_past_are_listed_last_and_offered_nowhere(slack, group):
     assert "Life science Denmark" not in str(other.view["blocks"])
 
 
-def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
-    slack, convenor
-):
+def test_network_is_added_and_contact_logged(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     open_form(slack, chair, "networks add")
     fill(
@@ -267,10 +263,10 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
-    listed = ask(slack, member, "networks", "*1 network*")
-    assert "1 not contacted for 90 days or more." in listed.text
-    assert "We are a member, <@UMEMBER> is the contact person" in listed.text
-    card = answer(slack, member, listed, "View", "*ECHAlliance*\n")
+    listing = ask(slack, member, "networks", "*1 network*")
+    assert "1 not contacted for 90 days or more." in listing.text
+    assert "We are a member, <@UMEMBER> is the contact person" in listing.text
+    card = answer(slack, member, listing, "View", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
     open_by(slack, member, card, "Log a contact")
     fill(slack, member, {"day": "2100-01-01"})
@@ -279,18 +275,18 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *ECHAlliance*"))
 
-    listed = ask(slack, chair, "networks", "Next step: Invite them in May")
-    assert "days ago (2020-01-01)" in listed.text
-    assert ":hourglass:" in listed.text
+    listing = ask(slack, chair, "networks", "Next step: Invite them in May")
+    assert "days ago (2020-01-01)" in listing.text
+    assert ":hourglass:" in listing.text
     open_form(slack, chair, "networks edit echalliance")
     fill(slack, chair, {"kind": "project", "ended_on": "2021-01-01"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "ended on 2021-01-01"))
-    listed = ask(slack, chair, "networks list", "*1 network*")
-    assert ":hourglass:" not in listed.text
+    listing = ask(slack, chair, "networks list", "*1 network*")
+    assert ":hourglass:" not in listing.text
 
 
-def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
+def test_theme_is_merged_and_merge_undone(slack, convenor):
     chair = slack.person("UCHAIR")
     card = ask(slack, chair, "themes show artificial", "*Artificial intelligence*")
     open_by(slack, chair, card, "Merge")
@@ -298,8 +294,8 @@ def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been merged into"))
 
-    listed = ask(slack, chair, "themes", "*13 themes*")
-    assert "plus 1 merged (listed last)" in listed.text
+    listing = ask(slack, chair, "themes", "*13 themes*")
+    assert "plus 1 merged (listed last)" in listing.text
     (merged,) = seen(chair, CHANNEL, "has been merged into")
     answer(slack, chair, merged, "Undo merge", "The merge has been undone.")
 
@@ -307,7 +303,7 @@ def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
     assert slack.complaints == []
 
 
-def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
+def test_theme_is_added_renamed_moved_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "themes add")
     fill(slack, chair, {"label": "TELEHEALTH & remote care"})
@@ -320,8 +316,8 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics*"))
 
-    listed = ask(slack, chair, "themes", "*15 themes*")
-    assert listed.text.split("\n")[1].startswith("*Ethics* — 0 practices")
+    listing = ask(slack, chair, "themes", "*15 themes*")
+    assert listing.text.split("\n")[1].startswith("*Ethics* — 0 practices")
     open_form(slack, chair, "themes edit ethics")
     fill(slack, chair, {"label": "Ethics and trust"})
     assert chair.submit().errors == {}
@@ -333,7 +329,7 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     ask(slack, chair, "themes show ethics", "I can't find a theme called")
 
 
-def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor):
+def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor):
     chair, editor = slack.person("UCHAIR"), slack.person("UOTHER")
     with_role(convenor.deps.db, "UOTHER", Role.EDITOR)
     ask(slack, chair, "funding", "No schemes yet.")
@@ -363,9 +359,9 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *EIC"))
 
-    listed = ask(slack, editor, "funding", "*1 scheme*")
-    assert "Estonia, opens 2026-03-01, closes 2026-04-01" in listed.text
-    card = answer(slack, editor, listed, "View", "*Who can apply:* SMEs")
+    listing = ask(slack, editor, "funding", "*1 scheme*")
+    assert "Estonia, opens 2026-03-01, closes 2026-04-01" in listing.text
+    card = answer(slack, editor, listing, "View", "*Who can apply:* SMEs")
     assert "<https://example.org>" in card.text
     open_by(slack, editor, card, "Edit")
     open_form(slack, chair, "schemes edit eic")
@@ -383,7 +379,7 @@ def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor)
     assert slack.complaints == []
 
 
-def test_more_than_a_hundred_themes_fit_into_every_menu(slack, convenor):
+def test_menus_handle_over_100_themes(slack, convenor):
     chair = slack.person("UCHAIR")
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
@@ -408,7 +404,7 @@ def test_more_than_a_hundred_themes_fit_into_every_menu(slack, convenor):
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.MEMBER])
-def test_who_may_not_change_hears_who_can(slack, group, role):
+def test_denied_user_is_told_who_has_permission(slack, group, role):
     other = slack.person("UOTHER")
     with_role(group, "UOTHER", role)
 
@@ -425,18 +421,18 @@ def test_who_may_not_change_hears_who_can(slack, group, role):
     assert other.view is None
 
 
-def test_strangers_and_guests_press_every_button_and_nothing_changes(slack, group):
+def test_outsiders_button_presses_change_nothing(slack, group):
     chair, guest = slack.person("UCHAIR"), slack.person("UGUEST")
     stranger = slack.person("USTRANGER")
-    shown = [
+    messages = [
         ask(slack, chair, "clusters", "*2 clusters*"),
         ask(slack, chair, "clusters show cl-ee", "Health cluster Estonia*\n"),
         ask(slack, chair, "networks show sb", "*ScanBalt*\n"),
         ask(slack, chair, "themes show ai", "*Artificial intelligence*\n"),
     ]
-    answers = 0
+    refusals = 0
     for outsider in (guest, stranger):
-        for message in shown:
+        for message in messages:
             copy = slack.workspace.post(
                 slack.workspace.channels[CHANNEL],
                 user=slack.workspace.bot.id,
@@ -452,12 +448,12 @@ def test_strangers_and_guests_press_every_button_and_nothing_changes(slack, grou
                             value=element.get("value"),
                         )
         slack.wait_until(
-            lambda who=outsider: seen(who, CHANNEL, "Guests need an invitation")
+            lambda user=outsider: seen(user, CHANNEL, "Guests need an invitation")
         )
-        answers += len(seen(outsider, CHANNEL, "Guests need an invitation"))
+        refusals += len(seen(outsider, CHANNEL, "Guests need an invitation"))
         assert outsider.view is None
     guest.command("/sig", "themes", channel=CHANNEL)
 
-    assert answers > 0
+    assert refusals > 0
     ask(slack, chair, "themes", "*14 themes*")
     ask(slack, chair, "clusters", "*2 clusters*")

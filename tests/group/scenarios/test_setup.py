@@ -23,7 +23,7 @@ CHANNEL, ELSE = "CSIG", "CELSE"
 
 @pytest.fixture
 def settings(settings):
-    """No channel in the settings: groups are set up in Slack alone."""
+    """No configured channel: groups are only set up in Slack."""
     return settings.model_copy(update={"convenor_channel": None, "convenor_chairs": ()})
 
 
@@ -34,13 +34,13 @@ def admin(slack, convenor):
 
 
 def open_part(slack, admin, part):
-    """Set a group up, and open a part of its settings."""
+    """Set up a group and open one section of its settings."""
     set_up(slack, admin, ELSE)
     the_settings(slack, admin, ELSE)
     change(slack, admin, part)
 
 
-def test_an_admin_sets_a_group_up_with_its_name_alone(slack, admin):
+def test_admin_sets_up_group_with_only_a_name(slack, admin):
     member = slack.person("UMEMBER")
     open_setup(slack, admin, ELSE)
 
@@ -55,18 +55,18 @@ def test_an_admin_sets_a_group_up_with_its_name_alone(slack, admin):
     assert slack.complaints == []
 
 
-def test_the_group_works_at_once_and_its_chair_sees_the_settings(slack, admin):
+def test_chair_sees_settings_after_setup(slack, admin):
     set_up(slack, admin, ELSE)
     slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
 
     settings = the_settings(slack, admin, ELSE)
 
     assert "Share what keeps people well." in settings
-    assert "Europe/Tallinn" in settings  # what Slack knows of the admin
+    assert "Europe/Tallinn" in settings  # from the admin's Slack profile
     assert "20:00 to 07:00" in settings
 
 
-def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin):
+def test_unusual_size_is_saved_with_note(slack, admin):
     open_part(slack, admin, 2)
 
     assert fill(admin, {"min_clusters": "3", "max_clusters": "40"}).errors == {}
@@ -102,27 +102,27 @@ def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin)
         (1, "name", {"value": "\u202e"}, "enter a name for the group"),
     ],
 )
-def test_a_forged_answer_is_explained_and_changes_nothing(slack, admin, forgery):
-    step, field, forged, said = forgery
+def test_forged_value_gives_field_error(slack, admin, forgery):
+    step, field, forged, expected = forgery
     open_part(slack, admin, step)
     forge(slack, admin, field, forged)
 
     outcome = admin.submit()
 
-    assert said in outcome.errors[field]
+    assert expected in outcome.errors[field]
     assert admin.view["callback_id"] == f"sig_settings_{step}"
 
 
-def test_zones_are_searched_as_one_types(slack, admin):
+def test_zone_search(slack, admin):
     open_part(slack, admin, 3)
 
-    found = [o["value"] for o in admin.options(("zone", "sig_zone"), "lis")]
+    zones = [o["value"] for o in admin.options(("zone", "sig_zone"), "lis")]
 
-    assert found[0] == "Europe/Lisbon"
+    assert zones[0] == "Europe/Lisbon"
     assert admin.options(("zone", "sig_zone"), "atlantis") == []
 
 
-def test_the_same_form_delivered_twice_is_one_group(slack, admin):
+def test_duplicate_submission_creates_one_group(slack, admin):
     open_setup(slack, admin, ELSE)
     admin.fill(GROUP)
 
@@ -136,27 +136,27 @@ def test_the_same_form_delivered_twice_is_one_group(slack, admin):
     assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
 
 
-def test_of_two_admins_the_second_is_told_and_loses_nothing(slack, admin):
+def test_second_admin_is_told_and_keeps_input(slack, admin):
     second = an_admin(slack, "USECOND", is_admin=False, is_owner=True)
-    for each, name in ((admin, "First SIG"), (second, "Second SIG")):
-        open_setup(slack, each, ELSE)
-        each.fill(GROUP | {"name": name})
+    for person, name in ((admin, "First SIG"), (second, "Second SIG")):
+        open_setup(slack, person, ELSE)
+        person.fill(GROUP | {"name": name})
 
     assert admin.submit().errors == {}
     assert second.submit().errors == {}
 
-    shown = str(second.view)
-    assert "Someone has just set up a group in this channel" in shown
-    assert "First SIG" in shown
-    assert "Second SIG" in shown  # what was typed, to copy
-    assert "UADMIN" not in shown
-    assert "Change" not in shown  # only those who lead change the settings
+    view = str(second.view)
+    assert "Someone has just set up a group in this channel" in view
+    assert "First SIG" in view
+    assert "Second SIG" in view  # their input, to copy
+    assert "UADMIN" not in view
+    assert "Change" not in view  # only leaders can change the settings
     slack.wait_until(
         lambda: seen(admin, ELSE, "First SIG has been set up in this channel")
     )
 
 
-def test_whoever_is_no_admin_is_told_whom_to_ask(slack, admin):
+def test_non_admin_is_told_whom_to_ask(slack, admin):
     member = slack.person("UMEMBER")
 
     member.command("/sig", "setup", channel=ELSE)
@@ -175,31 +175,31 @@ def test_whoever_is_no_admin_is_told_whom_to_ask(slack, admin):
         pytest.param({"is_admin": False}, id="member"),
     ],
 )
-def test_guests_and_members_set_nothing_up(slack, admin, fields):
-    somebody = an_admin(slack, "USOMEBODY", **fields)
+def test_guests_and_members_cannot_set_up(slack, admin, fields):
+    person = an_admin(slack, "USOMEBODY", **fields)
 
-    somebody.command("/sig", "setup", channel=ELSE)
-    slack.wait_until(lambda: seen(somebody, ELSE, "Only a workspace admin or owner"))
+    person.command("/sig", "setup", channel=ELSE)
+    slack.wait_until(lambda: seen(person, ELSE, "Only a workspace admin or owner"))
 
-    assert somebody.view is None
+    assert person.view is None
 
 
-def test_an_admin_of_another_workspace_is_none_here(slack, admin):
+def test_admin_of_other_workspace_cannot_set_up(slack, admin):
     stranger = an_admin(slack, "UVISITOR", team_id="TOTHER")
-    # Slack offers them no commands; a payload may come all the same.
+    # Slack offers them no commands, but a payload can still arrive.
     slack.workspace.users["UVISITOR"].team_id = slack.team_id
-    opened = stranger.command("/sig", "setup", channel=ELSE)
+    command = stranger.command("/sig", "setup", channel=ELSE)
     slack.wait_until(lambda: stranger.view is not None)
     slack.workspace.users["UVISITOR"].team_id = "TOTHER"
     stranger.fill(GROUP)
 
     outcome = stranger.submit()
 
-    assert opened.ok
+    assert command.ok
     assert "Only a workspace admin or owner" in " ".join(outcome.errors.values())
 
 
-def test_who_is_no_admin_any_more_founds_nothing(slack, admin):
+def test_admin_rights_are_rechecked_on_submit(slack, admin):
     open_setup(slack, admin, ELSE)
     admin.fill(GROUP)
     slack.workspace.users["UADMIN"].is_admin = False
@@ -210,7 +210,7 @@ def test_who_is_no_admin_any_more_founds_nothing(slack, admin):
     assert typed(admin, "name") == GROUP["name"]
 
 
-def test_while_slack_does_not_answer_nothing_typed_is_lost(slack, admin):
+def test_slack_error_keeps_input(slack, admin):
     open_setup(slack, admin, ELSE)
     admin.fill(GROUP)
     slack.faults.refuse("internal_error", method="users.info")
@@ -222,27 +222,27 @@ def test_while_slack_does_not_answer_nothing_typed_is_lost(slack, admin):
     slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
 
 
-def test_in_a_direct_message_it_says_where_to_type_it(slack, admin):
+def test_setup_in_dm_points_to_channel(slack, admin):
     admin.command("/sig", "setup")
     direct = slack.workspace.direct_channel("UADMIN").id
 
     slack.wait_until(lambda: seen(admin, direct, "run this in the channel"))
 
 
-@pytest.mark.parametrize("is_in_it", [False, True])
-def test_in_a_group_message_it_says_where_to_type_it(slack, admin, is_in_it):
-    talk = slack.workspace.group_channel(["UADMIN", "UMEMBER"])
-    if not is_in_it:
-        talk.members.remove(slack.bot_user_id)
+@pytest.mark.parametrize("has_bot", [False, True])
+def test_setup_in_group_dm_points_to_channel(slack, admin, has_bot):
+    group_dm = slack.workspace.group_channel(["UADMIN", "UMEMBER"])
+    if not has_bot:
+        group_dm.members.remove(slack.bot_user_id)
 
-    admin.command("/sig", "setup", channel=talk.id)
+    admin.command("/sig", "setup", channel=group_dm.id)
 
     slack.wait_until(lambda: slack.said("run this in the channel"))
     assert admin.view is None
 
 
 @pytest.mark.parametrize("private", [False, True])
-def test_where_the_bot_is_not_it_asks_to_be_invited(slack, admin, private):
+def test_setup_asks_to_invite_bot_to_channel(slack, admin, private):
     slack.workspace.add_channel(
         id="CNEW", members=["UADMIN"], private=private, bot_is_member=False
     )
@@ -253,28 +253,30 @@ def test_where_the_bot_is_not_it_asks_to_be_invited(slack, admin, private):
     assert admin.view is None
 
 
-def test_a_chairs_channel_must_be_private_and_with_the_bot_in_it(slack, admin):
-    space = slack.workspace
-    space.add_channel(id="GOUT", members=["UADMIN"], private=True, bot_is_member=False)
-    shared = space.add_channel(id="GSHARED", members=["UADMIN"], private=True)
+def test_chairs_channel_must_be_private_and_include_bot(slack, admin):
+    workspace = slack.workspace
+    workspace.add_channel(
+        id="GOUT", members=["UADMIN"], private=True, bot_is_member=False
+    )
+    shared = workspace.add_channel(id="GSHARED", members=["UADMIN"], private=True)
     shared.is_ext_shared = True
     open_part(slack, admin, 4)
 
-    said = {}
+    errors = {}
     for channel in ("GOUT", CHANNEL, "GSHARED", ELSE):
         admin.fill({"chairs_channel_id": channel})
-        said[channel] = admin.submit().errors.get("chairs_channel_id", "")
+        errors[channel] = admin.submit().errors.get("chairs_channel_id", "")
 
-    assert "/invite @Convenor" in said["GOUT"]
-    assert "select a private one" in said[CHANNEL]
-    assert "select a private one" in said["GSHARED"]
-    assert "select a private one" in said[ELSE]
+    assert "/invite @Convenor" in errors["GOUT"]
+    assert "select a private one" in errors[CHANNEL]
+    assert "select a private one" in errors["GSHARED"]
+    assert "select a private one" in errors[ELSE]
     slack.admin.invite_bot("GOUT")
     admin.fill({"chairs_channel_id": "GOUT"})
     assert admin.submit().errors == {}
 
 
-def test_a_name_of_another_group_is_refused(slack, admin):
+def test_duplicate_group_name_is_rejected(slack, admin):
     set_up(slack, admin, ELSE)
     open_setup(slack, admin, CHANNEL)
 
@@ -283,7 +285,7 @@ def test_a_name_of_another_group_is_refused(slack, admin):
     assert "called Prevention SIG" in outcome.errors["name"]
 
 
-def test_two_groups_live_in_one_workspace_each_in_its_channel(slack, admin):
+def test_two_groups_share_workspace(slack, admin):
     second = an_admin(slack, "USECOND")
     set_up(slack, admin, ELSE)
     set_up(slack, second, CHANNEL, name="Other SIG")
@@ -295,23 +297,21 @@ def test_two_groups_live_in_one_workspace_each_in_its_channel(slack, admin):
     )
 
     admin.command("/sig", "setup", channel=CHANNEL)
-    second_shown = the_settings(slack, second, CHANNEL)
+    second_view = the_settings(slack, second, CHANNEL)
 
-    assert "Prevention SIG" not in second_shown
-    assert "Other SIG" in second_shown
+    assert "Prevention SIG" not in second_view
+    assert "Other SIG" in second_view
     assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
     assert len(seen(admin, CHANNEL, "has been set up in this channel")) == 1
 
 
-def test_of_two_who_change_the_settings_both_keep_what_they_typed(
-    slack, convenor, admin
-):
+def test_settings_conflict_keeps_input(slack, convenor, admin):
     second = an_admin(slack, "USECOND")
     set_up(slack, admin, ELSE)
     also_chair(convenor, second, ELSE)
-    for each in (admin, second):
-        the_settings(slack, each, ELSE)
-        change(slack, each, 3)
+    for person in (admin, second):
+        the_settings(slack, person, ELSE)
+        change(slack, person, 3)
     second.fill({"quiet_from": "21:00"})
     admin.fill({"zone": "Europe/Paris"})
 
@@ -328,7 +328,7 @@ def test_of_two_who_change_the_settings_both_keep_what_they_typed(
     assert "Europe/Paris" in str(admin.view)
 
 
-def test_a_member_does_not_see_the_settings(slack, admin):
+def test_member_cannot_see_settings(slack, admin):
     set_up(slack, admin, ELSE)
     member = slack.person("UMEMBER")
     open_setup(slack, member, ELSE)
@@ -339,7 +339,7 @@ def test_a_member_does_not_see_the_settings(slack, admin):
 
 
 def the_settings(slack, person, channel):
-    """Open the settings, coming in first where that is asked; return what is shown."""
+    """Open the settings, joining first if asked, and return the view as text."""
     open_setup(slack, person, channel)
     come_in(slack, person)
     slack.wait_until(lambda: person.view and person.view["title"]["text"] == "Settings")
@@ -347,7 +347,7 @@ def the_settings(slack, person, channel):
 
 
 def come_in(slack, person):
-    """Send the welcome that people see before their first answer."""
+    """Submit the welcome modal if it is open."""
     if person.view["callback_id"].startswith("members"):
         person.fill({"cluster": "I don't represent a cluster"})
         assert person.submit().errors == {}
@@ -365,7 +365,7 @@ def typed(person, field):
 
 
 def forge(slack, person, field, state):
-    """Put into a form what Slack's own client would not let anybody enter."""
+    """Set a form value that Slack's own client would not allow."""
     view = slack.workspace.stack(person.id)[-1]
     (action,) = view.values[field]
     view.values[field][action] |= state

@@ -45,8 +45,8 @@ def sig(database):
         for role in (Role.CHAIR, Role.SECRETARIAT, Role.MEMBER):
             user_id = f"U{role.upper()}"
             person = members.add_person(session, Person(team_id=TEAM, user_id=user_id))
-            place = Membership(sig_id=added.id, person_id=person.id, role=role)
-            members.set_membership(session, place)
+            membership = Membership(sig_id=added.id, person_id=person.id, role=role)
+            members.set_membership(session, membership)
     return added
 
 
@@ -66,12 +66,12 @@ def now(database, sig):
 
 
 def waiting(database):
-    """Return what could be sent now, oldest first, as the worker would take it."""
-    found = []
+    """Claim and return the due messages, oldest first, as the worker would."""
+    messages = []
     with database.begin() as session:
         while message := outbox.claim(session, NOW, LEASE, "worker"):
-            found.append(message)
-    return found
+            messages.append(message)
+    return messages
 
 
 def enqueue(database, sig, key, recipient="CSIG", **changes):
@@ -88,27 +88,27 @@ def enqueue(database, sig, key, recipient="CSIG", **changes):
 
 
 @pytest.mark.parametrize("status", sorted(GONE))
-def test_those_who_lead_hear_once_that_the_channel_is_lost(database, sig, status):
+def test_lost_channel_notifies_leaders_once(database, sig, status):
     for _ in range(3):
         see(database, status, shared=False)
 
-    told = waiting(database)
+    messages = waiting(database)
     assert now(database, sig).state is SigState.ARCHIVED
-    assert [each.recipient for each in told] == ["UCHAIR", "USECRETARIAT"]
-    assert {each.kind for each in told} == {GONE[status]}
-    assert all(setup.for_message(database, each) for each in told)
+    assert [m.recipient for m in messages] == ["UCHAIR", "USECRETARIAT"]
+    assert {m.kind for m in messages} == {GONE[status]}
+    assert all(setup.for_message(database, m) for m in messages)
 
 
-def test_when_it_comes_back_before_they_were_told_nothing_is_said(database, sig):
+def test_notice_is_dropped_if_channel_returns_first(database, sig):
     see(database, ChannelStatus.ARCHIVED)
     see(database, ChannelStatus.OPEN)
 
-    told = waiting(database)
+    messages = waiting(database)
     assert now(database, sig).state is SigState.ACTIVE
-    assert [setup.for_message(database, each) for each in told] == [None, None]
+    assert [setup.for_message(database, m) for m in messages] == [None, None]
 
 
-def test_the_second_time_it_is_lost_is_told_again(database, sig):
+def test_second_loss_notifies_again(database, sig):
     see(database, ChannelStatus.ARCHIVED)
     see(database, ChannelStatus.OPEN)
     waiting(database)
@@ -118,33 +118,33 @@ def test_the_second_time_it_is_lost_is_told_again(database, sig):
     assert len(waiting(database)) == 2
 
 
-def test_what_slack_does_not_say_changes_nothing(database, sig):
+def test_unknown_state_changes_nothing(database, sig):
     see(database)
 
     assert now(database, sig) == sig
     assert waiting(database) == []
 
 
-def test_while_the_channel_is_lost_its_messages_wait_and_others_go(database, sig):
+def test_lost_channel_holds_only_its_own_messages(database, sig):
     enqueue(database, sig, "channel")
     enqueue(database, sig, "person", recipient="UMEMBER")
     see(database, ChannelStatus.ARCHIVED)
 
-    sent = [each.recipient for each in waiting(database)]
+    sent = [m.recipient for m in waiting(database)]
     with database.read() as session:
-        kept = outbox.by_key(session, "channel")
+        held = outbox.by_key(session, "channel")
         overdue = outbox.overdue_since(session)
 
     assert "CSIG" not in sent
     assert "UMEMBER" in sent
-    assert kept.state is MessageState.PENDING
-    assert overdue == NOW  # of those that were taken, not of the one that waits
+    assert held.state is MessageState.PENDING
+    assert overdue == NOW  # from the claimed messages, not the held one
 
     see(database, ChannelStatus.OPEN)
-    assert [each.key for each in waiting(database)] == ["channel"]
+    assert [m.key for m in waiting(database)] == ["channel"]
 
 
-def test_what_waits_for_a_channel_is_not_overdue(database, sig):
+def test_held_messages_are_not_overdue(database, sig):
     enqueue(database, sig, "channel")
     see(database, ChannelStatus.ARCHIVED)
     waiting(database)
@@ -157,20 +157,20 @@ def test_what_waits_for_a_channel_is_not_overdue(database, sig):
         assert outbox.overdue_since(session) is None
 
 
-def test_those_who_lead_hear_once_that_others_can_read_the_channel(database, sig):
+def test_shared_channel_notifies_leaders_once(database, sig):
     for _ in range(2):
         see(database, ChannelStatus.OPEN, shared=True)
 
-    told = waiting(database)
+    messages = waiting(database)
     assert now(database, sig).is_shared
-    assert [each.kind for each in told] == [MessageKind.CHANNEL_SHARED] * 2
+    assert [m.kind for m in messages] == [MessageKind.CHANNEL_SHARED] * 2
 
     see(database, ChannelStatus.OPEN, shared=False)
     assert not now(database, sig).is_shared
     assert waiting(database) == []
 
 
-def test_a_group_follows_its_channel_to_another_id(database, sig):
+def test_group_and_messages_follow_channel_id_change(database, sig):
     enqueue(database, sig, "waiting")
     enqueue(database, sig, "sent")
     with database.begin() as session:
@@ -185,12 +185,12 @@ def test_a_group_follows_its_channel_to_another_id(database, sig):
 
     moved = now(database, sig)
     assert (moved.channel_id, moved.chairs_channel_id) == ("CNEW", "CCHAIRS")
-    assert [each.recipient for each in waiting(database)] == ["CNEW"]
+    assert [m.recipient for m in waiting(database)] == ["CNEW"]
     with database.read() as session:
         assert outbox.by_key(session, "sent").channel_id == "CNEW"
 
 
-def test_a_new_id_of_no_group_or_of_another_workspace_changes_nothing(database, sig):
+def test_events_for_other_channels_or_workspaces_are_ignored(database, sig):
     setup.change_channel_id(database, clock, team_id=TEAM, old="CELSE", new="CNEW")
     setup.change_channel_id(database, clock, team_id="T2", old="CSIG", new="CNEW")
     see(database, ChannelStatus.ARCHIVED, team="T2")
@@ -202,25 +202,23 @@ def test_a_new_id_of_no_group_or_of_another_workspace_changes_nothing(database, 
     ("status", "shared"),
     [(ChannelStatus.ARCHIVED, False), (ChannelStatus.LEFT, None), (None, True)],
 )
-def test_a_chairs_channel_that_is_gone_or_read_by_others_is_given_up(
-    database, sig, status, shared
-):
+def test_unusable_or_shared_chairs_channel_is_dropped(database, sig, status, shared):
     for _ in range(2):
         see(database, status, shared=shared, channel="GCHAIRS")
 
-    told = waiting(database)
+    messages = waiting(database)
     assert now(database, sig).chairs_channel_id is None
-    assert [each.kind for each in told] == [MessageKind.CHAIRS_CHANNEL_LOST] * 2
+    assert [m.kind for m in messages] == [MessageKind.CHAIRS_CHANNEL_LOST] * 2
     assert now(database, sig).state is SigState.ACTIVE
 
 
-def test_a_chairs_channel_that_is_in_order_stays(database, sig):
+def test_usable_chairs_channel_is_kept(database, sig):
     see(database, ChannelStatus.OPEN, shared=False, channel="GCHAIRS")
 
     assert now(database, sig) == sig
 
 
-def test_a_channel_is_greeted_once_and_only_where_no_group_lives(database, sig):
+def test_only_unused_channel_is_greeted_once(database, sig):
     for channel in ("CNEW", "CNEW", "CSIG", "GCHAIRS"):
         setup.greet(database, clock, team_id=TEAM, channel_id=channel)
 
@@ -230,7 +228,7 @@ def test_a_channel_is_greeted_once_and_only_where_no_group_lives(database, sig):
     assert not setup.is_free(database, "CSIG")
 
 
-def test_the_channels_of_a_workspace_are_its_own(database, sig):
+def test_used_channels_are_per_workspace(database, sig):
     with database.begin() as session:
         sig_rows.add(session, Sig(name="Elsewhere", team_id="T2", channel_id="CELSE"))
         sig_rows.add(session, Sig(name="Imported"))

@@ -33,14 +33,14 @@ def clock():
 @pytest.fixture
 def sig(database):
     with database.begin() as session:
-        made = sigs.add(session, Sig(name="Group", min_clusters=2, max_clusters=4))
-        networks.ROWS.add(session, made.id, SCANBALT)
+        sig = sigs.add(session, Sig(name="Group", min_clusters=2, max_clusters=4))
+        networks.ROWS.add(session, sig.id, SCANBALT)
         for key, name, country in CLUSTERS:
             cluster = Cluster(key=key, name=name, country=country)
             cluster_rows.add_cluster(
-                session, made.id, replace(cluster, name_original=f"{key} {country}")
+                session, sig.id, replace(cluster, name_original=f"{key} {country}")
             )
-    return made
+    return sig
 
 
 @pytest.fixture
@@ -50,18 +50,18 @@ def chair(database, sig):
 
 def a_cluster(database, sig, key="cl-ee"):
     with database.read() as session:
-        known = cluster_rows.clusters(session, sig.id)
-    return next(each for each in known if each.key == key)
+        stored = cluster_rows.clusters(session, sig.id)
+    return next(c for c in stored if c.key == key)
 
 
-def add(database, caller, nonce="n", **typed):
+def add(database, caller, nonce="n", **values):
     return clusters.add(
-        database, clock, caller=caller, nonce=nonce, typed=BASICS | typed
+        database, clock, caller=caller, nonce=nonce, values=BASICS | values
     )
 
 
-def edit(database, caller, cluster, **typed):
-    given = {
+def edit(database, caller, cluster, **values):
+    defaults = {
         "name": cluster.name,
         "country": cluster.country,
         "kind": cluster.kind,
@@ -73,23 +73,23 @@ def edit(database, caller, cluster, **typed):
         caller=caller,
         record_id=cluster.id,
         version=cluster.version,
-        typed=given | typed,
+        typed=defaults | values,
     )
 
 
-def test_the_list_counts_and_warns_outside_the_range(database, sig, chair):
-    found = clusters.list_clusters(database, clock, caller=chair)
+def test_list_notes_size_outside_range(database, sig, chair):
+    result = clusters.list_clusters(database, clock, caller=chair)
 
-    assert len(found.clusters) == 3
-    assert found.note is None
+    assert len(result.clusters) == 3
+    assert result.note is None
 
-    wants_more = replace(chair, sig=replace(sig, min_clusters=5, max_clusters=10))
-    found = clusters.list_clusters(database, clock, caller=wants_more)
+    larger_group = replace(chair, sig=replace(sig, min_clusters=5, max_clusters=10))
+    result = clusters.list_clusters(database, clock, caller=larger_group)
 
-    assert found.note == "This group expects 5 to 10 clusters; there are 3."
+    assert result.note == "This group expects 5 to 10 clusters; there are 3."
 
 
-def test_a_chair_adds_a_cluster(database, chair):
+def test_chair_adds_cluster(database, chair):
     added = add(
         database,
         chair,
@@ -112,12 +112,12 @@ def test_a_chair_adds_a_cluster(database, chair):
         zone="Europe/Athens",
         website="https://example.org",
     )
-    found = clusters.find(database, clock, caller=chair, name="MTA")
-    assert found.record == added
-    assert (found.people, found.practices) == (0, 0)
+    card = clusters.find(database, clock, caller=chair, name="MTA")
+    assert card.record == added
+    assert (card.people, card.practices) == (0, 0)
 
 
-def test_adding_the_same_form_again_is_the_same_cluster(database, chair):
+def test_add_is_idempotent_per_nonce(database, chair):
     first = add(database, chair)
 
     assert add(database, chair) == first
@@ -133,34 +133,35 @@ def test_adding_the_same_form_again_is_the_same_cluster(database, chair):
         pytest.param("\u041c\u0435\u0434\u0442\u0435\u0447 Attica", id="script"),
     ],
 )
-def test_a_name_that_reads_the_same_is_refused_beside_its_field(database, chair, name):
+def test_lookalike_name_gives_field_error(database, chair, name):
     add(database, chair)
 
-    with pytest.raises(InvalidInputError) as refused:
+    with pytest.raises(InvalidInputError) as caught:
         add(database, chair, "another", name=name)
 
-    (said,) = refused.value.fields.items()
-    assert said[0] == "name"
-    assert "Medtech Attica" in said[1]
+    (error,) = caught.value.fields.items()
+    assert error[0] == "name"
+    assert "Medtech Attica" in error[1]
     assert len(clusters.list_clusters(database, clock, caller=chair).clusters) == 4
 
 
-def test_a_name_is_compared_with_original_and_former_names_too(database, sig, chair):
-    gone = replace(a_cluster(database, sig), status=OrganisationStatus.MERGED)
+def test_name_check_includes_local_and_former_names(database, sig, chair):
+    former = replace(a_cluster(database, sig), status=OrganisationStatus.MERGED)
     with database.begin() as session:
-        cluster_rows.update_cluster(session, sig.id, gone)
+        cluster_rows.update_cluster(session, sig.id, former)
 
     with pytest.raises(InvalidInputError, match="a former cluster"):
-        add(database, chair, name=gone.name_original)
+        add(database, chair, name=former.name_original)
 
     assert (
-        clusters.list_clusters(database, clock, caller=chair).clusters[-1].id == gone.id
+        clusters.list_clusters(database, clock, caller=chair).clusters[-1].id
+        == former.id
     )
     with database.read() as session:
-        assert gone.id not in {each.id for each in cluster_rows.active(session, sig.id)}
+        assert former.id not in {c.id for c in cluster_rows.active(session, sig.id)}
 
 
-def test_of_two_who_add_the_same_name_at_once_one_is_refused(database, chair):
+def test_concurrent_adds_of_same_name_create_one(database, chair):
     def attempt(nonce):
         try:
             return add(database, chair, nonce, name="Medtech ATTICA").key
@@ -168,14 +169,14 @@ def test_of_two_who_add_the_same_name_at_once_one_is_refused(database, chair):
             return error.fields["name"]
 
     with ThreadPoolExecutor(4) as pool:
-        answers = list(pool.map(attempt, ("a", "b", "c", "d")))
+        results = list(pool.map(attempt, ("a", "b", "c", "d")))
 
-    assert sum(answer == "cl-medtech-attica" for answer in answers) == 1
-    assert sum("already used by" in answer for answer in answers) == 3
+    assert sum(result == "cl-medtech-attica" for result in results) == 1
+    assert sum("already used by" in result for result in results) == 3
 
 
-def test_everything_wrong_is_said_at_once_and_nothing_is_saved(database, chair):
-    with pytest.raises(InvalidInputError) as refused:
+def test_all_errors_are_reported_and_nothing_is_saved(database, chair):
+    with pytest.raises(InvalidInputError) as caught:
         add(
             database,
             chair,
@@ -188,7 +189,7 @@ def test_everything_wrong_is_said_at_once_and_nothing_is_saved(database, chair):
             scope="galactic",
         )
 
-    assert sorted(refused.value.fields) == [
+    assert sorted(caught.value.fields) == [
         "country",
         "kind",
         "name",
@@ -200,7 +201,7 @@ def test_everything_wrong_is_said_at_once_and_nothing_is_saved(database, chair):
     assert len(clusters.list_clusters(database, clock, caller=chair).clusters) == 3
 
 
-def test_the_profile_is_kept_whole(database, chair):
+def test_all_profile_fields_are_saved(database, chair):
     added = add(database, chair)
 
     edited = clusters.edit_profile(
@@ -243,21 +244,21 @@ def test_the_profile_is_kept_whole(database, chair):
     )
 
 
-def test_of_two_editors_the_second_sees_both_texts_and_then_wins(database, sig, chair):
-    opened = a_cluster(database, sig)
-    first = edit(database, chair, opened, city="Tartu")
-    again = edit(database, chair, opened, city="Tartu")
-    second = edit(database, chair, opened, city="Tallinn")
+def test_edit_conflict_shows_both_versions_then_overwrites(database, sig, chair):
+    original = a_cluster(database, sig)
+    first = edit(database, chair, original, city="Tartu")
+    repeated = edit(database, chair, original, city="Tartu")
+    second = edit(database, chair, original, city="Tallinn")
 
     assert first.stored.city == "Tartu"
-    assert again == first
+    assert repeated == first
     assert (second.stored.city, second.typed.city) == ("Tartu", "Tallinn")
 
     third = edit(database, chair, second.stored, city="Tallinn")
     assert (third.typed, third.stored.city) == (None, "Tallinn")
 
 
-def test_members_edit_their_own_cluster_and_no_other(database, sig):
+def test_member_edits_only_own_cluster(database, sig):
     own = a_cluster(database, sig)
     member = a_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
 
@@ -269,12 +270,12 @@ def test_members_edit_their_own_cluster_and_no_other(database, sig):
         add(database, member)
 
 
-def test_a_cluster_of_the_past_is_for_its_leaders_to_change(database, sig, chair):
+def test_only_leaders_edit_former_cluster(database, sig, chair):
     own = a_cluster(database, sig)
     member = a_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
     with database.begin() as session:
-        gone = replace(own, status=OrganisationStatus.DISSOLVED)
-        cluster_rows.update_cluster(session, sig.id, gone)
+        former = replace(own, status=OrganisationStatus.DISSOLVED)
+        cluster_rows.update_cluster(session, sig.id, former)
 
     with pytest.raises(NotAllowedError):
         edit(database, member, a_cluster(database, sig), city="Tartu")
@@ -284,7 +285,7 @@ def test_a_cluster_of_the_past_is_for_its_leaders_to_change(database, sig, chair
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
-def test_observers_and_externals_change_nothing(database, sig, role):
+def test_observers_and_guests_cannot_edit(database, sig, role):
     own = a_cluster(database, sig)
     caller = a_caller(database, sig, role, "UWATCH", cluster_id=own.id)
 
@@ -297,7 +298,7 @@ def test_observers_and_externals_change_nothing(database, sig, role):
             clusters.list_clusters(database, clock, caller=caller)
 
 
-def test_a_cluster_of_another_group_is_not_there(database, chair, sig):
+def test_cluster_of_other_group_is_not_found(database, chair, sig):
     other = clusters_of_another_group(database, sig)
 
     with pytest.raises(NotFoundError):
@@ -313,19 +314,19 @@ def clusters_of_another_group(database, sig):
         return cluster_rows.add_cluster(session, other.id, copy)
 
 
-def test_the_numbers_of_a_cluster_are_those_of_its_group(database):
+def test_card_counts_people_and_practices(database):
     sig = the_sample_group(database)
     chair = a_caller(database, sig, Role.CHAIR)
     before = clusters.find(database, clock, caller=chair, name="cl-ee")
     a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=before.record.id)
-    found = clusters.find(database, clock, caller=chair, name="cl-ee")
+    card = clusters.find(database, clock, caller=chair, name="cl-ee")
 
-    assert found.people == before.people + 1
-    assert found.practices > 0
-    assert {network.slug for network in found.networks} == {"echalliance", "scanbalt"}
+    assert card.people == before.people + 1
+    assert card.practices > 0
+    assert {network.slug for network in card.networks} == {"echalliance", "scanbalt"}
 
 
-def test_advice_is_about_what_is_filled_in(database, chair):
+def test_tips_reflect_entered_values(database, chair):
     added = add(database, chair)
     clusters.edit_profile(
         database,
@@ -342,7 +343,7 @@ def test_advice_is_about_what_is_filled_in(database, chair):
         },
     )
 
-    said = " ".join(
+    tips = " ".join(
         clusters.read(database, clock, caller=chair, record_id=added.id).advice
     )
 
@@ -353,12 +354,12 @@ def test_advice_is_about_what_is_filled_in(database, chair):
         "public body",
         "English",
     ):
-        assert part in said
-    assert "add up to more" in said
-    assert "date from 2019" in said
+        assert part in tips
+    assert "add up to more" in tips
+    assert "date from 2019" in tips
 
 
-def test_somebody_who_names_no_cluster_hears_what_there_is(database, chair):
+def test_failed_lookup_gives_hints(database, chair):
     with pytest.raises(NotFoundError, match="Did you mean"):
         clusters.find(database, clock, caller=chair, name="Helth cluster Walonia")
     with pytest.raises(NotFoundError, match=r"matches several clusters: .*; .*more of"):
@@ -369,19 +370,56 @@ def test_somebody_who_names_no_cluster_hears_what_there_is(database, chair):
         clusters.own_cluster(database, clock, caller=chair)
 
 
-def test_one_of_two_clusters_with_the_same_name_is_found_by_its_key(
-    database, sig, chair
-):
+def test_clusters_with_same_name_are_found_by_key(database, sig, chair):
     for key in ("cl-old", "cl-new"):
         with database.begin() as session:
             cluster = Cluster(key=key, name="Name taken back", country="DK")
             cluster_rows.add_cluster(session, sig.id, cluster)
 
-    found = [
+    keys = [
         clusters.find(database, clock, caller=chair, name=key).record.key
         for key in ("cl-old", "cl-new")
     ]
 
-    assert found == ["cl-old", "cl-new"]
+    assert keys == ["cl-old", "cl-new"]
     with pytest.raises(NotFoundError, match="“name taken” matches several clusters"):
         clusters.find(database, clock, caller=chair, name="name taken")
+
+
+@pytest.fixture
+def find(database):
+    with database.begin() as session:
+        sig = sigs.add(session, Sig(name="Group"))
+        for key, name, fields in (
+            ("north", "Health North", {"acronym": "HC"}),
+            ("south", "Hospitals South", {"acronym": "HC"}),
+            ("old", "Welfare Tech", {"status": OrganisationStatus.MERGED}),
+            ("new", "Welfare Tech", {}),
+            ("hce", "HCE of the East", {}),
+        ):
+            cluster = Cluster(key=key, name=name, country="EE", **fields)
+            cluster_rows.add_cluster(session, sig.id, cluster)
+    caller = a_caller(database, sig, Role.CHAIR)
+
+    def run(name):
+        return clusters.find(database, clock, caller=caller, name=name).record.key
+
+    return run
+
+
+def test_ambiguous_acronym_lists_both_clusters(find):
+    with pytest.raises(NotFoundError) as caught:
+        find("hc")
+
+    assert str(caught.value) == (
+        "“hc” matches several clusters: Health North; Hospitals South. Please "
+        "enter more of the name."
+    )
+    assert find("health n") == "north"
+    assert find("south") == "south"
+
+
+def test_exact_name_and_active_cluster_take_precedence(find):
+    assert find("hce") == "hce"
+    assert find("Welfare Tech") == "new"
+    assert find("old") == "old"

@@ -36,9 +36,9 @@ def clock():
     return NOW
 
 
-def found(database, founder=ADMIN, channel="CSIG", **typed):
+def found(database, founder=ADMIN, channel="CSIG", **values):
     return setup.create_group(
-        database, clock, founder=founder, channel_id=channel, typed=TYPED | typed
+        database, clock, founder=founder, channel_id=channel, typed=TYPED | values
     )
 
 
@@ -47,23 +47,28 @@ def caller(database, user_id="UADMIN", channel="CSIG"):
     return members.find(database, origin)
 
 
-def save(database, who, version, **typed):
+def save(database, user, version, **values):
     return setup.save(
-        database, clock, caller=who, version=version, typed=typed, fields=list(typed)
+        database,
+        clock,
+        caller=user,
+        version=version,
+        values=values,
+        fields=list(values),
     )
 
 
 def give_role(database, sig, user_id, role):
     with database.begin() as session:
         person = member_rows.add_person(session, Person(team_id=TEAM, user_id=user_id))
-        place = Membership(sig_id=sig.id, person_id=person.id, role=role)
-        member_rows.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=role)
+        member_rows.set_membership(session, membership)
 
 
 def lose_channel(database, sig):
     with database.begin() as session:
-        known = sig_rows.get(session, sig.id)
-        sig_rows.save(session, replace(known, state=SigState.ARCHIVED))
+        stored = sig_rows.get(session, sig.id)
+        sig_rows.save(session, replace(stored, state=SigState.ARCHIVED))
 
 
 def all_groups(database):
@@ -71,57 +76,57 @@ def all_groups(database):
         return sig_rows.all_sigs(session)
 
 
-def test_a_founder_becomes_chair_of_a_group_with_all_it_needs(database):
-    done = found(database)
+def test_create_group_sets_chair_themes_objectives_and_announcement(database):
+    result = found(database)
 
-    assert done.is_theirs
-    assert done.may_change
-    assert (done.sig.team_id, done.sig.channel_id) == (TEAM, "CSIG")
+    assert result.is_theirs
+    assert result.may_change
+    assert (result.sig.team_id, result.sig.channel_id) == (TEAM, "CSIG")
     with database.read() as session:
-        (chair,) = member_rows.members_with(session, done.sig.id, (Role.CHAIR,))
-        (text,) = sig_rows.objectives(session, done.sig.id)
-        message = outbox.by_key(session, f"sig:{done.sig.id}:home:CSIG")
-        assert len(themes.themes(session, done.sig.id)) == 14
+        (chair,) = member_rows.members_with(session, result.sig.id, (Role.CHAIR,))
+        (text,) = sig_rows.objectives(session, result.sig.id)
+        message = outbox.by_key(session, f"sig:{result.sig.id}:home:CSIG")
+        assert len(themes.themes(session, result.sig.id)) == 14
     assert (chair.user_id, chair.zone) == ("UADMIN", "Europe/Tallinn")
-    # Half past eleven at night in UTC is the next day in Brussels.
+    # 23:30 UTC is the next day in Brussels.
     assert (text.revision, text.text) == (1, "Share what works.")
     assert (str(text.set_on), text.author_id) == ("2026-11-22", chair.id)
     assert (message.kind, message.recipient) == (MessageKind.GROUP_SET_UP, "CSIG")
 
 
-def test_only_an_admin_founds_a_group_and_is_named_when_one_asks(database):
+def test_non_admin_cannot_create_group(database):
     with pytest.raises(NotAllowedError, match="Ask one of them to type /sig setup"):
         found(database, NOBODY)
 
     assert all_groups(database) == ()
 
 
-def test_the_same_form_sent_twice_is_one_group(database):
+def test_duplicate_submission_creates_one_group(database):
     first, second = found(database), found(database)
 
     assert first == second
     assert len(all_groups(database)) == 1
 
 
-def test_two_admins_at_the_same_moment_found_one_group(database, database_url):
+def test_concurrent_admins_create_one_group(database, database_url):
     others = [open_database(database_url) for _ in range(4)]
 
-    def try_it(number):
+    def attempt(number):
         founder = Founder(team_id=TEAM, user_id=f"U{number}", is_admin=True)
         return found(others[number], founder, name=f"Group {number}")
 
     with ThreadPoolExecutor(4) as pool:
-        done = list(pool.map(try_it, range(4)))
-    for each in others:
-        each.close()
+        results = list(pool.map(attempt, range(4)))
+    for item in others:
+        item.close()
 
     (group,) = all_groups(database)
-    assert [each.is_theirs for each in done].count(True) == 1
-    assert {each.sig.name for each in done} == {group.name}
-    assert [each.may_change for each in done] == [each.is_theirs for each in done]
+    assert [item.is_theirs for item in results].count(True) == 1
+    assert {item.sig.name for item in results} == {group.name}
+    assert [item.may_change for item in results] == [item.is_theirs for item in results]
 
 
-def test_the_second_of_two_who_leads_the_group_may_change_it(database):
+def test_second_submitter_may_edit_if_leader(database):
     found(database)
 
     second = found(database, name="Another name")
@@ -130,7 +135,7 @@ def test_the_second_of_two_who_leads_the_group_may_change_it(database):
     assert second.sig.name == "Digitalisation SIG"
 
 
-def test_several_groups_of_one_workspace_have_names_that_nobody_mixes_up(database):
+def test_group_names_are_unique_per_workspace(database):
     found(database)
     with pytest.raises(InvalidInputError) as caught:
         found(database, channel="COTHER", name="DIGITÁLISATION  sig")
@@ -140,10 +145,10 @@ def test_several_groups_of_one_workspace_have_names_that_nobody_mixes_up(databas
     assert len(all_groups(database)) == 2
 
 
-def test_two_workspaces_may_have_groups_of_the_same_name(database):
-    elsewhere = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
+def test_workspaces_may_reuse_group_name(database):
+    other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
 
-    first, second = found(database), found(database, elsewhere)
+    first, second = found(database), found(database, other_admin)
 
     assert first.sig.id != second.sig.id
     assert first.sig.name == second.sig.name
@@ -152,7 +157,7 @@ def test_two_workspaces_may_have_groups_of_the_same_name(database):
     )
 
 
-def test_bad_answers_found_nothing(database):
+def test_invalid_values_create_no_group(database):
     with pytest.raises(InvalidInputError) as caught:
         found(database, zone="Moon", holiday_countries=("EL",))
 
@@ -161,7 +166,7 @@ def test_bad_answers_found_nothing(database):
 
 
 @pytest.mark.parametrize("channel", ["CSIG", "COTHER"])
-def test_the_chairs_channel_is_no_groups_home(database, channel):
+def test_chairs_channel_cannot_be_a_main_channel(database, channel):
     found(database, channel="COTHER", name="Other")
 
     with pytest.raises(InvalidInputError) as caught:
@@ -170,7 +175,7 @@ def test_the_chairs_channel_is_no_groups_home(database, channel):
     assert "This is a group's main channel." in caught.value.fields["chairs_channel_id"]
 
 
-def test_those_who_lead_change_the_settings_and_others_do_not(database):
+def test_only_leaders_change_settings(database):
     sig = found(database).sig
     give_role(database, sig, "USECRETARIAT", Role.SECRETARIAT)
     give_role(database, sig, "UMEMBER", Role.MEMBER)
@@ -190,14 +195,14 @@ def test_those_who_lead_change_the_settings_and_others_do_not(database):
         setup.read(database, clock, caller=caller(database, "UMEMBER"))
 
 
-def test_of_two_who_save_the_second_is_told_and_nothing_is_overwritten(database):
+def test_stale_save_is_rejected(database):
     found(database)
     chair = caller(database)
     save(database, chair, 1, zone="Europe/Lisbon")
 
     with pytest.raises(StaleVersionError, match="Your changes are still here"):
         save(database, chair, 1, zone="Europe/Paris")
-    now = setup.conflict(
+    stored = setup.conflict(
         database,
         clock,
         caller=chair,
@@ -206,32 +211,32 @@ def test_of_two_who_save_the_second_is_told_and_nothing_is_overwritten(database)
         fields=["zone"],
     )
 
-    assert now == setup.read(database, clock, caller=chair).sig
-    assert (now.zone, now.version) == ("Europe/Lisbon", 2)
+    assert stored == setup.read(database, clock, caller=chair).sig
+    assert (stored.zone, stored.version) == ("Europe/Lisbon", 2)
 
 
-def test_the_same_change_sent_twice_is_no_conflict(database):
+def test_repeated_save_is_not_a_conflict(database):
     found(database)
     chair = caller(database)
-    typed = {"zone": "Europe/Lisbon"}
+    values = {"zone": "Europe/Lisbon"}
 
-    first, second = (save(database, chair, 1, **typed) for _ in range(2))
+    first, second = (save(database, chair, 1, **values) for _ in range(2))
 
     assert first == second
     assert (
         setup.conflict(
-            database, clock, caller=chair, version=1, typed=typed, fields=["zone"]
+            database, clock, caller=chair, version=1, typed=values, fields=["zone"]
         )
         is None
     )
 
 
-def test_two_processes_that_save_at_once_lose_no_answer(database, database_url):
+def test_only_one_concurrent_save_succeeds(database, database_url):
     found(database)
     chair = caller(database)
     others = [open_database(database_url) for _ in range(4)]
 
-    def try_it(number):
+    def attempt(number):
         try:
             save(others[number], chair, 1, name=f"Name {number}")
         except StaleVersionError:
@@ -239,15 +244,15 @@ def test_two_processes_that_save_at_once_lose_no_answer(database, database_url):
         return True
 
     with ThreadPoolExecutor(4) as pool:
-        done = list(pool.map(try_it, range(4)))
-    for each in others:
-        each.close()
+        results = list(pool.map(attempt, range(4)))
+    for item in others:
+        item.close()
 
-    assert done.count(True) == 1
-    assert all_groups(database)[0].name == f"Name {done.index(True)}"
+    assert results.count(True) == 1
+    assert all_groups(database)[0].name == f"Name {results.index(True)}"
 
 
-def test_the_objectives_are_kept_with_their_days(database):
+def test_objectives_history_is_kept_with_dates(database):
     found(database)
     chair = caller(database)
 
@@ -255,12 +260,12 @@ def test_the_objectives_are_kept_with_their_days(database):
     saved = save(database, chair, 2, zone="Europe/Lisbon")
 
     with database.read() as session:
-        texts = [each.text for each in sig_rows.objectives(session, saved.sig.id)]
+        texts = [item.text for item in sig_rows.objectives(session, saved.sig.id)]
     assert texts == ["Share what works.", "Say what is missing."]
     assert str(saved.objectives_since) == "2026-11-22"
 
 
-def test_objectives_that_were_imported_are_kept_when_they_are_replaced(database):
+def test_replaced_imported_objectives_are_archived(database):
     sig = found(database, objectives="").sig
     with database.begin() as session:
         sig_rows.save(session, replace(sig, objectives="From a file"))
@@ -271,13 +276,13 @@ def test_objectives_that_were_imported_are_kept_when_they_are_replaced(database)
     assert before.objectives_since is None
     with database.read() as session:
         texts = sig_rows.objectives(session, sig.id)
-    assert [(each.text, bool(each.author_id)) for each in texts] == [
+    assert [(item.text, bool(item.author_id)) for item in texts] == [
         ("From a file", False),
         ("New", True),
     ]
 
 
-def test_a_group_without_a_channel_moves_with_what_waited(database):
+def test_move_redirects_pending_messages(database):
     sig = found(database).sig
     lose_channel(database, sig)
 
@@ -285,15 +290,17 @@ def test_a_group_without_a_channel_moves_with_what_waited(database):
 
     assert (moved.channel_id, moved.state) == ("CNEW", SigState.ACTIVE)
     with database.read() as session:
-        waited = outbox.by_key(session, f"sig:{sig.id}:home:CSIG")
+        pending = outbox.by_key(session, f"sig:{sig.id}:home:CSIG")
         new = outbox.by_key(session, f"sig:{sig.id}:home:CNEW")
-    assert waited.recipient == "CNEW"
+    assert pending.recipient == "CNEW"
     assert new.state is MessageState.PENDING
-    again = setup.move(database, clock, founder=ADMIN, sig_id=sig.id, channel_id="CNEW")
-    assert again == moved
+    repeated = setup.move(
+        database, clock, founder=ADMIN, sig_id=sig.id, channel_id="CNEW"
+    )
+    assert repeated == moved
 
 
-def test_who_leads_a_group_may_move_it_and_nobody_else_hears_of_it(database):
+def test_only_admins_and_leaders_can_move_group(database):
     sig = found(database).sig
     give_role(database, sig, "USECRETARIAT", Role.SECRETARIAT)
     give_role(database, sig, "UMEMBER", Role.MEMBER)
@@ -304,8 +311,8 @@ def test_who_leads_a_group_may_move_it_and_nobody_else_hears_of_it(database):
     )
 
     offered = [
-        [each.id for each in setup.movable_groups(database, clock, founder=who)]
-        for who in (ADMIN, secretariat, member, NOBODY)
+        [item.id for item in setup.movable_groups(database, clock, founder=founder)]
+        for founder in (ADMIN, secretariat, member, NOBODY)
     ]
 
     assert offered == [[sig.id], [sig.id], [], []]
@@ -313,17 +320,19 @@ def test_who_leads_a_group_may_move_it_and_nobody_else_hears_of_it(database):
         setup.move(database, clock, founder=member, sig_id=sig.id, channel_id="CNEW")
 
 
-def test_a_group_of_another_workspace_is_neither_offered_nor_moved(database):
-    elsewhere = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
+def test_group_of_other_workspace_cannot_be_moved(database):
+    other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
     sig = found(database).sig
     lose_channel(database, sig)
 
-    assert setup.movable_groups(database, clock, founder=elsewhere) == ()
+    assert setup.movable_groups(database, clock, founder=other_admin) == ()
     with pytest.raises(NotFoundError):
-        setup.move(database, clock, founder=elsewhere, sig_id=sig.id, channel_id="CNEW")
+        setup.move(
+            database, clock, founder=other_admin, sig_id=sig.id, channel_id="CNEW"
+        )
 
 
-def test_a_group_with_a_channel_that_works_stays_there(database):
+def test_group_with_working_channel_cannot_be_moved(database):
     sig = found(database).sig
 
     assert setup.movable_groups(database, clock, founder=ADMIN) == ()
@@ -333,7 +342,7 @@ def test_a_group_with_a_channel_that_works_stays_there(database):
         setup.move(database, clock, founder=ADMIN, sig_id=sig.id, channel_id="CNEW")
 
 
-def test_a_group_moves_into_no_others_home(database):
+def test_group_cannot_move_to_used_channel(database):
     first = found(database).sig
     found(database, channel="COTHER", name="Other")
     lose_channel(database, first)
@@ -344,24 +353,24 @@ def test_a_group_moves_into_no_others_home(database):
         setup.move(database, clock, founder=ADMIN, sig_id=first.id, channel_id="COTHER")
 
 
-def test_an_imported_group_is_offered_to_the_admin_of_its_people(database):
+def test_imported_group_is_movable_only_by_its_workspaces_admin(database):
     with database.begin() as session:
         imported = sig_rows.add(session, Sig(name="Imported"))
     give_role(database, imported, "UMEMBER", Role.MEMBER)
-    elsewhere = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
+    other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
 
-    assert setup.movable_groups(database, clock, founder=elsewhere) == ()
+    assert setup.movable_groups(database, clock, founder=other_admin) == ()
     (offered,) = setup.movable_groups(database, clock, founder=ADMIN)
     moved = setup.move(
         database, clock, founder=ADMIN, sig_id=offered.id, channel_id="CSIG"
     )
 
     assert (moved.id, moved.team_id) == (imported.id, TEAM)
-    # Nobody led it, so whoever moved it does.
+    # It had no leader, so the person who moved it becomes chair.
     assert caller(database).actor.role is Role.CHAIR
 
 
-def test_an_admin_takes_over_a_group_that_nobody_leads(database):
+def test_admin_takes_over_leaderless_group(database):
     sig = setup.set_up(
         database,
         team_id=TEAM,
@@ -387,10 +396,10 @@ def test_an_admin_takes_over_a_group_that_nobody_leads(database):
         setup.take_over(database, clock, founder=ADMIN, channel_id="CELSE")
 
 
-def test_a_founder_whose_account_was_deactivated_once_is_back(database):
+def test_deactivated_founder_is_reactivated(database):
     with database.begin() as session:
-        gone = Person(team_id=TEAM, user_id="UADMIN", state=PersonState.LEFT)
-        member_rows.add_person(session, gone)
+        deactivated = Person(team_id=TEAM, user_id="UADMIN", state=PersonState.LEFT)
+        member_rows.add_person(session, deactivated)
 
     found(database)
 

@@ -1,10 +1,11 @@
-"""Membership use cases: joining, roles and leaving, on both databases."""
+"""Membership use cases: joining, roles, leaving, accounts and the member list."""
 
 import threading
 from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from sqlmodel import select
 
 from bot.domain.common.errors import (
     InvalidInputError,
@@ -17,8 +18,11 @@ from bot.domain.common.permissions import Role
 from bot.domain.common.privacy import NOTICE_VERSION
 from bot.domain.group.models import PersonState
 from bot.services.group import members
-from bot.services.group.members import Origin, Profile
+from bot.services.group.members import AccountEvent, Origin, Profile
+from storage.common.outbox import by_key
+from storage.group import guests
 from storage.group import members as member_rows
+from storage.tables import OrganisationRow
 
 from support.factories import NOW
 from support.groups import TEAM
@@ -38,7 +42,7 @@ def chair(group):
 @pytest.mark.parametrize(
     "profile", [Profile(is_guest=True), Profile(is_outside=True), Profile(is_bot=True)]
 )
-def test_only_full_members_of_the_workspace_come_in_by_themselves(profile):
+def test_guests_outsiders_and_bots_cannot_join_uninvited(profile):
     with pytest.raises(
         NotAllowedError,
         match=(
@@ -49,18 +53,18 @@ def test_only_full_members_of_the_workspace_come_in_by_themselves(profile):
         members.require_may_join(profile)
 
 
-def test_a_newcomer_is_asked_and_shown_everything_once(group, chair):
-    arrival = members.arrival(group.database, group.origin("UNEW"))
+def test_newcomer_is_asked_for_cluster_and_shown_notice_once(group, chair):
+    welcome = members.arrival(group.database, group.origin("UNEW"))
 
-    assert (arrival.is_new, arrival.asks_cluster, arrival.shows_notice) == (True,) * 3
-    assert arrival.clusters == (group.estonia, group.latvia)
-    assert arrival.chairs == (chair.person,)
+    assert (welcome.is_new, welcome.asks_cluster, welcome.shows_notice) == (True,) * 3
+    assert welcome.clusters == (group.estonia, group.latvia)
+    assert welcome.chairs == (chair.person,)
 
     joined = group.join("UNEW", zone="Europe/Tallinn", cluster_id=group.estonia.id)
 
-    arrival = members.arrival(group.database, group.origin("UNEW"))
-    assert (arrival.is_new, arrival.asks_cluster, arrival.shows_notice) == (False,) * 3
-    assert arrival.cluster == group.estonia
+    welcome = members.arrival(group.database, group.origin("UNEW"))
+    assert (welcome.is_new, welcome.asks_cluster, welcome.shows_notice) == (False,) * 3
+    assert welcome.cluster == group.estonia
     caller = group.find("UNEW")
     assert caller == joined.caller
     assert caller.has_seen_notice
@@ -72,7 +76,7 @@ def test_a_newcomer_is_asked_and_shown_everything_once(group, chair):
     assert group.log() == ["joined", "saw_notice"]
 
 
-def test_the_same_form_twice_is_once(group):
+def test_join_is_idempotent(group):
     first = group.join("UNEW", cluster_id=group.estonia.id)
     second = group.join("UNEW", cluster_id=group.estonia.id)
 
@@ -82,12 +86,12 @@ def test_the_same_form_twice_is_once(group):
     assert group.log() == ["joined", "saw_notice"]
 
 
-def test_eight_forms_at_once_make_one_person(group):
+def test_concurrent_joins_create_one_person(group):
     start, roles = threading.Barrier(8), []
 
-    def run(number):
+    def run(index):
         start.wait()
-        joined = group.join("UNEW", f"nonce-{number}", cluster_id=group.estonia.id)
+        joined = group.join("UNEW", f"nonce-{index}", cluster_id=group.estonia.id)
         roles.append((joined.caller.person.id, joined.caller.actor.role))
 
     threads = [threading.Thread(target=run, args=(n,)) for n in range(8)]
@@ -101,7 +105,7 @@ def test_eight_forms_at_once_make_one_person(group):
     assert group.log().count("joined") == 1
 
 
-def test_the_second_of_a_cluster_is_its_alternate_and_hears_who_votes(group):
+def test_second_person_of_cluster_joins_as_alternate(group):
     first = group.join("UFIRST", cluster_id=group.estonia.id)
     second = group.join("USECOND", "other", cluster_id=group.estonia.id)
 
@@ -110,15 +114,15 @@ def test_the_second_of_a_cluster_is_its_alternate_and_hears_who_votes(group):
     assert second.voice == first.caller.person
 
 
-def test_a_known_person_keeps_role_and_cluster_and_only_sees_the_notice(group):
-    known = group.add(Role.EDITOR, "UEDIT", group.latvia)
-    assert not known.has_seen_notice
-    arrival = members.arrival(group.database, group.origin("UEDIT"))
-    assert (arrival.is_new, arrival.asks_cluster) == (False, False)
+def test_existing_member_keeps_role_and_cluster(group):
+    existing = group.add(Role.EDITOR, "UEDIT", group.latvia)
+    assert not existing.has_seen_notice
+    welcome = members.arrival(group.database, group.origin("UEDIT"))
+    assert (welcome.is_new, welcome.asks_cluster) == (False, False)
 
     joined = group.join("UEDIT", cluster_id=group.estonia.id)
 
-    assert joined.caller.actor == known.actor
+    assert joined.caller.actor == existing.actor
     assert joined.caller.has_seen_notice
     assert not joined.has_changed
 
@@ -133,15 +137,15 @@ def test_a_known_person_keeps_role_and_cluster_and_only_sees_the_notice(group):
         (Role.EXTERNAL, False),
     ],
 )
-def test_only_voices_are_asked_for_a_cluster(group, role, expected):
+def test_only_voting_roles_are_asked_for_cluster(group, role, expected):
     group.add(role, "UKNOWN")
 
-    arrival = members.arrival(group.database, group.origin("UKNOWN"))
+    welcome = members.arrival(group.database, group.origin("UKNOWN"))
 
-    assert arrival.asks_cluster is expected
+    assert welcome.asks_cluster is expected
 
 
-def test_a_chair_who_chooses_a_cluster_stays_chair(group, chair):
+def test_chair_who_chooses_cluster_stays_chair(group, chair):
     group.add(Role.MEMBER, "UMEMBER", group.estonia)
 
     joined = group.join("UCHAIR", cluster_id=group.estonia.id)
@@ -150,7 +154,7 @@ def test_a_chair_who_chooses_a_cluster_stays_chair(group, chair):
     assert joined.caller.actor.cluster_id == group.estonia.id
 
 
-def test_a_cluster_that_is_gone_is_refused_beside_its_field(group):
+def test_unknown_cluster_gives_field_error(group):
     with pytest.raises(InvalidInputError) as caught:
         group.join("UNEW", cluster_id=999)
 
@@ -158,14 +162,14 @@ def test_a_cluster_that_is_gone_is_refused_beside_its_field(group):
     assert group.find("UNEW") is None
 
 
-def test_a_cluster_of_another_group_is_no_answer(group, database):
+def test_cluster_of_other_group_is_rejected(group, database):
     other = Group(database, channel="COTHER")
 
     with pytest.raises(InvalidInputError):
         group.join("UNEW", cluster_id=other.estonia.id)
 
 
-def test_a_stranger_cannot_come_in_by_a_form_either(group):
+def test_outsider_cannot_join_by_form(group):
     origin = group.origin("USTRANGER", "TOTHER")
 
     with pytest.raises(NotAllowedError):
@@ -174,23 +178,23 @@ def test_a_stranger_cannot_come_in_by_a_form_either(group):
         members.arrival(group.database, origin)
 
 
-def test_the_same_id_in_another_workspace_is_another_person(group):
+def test_same_user_id_in_other_workspace_is_different_person(group):
     group.join("UNEW", cluster_id=group.estonia.id)
 
     assert group.find("UNEW", "TOTHER") is None
 
 
-def test_a_button_names_its_group(group, database):
+def test_sig_id_in_origin_selects_group(group, database):
     other = Group(database, channel="COTHER")
-    for each in (group, other):
-        each.add(Role.MEMBER, "UBOTH")
+    for item in (group, other):
+        item.add(Role.MEMBER, "UBOTH")
     origin = Origin(team_id=TEAM, user_id="UBOTH", channel_id="DBOTH")
     with pytest.raises(SetupNeededError, match="several groups"):
         members.find(database, origin)
 
-    found = members.find(database, replace(origin, sig_id=other.sig.id))
+    caller = members.find(database, replace(origin, sig_id=other.sig.id))
 
-    assert found.sig == other.sig
+    assert caller.sig == other.sig
     with pytest.raises(SetupNeededError, match="This group no longer exists"):
         members.find(database, replace(origin, sig_id=999))
     elsewhere = replace(origin, sig_id=other.sig.id, team_id="TOTHER")
@@ -198,27 +202,27 @@ def test_a_button_names_its_group(group, database):
         members.find(database, elsewhere)
 
 
-def test_search_finds_clusters_by_what_is_typed(group):
+def test_search_clusters_ignores_accents(group):
     origin = group.origin("UNEW")
 
     assert members.search_clusters(group.database, origin, "éston") == (group.estonia,)
     assert members.search_clusters(group.database, origin, "zz") == ()
 
 
-def test_a_role_is_changed_and_the_same_change_again_is_once(group, chair):
+def test_role_change_is_idempotent(group, chair):
     group.add(Role.MEMBER, "UMEMBER", group.estonia)
 
     entry = group.change(chair, "UMEMBER", Role.REVIEWER, group.latvia)
-    again = group.change(chair, "UMEMBER", Role.REVIEWER, group.latvia)
+    repeated = group.change(chair, "UMEMBER", Role.REVIEWER, group.latvia)
 
-    assert entry == again
+    assert entry == repeated
     assert entry.member.place.role is Role.REVIEWER
     assert entry.cluster == group.latvia
     assert entry.is_voting
     assert group.log() == ["changed_role"]
 
 
-def test_somebody_new_is_given_a_place(group, chair):
+def test_role_change_adds_new_member(group, chair):
     entry = group.change(chair, "UNEW", Role.CHAIR, version=0)
 
     assert entry.member.place.role is Role.CHAIR
@@ -226,7 +230,7 @@ def test_somebody_new_is_given_a_place(group, chair):
     assert group.log() == ["added"]
 
 
-def test_a_stale_form_changes_nothing(group, chair):
+def test_stale_role_change_is_rejected(group, chair):
     group.add(Role.MEMBER, "UMEMBER", group.estonia)
     group.change(chair, "UMEMBER", Role.REVIEWER, group.estonia)
 
@@ -236,7 +240,7 @@ def test_a_stale_form_changes_nothing(group, chair):
     assert group.find("UMEMBER").actor.role is Role.REVIEWER
 
 
-def test_nobody_of_another_workspace_becomes_a_member(group, chair):
+def test_user_from_other_workspace_cannot_be_member(group, chair):
     with pytest.raises(
         InvalidInputError,
         match="People from other workspaces can only take part as guests",
@@ -247,7 +251,7 @@ def test_nobody_of_another_workspace_becomes_a_member(group, chair):
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.EDITOR, Role.OBSERVER])
-def test_only_those_who_lead_change_places(group, chair, role):
+def test_only_leaders_manage_members(group, chair, role):
     caller = group.add(role, "UCALLER")
 
     with pytest.raises(NotAllowedError):
@@ -262,7 +266,7 @@ def test_only_those_who_lead_change_places(group, chair, role):
         group.do(members.to_remove, caller, person_id=chair.person.id)
 
 
-def test_the_last_chair_stays(group, chair):
+def test_last_chair_cannot_leave_or_be_removed(group, chair):
     secretariat = group.add(Role.SECRETARIAT, "USEC")
 
     with pytest.raises(NotAllowedError, match="appoint another one first"):
@@ -281,7 +285,7 @@ def test_the_last_chair_stays(group, chair):
     assert reload(group, chair) is None
 
 
-def test_two_chairs_who_step_down_at_once_leave_one(group, chair):
+def test_concurrent_leaves_keep_one_chair(group, chair):
     other = group.add(Role.CHAIR, "UOTHER")
     start, refused = threading.Barrier(2), []
 
@@ -292,7 +296,7 @@ def test_two_chairs_who_step_down_at_once_leave_one(group, chair):
         except NotAllowedError:
             refused.append(caller)
 
-    threads = [threading.Thread(target=run, args=(each,)) for each in (chair, other)]
+    threads = [threading.Thread(target=run, args=(item,)) for item in (chair, other)]
     for thread in threads:
         thread.start()
     for thread in threads:
@@ -302,13 +306,13 @@ def test_two_chairs_who_step_down_at_once_leave_one(group, chair):
     assert reload(group, refused[0]).actor.role is Role.CHAIR
 
 
-def test_somebody_taken_out_comes_back_only_when_put_back(group, chair):
+def test_removed_member_returns_only_by_restore(group, chair):
     member = group.add(Role.EDITOR, "UMEMBER", group.estonia)
 
-    gone = group.do(members.remove, chair, person_id=member.person.id)
-    again = group.do(members.remove, chair, person_id=member.person.id)
+    removed = group.do(members.remove, chair, person_id=member.person.id)
+    repeated = group.do(members.remove, chair, person_id=member.person.id)
 
-    assert gone.person == again.person
+    assert removed.person == repeated.person
     assert reload(group, member) is None
     with pytest.raises(
         NotAllowedError, match="You're no longer a member of Digitalisation"
@@ -317,15 +321,15 @@ def test_somebody_taken_out_comes_back_only_when_put_back(group, chair):
     with pytest.raises(NotAllowedError):
         group.join("UMEMBER", cluster_id=group.estonia.id)
 
-    back = group.do(members.restore, chair, person_id=member.person.id)
+    restored = group.do(members.restore, chair, person_id=member.person.id)
     group.do(members.restore, chair, person_id=member.person.id)
 
-    assert back.member.place.role is Role.EDITOR
+    assert restored.member.place.role is Role.EDITOR
     assert reload(group, member).actor == member.actor
     assert group.log() == ["removed", "put_back"]
 
 
-def test_somebody_who_left_may_come_again(group, chair):
+def test_member_who_left_can_rejoin(group, chair):
     member = group.add(Role.EDITOR, "UMEMBER", group.estonia)
     group.do(members.leave, member)
     group.do(members.leave, member)
@@ -338,38 +342,179 @@ def test_somebody_who_left_may_come_again(group, chair):
         group.do(members.restore, chair, person_id=999)
 
 
-def test_nobody_is_reached_in_another_group(group, chair, database):
+def test_members_of_other_group_are_not_found(group, chair, database):
     other = Group(database, channel="COTHER")
     stranger = other.add(Role.MEMBER, "UOTHER")
-    number = stranger.person.id
+    index = stranger.person.id
 
     for use_case in (members.remove, members.member_card, members.to_remove):
         with pytest.raises(NotFoundError):
-            group.do(use_case, chair, person_id=number)
+            group.do(use_case, chair, person_id=index)
     with pytest.raises(NotFoundError):
-        group.do(members.restore, chair, person_id=number)
+        group.do(members.restore, chair, person_id=index)
     with pytest.raises(NotFoundError):
         group.do(members.id_of, chair, user_id="UOTHER")
     assert reload(other, stranger) == stranger
 
 
-def test_a_deactivated_account_that_types_again_is_back_in_its_place(group, chair):
+def test_request_reactivates_deactivated_account(group, chair):
     with group.database.begin() as session:
         member_rows.save_person(session, replace(chair.person, state=PersonState.LEFT))
     origin = group.origin("UCHAIR")
     assert members.find(group.database, origin) is None
 
-    back = members.reactivate(group.database, group.clock, origin)
+    caller = members.reactivate(group.database, group.clock, origin)
 
-    assert back.actor == chair.actor
+    assert caller.actor == chair.actor
     assert members.reactivate(group.database, group.clock, origin) is None
     assert members.reactivate(group.database, group.clock, group.origin("UNEW")) is None
     assert group.log() == ["returned"]
 
 
-def test_whose_access_is_over_is_told_so(group):
+def test_expired_guest_is_told_end_date(group):
     yesterday = NOW.date() - timedelta(days=1)
-    external = group.add(Role.EXTERNAL, "UEXT", expires_on=yesterday)
+    guest = group.add(Role.EXTERNAL, "UEXT", expires_on=yesterday)
 
     with pytest.raises(NotAllowedError, match="ended on 20 November 2026"):
-        group.do(members.list_members, external)
+        group.do(members.list_members, guest)
+
+
+def account_event(group, user, team=TEAM, **fields):
+    fields = AccountEvent(
+        **({"team_id": team, "user_id": user, "is_deactivated": False} | fields)
+    )
+    members.account_changed(group.database, group.clock, fields)
+
+
+def vacancy_notices(group):
+    notices = []
+    for row in group.messages("chair_gone"):
+        with group.database.read() as session:
+            message = by_key(session, row.key)
+        vacancy = members.chairless_for_message(group.database, message)
+        notices.append((row.recipient, vacancy and vacancy.can_appoint))
+    return notices
+
+
+def test_deactivated_chair_notifies_secretariat_once(group, chair):
+    secretariat = group.add(Role.SECRETARIAT, "USEC")
+    group.add(Role.EDITOR, "UEDIT")
+
+    account_event(group, "UCHAIR", is_deactivated=True)
+    account_event(group, "UCHAIR", is_deactivated=True, zone="Europe/Oslo")
+
+    assert vacancy_notices(group) == [("USEC", True)]
+    assert reload(group, chair) is None
+    group.change(secretariat, "UNEXT", Role.CHAIR, version=0)
+    assert vacancy_notices(group) == [("USEC", None)]
+
+
+@pytest.mark.parametrize(
+    ("roles", "expected"),
+    [
+        ([Role.VICE_CHAIR, Role.EDITOR], [("U0", True)]),
+        ([Role.EDITOR, Role.EDITOR], [("U0", False), ("U1", False)]),
+        ([Role.MEMBER, Role.OBSERVER], [("U0", False)]),
+        ([Role.CHAIR, Role.SECRETARIAT], []),
+        ([], []),
+    ],
+)
+def test_vacancy_notice_falls_back_on_next_role(group, chair, roles, expected):
+    for number, role in enumerate(roles):
+        group.add(role, f"U{number}")
+
+    account_event(group, "UCHAIR", is_deactivated=True)
+
+    assert vacancy_notices(group) == expected
+
+
+def test_reactivated_account_keeps_membership(group, chair):
+    group.add(Role.SECRETARIAT, "USEC")
+    account_event(group, "UCHAIR", is_deactivated=True)
+    account_event(group, "UCHAIR")
+
+    assert reload(group, chair).actor == chair.actor
+    assert vacancy_notices(group) == [("USEC", None)]
+    assert group.log() == ["deactivated", "reactivated"]
+
+
+def test_account_event_updates_valid_time_zone(group, chair):
+    account_event(group, "UCHAIR", zone="Europe/Riga")
+    account_event(group, "UCHAIR", zone="Europe/Atlantis")
+    account_event(group, "UCHAIR")
+    account_event(group, "UNOBODY", zone="Europe/Riga")
+
+    assert reload(group, chair).person.zone == "Europe/Riga"
+    assert group.log() == []
+
+
+def test_erased_account_stays_erased(group, chair):
+    with group.database.begin() as session:
+        erased = replace(chair.person, state=PersonState.ERASED)
+        member_rows.save_person(session, erased)
+
+    account_event(group, "UCHAIR", zone="Europe/Riga")
+
+    with group.database.read() as session:
+        person = member_rows.person(session, chair.person.id)
+    assert (person.state, person.zone) == (PersonState.ERASED, None)
+
+
+def test_list_is_sorted_by_cluster_with_guests_last(group, chair):
+    group.add(Role.EXTERNAL, "UEXT", sponsor_cluster_id=group.latvia.id)
+    group.add(Role.ALTERNATE, "UALT", group.estonia)
+    group.add(Role.MEMBER, "ULV", group.latvia)
+    group.add(Role.MEMBER, "UEE", group.estonia)
+
+    roster = group.do(members.list_members, chair)
+
+    users = [e.member.person.user_id for e in roster.entries]
+    assert users == ["UEE", "UALT", "ULV", "UCHAIR", "UEXT"]
+    voting = {e.member.person.user_id for e in roster.entries if e.is_voting}
+    assert voting == {"UEE", "ULV"}
+    assert (roster.may_manage, roster.may_invite) == (True, True)
+
+
+@pytest.mark.parametrize(
+    ("only", "users"),
+    [
+        ("latvia", ["ULV", "UEXT"]),
+        ("externals", ["UEXT"]),
+        ("vice chair", []),
+        ("CHAIR", ["UCHAIR"]),
+        ("nobody", []),
+    ],
+)
+def test_list_filters_by_role_or_cluster(group, chair, only, users):
+    group.add(Role.EXTERNAL, "UEXT", sponsor_cluster_id=group.latvia.id)
+    group.add(Role.MEMBER, "ULV", group.latvia)
+
+    roster = group.do(members.list_members, chair, only=only)
+
+    assert [e.member.person.user_id for e in roster.entries] == users
+
+
+def test_list_shows_guests_organisation_type(group, chair):
+    guest = group.add(Role.EXTERNAL, "UEXT", sponsor_cluster_id=group.latvia.id)
+    with group.database.begin() as session:
+        guests.set_organisation(session, group.sig.id, guest.person.id, name="Hospital")
+        query = select(OrganisationRow).where(OrganisationRow.name == "Hospital")
+        session.exec(query).one().kind = "care_provider"
+
+    (entry,) = group.do(members.list_members, chair, only="externals").entries
+    card_entry = group.do(members.member_card, chair, person_id=guest.person.id).entry
+
+    assert (entry.organisation, entry.kind) == ("Hospital", "care_provider")
+    assert (card_entry.organisation, card_entry.kind) == ("Hospital", "care_provider")
+
+
+def test_guest_cannot_see_members(group, chair):
+    guest = group.add(Role.EXTERNAL, "UEXT")
+
+    for use_case in (members.list_members,):
+        with pytest.raises(NotAllowedError):
+            group.do(use_case, guest)
+    with pytest.raises(NotAllowedError):
+        group.do(members.member_card, guest, person_id=chair.person.id)
+    with pytest.raises(NotAllowedError):
+        group.do(members.id_of, guest, user_id="UCHAIR")

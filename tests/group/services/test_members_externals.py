@@ -23,7 +23,7 @@ from support.groups import TEAM
 from support.people import Group, reload
 
 LAST = date(2027, 3, 8)
-WARNED = datetime(2027, 3, 1, 8, tzinfo=UTC)  # nine in the morning in Brussels
+WARNED = datetime(2027, 3, 1, 8, tzinfo=UTC)  # 09:00 in Brussels
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def estonia(group):
 
 
 def invite(group, caller, user="UEXT", *, team="TOTHER", version=0, **changes):
-    typed = {
+    values = {
         "sponsor": str(group.estonia.id),
         "organisation": "Hospital",
         "purpose": "Advice",
@@ -56,7 +56,7 @@ def invite(group, caller, user="UEXT", *, team="TOTHER", version=0, **changes):
         caller=caller,
         account=SlackAccount(user_id=user, team_id=team, zone="Europe/Helsinki"),
         version=version,
-        typed=typed | changes,
+        typed=values | changes,
     )
 
 
@@ -66,7 +66,7 @@ def warnings(group, state=MessageState.PENDING):
 
 
 def send(group):
-    """Let the worker send what is due, as far as the database is concerned."""
+    """Mark the due messages as sent, as the worker would."""
     with group.database.begin() as session:
         lease = timedelta(minutes=1)
         while message := outbox_rows.claim(session, group.clock(), lease, "worker"):
@@ -80,22 +80,22 @@ def send(group):
             )
 
 
-def test_a_member_invites_for_their_cluster(group, estonia):
+def test_member_invites_guest_for_own_cluster(group, estonia):
     entry = invite(group, estonia, meetings="M-4")
 
-    place = entry.member.place
+    membership = entry.member.place
     assert (entry.sponsor, entry.organisation) == (group.estonia, "Hospital")
-    assert (place.expires_on, place.meetings) == (LAST, (4,))
-    assert place.invited_by == estonia.person.id
+    assert (membership.expires_on, membership.meetings) == (LAST, (4,))
+    assert membership.invited_by == estonia.person.id
     caller = group.find("UEXT", "TOTHER")
     assert caller.person.team_id == "TOTHER"
     assert caller.actor.role is Role.EXTERNAL
-    (told,) = group.messages("external_invited")
-    assert told.recipient == "UEXT"
+    (invitation,) = group.messages("external_invited")
+    assert invitation.recipient == "UEXT"
     assert group.log() == ["invited"]
 
 
-def test_the_same_invitation_twice_is_once(group, estonia):
+def test_invite_is_idempotent(group, estonia):
     first, second = invite(group, estonia), invite(group, estonia)
 
     assert first == second
@@ -103,7 +103,7 @@ def test_the_same_invitation_twice_is_once(group, estonia):
     assert warnings(group) == [("UEE", WARNED)]
 
 
-def test_only_those_who_lead_choose_the_cluster(group, estonia, chair):
+def test_only_leaders_choose_sponsor(group, estonia, chair):
     with pytest.raises(InvalidInputError) as caught:
         invite(group, estonia, sponsor=str(group.latvia.id))
     assert list(caught.value.fields) == ["sponsor"]
@@ -115,25 +115,25 @@ def test_only_those_who_lead_choose_the_cluster(group, estonia, chair):
     assert (form.usual_end, form.latest_end) == (date(2027, 5, 21), date(2028, 11, 21))
 
 
-def test_who_speaks_for_no_cluster_cannot_invite(group, database):
-    lonely = group.add(Role.MEMBER, "ULONELY")
+def test_member_without_cluster_cannot_invite(group, database):
+    unaffiliated = group.add(Role.MEMBER, "ULONELY")
     observer = group.add(Role.OBSERVER, "UOBS")
 
-    for caller in (lonely, observer):
+    for caller in (unaffiliated, observer):
         with pytest.raises(NotAllowedError):
             group.do(members.invitation_form, caller)
         with pytest.raises(NotAllowedError):
             invite(group, caller)
 
 
-def test_a_member_is_not_invited(group, estonia, chair):
+def test_existing_member_cannot_be_invited(group, estonia, chair):
     with pytest.raises(InvalidInputError, match="This person is already in the group"):
         invite(group, estonia, "UCHAIR", team=TEAM)
 
 
-def test_whoever_was_taken_out_is_invited_only_by_those_who_lead(group, estonia, chair):
-    external = invite(group, estonia).member.person
-    group.do(members.remove, chair, person_id=external.id)
+def test_only_leaders_can_reinvite_removed_guest(group, estonia, chair):
+    guest = invite(group, estonia).member.person
+    group.do(members.remove, chair, person_id=guest.id)
     assert warnings(group) == []
 
     with pytest.raises(
@@ -144,8 +144,8 @@ def test_whoever_was_taken_out_is_invited_only_by_those_who_lead(group, estonia,
     assert invite(group, chair).member.place.expires_on == LAST
 
 
-def test_an_invitation_is_changed_by_its_cluster_only(group, estonia):
-    number = invite(group, estonia).member.person.id
+def test_other_cluster_cannot_change_invitation(group, estonia):
+    person_id = invite(group, estonia).member.person.id
     latvia = group.add(Role.MEMBER, "ULV", group.latvia)
 
     with pytest.raises(
@@ -153,11 +153,11 @@ def test_an_invitation_is_changed_by_its_cluster_only(group, estonia):
     ):
         invite(group, latvia, sponsor=str(group.latvia.id), version=1)
     with pytest.raises(NotAllowedError):
-        group.do(members.invitation_form, latvia, person_id=number)
+        group.do(members.invitation_form, latvia, person_id=person_id)
     with pytest.raises(NotAllowedError):
-        group.do(members.extend, latvia, person_id=number, seen=LAST)
+        group.do(members.extend, latvia, person_id=person_id, seen=LAST)
     with pytest.raises(NotAllowedError):
-        group.do(members.let_end, latvia, person_id=number)
+        group.do(members.let_end, latvia, person_id=person_id)
 
     changed = invite(group, estonia, purpose="More advice", version=1)
     assert changed.member.place.purpose == "More advice"
@@ -166,7 +166,7 @@ def test_an_invitation_is_changed_by_its_cluster_only(group, estonia):
     assert len(group.messages("external_invited")) == 1
 
 
-def test_the_warning_follows_the_last_day(group, estonia):
+def test_warning_is_replanned_with_end_date(group, estonia):
     invite(group, estonia)
     later = LAST + timedelta(days=10)
 
@@ -176,31 +176,29 @@ def test_the_warning_follows_the_last_day(group, estonia):
     assert warnings(group) == [("UEE", WARNED)]
 
 
-def test_the_warning_follows_who_answers_for_them(group, estonia, chair):
+def test_warning_recipient_follows_membership_changes(group, estonia, chair):
     colleague = group.add(Role.ALTERNATE, "UCOLLEAGUE", group.estonia)
     invite(group, estonia)
-    assert [who for who, _ in warnings(group)] == ["UEE"]
+    assert [user for user, _ in warnings(group)] == ["UEE"]
 
     group.do(members.leave, estonia)
-    assert [who for who, _ in warnings(group)] == ["UCOLLEAGUE"]
+    assert [user for user, _ in warnings(group)] == ["UCOLLEAGUE"]
     group.do(members.leave, colleague)
-    assert [who for who, _ in warnings(group)] == ["UCHAIR"]
+    assert [user for user, _ in warnings(group)] == ["UCHAIR"]
     group.do(members.restore, chair, person_id=estonia.person.id)
-    assert [who for who, _ in warnings(group)] == ["UEE"]
+    assert [user for user, _ in warnings(group)] == ["UEE"]
 
 
-def test_when_the_inviter_goes_in_the_last_week_the_next_is_warned_at_once(
-    group, estonia, chair
-):
+def test_next_recipient_is_warned_if_inviter_leaves_in_last_week(group, estonia, chair):
     invite(group, estonia)
     group.clock.moment = WARNED + timedelta(hours=1)
 
     group.do(members.leave, estonia)
 
-    assert [who for who, _ in warnings(group)] == ["UCHAIR"]
+    assert [user for user, _ in warnings(group)] == ["UCHAIR"]
 
 
-def test_what_was_told_is_not_told_again_to_another(group, estonia, chair):
+def test_sent_warning_is_not_repeated_to_new_recipient(group, estonia, chair):
     invite(group, estonia)
     group.clock.moment = WARNED
     send(group)
@@ -213,7 +211,7 @@ def test_what_was_told_is_not_told_again_to_another(group, estonia, chair):
     assert len(warnings(group, MessageState.SENT)) == 1
 
 
-def test_nobody_is_warned_of_a_day_they_have_just_given(group, estonia):
+def test_no_warning_for_end_date_under_a_week_away(group, estonia):
     soon = group.clock().date() + timedelta(days=3)
 
     invite(group, estonia, expires_on=soon.isoformat())
@@ -221,13 +219,13 @@ def test_nobody_is_warned_of_a_day_they_have_just_given(group, estonia):
     assert warnings(group) == []
 
 
-def test_a_warning_whose_reason_is_gone_is_not_sent(group, estonia, chair):
+def test_obsolete_guest_messages_are_dropped(group, estonia, chair):
     person = invite(group, estonia).member.person
     with group.database.read() as session:
         message = by_key(session, group.messages("external_ending")[0].key)
 
-    told = members.ending_for_message(group.database, message)
-    assert told.entry.member.person == person
+    notice = members.ending_for_message(group.database, message)
+    assert notice.entry.member.person == person
     group.do(members.extend, estonia, person_id=person.id, seen=LAST)
     assert members.ending_for_message(group.database, message) is None
     with group.database.read() as session:
@@ -237,66 +235,66 @@ def test_a_warning_whose_reason_is_gone_is_not_sent(group, estonia, chair):
     assert members.invitation_for_message(group.database, invited) is None
 
 
-def test_going_on_is_six_months_once_however_often_it_is_pressed(group, estonia):
-    number = invite(group, estonia).member.person.id
+def test_extend_adds_six_months_once(group, estonia):
+    person_id = invite(group, estonia).member.person.id
 
-    first = group.do(members.extend, estonia, person_id=number, seen=LAST)
-    second = group.do(members.extend, estonia, person_id=number, seen=LAST)
+    first = group.do(members.extend, estonia, person_id=person_id, seen=LAST)
+    second = group.do(members.extend, estonia, person_id=person_id, seen=LAST)
 
     assert first.member.place.expires_on == date(2027, 9, 8)
     assert second == first
     assert warnings(group) == [("UEE", datetime(2027, 9, 1, 7, tzinfo=UTC))]
 
 
-def test_letting_it_end_changes_nothing_but_is_noted(group, estonia):
-    number = invite(group, estonia).member.person.id
+def test_let_expire_is_only_audited(group, estonia):
+    person_id = invite(group, estonia).member.person.id
 
-    entry = group.do(members.let_end, estonia, person_id=number)
+    entry = group.do(members.let_end, estonia, person_id=person_id)
 
     assert entry.member.place.expires_on == LAST
     assert group.log()[-1] == "let_end"
 
 
-def test_access_ends_by_itself_and_begins_again_when_extended(group, estonia):
-    number = invite(group, estonia).member.person.id
-    external = group.find("UEXT", "TOTHER")
+def test_access_expires_and_resumes_on_extension(group, estonia):
+    person_id = invite(group, estonia).member.person.id
+    guest = group.find("UEXT", "TOTHER")
     submit = Permission.SUBMIT_PRACTICE
-    members.require_permission(group.clock, external, submit)
+    members.require_permission(group.clock, guest, submit)
     group.clock.moment = datetime(2027, 3, 9, tzinfo=UTC)
 
     with pytest.raises(NotAllowedError, match="ended on 8 March 2027"):
-        members.require_permission(group.clock, external, submit)
-    group.do(members.extend, estonia, person_id=number, seen=LAST)
-    members.require_permission(group.clock, reload(group, external), submit)
+        members.require_permission(group.clock, guest, submit)
+    group.do(members.extend, estonia, person_id=person_id, seen=LAST)
+    members.require_permission(group.clock, reload(group, guest), submit)
 
 
-def test_a_member_is_no_external(group, estonia, chair):
-    for use_case, more in (
+def test_guest_use_cases_reject_members(group, estonia, chair):
+    for use_case, kwargs in (
         (members.extend, {"seen": LAST}),
         (members.let_end, {}),
         (members.invitation_form, {}),
     ):
         with pytest.raises(NotFoundError):
-            group.do(use_case, estonia, person_id=chair.person.id, **more)
+            group.do(use_case, estonia, person_id=chair.person.id, **kwargs)
 
 
-def hear(group, user, team=TEAM, **news):
-    news = AccountEvent(
-        **({"team_id": team, "user_id": user, "is_deactivated": False} | news)
+def hear(group, user, team=TEAM, **fields):
+    fields = AccountEvent(
+        **({"team_id": team, "user_id": user, "is_deactivated": False} | fields)
     )
-    members.account_changed(group.database, group.clock, news)
+    members.account_changed(group.database, group.clock, fields)
 
 
-def test_a_deactivated_inviter_hands_the_warning_on(group, estonia, chair):
+def test_warning_moves_on_when_inviter_is_deactivated(group, estonia, chair):
     invite(group, estonia)
 
     hear(group, "UEE", is_deactivated=True)
-    assert [who for who, _ in warnings(group)] == ["UCHAIR"]
+    assert [user for user, _ in warnings(group)] == ["UCHAIR"]
     hear(group, "UEE")
-    assert [who for who, _ in warnings(group)] == ["UEE"]
+    assert [user for user, _ in warnings(group)] == ["UEE"]
 
 
-def test_plans_of_groups_do_not_meet(group, estonia, database):
+def test_warnings_are_planned_per_group(group, estonia, database):
     other = Group(database, channel="COTHER")
     inviter = other.add(Role.MEMBER, "UELSE", other.estonia)
     invite(group, estonia)
@@ -309,9 +307,7 @@ def test_plans_of_groups_do_not_meet(group, estonia, database):
     assert states == {"UEE": "pending", "UELSE": "cancelled"}
 
 
-def test_an_invited_external_moves_with_the_group(
-    group, estonia, second_database, tmp_path
-):
+def test_guest_round_trips_through_export(group, estonia, second_database, tmp_path):
     invite(group, estonia)
 
     first = exchange.export(group.database, group.sig.id, tmp_path / "first")
@@ -321,16 +317,16 @@ def test_an_invited_external_moves_with_the_group(
     assert [p.read_bytes() for p in first] == [p.read_bytes() for p in second]
 
 
-def test_importing_a_group_again_keeps_the_limits_of_its_externals(
-    group, estonia, tmp_path
-):
+def test_reimport_keeps_guest_limits(group, estonia, tmp_path):
     invite(group, estonia, meetings="M-4")
     (file, *_) = exchange.export(group.database, group.sig.id, tmp_path)
     changed = file.read_text("utf-8").replace("Advice", "Other advice")
 
     exchange.import_file(group.database, group.clock, changed.encode())
 
-    number = group.find("UEXT", "TOTHER").person.id
-    place = group.do(members.member_card, estonia, person_id=number).entry.member.place
-    assert (place.purpose, place.meetings) == ("Other advice", (4,))
-    assert place.invited_by == estonia.person.id
+    person_id = group.find("UEXT", "TOTHER").person.id
+    membership = group.do(
+        members.member_card, estonia, person_id=person_id
+    ).entry.member.place
+    assert (membership.purpose, membership.meetings) == ("Other advice", (4,))
+    assert membership.invited_by == estonia.person.id

@@ -55,15 +55,13 @@ def decide(group, use_case, caller, proposal_id=1, version=1):
     return group.do(use_case, caller, proposal_id=proposal_id, version=version)
 
 
-def test_a_proposal_is_told_to_those_who_lead_and_the_newcomer_is_in(
-    group, secretariat
-):
+def test_proposal_admits_newcomer_and_notifies_leaders(group, secretariat):
     joined = group.join("UNEW", proposed=LITHUANIA)
 
     assert joined.has_proposed
     assert joined.caller.actor.role is Role.MEMBER
-    told = [row.recipient for row in group.messages("cluster_proposed")]
-    assert told == ["UCHAIR", "USEC"]
+    recipients = [row.recipient for row in group.messages("cluster_proposed")]
+    assert recipients == ["UCHAIR", "USEC"]
     assert news(group, "cluster_proposed").proposal.cluster.name == "Health Lithuania"
     assert group.log() == ["added", "joined", "saw_notice"]
     assert joined.caller.actor.cluster_id == joined.cluster.id
@@ -77,24 +75,24 @@ def without_vote(group):
 
 def cluster_names(group):
     with group.database.read() as session:
-        return [each.name for each in cluster_rows.active(session, group.sig.id)]
+        return [item.name for item in cluster_rows.active(session, group.sig.id)]
 
 
-def test_a_cluster_that_is_listed_is_joined_and_not_added_again(group, secretariat):
+def test_listed_cluster_is_joined_not_duplicated(group, secretariat):
     joined = group.join("UNEW", proposed=LITHUANIA | {"name": "ESTONIA!"})
 
     assert (joined.cluster.id, joined.has_proposed) == (group.estonia.id, False)
     assert group.messages() == []
 
 
-def test_the_chairs_own_cluster_needs_no_confirmation(group, chair):
+def test_chairs_cluster_needs_no_confirmation(group, chair):
     joined = group.join("UCHAIR", proposed=LITHUANIA)
 
     assert joined.caller.actor.cluster_id == joined.cluster.id
     assert (without_vote(group), group.messages()) == (set(), [])
 
 
-def test_a_proposal_stored_by_an_earlier_release_adds_its_cluster(group, secretariat):
+def test_accepting_legacy_proposal_creates_cluster(group, secretariat):
     newcomer = group.join("UNEW").caller
     proposed = ProposedCluster(name="Health Lithuania", country="LT")
     with group.database.begin() as session:
@@ -107,7 +105,7 @@ def test_a_proposal_stored_by_an_earlier_release_adds_its_cluster(group, secreta
     assert reload(group, newcomer).actor.cluster_id == accepted.cluster.id
 
 
-def test_a_declined_cluster_goes_and_its_people_and_practices_stay(group, secretariat):
+def test_decline_removes_cluster_but_keeps_people_and_practices(group, secretariat):
     first = group.join("UONE", proposed=LITHUANIA).caller
     second = group.join("UTWO", "2", proposed=LITHUANIA).caller
     idea = group.do(
@@ -117,12 +115,12 @@ def test_a_declined_cluster_goes_and_its_people_and_practices_stay(group, secret
     decide(group, members.decline_cluster, secretariat)
 
     assert cluster_names(group) == ["Estonia", "Latvia"]
-    for each in (reload(group, first), reload(group, second)):
-        assert (each.actor.cluster_id, each.actor.role) == (None, Role.MEMBER)
+    for item in (reload(group, first), reload(group, second)):
+        assert (item.actor.cluster_id, item.actor.role) == (None, Role.MEMBER)
     assert group.do(practices.read, first, practice_id=idea.id).cluster_id is None
 
 
-def test_the_same_proposal_again_is_asked_once(group, secretariat):
+def test_repeated_proposal_notifies_once(group, secretariat):
     group.join("UNEW", proposed=LITHUANIA)
     group.join("UNEW", "other", proposed=LITHUANIA)
 
@@ -137,7 +135,7 @@ def test_the_same_proposal_again_is_asked_once(group, secretariat):
         (LITHUANIA | {"website": "ftp://x.example"}, "website"),
     ],
 )
-def test_what_is_no_cluster_stays_in_the_form(group, secretariat, proposed, field):
+def test_invalid_proposal_gives_field_error(group, secretariat, proposed, field):
     with pytest.raises(InvalidInputError) as caught:
         group.join("UNEW", proposed=proposed)
 
@@ -146,7 +144,7 @@ def test_what_is_no_cluster_stays_in_the_form(group, secretariat, proposed, fiel
     assert group.messages() == []
 
 
-def test_once_accepted_the_newcomer_speaks_for_it_and_hears_of_it(group, secretariat):
+def test_accept_grants_vote_and_notifies_proposer(group, secretariat):
     newcomer = group.join("UNEW", proposed=LITHUANIA).caller
 
     first = decide(group, members.accept_cluster, secretariat)
@@ -157,8 +155,8 @@ def test_once_accepted_the_newcomer_speaks_for_it_and_hears_of_it(group, secreta
     assert without_vote(group) == set()
     assert (first.cluster.name, first.cluster.country) == ("Health Lithuania", "LT")
     assert reload(group, newcomer).actor.cluster_id == first.cluster.id
-    (told,) = group.messages("cluster_proposal_decided")
-    assert told.recipient == "UNEW"
+    (message,) = group.messages("cluster_proposal_decided")
+    assert message.recipient == "UNEW"
     assert news(group, "cluster_proposal_decided").has_voice
     assert news(group, "cluster_proposed") is None
     assert news(group, "cluster_proposal_refresh").decided_by == secretariat.person
@@ -167,36 +165,39 @@ def test_once_accepted_the_newcomer_speaks_for_it_and_hears_of_it(group, secreta
     assert names == ["Estonia", "Latvia", "Health Lithuania"]
 
 
-def test_a_question_is_brought_up_to_date_where_it_stands(group, secretariat):
+def test_refresh_message_finds_original_request(group, secretariat):
     group.join("UNEW", proposed=LITHUANIA)
     decide(group, members.accept_cluster, secretariat)
 
     for row in group.messages("cluster_proposal_refresh"):
         with group.database.read() as session:
             message = by_key(session, row.key)
-        asked = members.question_of(group.database, message)
-        assert (asked.kind, asked.recipient) == ("cluster_proposed", row.recipient)
+        original = members.question_of(group.database, message)
+        assert (original.kind, original.recipient) == (
+            "cluster_proposed",
+            row.recipient,
+        )
 
 
-def test_one_of_two_with_the_same_proposal_becomes_alternate(group, secretariat):
+def test_second_proposer_of_same_cluster_becomes_alternate(group, secretariat):
     first = group.join("UONE", proposed=LITHUANIA).caller
     second = group.join("UTWO", "2", proposed=LITHUANIA | {"name": "health lithuania"})
 
-    news = decide(group, members.accept_cluster, secretariat)
+    notice = decide(group, members.accept_cluster, secretariat)
 
     assert reload(group, first).actor.role is Role.MEMBER
     assert reload(group, second.caller).actor.role is Role.ALTERNATE
-    assert news.cluster.id == reload(group, first).actor.cluster_id
+    assert notice.cluster.id == reload(group, first).actor.cluster_id
 
 
-def test_after_a_no_another_cluster_can_be_proposed(group, secretariat):
+def test_declined_proposer_can_propose_again(group, secretariat):
     group.join("UNEW", proposed=LITHUANIA)
 
-    news_of_no = decide(group, members.decline_cluster, secretariat)
+    declined = decide(group, members.decline_cluster, secretariat)
     decide(group, members.decline_cluster, secretariat)
     group.join("UNEW", "2", proposed=LITHUANIA | {"name": "Vilnius valley"})
 
-    assert news_of_no.cluster is None
+    assert declined.cluster is None
     assert cluster_names(group) == ["Estonia", "Latvia", "Vilnius valley"]
     assert len(group.messages("cluster_proposal_decided")) == 1
     assert len(group.messages("cluster_proposed")) == 4
@@ -208,7 +209,7 @@ def test_after_a_no_another_cluster_can_be_proposed(group, secretariat):
     assert accepted.cluster.name == "Vilnius valley"
 
 
-def test_a_yes_after_a_no_and_a_no_after_a_yes_change_nothing(group, secretariat):
+def test_decision_cannot_be_reversed(group, secretariat):
     group.join("UONE", proposed=LITHUANIA)
     group.join("UTWO", "2", proposed=LITHUANIA | {"name": "Vilnius valley"})
     decide(group, members.decline_cluster, secretariat, 1)
@@ -226,7 +227,7 @@ def test_a_yes_after_a_no_and_a_no_after_a_yes_change_nothing(group, secretariat
         decide(group, members.decline_cluster, secretariat, 2)
 
 
-def test_only_those_who_lead_this_group_decide(group, secretariat, database):
+def test_only_this_groups_leaders_decide(group, secretariat, database):
     member = group.add(Role.EDITOR, "UEDIT")
     other = Group(database, channel="COTHER").add(Role.CHAIR, "UELSE")
     group.join("UNEW", proposed=LITHUANIA)
@@ -238,18 +239,18 @@ def test_only_those_who_lead_this_group_decide(group, secretariat, database):
             decide(group, use_case, other)
 
 
-def test_without_secretariat_and_chair_the_vice_chair_is_asked(group):
+def test_vice_chair_is_asked_without_chair_or_secretariat(group):
     group.add(Role.VICE_CHAIR, "UVICE")
     group.join("UNEW", proposed=LITHUANIA)
 
     assert question(group, "UVICE").kind == "cluster_proposed"
 
 
-def test_whoever_chose_another_cluster_meanwhile_keeps_it(group, secretariat, chair):
+def test_accept_keeps_proposers_later_cluster_choice(group, secretariat, chair):
     group.join("UNEW", proposed=LITHUANIA)
     group.change(chair, "UNEW", Role.MEMBER, group.latvia, version=1)
 
-    news = decide(group, members.accept_cluster, secretariat)
+    notice = decide(group, members.accept_cluster, secretariat)
 
-    assert not news.has_voice
+    assert not notice.has_voice
     assert group.find("UNEW").actor.cluster_id == group.latvia.id

@@ -28,8 +28,8 @@ def clock():
 @pytest.fixture
 def sig(database):
     with database.begin() as session:
-        made = sigs.add(session, Sig(name="Group", zone="Europe/Brussels"))
-        return sigs.bind(session, made.id, team_id=TEAM, channel_id="CSIG")
+        sig = sigs.add(session, Sig(name="Group", zone="Europe/Brussels"))
+        return sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
 
 
 @pytest.fixture
@@ -37,18 +37,18 @@ def chair(database, sig):
     return a_caller(database, sig, Role.CHAIR, "UCHAIR")
 
 
-def add(database, caller, nonce="n", **typed):
+def add(database, caller, nonce="n", **values):
     return registers.add(
         database,
         clock,
         register=networks.REGISTER,
         caller=caller,
         nonce=nonce,
-        typed=DETAILS | typed,
+        values=DETAILS | values,
     )
 
 
-def edit(database, caller, network, **typed):
+def edit(database, caller, network, **values):
     return registers.edit(
         database,
         clock,
@@ -56,7 +56,7 @@ def edit(database, caller, network, **typed):
         caller=caller,
         record_id=network.id,
         version=network.version,
-        typed=DETAILS | {"name": network.name} | typed,
+        values=DETAILS | {"name": network.name} | values,
     )
 
 
@@ -71,7 +71,7 @@ def note(database, caller, network, *, day=TODAY, step="", version=None):
     )
 
 
-def test_an_editor_adds_a_network_with_its_liaison(database, sig, chair):
+def test_editor_adds_network_with_liaison(database, sig, chair):
     editor = a_caller(database, sig, Role.EDITOR, "UEDITOR")
 
     added = add(
@@ -83,7 +83,7 @@ def test_an_editor_adds_a_network_with_its_liaison(database, sig, chair):
         liaison="UCHAIR",
         next_step="Ask for a slot",
     )
-    shown = registers.find(
+    card = registers.find(
         database, clock, register=networks.REGISTER, caller=editor, name="sb"
     )
 
@@ -94,12 +94,12 @@ def test_an_editor_adds_a_network_with_its_liaison(database, sig, chair):
         liaison_person_id=chair.person.id,
         position=1,
     )
-    assert shown.liaison == "UCHAIR"
-    assert shown.is_silent
-    assert (shown.may_manage, shown.may_record) == (True, True)
+    assert card.liaison == "UCHAIR"
+    assert card.is_silent
+    assert (card.may_manage, card.may_record) == (True, True)
 
 
-def test_adding_the_same_form_again_is_the_same_network(database, chair):
+def test_add_is_idempotent_per_nonce(database, chair):
     first = add(database, chair)
 
     assert add(database, chair) == first
@@ -113,7 +113,7 @@ def test_adding_the_same_form_again_is_the_same_network(database, chair):
     )
 
 
-def test_a_name_that_reads_the_same_is_refused(database, chair):
+def test_lookalike_name_is_rejected(database, chair):
     add(database, chair)
 
     with pytest.raises(InvalidInputError, match="already used by ScanBalt"):
@@ -121,19 +121,19 @@ def test_a_name_that_reads_the_same_is_refused(database, chair):
 
 
 @pytest.mark.parametrize(
-    ("user", "said"),
+    ("user", "expected"),
     [
         ("UNOBODY", "This person isn't in the group yet."),
         ("UEXT", "A guest can't be the contact person."),
     ],
 )
-def test_contact_is_kept_by_somebody_of_the_group(database, sig, chair, user, said):
+def test_liaison_must_be_non_guest_member(database, sig, chair, user, expected):
     a_caller(database, sig, Role.EXTERNAL, "UEXT")
 
-    with pytest.raises(InvalidInputError) as refused:
+    with pytest.raises(InvalidInputError) as caught:
         add(database, chair, liaison=user)
 
-    assert said in refused.value.fields["liaison"]
+    assert expected in caught.value.fields["liaison"]
     assert (
         registers.list_records(
             database, clock, register=networks.REGISTER, caller=chair
@@ -142,9 +142,7 @@ def test_contact_is_kept_by_somebody_of_the_group(database, sig, chair, user, sa
     )
 
 
-def test_a_liaison_without_an_account_stays_until_another_is_chosen(
-    database, sig, chair
-):
+def test_liaison_without_account_is_kept_until_replaced(database, sig, chair):
     role_only = a_caller(database, sig, Role.MEMBER, user=None).person.id
     with database.begin() as session:
         network = network_rows.ROWS.add(
@@ -168,24 +166,24 @@ def test_a_liaison_without_an_account_stays_until_another_is_chosen(
     assert emptied.liaison_person_id is None
 
 
-def test_members_note_a_contact_and_the_network_is_silent_no_more(database, sig, chair):
+def test_member_logs_contact_but_cannot_edit(database, sig, chair):
     network = add(database, chair)
     member = a_caller(database, sig, Role.MEMBER, "UMEMBER")
 
-    noted = note(database, member, network, step="Meet in May").stored
-    again = note(database, member, network, step="Meet in May").stored
+    logged = note(database, member, network, step="Meet in May").stored
+    repeated = note(database, member, network, step="Meet in May").stored
     card = registers.read(
         database, clock, register=networks.REGISTER, caller=member, record_id=network.id
     )
 
-    assert (noted.last_contact_on, noted.next_step) == (TODAY, "Meet in May")
-    assert again == noted
+    assert (logged.last_contact_on, logged.next_step) == (TODAY, "Meet in May")
+    assert repeated == logged
     assert not card.is_silent
     with pytest.raises(NotAllowedError):
-        edit(database, member, noted, name="Mine now")
+        edit(database, member, logged, name="Mine now")
 
 
-def test_of_two_who_plan_the_next_step_the_second_sees_both(database, sig, chair):
+def test_next_step_conflict_shows_both_versions(database, sig, chair):
     network = add(database, chair, next_step="Nothing yet")
     note(database, chair, network, step="Call them")
 
@@ -197,7 +195,7 @@ def test_of_two_who_plan_the_next_step_the_second_sees_both(database, sig, chair
     assert third.stored.next_step == "Write to them"
 
 
-def test_a_project_that_ended_stays_in_the_list_and_asks_for_nothing(database, chair):
+def test_ended_project_is_listed_without_contact_due(database, chair):
     network = add(database, chair, kind="project")
 
     edit(database, chair, network, kind="project", ended_on=str(TODAY))
@@ -208,7 +206,7 @@ def test_a_project_that_ended_stays_in_the_list_and_asks_for_nothing(database, c
     assert (card.is_ended, card.is_silent) == (True, False)
 
 
-def test_a_contact_of_the_future_is_refused(database, chair):
+def test_future_contact_date_is_rejected(database, chair):
     network = add(database, chair)
 
     with pytest.raises(InvalidInputError, match="That date is in the future"):
@@ -216,7 +214,7 @@ def test_a_contact_of_the_future_is_refused(database, chair):
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
-def test_observers_and_externals_change_nothing(database, sig, chair, role):
+def test_observers_and_guests_cannot_edit(database, sig, chair, role):
     network = add(database, chair)
     caller = a_caller(database, sig, role, "UWATCH")
 
@@ -229,7 +227,7 @@ def test_observers_and_externals_change_nothing(database, sig, chair, role):
             attempt()
 
 
-def test_a_card_names_the_clusters_of_the_group_that_take_part(database, sig, chair):
+def test_card_lists_member_clusters(database, sig, chair):
     network = add(database, chair)
     with database.begin() as session:
         cluster_rows.add_cluster(
@@ -238,14 +236,14 @@ def test_a_card_names_the_clusters_of_the_group_that_take_part(database, sig, ch
             Cluster(key="cl-x", name="Health", country="DK", networks=("scanbalt",)),
         )
 
-    found = registers.read(
+    card = registers.read(
         database, clock, register=networks.REGISTER, caller=chair, record_id=network.id
     )
 
-    assert found.clusters == ("Health",)
+    assert card.clusters == ("Health",)
 
 
-def test_a_network_of_another_group_is_not_there(database, chair):
+def test_network_of_other_group_is_not_found(database, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         blank = Network(slug="n", name="N", kind="network", relation="liaison")

@@ -1,4 +1,4 @@
-"""Creating a group from the settings happens once, even under concurrency."""
+"""Creating a group from the server configuration, once even under concurrency."""
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -24,38 +24,38 @@ def set_up(database, channel="CSIG", chairs=("UCHAIR",)):
 
 def everything(database):
     with database.read() as session:
-        known = sig_rows.all_sigs(session)
+        sigs = sig_rows.all_sigs(session)
         chairs = [
             person.user_id
-            for sig in known
+            for sig in sigs
             for person in members.members_with(session, sig.id, (Role.CHAIR,))
         ]
-    return [(sig.name, sig.channel_id) for sig in known], chairs
+    return [(sig.name, sig.channel_id) for sig in sigs], chairs
 
 
-def test_setting_up_again_changes_nothing_and_adds_new_chairs(database):
+def test_repeated_set_up_only_adds_new_chairs(database):
     first = set_up(database)
-    again = set_up(database, chairs=("UCHAIR", "USECOND"))
+    repeated = set_up(database, chairs=("UCHAIR", "USECOND"))
 
-    assert again == first
+    assert repeated == first
     assert everything(database) == ([("Group", "CSIG")], ["UCHAIR", "USECOND"])
     with database.read() as session:
         assert len(themes.themes(session, first.id)) == 14
 
 
-def test_a_chair_who_handed_over_in_slack_does_not_get_it_back(database):
+def test_chair_who_stepped_down_is_not_reinstated(database):
     sig = set_up(database, chairs=("UCHAIR", "USECOND"))
     with database.begin() as session:
         first = members.find_person(session, "T1", "UCHAIR")
-        place = members.membership(session, sig.id, first.id)
-        members.set_membership(session, replace(place, role=Role.MEMBER))
+        membership = members.membership(session, sig.id, first.id)
+        members.set_membership(session, replace(membership, role=Role.MEMBER))
 
     set_up(database, chairs=("UCHAIR", "USECOND"))
 
     assert everything(database)[1] == ["USECOND"]
 
 
-def test_a_group_without_a_chair_gets_those_of_the_settings(database):
+def test_group_without_chair_gets_configured_chairs(database):
     sig = set_up(database)
     with database.begin() as session:
         chair = members.find_person(session, "T1", "UCHAIR")
@@ -66,18 +66,18 @@ def test_a_group_without_a_chair_gets_those_of_the_settings(database):
     assert everything(database)[1] == ["UCHAIR"]
 
 
-def test_processes_that_start_at_once_make_one_group(database, database_url):
+def test_concurrent_starts_create_one_group(database, database_url):
     others = [open_database(database_url) for _ in range(4)]
     with ThreadPoolExecutor(4) as pool:
-        made = set(pool.map(lambda each: set_up(each).id, others))
-    for each in others:
-        each.close()
+        ids = set(pool.map(lambda db: set_up(db).id, others))
+    for db in others:
+        db.close()
 
-    assert len(made) == 1
+    assert len(ids) == 1
     assert everything(database) == ([("Group", "CSIG")], ["UCHAIR"])
 
 
-def test_an_imported_group_moves_in(database):
+def test_imported_group_gets_configured_channel(database):
     with database.begin() as session:
         imported = sig_rows.add(session, Sig(name="Imported"))
 
@@ -85,7 +85,7 @@ def test_an_imported_group_moves_in(database):
     assert everything(database)[0] == [("Imported", "CSIG")]
 
 
-def test_the_only_group_follows_its_channel_and_says_so(database, caplog):
+def test_only_group_follows_configured_channel_and_logs_it(database, caplog):
     first = set_up(database)
 
     assert set_up(database, channel="CNEW").id == first.id
@@ -93,7 +93,7 @@ def test_the_only_group_follows_its_channel_and_says_so(database, caplog):
     assert "moves from channel CSIG to CNEW" in caplog.text
 
 
-def test_a_group_that_was_moved_in_slack_stays_there(database):
+def test_group_moved_in_slack_stays_there(database):
     first = set_up(database)
     with database.begin() as session:
         sig_rows.bind(session, first.id, team_id="T1", channel_id="CMOVED")
@@ -102,17 +102,17 @@ def test_a_group_that_was_moved_in_slack_stays_there(database):
     assert everything(database)[0] == [("Group", "CMOVED")]
 
 
-def test_a_group_that_was_set_up_in_slack_is_not_moved_by_the_settings(database):
+def test_group_set_up_in_slack_is_not_moved(database):
     with database.begin() as session:
-        here = Sig(name="Set up in Slack", team_id="T1", channel_id="CHERE")
-        sig_rows.add(session, here)
+        sig = Sig(name="Set up in Slack", team_id="T1", channel_id="CHERE")
+        sig_rows.add(session, sig)
 
     set_up(database)
 
     assert everything(database)[0] == [("Set up in Slack", "CHERE"), ("Group", "CSIG")]
 
 
-def test_a_channel_that_is_shared_from_the_start_is_no_news(database):
+def test_initially_shared_channel_is_recorded(database):
     sig = setup.set_up(
         database, channel_id="CSIG", chairs=("UCHAIR",), is_shared=True, **SETTINGS
     )
@@ -120,7 +120,7 @@ def test_a_channel_that_is_shared_from_the_start_is_no_news(database):
     assert sig.is_shared
 
 
-def test_of_several_groups_one_has_to_be_named(database):
+def test_id_is_required_with_several_groups(database):
     with pytest.raises(NotFoundError, match="There is no group yet"):
         setup.only(database)
     with database.begin() as session:

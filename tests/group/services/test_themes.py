@@ -37,9 +37,9 @@ def clock():
 @pytest.fixture
 def sig(database):
     with database.begin() as session:
-        made = sigs.add(session, Sig(name="Group"))
-        theme_rows.ensure_themes(session, made.id, DEFAULT_THEMES)
-        return sigs.bind(session, made.id, team_id=TEAM, channel_id="CSIG")
+        sig = sigs.add(session, Sig(name="Group"))
+        theme_rows.ensure_themes(session, sig.id, DEFAULT_THEMES)
+        return sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
 
 
 @pytest.fixture
@@ -49,8 +49,8 @@ def chair(database, sig):
 
 def theme(database, sig, slug):
     with database.read() as session:
-        known = theme_rows.all_themes(session, sig.id)
-    return next(each for each in known if each.slug == slug)
+        stored = theme_rows.all_themes(session, sig.id)
+    return next(t for t in stored if t.slug == slug)
 
 
 def share(database, sig, number, *slugs, status="submitted"):
@@ -79,23 +79,25 @@ def themes_of(database, practice):
 
 
 def order(database, caller):
-    return [each.slug for each in themes.listed(database, clock, caller=caller)]
+    return [t.slug for t in themes.listed(database, clock, caller=caller)]
 
 
-def add(database, caller, nonce="n", **typed):
-    given = {"label": "Patient safety", "description": "What harms nobody."}
-    return themes.add(database, clock, caller=caller, nonce=nonce, typed=given | typed)
+def add(database, caller, nonce="n", **values):
+    defaults = {"label": "Patient safety", "description": "What harms nobody."}
+    return themes.add(
+        database, clock, caller=caller, nonce=nonce, values=defaults | values
+    )
 
 
-def edit(database, caller, opened, **typed):
-    given = {"label": opened.label, "description": opened.description}
+def edit(database, caller, original, **values):
+    defaults = {"label": original.label, "description": original.description}
     return themes.edit(
         database,
         clock,
         caller=caller,
-        record_id=opened.id,
-        version=opened.version,
-        typed=given | typed,
+        record_id=original.id,
+        version=original.version,
+        values=defaults | values,
     )
 
 
@@ -109,7 +111,7 @@ def undo(database, caller, sig, slug):
     return themes.undo_merge(database, clock, caller=caller, record_id=theme_id)
 
 
-def test_an_editor_adds_a_theme_at_its_place(database, sig, chair):
+def test_theme_is_added_at_chosen_position(database, sig, chair):
     added = add(database, chair, after="ai")
     last = add(database, chair, "m", label="Ethics")
 
@@ -119,9 +121,7 @@ def test_an_editor_adds_a_theme_at_its_place(database, sig, chair):
     assert add(database, chair, after="ai") == added
 
 
-def test_a_name_that_reads_the_same_is_refused_also_when_it_was_merged(
-    database, sig, chair
-):
+def test_lookalike_name_is_rejected_even_if_merged(database, sig, chair):
     merge(database, chair, sig, "ai", "data_sharing")
 
     with pytest.raises(InvalidInputError, match="already a theme called Telehealth"):
@@ -133,7 +133,7 @@ def test_a_name_that_reads_the_same_is_refused_also_when_it_was_merged(
         add(database, chair, label="Art\u0456ficial intelligence")
 
 
-def test_practices_keep_their_theme_when_it_gets_another_name(database, sig, chair):
+def test_renaming_keeps_practice_links(database, sig, chair):
     practice = share(database, sig, 1, "ai")
 
     edited = edit(
@@ -142,17 +142,17 @@ def test_practices_keep_their_theme_when_it_gets_another_name(database, sig, cha
 
     assert edited.stored.slug == "ai"
     assert themes_of(database, practice) == ("ai",)
-    found = registers.find(
+    card = registers.find(
         database,
         clock,
         register=themes.REGISTER,
         caller=chair,
         name="learning machines",
     )
-    assert found.use.practices == 1
+    assert card.use.practices == 1
 
 
-def test_a_theme_changes_its_place(database, sig, chair):
+def test_theme_is_reordered(database, sig, chair):
     edit(database, chair, theme(database, sig, "cluster_governance"), after="first")
     edit(database, chair, theme(database, sig, "eprescription"), after="ai")
 
@@ -165,11 +165,11 @@ def test_a_theme_changes_its_place(database, sig, chair):
     ]
 
 
-def test_of_two_editors_the_second_sees_both_texts(database, sig, chair):
-    opened = theme(database, sig, "ai")
-    edit(database, chair, opened, label="Learning machines")
+def test_edit_conflict_shows_both_versions(database, sig, chair):
+    original = theme(database, sig, "ai")
+    edit(database, chair, original, label="Learning machines")
 
-    second = edit(database, chair, opened, label="Thinking machines")
+    second = edit(database, chair, original, label="Thinking machines")
 
     assert second.stored.label == "Learning machines"
     assert second.typed.label == "Thinking machines"
@@ -177,7 +177,7 @@ def test_of_two_editors_the_second_sees_both_texts(database, sig, chair):
     assert (third.typed, third.stored.label) == (None, "Thinking machines")
 
 
-def test_a_merge_moves_what_hangs_on_the_theme_and_can_be_undone(database, sig, chair):
+def test_merge_moves_references_and_can_be_undone(database, sig, chair):
     first = share(database, sig, 1, "ai")
     both = share(database, sig, 2, "ai", "skills", "data_sharing")
     draft = share(database, sig, 3, "telehealth", "ai", status="draft")
@@ -204,13 +204,13 @@ def test_a_merge_moves_what_hangs_on_the_theme_and_can_be_undone(database, sig, 
     assert themes_of(database, draft) == ("telehealth", "ai")
     assert _theme_of_offer(database, offer_id) == "ai"
     assert order(database, chair)[3] == "ai"
-    back = registers.find(
+    restored = registers.find(
         database, clock, register=themes.REGISTER, caller=chair, name="ai"
     ).use
-    assert (back.practices, back.recommendations, back.offers) == (2, 1, 1)
+    assert (restored.practices, restored.recommendations, restored.offers) == (2, 1, 1)
 
 
-def test_merging_and_undoing_twice_changes_nothing_more(database, sig, chair):
+def test_merge_and_undo_are_idempotent(database, sig, chair):
     practice = share(database, sig, 1, "ai")
 
     assert merge(database, chair, sig, "ai", "skills") == merge(
@@ -220,7 +220,7 @@ def test_merging_and_undoing_twice_changes_nothing_more(database, sig, chair):
     assert themes_of(database, practice) == ("ai",)
 
 
-def test_an_old_form_or_file_still_reaches_the_successor(database, sig, chair):
+def test_merged_slug_resolves_to_successor(database, sig, chair):
     merge(database, chair, sig, "ai", "skills")
     merge(database, chair, sig, "skills", "funding")
 
@@ -229,7 +229,7 @@ def test_an_old_form_or_file_still_reaches_the_successor(database, sig, chair):
     assert themes_of(database, late) == ("funding", "prevention")
 
 
-def test_a_merged_theme_is_no_chapter_of_the_paper(database, sig, chair):
+def test_merged_theme_is_not_a_chapter_or_option(database, sig, chair):
     share(database, sig, 1, "ai")
     merge(database, chair, sig, "ai", "skills")
 
@@ -240,16 +240,16 @@ def test_a_merged_theme_is_no_chapter_of_the_paper(database, sig, chair):
     assert "ai" not in chapters
     assert len(chapters) == len(DEFAULT_THEMES) - 1
     offered = practices.choices(database, clock, chair).themes
-    assert "ai" not in {each.slug for each in offered}
+    assert "ai" not in {t.slug for t in offered}
 
 
-def test_a_merge_cannot_be_undone_once_a_practice_has_a_new_text(database, sig, chair):
+def test_undo_is_blocked_after_practice_edit(database, sig, chair):
     practice = share(database, sig, 1, "ai")
     merge(database, chair, sig, "ai", "skills")
     with database.begin() as session:
-        now = practice_rows.by_id(session, practice.id)
+        current = practice_rows.by_id(session, practice.id)
         practice_rows.revise(
-            session, now, now.revise(replace(now.content, title="Newer"))
+            session, current, current.revise(replace(current.content, title="Newer"))
         )
 
     with pytest.raises(InvalidTransitionError, match="later edits to P-1"):
@@ -258,7 +258,7 @@ def test_a_merge_cannot_be_undone_once_a_practice_has_a_new_text(database, sig, 
     assert themes_of(database, practice) == ("skills",)
 
 
-def test_merges_are_undone_in_their_order(database, sig, chair):
+def test_merges_are_undone_in_reverse_order(database, sig, chair):
     merge(database, chair, sig, "ai", "skills")
     merge(database, chair, sig, "skills", "funding")
 
@@ -273,31 +273,31 @@ def test_merges_are_undone_in_their_order(database, sig, chair):
 
 
 @pytest.mark.parametrize("into", ["ai", "no_such_theme", "skills"])
-def test_a_merge_into_itself_or_a_circle_is_refused(database, sig, chair, into):
+def test_invalid_merge_target_is_rejected(database, sig, chair, into):
     merge(database, chair, sig, "skills", "funding")
 
-    with pytest.raises(InvalidInputError) as refused:
+    with pytest.raises(InvalidInputError) as caught:
         merge(database, chair, sig, "ai", into)
 
-    assert list(refused.value.fields) == ["into"]
+    assert list(caught.value.fields) == ["into"]
     assert "ai" in order(database, chair)
 
 
-def test_only_a_theme_that_nothing_hangs_on_can_be_removed(database, sig, chair):
+def test_only_unused_theme_can_be_removed(database, sig, chair):
     share(database, sig, 1, "ai", status="draft")
     merge(database, chair, sig, "skills", "funding")
-    free = theme(database, sig, "prevention")
+    unused = theme(database, sig, "prevention")
 
     for slug in ("ai", "funding", "skills"):
         used = theme(database, sig, slug)
         with pytest.raises(InvalidTransitionError, match="is in use"):
             themes.remove(database, clock, caller=chair, record_id=used.id)
-    themes.remove(database, clock, caller=chair, record_id=free.id)
+    themes.remove(database, clock, caller=chair, record_id=unused.id)
 
     assert "prevention" not in order(database, chair)
 
 
-def test_the_last_theme_stays(database, chair):
+def test_last_theme_cannot_be_removed(database, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Small"))
         theme_rows.ensure_themes(session, other.id, DEFAULT_THEMES[:1])
@@ -308,9 +308,7 @@ def test_the_last_theme_stays(database, chair):
         themes.remove(database, clock, caller=leader, record_id=last.id)
 
 
-def test_importing_an_older_file_again_undoes_no_merge_and_changes_nothing(
-    database, tmp_path
-):
+def test_older_import_does_not_undo_merge(database, tmp_path):
     exported = tmp_path / "before"
     first = exchange.import_file(database, clock, CORPUS).sig
     leader = a_caller(database, first, Role.CHAIR, "ULEADER")
@@ -318,49 +316,53 @@ def test_importing_an_older_file_again_undoes_no_merge_and_changes_nothing(
     merge(database, leader, first, "skills", "funding")
 
     exchange.import_file(database, clock, exported / "convenor.json")
-    again = exchange.import_file(database, clock, exported / "convenor.json")
+    report = exchange.import_file(database, clock, exported / "convenor.json")
 
-    assert again.is_empty
+    assert report.is_empty
     assert "skills" not in order(database, leader)
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.OBSERVER, Role.EXTERNAL])
-def test_who_edits_nothing_changes_no_theme(database, sig, chair, role):
+def test_non_editors_cannot_change_themes(database, sig, chair, role):
     caller = a_caller(database, sig, role, "UWATCH")
-    known = theme(database, sig, "ai")
+    ai = theme(database, sig, "ai")
 
     for attempt in (
         lambda: add(database, caller),
-        lambda: edit(database, caller, known, label="Mine"),
+        lambda: edit(database, caller, ai, label="Mine"),
         lambda: merge(database, caller, sig, "ai", "skills"),
         lambda: undo(database, caller, sig, "ai"),
-        lambda: themes.remove(database, clock, caller=caller, record_id=known.id),
+        lambda: themes.remove(database, clock, caller=caller, record_id=ai.id),
     ):
         with pytest.raises(NotAllowedError):
             attempt()
 
 
-def test_a_theme_of_another_group_is_not_there(database, sig, chair):
+def test_theme_of_other_group_is_not_found(database, sig, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         theme_rows.ensure_themes(session, other.id, DEFAULT_THEMES)
-    theirs = theme(database, other, "ai")
+    foreign = theme(database, other, "ai")
 
     for attempt in (
         lambda: registers.read(
-            database, clock, register=themes.REGISTER, caller=chair, record_id=theirs.id
+            database,
+            clock,
+            register=themes.REGISTER,
+            caller=chair,
+            record_id=foreign.id,
         ),
-        lambda: edit(database, chair, theirs, label="Ours"),
+        lambda: edit(database, chair, foreign, label="Ours"),
         lambda: merge(database, chair, other, "ai", "skills"),
         lambda: undo(database, chair, other, "ai"),
-        lambda: themes.remove(database, clock, caller=chair, record_id=theirs.id),
+        lambda: themes.remove(database, clock, caller=chair, record_id=foreign.id),
     ):
         with pytest.raises(NotFoundError):
             attempt()
 
 
 def _advise(database, sig, slug):
-    advice = Recommendation(
+    recommendation = Recommendation(
         number=1,
         title="Share",
         statement="Share it.",
@@ -369,10 +371,10 @@ def _advise(database, sig, slug):
         status=RecommendationStatus.PROPOSED,
     )
     with database.begin() as session:
-        recommendations.save(session, sig.id, [advice])
+        recommendations.save(session, sig.id, [recommendation])
 
 
-def _offer(database, sig, about):
+def _offer(database, sig, topic):
     with database.begin() as session:
         cluster = clusters.add_cluster(
             session, sig.id, Cluster(key="cl-x", name="X", country="DK")
@@ -382,7 +384,7 @@ def _offer(database, sig, about):
             nonce="n",
             kind=OfferKind.NEED,
             cluster_id=cluster.id,
-            theme_id=about.id,
+            theme_id=topic.id,
             text="Somebody to test with",
             until=NOW.date(),
             stated_on=NOW.date(),

@@ -36,7 +36,7 @@ _PLACE = {
 
 
 def fill(connection):
-    """Store two people called chair and one called guest as the first release did."""
+    """Store two "chair" people and one "guest" in the first release's schema."""
     metadata = sa.MetaData()
     metadata.reflect(connection)
 
@@ -51,12 +51,12 @@ def fill(connection):
         add("membership", sig_id=sig_id, person_id=person_id, **_PLACE)
 
 
-def test_places_of_the_first_release_get_the_names_of_their_people(tmp_path):
+def test_upgrade_copies_person_keys_to_memberships(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
     check_names_after_upgrade(url)
 
 
-def test_so_they_do_on_postgresql(postgresql_server):
+def test_upgrade_copies_person_keys_on_postgresql(postgresql_server):
     from support import postgres  # noqa: PLC0415 - beside the tests
 
     with postgres.new_database(postgresql_server) as url:
@@ -86,42 +86,42 @@ def check_names_after_upgrade(url):
 
 
 @pytest.fixture
-def place(database):
-    """A member who is known as ``chair`` in the files of the group."""
+def membership(database):
+    """A member whose key in the group's files is ``chair``."""
     with database.begin() as session:
         sig = sigs.add(session, Sig())
         person = members.add_person(session, Person(team_id="T1", user_id="U1"))
-        return settle(session, sig.id, person.id, key="chair")
+        return add_member(session, sig.id, person.id, key="chair")
 
 
-def settle(session, sig_id, person_id, key):
-    place = Membership(sig_id=sig_id, person_id=person_id, role=Role.MEMBER)
-    members.set_membership(session, place)
+def add_member(session, sig_id, person_id, key):
+    membership = Membership(sig_id=sig_id, person_id=person_id, role=Role.MEMBER)
+    members.set_membership(session, membership)
     row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
     row.key = key
     session.flush()
-    return place
+    return membership
 
 
-def test_whoever_comes_back_has_the_name_again(database, place):
+def test_restored_member_keeps_key(database, membership):
     with database.begin() as session:
-        there = (place.sig_id, place.person_id)
-        members.end(session, *there, by=place.person_id, now=NOW)
-        members.restore(session, *there)
+        ids = (membership.sig_id, membership.person_id)
+        members.end(session, *ids, by=membership.person_id, now=NOW)
+        members.restore(session, *ids)
 
-        known = directory(session, place.sig_id).people
+        keys = directory(session, membership.sig_id).people
 
-    assert known == {place.person_id: "chair"}
+    assert keys == {membership.person_id: "chair"}
 
 
-def test_a_name_that_somebody_else_has_now_does_not_come_back(database, place):
+def test_restored_member_loses_key_that_was_reassigned(database, membership):
     with database.begin() as session:
-        there = (place.sig_id, place.person_id)
-        members.end(session, *there, by=place.person_id, now=NOW)
+        ids = (membership.sig_id, membership.person_id)
+        members.end(session, *ids, by=membership.person_id, now=NOW)
         other = members.add_person(session, Person(team_id="T1", user_id="U2"))
-        settle(session, place.sig_id, other.id, key="chair")
-        members.restore(session, *there)
+        add_member(session, membership.sig_id, other.id, key="chair")
+        members.restore(session, *ids)
 
-        known = directory(session, place.sig_id).people
+        keys = directory(session, membership.sig_id).people
 
-    assert known == {other.id: "chair", place.person_id: "T1.U1"}
+    assert keys == {other.id: "chair", membership.person_id: "T1.U1"}

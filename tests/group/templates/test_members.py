@@ -1,4 +1,4 @@
-"""Views of people: within Slack's limits, escaped, and read back as written."""
+"""Member views are escaped, within Slack's limits, and keep their state."""
 
 from dataclasses import replace
 from datetime import date
@@ -52,42 +52,42 @@ def is_harmless(post):
     return "<!channel>" not in text and "<https://evil" not in text
 
 
-def test_every_role_has_a_word():
+def test_every_role_has_label():
     assert set(group_labels.ROLES) == set(Role)
 
 
 @pytest.mark.parametrize("number", [0, 98, 99, 250])
 @pytest.mark.parametrize("chairs", [None, (), (Person(id=1, user_id="U1"),)])
-def test_the_welcome_fits_whatever_the_group_is(number, chairs):
+def test_welcome_is_valid_for_any_number_of_clusters(number, chairs):
     clusters = [replace(CLUSTER, id=n + 1) for n in range(number)]
-    about = member_modals.MemberModalState(sig_id=1, asked={"command": "/practice"})
+    state = member_modals.MemberModalState(sig_id=1, asked={"command": "/practice"})
 
     view = view_of(
         member_modals.welcome(
-            about, group=NASTY, clusters=clusters, chairs=chairs, is_new=bool(number)
+            state, group=NASTY, clusters=clusters, chairs=chairs, is_new=bool(number)
         )
     )
 
     sections = [b["text"]["text"] for b in view["blocks"] if b["type"] == "section"]
     assert "<!channel>" not in str(sections)
-    assert member_modals.read_about(view) == about
+    assert member_modals.read_about(view) == state
 
 
-def test_what_is_too_long_to_keep_is_dropped_and_known_to_be():
-    about = member_modals.MemberModalState(sig_id=1, asked={"text": "x" * 5000})
+def test_overlong_pending_request_is_stored_as_empty():
+    state = member_modals.MemberModalState(sig_id=1, asked={"text": "x" * 5000})
 
-    view = view_of(member_modals.not_listed(about))
+    view = view_of(member_modals.not_listed(state))
 
     assert member_modals.read_about(view).asked == {}
 
 
-def test_the_notice_says_everything_that_it_must():
+def test_privacy_notice_covers_required_topics():
     parts = privacy.privacy_texts.notice(
         "Group", personal_data.uses(), RetentionPeriods()
     )
-    said = privacy.notice(parts, [Person(id=1, user_id="U1")]).text
+    text = privacy.notice(parts, [Person(id=1, user_id="U1")]).text
 
-    for words in (
+    for expected in (
         "responsible",
         "Slack ID",
         "role",
@@ -99,7 +99,7 @@ def test_the_notice_says_everything_that_it_must():
         "rights",
         "<@U1>",
     ):
-        assert words in said
+        assert expected in text
     assert "the group's chair" in privacy.notice(parts, []).text
 
 
@@ -111,7 +111,7 @@ def test_the_notice_says_everything_that_it_must():
         (member_modals.NONE, member_modals.ClusterSelection()),
     ],
 )
-def test_a_choice_is_read(value, expected):
+def test_cluster_selection_is_parsed(value, expected):
     state = {"cluster": {"value": {"selected_option": {"value": value}}}}
 
     assert member_modals.read_chosen({"state": {"values": state}}) == expected
@@ -119,7 +119,7 @@ def test_a_choice_is_read(value, expected):
 
 
 @pytest.mark.parametrize("offset", [0, 15, 30, 999])
-def test_a_page_of_long_names_fits_and_is_harmless(offset):
+def test_list_page_with_long_names_is_valid_and_escaped(offset):
     entries = tuple(
         an_entry(number, Role.EXTERNAL if number > 20 else Role.MEMBER, cluster=CLUSTER)
         for number in range(1, 40)
@@ -130,32 +130,32 @@ def test_a_page_of_long_names_fits_and_is_harmless(offset):
 
     blocks = [block.to_dict() for block in post.blocks]
     playground_validation.check_blocks(blocks)
-    shown = str(blocks).count("• ")
-    assert shown == min(15, 39 - min(offset, 30))
+    lines = str(blocks).count("• ")
+    assert lines == min(15, 39 - min(offset, 30))
     assert is_harmless(post)
 
 
-def test_nobody_found_says_how_to_see_everybody():
+def test_empty_list_explains_how_to_see_everyone():
     post = members.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
 
     assert "/sig members" in post.text
 
 
-def test_the_buttons_of_a_card_are_those_the_reader_may_press():
-    member, external = an_entry(), an_entry(2, Role.EXTERNAL)
+def test_card_buttons_follow_permissions():
+    member, guest = an_entry(), an_entry(2, Role.EXTERNAL)
 
     def buttons(card):
-        found = [block.to_dict() for block in members.card(card).blocks]
-        return [e["text"]["text"] for b in found for e in b.get("elements", ())]
+        blocks = [block.to_dict() for block in members.card(card).blocks]
+        return [e["text"]["text"] for b in blocks for e in b.get("elements", ())]
 
     assert buttons(MemberCard(entry=member)) == []
     assert buttons(MemberCard(entry=member, may_invite=True)) == []
     assert buttons(MemberCard(entry=member, may_manage=True)) == ["Edit", "Remove"]
-    assert buttons(MemberCard(entry=external, may_invite=True)) == ["Edit"]
-    assert is_harmless(members.card(MemberCard(entry=external, may_manage=True)))
+    assert buttons(MemberCard(entry=guest, may_invite=True)) == ["Edit"]
+    assert is_harmless(members.card(MemberCard(entry=guest, may_manage=True)))
 
 
-def test_somebody_without_an_account_is_named_by_role():
+def test_member_without_account_is_shown_by_role():
     role_only = an_entry()
     role_only = replace(
         role_only,
@@ -167,21 +167,21 @@ def test_somebody_without_an_account_is_named_by_role():
     assert "Member (not linked to a Slack account)" in post.text
 
 
-def test_externals_without_an_account_are_told_apart_and_not_named():
-    def external(number, **changes):
+def test_guests_without_account_are_shown_by_affiliation_not_name():
+    def guest(number, **changes):
         entry = an_entry(number, Role.EXTERNAL, **changes)
         person = Person(id=number, display_name="Somebody's name")
-        place = replace(entry.member.place, expires_on=None)
-        member = replace(entry.member, person=person, place=place)
+        membership = replace(entry.member.place, expires_on=None)
+        member = replace(entry.member, person=person, place=membership)
         return replace(entry, member=member)
 
     estonia = replace(CLUSTER, name="Estonia")
     roster = Roster(
         entries=(
-            external(1, organisation="", kind="care_provider", sponsor=estonia),
-            external(2, organisation="Region", kind="public_authority", sponsor=None),
-            external(3, organisation="", kind="other", sponsor=estonia),
-            external(4, organisation="", sponsor=None),
+            guest(1, organisation="", kind="care_provider", sponsor=estonia),
+            guest(2, organisation="Region", kind="public_authority", sponsor=None),
+            guest(3, organisation="", kind="other", sponsor=estonia),
+            guest(4, organisation="", sponsor=None),
         ),
         may_manage=False,
         may_invite=False,
@@ -198,7 +198,7 @@ def test_externals_without_an_account_are_told_apart_and_not_named():
     ]
 
 
-def test_an_external_with_an_account_is_shown_with_what_they_represent():
+def test_guest_with_account_is_shown_with_affiliation():
     entry = an_entry(2, Role.EXTERNAL, organisation="Hospital", kind="care_provider")
     entry = replace(entry, sponsor=replace(CLUSTER, name="Estonia"))
     roster = Roster(entries=(entry,), may_manage=False, may_invite=False)
@@ -214,22 +214,22 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
 
 
 @pytest.mark.parametrize("name", ["The Health SIG", "Digitalisation SIG"])
-def test_the_welcome_reads_well_with_any_name(name):
-    about = member_modals.MemberModalState(sig_id=1)
+def test_welcome_heading_includes_group_name(name):
+    state = member_modals.MemberModalState(sig_id=1)
 
     view = member_modals.welcome(
-        about, group=name, clusters=None, chairs=(), is_new=True
+        state, group=name, clusters=None, chairs=(), is_new=True
     )
 
-    said = view.to_dict()["blocks"][0]["text"]["text"]
-    assert said.startswith(f"*Welcome to {name}.* ")
+    text = view.to_dict()["blocks"][0]["text"]["text"]
+    assert text.startswith(f"*Welcome to {name}.* ")
 
 
 @pytest.mark.parametrize("entry", [None, an_entry(), an_entry(role=Role.EXTERNAL)])
 @pytest.mark.parametrize("number", [0, 1, 100, 101])
-def test_forms_fit_and_know_what_they_are_about(entry, number):
+def test_member_modals_are_valid_and_keep_state(entry, number):
     clusters = tuple(replace(CLUSTER, id=n + 1) for n in range(number))
-    about = member_modals.MemberModalState(
+    state = member_modals.MemberModalState(
         sig_id=1, user="U1", team="T1", zone="UTC", version=3
     )
     form = InvitationForm(
@@ -240,11 +240,11 @@ def test_forms_fit_and_know_what_they_are_about(entry, number):
     )
 
     for view in (
-        member_modals.select_person(about),
-        member_modals.change(about, entry=entry, clusters=clusters),
-        member_modals.invite(about, form),
+        member_modals.select_person(state),
+        member_modals.change(state, entry=entry, clusters=clusters),
+        member_modals.invite(state, form),
     ):
-        assert member_modals.read_about(view_of(view)) == about
+        assert member_modals.read_about(view_of(view)) == state
 
 
 def a_proposal(state):
@@ -265,18 +265,18 @@ def a_proposal(state):
 
 
 @pytest.mark.parametrize("state", ProposalState)
-def test_messages_about_a_proposal_are_harmless(state):
-    news = a_proposal(state)
+def test_proposal_messages_are_escaped(state):
+    notice = a_proposal(state)
 
     for view in (members.proposed, members.decided, members.decided_for_actor):
-        post = view(news)
+        post = view(notice)
         playground_validation.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
-    asked = str([block.to_dict() for block in members.proposed(news).blocks])
-    assert ("Confirm cluster" in asked) is (state is ProposalState.OPEN)
+    blocks = str([block.to_dict() for block in members.proposed(notice).blocks])
+    assert ("Confirm cluster" in blocks) is (state is ProposalState.OPEN)
 
 
-def test_messages_about_externals_are_harmless():
+def test_guest_messages_are_escaped():
     guest = GuestNotice(sig=SIG, entry=an_entry(9, Role.EXTERNAL))
 
     for post in (
@@ -290,6 +290,6 @@ def test_messages_about_externals_are_harmless():
         assert is_harmless(post)
 
 
-def test_the_values_of_buttons_are_read_back():
+def test_button_values_are_parsed():
     assert members.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
     assert members.read_page("15:health: valley") == (15, "health: valley")

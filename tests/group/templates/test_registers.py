@@ -114,41 +114,41 @@ def texts(value):
             yield value["text"]
         value = list(value.values())
     if isinstance(value, list):
-        for each in value:
-            yield from texts(each)
+        for item in value:
+            yield from texts(item)
 
 
 @pytest.mark.parametrize("name", sorted(POSTS))
-def test_a_message_is_within_slacks_limits_and_pings_nobody(name):
+def test_message_is_within_limits_and_escaped(name):
     content = json.loads(json.dumps(POSTS[name].arguments()))
 
     parsed = [*texts(content["blocks"]), content["text"]]
     assert all(len(text) <= 3000 for text in parsed[:-1])
     assert len(content["text"]) <= 4000
     assert len(content["blocks"]) <= 50
-    signs = ("<!", "<@U1|", "<https://evil")
-    assert not any(sign in text for sign in signs for text in parsed)
+    markers = ("<!", "<@U1|", "<https://evil")
+    assert not any(marker in text for marker in markers for text in parsed)
 
 
-def test_a_network_that_nobody_looks_after_does_not_say_that_we_keep_contact():
-    lonely = NetworkCard(
+def test_network_without_liaison_does_not_claim_contact():
+    card = NetworkCard(
         record=Network(
             id=1, slug="s", name="ScanBalt", kind="network", relation="liaison"
         ),
         today=TODAY,
     )
-    found = RecordList(cards=(lonely,), may_manage=False)
+    records = RecordList(cards=(card,), may_manage=False)
 
-    for post in (networks.listing(found), networks.card(lonely)):
+    for post in (networks.listing(records), networks.card(card)):
         text = json.dumps(post.arguments(), ensure_ascii=False)
         assert "We keep in touch" not in text
         assert "no contact person yet, no contact logged yet" in text
     line = "*ScanBalt* — We want to keep in touch, no contact person yet, "
-    assert line in networks.listing(found).text
+    assert line in networks.listing(records).text
 
 
 @pytest.mark.parametrize("name", sorted(VIEWS))
-def test_a_form_is_within_slacks_limits_and_pings_nobody(name):
+def test_form_is_within_limits_and_escaped(name):
     view = json.loads(json.dumps(VIEWS[name].to_dict()))
 
     assert all(len(text) <= 3000 and "<!" not in text for text in texts(view["blocks"]))
@@ -156,7 +156,7 @@ def test_a_form_is_within_slacks_limits_and_pings_nobody(name):
     assert len(view["title"]["text"]) <= 24
 
 
-def test_a_form_says_again_what_it_was_told():
+def test_form_state_round_trips():
     view = VIEWS["basics"].to_dict()
 
     assert forms.RecordModalState.read(view) == ABOUT
@@ -166,24 +166,24 @@ def test_a_form_says_again_what_it_was_told():
     ("total", "offset", "start"),
     [(0, 0, 0), (10, 10, 0), (11, 10, 10), (25, 99, 20), (25, -5, 0)],
 )
-def test_a_page_begins_at_an_entry_that_is_there(total, offset, start):
+def test_page_offset_is_clamped(total, offset, start):
     assert pagination.ListPage(range(total), offset).first == start
     assert (
         len(pagination.ListPage(range(total), offset).entries) <= pagination.PAGE_SIZE
     )
 
 
-def test_more_than_a_hundred_options_come_in_groups():
-    words = {f"s{number}": f"Word {number}" for number in range(250)}
+def test_over_100_options_are_grouped():
+    labels = {f"s{number}": f"Word {number}" for number in range(250)}
 
-    element = forms.menu("x", "X", words, "s249").to_dict()["element"]
+    element = forms.menu("x", "X", labels, "s249").to_dict()["element"]
 
     groups = element["option_groups"]
     assert [len(group["options"]) for group in groups] == [100, 100, 50]
     assert element["initial_option"]["value"] == "s249"
 
 
-def test_what_is_chosen_is_offered_also_where_no_list_has_it():
+def test_selected_value_is_added_to_options():
     element = forms.menu("x", "X", {"a": "A"}, "b").to_dict()["element"]
 
     assert [option["value"] for option in element["options"]] == ["a", "b"]

@@ -15,7 +15,7 @@ from templates.group import messages as group_messages
 from templates.group import modals as group_modals
 from templates.group.modals import SettingsModalState
 
-# Everything as long as it may be, and every sign that means something to Slack.
+# Maximum lengths, with every character that is special to Slack.
 LONGEST = Sig(
     id=7,
     name="<!channel> & *bold* " * 7,
@@ -35,37 +35,37 @@ SHORT = form_values(Sig(name="Digitalisation SIG", objectives="Share what works.
 
 
 def shown(view):
-    """Return a view as it is sent, after Slack's own checks."""
+    """Return a view's payload after validating it as Slack would."""
     body = view.to_dict()
     playground_validation.check_view(body, kind="modal")
     return body
 
 
-def test_setup_asks_for_a_name_and_a_purpose_and_shows_the_privacy_notice():
+def test_setup_asks_for_name_and_objectives_with_privacy_notice():
     body = shown(group_modals.setup(SettingsModalState(channel="C1", typed=SHORT)))
 
-    inputs = [each for each in body["blocks"] if each["type"] == "input"]
-    asked = {each["block_id"]: each["optional"] for each in inputs}
-    assert asked == {"name": False, "objectives": True}
+    inputs = [block for block in body["blocks"] if block["type"] == "input"]
+    optional = {block["block_id"]: block["optional"] for block in inputs}
+    assert optional == {"name": False, "objectives": True}
     assert "*Your data:*" in str(body)
 
 
 @pytest.mark.parametrize("step", range(1, len(STEPS) + 1))
-def test_the_longest_settings_can_still_be_changed(step):
-    about = SettingsModalState(
+def test_longest_settings_fit_in_edit_modal(step):
+    state = SettingsModalState(
         channel="C1", step=step, typed=form_values(LONGEST), version=12
     )
     body = shown(
         group_modals.settings(
-            about, warning=group_messages.conflict_warning(LONGEST, step)
+            state, warning=group_messages.conflict_warning(LONGEST, step)
         )
     )
 
-    read = group_modals.read_form(body | {"state": {"values": {}}})
-    assert (read.step, read.version, read.channel) == (step, 12, "C1")
+    parsed = group_modals.read_form(body | {"state": {"values": {}}})
+    assert (parsed.step, parsed.version, parsed.channel) == (step, 12, "C1")
 
 
-def test_the_longest_settings_are_shown_without_ringing_anybody():
+def test_overview_escapes_longest_settings():
     body = shown(group_messages.overview(LONGEST, objectives_since=date(2026, 3, 1)))
 
     assert "(since 1 March 2026)" in str(body)
@@ -75,17 +75,17 @@ def test_the_longest_settings_are_shown_without_ringing_anybody():
     assert "shared with another workspace" in str(body)
 
 
-def test_a_heading_without_a_day_has_no_signs_left_over():
+def test_objectives_heading_without_date_is_well_formed():
     body = shown(group_messages.overview(LONGEST))
 
     assert "*Objectives:* " in str(body)
 
 
-def test_what_somebody_typed_too_late_is_shown_beside_what_holds():
-    typed = form_values(LONGEST) | {"name": "Mine & <!here>"}
+def test_already_set_up_repeats_unsaved_input():
+    values = form_values(LONGEST) | {"name": "Mine & <!here>"}
     body = shown(
         group_messages.already_set_up(
-            Sig(name="Theirs", channel_id="C1"), typed, may_change=True
+            Sig(name="Theirs", channel_id="C1"), values, may_change=True
         )
     )
 
@@ -95,7 +95,7 @@ def test_what_somebody_typed_too_late_is_shown_beside_what_holds():
     assert "Edit" in str(body)
 
 
-def test_whoever_typed_the_same_is_not_shown_it_twice():
+def test_already_set_up_omits_identical_input():
     sig = Sig(name="Same", channel_id="C1")
 
     assert "Your entries" not in str(
@@ -103,13 +103,13 @@ def test_whoever_typed_the_same_is_not_shown_it_twice():
     )
 
 
-def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
-    lost = [Sig(id=n, name=f"<!channel> {n}") for n in range(30)]
-    for may_found in (True, False):
-        post = group_messages.offer_move(lost, may_found=may_found)
+def test_move_offer_shows_create_button_only_if_allowed():
+    groups = [Sig(id=n, name=f"<!channel> {n}") for n in range(30)]
+    for may_create in (True, False):
+        post = group_messages.offer_move(groups, may_found=may_create)
         playground_validation.check_message(post.content())
 
-        assert ("Set up a new group" in str(post.content())) is may_found
+        assert ("Set up a new group" in str(post.content())) is may_create
         assert "<!channel>" not in str(post.content())
 
 
@@ -128,7 +128,7 @@ def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
         group_messages.offer_chair,
     ],
 )
-def test_every_notice_passes_slacks_checks_and_escapes_the_name(view):
+def test_notices_are_valid_and_escape_name(view):
     content = view(LONGEST).content()
 
     playground_validation.check_message(content)
@@ -136,15 +136,15 @@ def test_every_notice_passes_slacks_checks_and_escapes_the_name(view):
     assert len(content["text"]) < 3000
 
 
-def test_the_last_step_of_a_setup_begun_in_an_earlier_release_is_read_whole():
+def test_setup_modal_from_earlier_release_is_parsed():
     meta = json.dumps({"c": "C1", "t": SHORT})
     view = {"callback_id": "sig_setup_4", "private_metadata": meta}
 
     assert group_modals.read_form(view) == SettingsModalState(channel="C1", typed=SHORT)
 
 
-def test_the_state_of_every_kind_of_field_is_read():
-    state = {
+def test_every_input_type_is_parsed():
+    values = {
         "zone": {"sig_zone": {"selected_option": {"value": "Europe/Lisbon"}}},
         "holiday_countries": {
             "value": {"selected_options": [{"value": "EE"}, {"value": "PT"}]}
@@ -154,9 +154,9 @@ def test_the_state_of_every_kind_of_field_is_read():
     }
     body = group_modals.setup(SettingsModalState(channel="C1", typed=SHORT)).to_dict()
 
-    read = group_modals.read_form(body | {"state": {"values": state}})
+    parsed = group_modals.read_form(body | {"state": {"values": values}})
 
-    assert read.typed == SHORT | {
+    assert parsed.typed == SHORT | {
         "zone": "Europe/Lisbon",
         "holiday_countries": ("EE", "PT"),
         "quiet_from": "21:00",
@@ -164,10 +164,10 @@ def test_the_state_of_every_kind_of_field_is_read():
     }
 
 
-def test_a_form_of_nothing_is_read_and_explained():
-    read = group_modals.read_form(
+def test_empty_form_gives_validation_error():
+    parsed = group_modals.read_form(
         {"callback_id": "sig_settings_3", "state": {"values": {}}}
     )
 
     with pytest.raises(InvalidInputError):
-        apply_settings(read.typed, read.fields, to=Sig())
+        apply_settings(parsed.typed, parsed.fields, to=Sig())

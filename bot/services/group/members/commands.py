@@ -39,7 +39,7 @@ from bot.services.group.unit_of_work import (
 )
 from storage.common.database import Database
 from storage.common.outbox_plans import pending_rows, reconcile
-from storage.group import guests as external_rows
+from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 
 # States in which a warning can no longer be replanned.
@@ -59,17 +59,17 @@ def replan(work: UnitOfWork) -> None:
     twice for the same expiry date, even if the recipient changes.
     """
     session, sig = work.session, work.sig
-    group, states = queries.load(session, sig), external_rows.warnings(session, sig.id)
-    begun = {_about(key) for key, state in states.items() if state in _BEGUN}
-    wanted = [
-        each
-        for external in group.members
-        for each in _warnings(work, group, external, states)
-        if _about(each.key) not in begun
+    group, states = queries.load(session, sig), guest_rows.warnings(session, sig.id)
+    started = {_about(key) for key, state in states.items() if state in _BEGUN}
+    messages = [
+        message
+        for guest in group.members
+        for message in _warnings(work, group, guest, states)
+        if _about(message.key) not in started
     ]
-    waiting = pending_rows(session, sig.id, [MessageKind.EXTERNAL_ENDING])
-    planned = [row for row in waiting if _about(row.key) not in begun]
-    reconcile(session, wanted, planned, now=work.now)
+    pending = pending_rows(session, sig.id, [MessageKind.EXTERNAL_ENDING])
+    planned = [row for row in pending if _about(row.key) not in started]
+    reconcile(session, messages, planned, now=work.now)
 
 
 @message_loader
@@ -79,41 +79,43 @@ def ending_for_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice 
     It is obsolete if the expiry date has changed or the guest has left.
     """
     entry = queries.entry(work, message.object_id)
-    holds = _last_day(entry.member) and _about(message.key) == _prefix(entry.member)
-    return GuestNotice(sig=work.sig, entry=entry) if holds else None
+    is_current = _last_day(entry.member) and _about(message.key) == _prefix(
+        entry.member
+    )
+    return GuestNotice(sig=work.sig, entry=entry) if is_current else None
 
 
 def _last_day(member: Member) -> date | None:
-    is_external = member.place.role is Role.EXTERNAL
-    return member.place.expires_on if is_external and member.is_active else None
+    is_guest = member.place.role is Role.EXTERNAL
+    return member.place.expires_on if is_guest and member.is_active else None
 
 
 def _warnings(
-    work: UnitOfWork, group: GroupSnapshot, external: Member, known: Iterable[str]
+    work: UnitOfWork, group: GroupSnapshot, guest: Member, existing_keys: Iterable[str]
 ) -> Iterator[OutboxMessage]:
     """Yield one guest's expiry warning for each recipient.
 
     No warning is sent for a date that was set less than a week ahead.
     """
-    last, prefix, now = _last_day(external), _prefix(external), work.now
-    if last is None or group.sig.end_of(last) <= now:
+    last_day, prefix, now = _last_day(guest), _prefix(guest), work.now
+    if last_day is None or group.sig.end_of(last_day) <= now:
         return
-    was_planned = any(key.startswith(prefix) for key in known)
-    for reader in expiry_recipients(group.members, external.place):
-        due = warning_due(group.sig, reader, last)
+    was_planned = any(key.startswith(prefix) for key in existing_keys)
+    for recipient in expiry_recipients(group.members, guest.place):
+        due = warning_due(group.sig, recipient, last_day)
         if due > now or was_planned:
             yield work.message(
                 MessageKind.EXTERNAL_ENDING,
-                external.person.id,
-                to=reader.user_id,
-                key=f"{prefix}{reader.id}",
+                guest.person.id,
+                to=recipient.user_id,
+                key=f"{prefix}{recipient.id}",
                 due=max(due, now),
-                until=group.sig.end_of(last),
+                until=group.sig.end_of(last_day),
             )
 
 
-def _prefix(external: Member) -> str:
-    membership = external.place
+def _prefix(guest: Member) -> str:
+    membership = guest.place
     return (
         f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
     )
@@ -198,20 +200,23 @@ def change(
     """
     group, person = queries.lock(work.session, work.sig.id), account.find(work.session)
     member = group.find(person.id) if person else None
-    none = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
-    membership = member.place if member else none
-    if cluster_id not in {None, membership.cluster_id, *(e.id for e in group.active)}:
+    blank = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
+    membership = member.place if member else blank
+    if cluster_id not in {None, membership.cluster_id, *(c.id for c in group.active)}:
         raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
     is_outside = account.team_id != group.sig.team_id
-    wanted = rules.with_role(membership, role, cluster_id, is_outside=is_outside)
-    if member and (membership.role, membership.cluster_id) == (role, wanted.cluster_id):
+    updated = rules.with_role(membership, role, cluster_id, is_outside=is_outside)
+    if member and (membership.role, membership.cluster_id) == (
+        role,
+        updated.cluster_id,
+    ):
         return group.entry(membership.person_id)
     if membership.version != version:
         raise StaleVersionError(_STALE)
     if role is not Role.CHAIR:
         rules.require_chair_left(group.members, membership.person_id)
     person = person or account.add(work.session)
-    member_rows.admit(work.session, replace(wanted, person_id=person.id))
+    member_rows.admit(work.session, replace(updated, person_id=person.id))
     record_change(work, "changed_role" if member else "added", person.id)
     return queries.entry(work, person.id)
 
@@ -276,25 +281,25 @@ class AccountEvent(SlackAccount):
     is_deactivated: bool
 
 
-def account_changed(db: Database, clock: Clock, news: AccountEvent) -> None:
+def account_changed(db: Database, clock: Clock, event: AccountEvent) -> None:
     """Record an account's deactivation, reactivation or new time zone; idempotent.
 
     Deactivation is not an erasure request: the person gets the same membership back if
     the account is reactivated.
     """
     with db.begin() as session:
-        person = news.find(session)
+        person = event.find(session)
         if person is None or person.state is PersonState.ERASED:
             return
-        state = PersonState.LEFT if news.is_deactivated else PersonState.ACTIVE
-        zone = news.zone if news.zone in available_timezones() else person.zone
-        changed = replace(person, state=state, zone=zone)
-        if changed == person:
+        state = PersonState.LEFT if event.is_deactivated else PersonState.ACTIVE
+        zone = event.zone if event.zone in available_timezones() else person.zone
+        updated = replace(person, state=state, zone=zone)
+        if updated == person:
             return
-        member_rows.save_person(session, changed)
+        member_rows.save_person(session, updated)
         if state is not person.state:
             for sig_id in member_rows.groups_of(session, person.id):
-                _note(session, sig_id, changed, clock())
+                _note(session, sig_id, updated, clock())
 
 
 @message_loader
@@ -305,7 +310,7 @@ def chairless_for_message(
     members = work.roster()
     if first_by_role(members, {Role.CHAIR}):
         return None
-    leaders = {each.user_id for each in first_by_role(members, LEADERS)}
+    leaders = {person.user_id for person in first_by_role(members, LEADERS)}
     return ChairVacancy(sig=work.sig, can_appoint=message.recipient in leaders)
 
 
@@ -320,6 +325,8 @@ def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
     was_chair = group.member(person.id).place.role is Role.CHAIR
     if was_chair and not first_by_role(group.members, {Role.CHAIR}):
         prefix = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
-        for reader in first_by_role(group.members, *_VACANCY_RECIPIENTS):
-            key = f"{prefix}:{reader.id}"
-            work.enqueue(MessageKind.CHAIR_GONE, person.id, to=reader.user_id, key=key)
+        for recipient in first_by_role(group.members, *_VACANCY_RECIPIENTS):
+            key = f"{prefix}:{recipient.id}"
+            work.enqueue(
+                MessageKind.CHAIR_GONE, person.id, to=recipient.user_id, key=key
+            )

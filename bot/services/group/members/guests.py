@@ -25,7 +25,7 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from storage.common.mapping import record_of
-from storage.group import guests as external_rows
+from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 
 _MESSAGE_LIFETIME = timedelta(days=14)
@@ -70,7 +70,7 @@ def invite(
         form.add_error("person", problem)
     elif existing is not None:
         rules.require_sponsor(group.member(work.caller.person.id), existing)
-    sponsors = {each.id for each in _sponsors(group, work.caller)}
+    sponsors = {cluster.id for cluster in _sponsors(group, work.caller)}
     if existing is not None and existing.sponsor_cluster_id is not None:
         sponsors.add(existing.sponsor_cluster_id)
     terms = rules.read_terms(form, sponsors=sponsors, today=work.today)
@@ -97,8 +97,8 @@ def extend(work: UserUnitOfWork, *, person_id: int, seen: date) -> MemberEntry:
     group = queries.lock(work.session, work.sig.id)
     membership = _require_sponsor(work, group, person_id)
     if membership.expires_on == seen:
-        longer = replace(membership, expires_on=rules.extended(seen, work.today))
-        member_rows.set_membership(work.session, longer)
+        updated = replace(membership, expires_on=rules.extended(seen, work.today))
+        member_rows.set_membership(work.session, updated)
         record_change(work, "extended", person_id)
     return queries.entry(work, person_id)
 
@@ -118,8 +118,8 @@ def invitation_for_message(
 ) -> GuestNotice | None:
     """Return the guest for an invitation, or None if they are no longer a guest."""
     entry = queries.entry(work, message.object_id)
-    holds = entry.member.place.role is Role.EXTERNAL
-    return GuestNotice(sig=work.sig, entry=entry) if holds else None
+    is_guest = entry.member.place.role is Role.EXTERNAL
+    return GuestNotice(sig=work.sig, entry=entry) if is_guest else None
 
 
 def _sponsors(group: GroupSnapshot, caller: Caller) -> tuple[Cluster, ...]:
@@ -128,15 +128,15 @@ def _sponsors(group: GroupSnapshot, caller: Caller) -> tuple[Cluster, ...]:
     Raises:
         NotAllowedError: There are none.
     """
-    offered = ordered(group.active)
+    clusters = ordered(group.active)
     if caller.actor.role not in LEADERS:
-        offered = tuple(c for c in offered if c.id == caller.actor.cluster_id)
-    if not offered:
+        clusters = tuple(c for c in clusters if c.id == caller.actor.cluster_id)
+    if not clusters:
         raise NotAllowedError(
             "Guests are invited on behalf of a cluster, and you don't represent one "
             "yet. Please ask the chair."
         )
-    return offered
+    return clusters
 
 
 def _require_sponsor(
@@ -156,9 +156,9 @@ def _problem(
     """Return why someone cannot be invited, or None."""
     if membership is not None and membership.role is not Role.EXTERNAL:
         return "This person is already in the group."
-    leads = work.caller.actor.role in LEADERS
+    is_leader = work.caller.actor.role in LEADERS
     removed = member_rows.was_removed(work.session, work.sig.id, person.id)
-    if membership is None and removed and not leads:
+    if membership is None and removed and not is_leader:
         return "This person was removed from the group. Please ask the chair."
     return None
 
@@ -175,7 +175,7 @@ def _store(
     member_rows.admit(
         session, record_of(Membership, terms, role=Role.EXTERNAL, **identity)
     )
-    external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
+    guest_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     if existing is None:
         key = f"invited:{sig_id}:{person.id}:{int(work.now.timestamp())}"
         kind = MessageKind.EXTERNAL_INVITED

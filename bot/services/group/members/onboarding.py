@@ -46,7 +46,7 @@ class WelcomeData:
 class JoinResult:
     """The result of joining.
 
-    ``cluster`` is the person's cluster and ``voice`` its representative, if that is
+    ``cluster`` is the person's cluster and ``voter`` its representative, if that is
     someone else. ``has_proposed`` is set if they added the cluster, ``has_changed`` if
     their membership changed, and ``is_repeated`` for a duplicate submission.
     """
@@ -82,7 +82,7 @@ def arrival(db: Database, origin: Origin) -> WelcomeData:
     with db.read() as session:
         sig, person = sig_of(session, origin), _account(origin).find(session)
         membership = _membership(session, sig, origin, person)
-        clusters = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
+        clusters = {c.id: c for c in cluster_rows.clusters(session, sig.id)}
         return WelcomeData(
             sig=sig,
             chairs=member_rows.members_with(session, sig.id, [Role.CHAIR]),
@@ -94,7 +94,7 @@ def arrival(db: Database, origin: Origin) -> WelcomeData:
         )
 
 
-def search_clusters(db: Database, origin: Origin, typed: str) -> tuple[Cluster, ...]:
+def search_clusters(db: Database, origin: Origin, text: str) -> tuple[Cluster, ...]:
     """Return the active clusters that match a search.
 
     Guests and uninvited outsiders get no results.
@@ -110,7 +110,7 @@ def search_clusters(db: Database, origin: Origin, typed: str) -> tuple[Cluster, 
         if membership.role is Role.EXTERNAL if membership else origin.is_outside:
             return ()
         clusters = cluster_rows.active(session, sig.id)
-    return rules.matching(clusters, typed)
+    return rules.matching(clusters, text)
 
 
 def join(
@@ -136,7 +136,7 @@ def join(
         sig, account = sig_of(session, origin), _account(origin, zone)
         group, person = queries.lock(session, sig.id), account.find(session)
         membership = _membership(session, sig, origin, person)
-        if cluster_id not in {None, *(each.id for each in group.active)}:
+        if cluster_id not in {None, *(c.id for c in group.active)}:
             raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
         person = person or account.add(session)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)

@@ -21,7 +21,7 @@ from bot.domain.group.members import (
 from bot.domain.group.models import Membership, Person, Sig
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from storage.group import clusters as cluster_rows
-from storage.group import guests as external_rows
+from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
@@ -58,7 +58,7 @@ class GroupSnapshot:
 
     def find(self, person_id: int) -> Member | None:
         """Return a member, or None."""
-        return next((e for e in self.members if e.person.id == person_id), None)
+        return next((m for m in self.members if m.person.id == person_id), None)
 
     def member(self, person_id: int) -> Member:
         """Return a member.
@@ -72,24 +72,24 @@ class GroupSnapshot:
 
     def cluster(self, cluster_id: int | None) -> Cluster | None:
         """Return a cluster by id, or None."""
-        return next((each for each in self.clusters if each.id == cluster_id), None)
+        return next((c for c in self.clusters if c.id == cluster_id), None)
 
     @property
     def active(self) -> list[Cluster]:
         """The active clusters."""
-        return [each for each in self.clusters if not is_former(each)]
+        return [c for c in self.clusters if not is_former(c)]
 
     def entries(self, members: Iterable[Member]) -> Iterator[MemberEntry]:
         """Yield the member list entries for these members."""
         voters = representatives(self.members)
-        organisations = external_rows.represented(self.session, self.sig.id)
-        for each in members:
-            organisation, kind = organisations.get(each.person.id, ("", ""))
+        organisations = guest_rows.represented(self.session, self.sig.id)
+        for member in members:
+            organisation, kind = organisations.get(member.person.id, ("", ""))
             yield MemberEntry(
-                member=each,
-                cluster=self.cluster(each.place.cluster_id),
-                sponsor=self.cluster(each.place.sponsor_cluster_id),
-                is_voting=voters.get(each.place.cluster_id or 0) == each.person.id,
+                member=member,
+                cluster=self.cluster(member.place.cluster_id),
+                sponsor=self.cluster(member.place.sponsor_cluster_id),
+                is_voting=voters.get(member.place.cluster_id or 0) == member.person.id,
                 organisation=organisation,
                 kind=kind,
             )
@@ -140,7 +140,7 @@ def list_members(work: UserUnitOfWork, *, only: str = "") -> Roster:
     group = load(work.session, work.sig)
     entries = sorted(group.entries(group.members), key=_order)
     return Roster(
-        entries=tuple(each for each in entries if not only or _fits(each, only)),
+        entries=tuple(e for e in entries if not only or _fits(e, only)),
         may_manage=work.may(Permission.MANAGE_MEMBERS),
         may_invite=work.may(Permission.INVITE_EXTERNAL),
     )
@@ -180,10 +180,10 @@ def _order(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
     )
 
 
-def _fits(entry: MemberEntry, only: str) -> bool:
-    wanted = only.strip().casefold().replace(" ", "_").removesuffix("s")
+def _fits(entry: MemberEntry, text: str) -> bool:
+    prefix = text.strip().casefold().replace(" ", "_").removesuffix("s")
     role = entry.member.place.role
-    if role.value.startswith(wanted) or (wanted == "guest" and role is Role.EXTERNAL):
+    if role.value.startswith(prefix) or (prefix == "guest" and role is Role.EXTERNAL):
         return True
-    clusters = [each for each in (entry.cluster, entry.sponsor) if each]
-    return bool(matching(clusters, only))
+    clusters = [c for c in (entry.cluster, entry.sponsor) if c]
+    return bool(matching(clusters, text))

@@ -40,9 +40,9 @@ def record_state(
     This is idempotent, so events may be duplicated or arrive in any order.
     """
     with db.begin() as session:
-        home = sig_rows.by_channel(session, team_id, channel_id)
-        if home is not None:
-            _update_main_channel(_work(session, home, clock), sighting)
+        group = sig_rows.by_channel(session, team_id, channel_id)
+        if group is not None:
+            _update_main_channel(_work(session, group, clock), sighting)
         for sig in sig_rows.by_chairs_channel(session, team_id, channel_id):
             _update_chairs_channel(_work(session, sig, clock), sighting)
 
@@ -83,8 +83,8 @@ def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
     """Send a one-off welcome to a non-member who joins a group's channel."""
     with db.begin() as session:
         sig = sig_rows.by_channel(session, origin.team_id, origin.channel_id or "")
-        mine = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
-        if sig is None or sig.id in {each.id for each in mine}:
+        groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
+        if sig is None or sig.id in {group.id for group in groups}:
             return
         work, user = UnitOfWork(session=session, sig=sig, now=clock()), origin.user_id
         key = f"welcome:{sig.id}:{user}"
@@ -101,23 +101,23 @@ def for_message(db: Database, message: OutboxMessage) -> Sig | None:
     """Return the group for a message, or None if the message is obsolete."""
     with db.read() as session:
         sig = sig_rows.get(session, message.object_id)
-    reasons = {
+    conditions = {
         MessageKind.GROUP_SET_UP: sig.channel_id == message.recipient,
         MessageKind.MEMBER_GREETING: sig.state is SigState.ACTIVE,
         MessageKind.CHANNEL_SHARED: sig.is_shared,
         MessageKind.CHAIRS_CHANNEL_LOST: sig.chairs_channel_id is None,
     }
-    holds = reasons.get(message.kind, sig.state is SigState.ARCHIVED)
-    return sig if holds else None
+    is_current = conditions.get(message.kind, sig.state is SigState.ARCHIVED)
+    return sig if is_current else None
 
 
-def _update_main_channel(work: UnitOfWork, sighting: ChannelState) -> None:
+def _update_main_channel(work: UnitOfWork, state: ChannelState) -> None:
     sig = after = work.sig
-    if sighting.status is not None:
-        is_open = sighting.status is ChannelStatus.OPEN
+    if state.status is not None:
+        is_open = state.status is ChannelStatus.OPEN
         after = replace(after, state=SigState.ACTIVE if is_open else SigState.ARCHIVED)
-    if sighting.is_shared is not None:
-        after = replace(after, is_shared=sighting.is_shared)
+    if state.is_shared is not None:
+        after = replace(after, is_shared=state.is_shared)
     if after == sig:
         return
     work = replace(work, sig=sig_rows.save(work.session, after))
@@ -125,15 +125,15 @@ def _update_main_channel(work: UnitOfWork, sighting: ChannelState) -> None:
     if after.state is not sig.state:
         work.audit("lost_channel" if is_lost else "regained_channel", "sig", sig.id)
     if is_lost and sig.state is SigState.ACTIVE:
-        _notify_leaders(work, _LOST[sighting.status or ChannelStatus.ARCHIVED])
+        _notify_leaders(work, _LOST[state.status or ChannelStatus.ARCHIVED])
     if after.is_shared and not sig.is_shared:
         _notify_leaders(work, MessageKind.CHANNEL_SHARED)
 
 
-def _update_chairs_channel(work: UnitOfWork, sighting: ChannelState) -> None:
+def _update_chairs_channel(work: UnitOfWork, state: ChannelState) -> None:
     """Stop using a chairs' channel that is unavailable or has been shared."""
-    is_open = sighting.status in {None, ChannelStatus.OPEN}
-    if is_open and not sighting.is_shared:
+    is_open = state.status in {None, ChannelStatus.OPEN}
+    if is_open and not state.is_shared:
         return
     after = sig_rows.save(work.session, replace(work.sig, chairs_channel_id=None))
     work.audit("lost_chairs_channel", "sig", after.id)

@@ -56,7 +56,7 @@ class Founder(SlackAccount):
 class SetupResult:
     """The channel's group after the setup form was submitted.
 
-    ``is_theirs`` is False if someone else set it up first. ``may_change`` says whether
+    ``is_created`` is False if someone else set it up first. ``may_change`` says whether
     the submitter may edit its settings anyway.
     """
 
@@ -99,7 +99,9 @@ def movable_groups(db: Database, clock: Clock, *, founder: Founder) -> tuple[Sig
     with db.read() as session:
         groups = sig_rows.movable(session, founder.team_id)
         return tuple(
-            e for e in groups if founder.is_admin or _leads(session, clock, e, founder)
+            sig
+            for sig in groups
+            if founder.is_admin or _leads(session, clock, sig, founder)
         )
 
 
@@ -133,25 +135,25 @@ def create_group(
         SetupNeededError: The channel is a chairs' private channel.
     """
     require_founder(founder)
-    wanted = group_settings.apply_settings(typed, FIELDS, to=Sig())
-    wanted = replace(
-        wanted, team_id=founder.team_id, channel_id=channel_id, is_shared=is_shared
+    new = group_settings.apply_settings(typed, FIELDS, to=Sig())
+    new = replace(
+        new, team_id=founder.team_id, channel_id=channel_id, is_shared=is_shared
     )
     with db.begin() as session:
         lock_globally(session)  # no row to lock yet, and the name must stay unique
         existing = sig_rows.by_channel(session, founder.team_id, channel_id)
         if existing is not None:
-            leads = _leads(session, clock, existing, founder)
+            is_leader = _leads(session, clock, existing, founder)
             is_same = group_settings.form_values(
                 existing
-            ) == group_settings.form_values(wanted)
+            ) == group_settings.form_values(new)
             return SetupResult(
-                sig=existing, is_theirs=leads and is_same, may_change=leads
+                sig=existing, is_theirs=is_leader and is_same, may_change=is_leader
             )
         _require_no_leaders(session, founder.team_id, channel_id)
-        require_new_name(session, founder.team_id, wanted)
-        require_chairs_channel(session, wanted)
-        sig = sig_rows.add(session, wanted)
+        require_new_name(session, founder.team_id, new)
+        require_chairs_channel(session, new)
+        sig = sig_rows.add(session, new)
         add_default_themes(session, sig)
         chair = _chair(session, sig, founder)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=chair.id)
@@ -241,14 +243,14 @@ def take_over(db: Database, clock: Clock, *, founder: Founder, channel_id: str) 
     return sig
 
 
-def require_new_name(session: Session, team_id: str, wanted: Sig) -> None:
+def require_new_name(session: Session, team_id: str, sig: Sig) -> None:
     """Check that no other group in the workspace has this name.
 
     Raises:
         InvalidInputError: One does, ignoring case, accents and script.
     """
     for other in sig_rows.of_team(session, team_id):
-        if other.id != wanted.id and names.are_same(other.name, wanted.name):
+        if other.id != sig.id and names.are_same(other.name, sig.name):
             message = (
                 f"There's already a group called {other.name} in this workspace. "
                 "Please choose a different name."
@@ -256,17 +258,17 @@ def require_new_name(session: Session, team_id: str, wanted: Sig) -> None:
             raise InvalidInputError({"name": message})
 
 
-def require_chairs_channel(session: Session, wanted: Sig) -> None:
+def require_chairs_channel(session: Session, sig: Sig) -> None:
     """Check that the chairs' channel is not any group's main channel.
 
     Raises:
         InvalidInputError: It is.
     """
-    chosen = wanted.chairs_channel_id
-    if chosen is None:
+    channel_id = sig.chairs_channel_id
+    if channel_id is None:
         return
-    is_home = sig_rows.by_channel(session, str(wanted.team_id), chosen) is not None
-    if is_home or chosen == wanted.channel_id:
+    is_main = sig_rows.by_channel(session, str(sig.team_id), channel_id) is not None
+    if is_main or channel_id == sig.channel_id:
         message = (
             "This is a group's main channel. Please select a private channel that "
             "only the chair and secretariat can read, or leave this blank."

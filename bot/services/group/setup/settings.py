@@ -62,7 +62,7 @@ def set_up(
         )
         sig_rows.note_configured(session, sig.id, channel_id)
         has_chair = member_rows.members_with(session, sig.id, (Role.CHAIR,))
-        for account in (SlackAccount(team_id=team_id, user_id=each) for each in chairs):
+        for account in (SlackAccount(team_id=team_id, user_id=user) for user in chairs):
             # For people it already knows, the group's own decision stands.
             if not (has_chair and account.find(session)):
                 make_chair(session, sig, account)
@@ -72,17 +72,17 @@ def set_up(
 def _move_in(session: Session, new: Sig) -> Sig:
     """Assign the channel to a group without one, the only group, or a new group."""
     team_id, channel_id = str(new.team_id), str(new.channel_id)
-    here = sig_rows.configured(session, team_id)
-    waiting = sig_rows.without_channel(session)
-    if waiting is None and len(here) == 1:
-        waiting = here[0]
+    configured = sig_rows.configured(session, team_id)
+    existing = sig_rows.without_channel(session)
+    if existing is None and len(configured) == 1:
+        existing = configured[0]
         logger.warning(
             "CONVENOR_CHANNEL changed: group %s moves from channel %s to %s.",
-            waiting.id,
-            waiting.channel_id,
+            existing.id,
+            existing.channel_id,
             channel_id,
         )
-    sig = waiting or sig_rows.add(session, new)
+    sig = existing or sig_rows.add(session, new)
     add_default_themes(session, sig)
     return sig_rows.bind(
         session, sig.id, team_id=team_id, channel_id=channel_id, is_shared=new.is_shared
@@ -143,16 +143,16 @@ def save(
     session = work.session
     lock_globally(session)  # the name must stay unique
     before = sig_rows.lock(session, work.sig.id)
-    wanted = group_settings.apply_settings(typed, fields, to=before)
-    if wanted == before:
+    updated = group_settings.apply_settings(typed, fields, to=before)
+    if updated == before:
         return _settings(session, before)
-    if wanted.name != before.name:
-        require_new_name(session, str(before.team_id), wanted)
-    if wanted.chairs_channel_id != before.chairs_channel_id:
-        require_chairs_channel(session, wanted)
-    if before.objectives not in {"", wanted.objectives}:
+    if updated.name != before.name:
+        require_new_name(session, str(before.team_id), updated)
+    if updated.chairs_channel_id != before.chairs_channel_id:
+        require_chairs_channel(session, updated)
+    if before.objectives not in {"", updated.objectives}:
         sig_rows.keep_objectives(session, before)
-    after = sig_rows.save(session, replace(wanted, version=version))
+    after = sig_rows.save(session, replace(updated, version=version))
     if after.objectives != before.objectives:
         save_objectives(work, after)
     if (after.licence, after.language) != (before.licence, before.language):
