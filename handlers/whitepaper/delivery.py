@@ -8,19 +8,19 @@ from templates.whitepaper.documents.export import split_for_thread
 
 
 def upload_publication(
-    parcel: FileUpload, files: Mapping[str, bytes], *, comment: str
+    uploader: FileUpload, files: Mapping[str, bytes], *, comment: str
 ) -> UploadOutcome:
     """Upload the files, and move the progress message to the one that holds them."""
     main, others = split_for_thread(files)
-    upload = parcel.upload(_as_files(main), comment=comment)
-    if upload is not UploadOutcome.DONE:
-        return upload
-    parcel.move_to(next(iter(main)))
-    return parcel.upload(_as_files(others), in_thread=True)
+    outcome = uploader.upload(_as_files(main), comment=comment)
+    if outcome is not UploadOutcome.DONE:
+        return outcome
+    uploader.move_to(next(iter(main)))
+    return uploader.upload(_as_files(others), in_thread=True)
 
 
 def _as_files(files: Mapping[str, bytes]) -> list[OutgoingFile]:
     return [
-        OutgoingFile(name=name, title=name, content=each)
-        for name, each in files.items()
+        OutgoingFile(name=name, title=name, content=content)
+        for name, content in files.items()
     ]

@@ -20,7 +20,7 @@ from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
 from bot.jobs.job import Job
 from bot.services import inbox, whitepaper
 from bot.services.group.setup import channels
-from bot.services.practices import images as brought
+from bot.services.practices import images as practice_images
 from bot.services.whitepaper import credit, outline, publishing
 from bot.slack import canvases, errors
 from bot.slack.canvases import CanvasLocation
@@ -64,11 +64,11 @@ def _draft(request: Request, text: str) -> None:
     snapshot, as_of = request.read(whitepaper.load_snapshot)
     kind, numbers = parse_publication(text)
 
-    def excerpt(draft: PaperDraft, parcel: FileUpload) -> None:
+    def post_excerpt(draft: PaperDraft, uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
         printed = (box.number for box in draft.document.register)
-        images = brought.for_publication(
+        images = practice_images.for_publication(
             request.deps.db, request.caller.sig.id, printed
         )
         forms = publications.formats()
@@ -77,31 +77,31 @@ def _draft(request: Request, text: str) -> None:
         request.save(
             whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
         )
-        upload = upload_publication(parcel, files, comment=kind.word)
-        parcel.show(draft_views.publication_ready(kind, draft, upload))
+        outcome = upload_publication(uploader, files, comment=kind.word)
+        uploader.show(draft_views.publication_ready(kind, draft, outcome))
 
-    def keep(draft: PaperDraft, parcel: FileUpload) -> None:
+    def save_and_post(draft: PaperDraft, uploader: FileUpload) -> None:
         edition = request.save(
             whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
         )
         files, error = pdf_and_word(edition, draft.pictures)
         comment = draft_views.file_comment(edition)
-        upload = upload_publication(parcel, files | draft.files(), comment=comment)
+        outcome = upload_publication(uploader, files | draft.files(), comment=comment)
         is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
         changes = "" if is_first else edition.summary
-        parcel.show(draft_views.draft_ready(draft, upload, changes, error))
+        uploader.show(draft_views.draft_ready(draft, outcome, changes, error))
         if pending := inbox_views.waiting_for_draft(request.read(inbox.read)):
             request.reply(pending)
-        _check(request, most=checks.PREVIEW)
+        _check(request, limit=checks.PREVIEW)
 
-    then = keep if kind is PublicationKind.REPORT else excerpt
+    on_built = save_and_post if kind is PublicationKind.REPORT else post_excerpt
     _build_in_background(
-        request, snapshot, as_of, draft_views.draft_started(snapshot), then=then
+        request, snapshot, as_of, draft_views.draft_started(snapshot), on_built=on_built
     )
 
 
-def _check(request: Request, *, most: int = checks.FULL_REPORT) -> None:
-    request.reply(checks.check_report(request.read(publishing.status), most=most))
+def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
+    request.reply(checks.check_report(request.read(publishing.status), most=limit))
 
 
 def _open_title(request: Request, title: str) -> None:
@@ -130,7 +130,7 @@ def _publish(request: Request) -> None:
     request = request.for_group(int(messages.read_value(request.value).get("g", 0)))
     snapshot, as_of, _ = request.read(publishing.prepare_publication)
 
-    def keep(draft: PaperDraft, parcel: FileUpload) -> None:
+    def save_and_post(draft: PaperDraft, uploader: FileUpload) -> None:
         printed = {box.number for box in draft.document.register}
         publication = publishing.PublishRequest(
             edition=draft.edition, practices=printed, pictures=draft.pictures
@@ -138,13 +138,13 @@ def _publish(request: Request) -> None:
         edition = request.save(publishing.publish, publication=publication)
         files, error = pdf_and_word(edition, draft.pictures)
         files |= draft.files() | citation_file(edition, draft.document)
-        upload = upload_publication(
-            parcel, files, comment=draft_views.file_comment(edition)
+        outcome = upload_publication(
+            uploader, files, comment=draft_views.file_comment(edition)
         )
-        parcel.show(draft_views.published(draft, upload, error))
+        uploader.show(draft_views.published(draft, outcome, error))
 
     progress = editions.publishing_started(snapshot.paper.version)
-    _build_in_background(request, snapshot, as_of, progress, then=keep)
+    _build_in_background(request, snapshot, as_of, progress, on_built=save_and_post)
 
 
 def _build_in_background(
@@ -153,29 +153,29 @@ def _build_in_background(
     as_of: date,
     progress: Post,
     *,
-    then: Callable[[PaperDraft, FileUpload], None],
+    on_built: Callable[[PaperDraft, FileUpload], None],
 ) -> None:
     """Build the paper in a background job that reports progress in one message."""
 
-    def draft(parcel: FileUpload) -> None:
+    def draft(uploader: FileUpload) -> None:
         custom = request.deps.custom
         result = documents.build_draft(
             snapshot, as_of=as_of, custom=custom, draw=figures.render_for_readers
         )
-        then(result, parcel)
+        on_built(result, uploader)
 
     def run(job: Job) -> None:
-        parcel = job.file_upload(str(request.caller.sig.channel_id))
-        _post_progress(request, parcel, progress)
+        uploader = job.file_upload(str(request.caller.sig.channel_id))
+        _post_progress(request, uploader, progress)
         request.run_guarded(
-            lambda: draft(parcel),
-            lambda why: parcel.show(draft_views.draft_failed(why)),
+            lambda: draft(uploader),
+            lambda reason: uploader.show(draft_views.draft_failed(reason)),
         )
 
     request.run_job(run)
 
 
-def _post_progress(request: Request, parcel: FileUpload, post: Post) -> None:
+def _post_progress(request: Request, uploader: FileUpload, post: Post) -> None:
     """Post in the group's channel, wherever the command was typed.
 
     In another channel, people outside the group could read the paper.
@@ -184,14 +184,14 @@ def _post_progress(request: Request, parcel: FileUpload, post: Post) -> None:
         UnavailableError: The bot cannot post there.
     """
     try:
-        parcel.start(post)
+        uploader.start(post)
     except SlackApiError as error:
         refusal = errors.classify(error)
         if refusal.passes:
             raise
         raise UnavailableError(notices.paper_upload_failed(refusal.code)) from None
-    if request.channel != parcel.to:
-        request.reply(draft_views.posting_in_channel(parcel.to))
+    if request.channel != uploader.to:
+        request.reply(draft_views.posting_in_channel(uploader.to))
 
 
 def _open_withdrawal(request: Request, text: str) -> None:
@@ -221,11 +221,11 @@ def _compare(request: Request, text: str) -> None:
 
     def run(job: Job) -> None:
         request.reply(editions.comparison(changes, has_file=bool(changes.changes)))
-        parcel = job.file_upload(str(request.caller.person.user_id))
+        uploader = job.file_upload(str(request.caller.person.user_id))
         progress = editions.comparison_progress(changes)
-        if changes.changes and parcel.open(paragraph(progress.making)):
+        if changes.changes and uploader.open(paragraph(progress.making)):
             file = editions.comparison_file(changes, f"Edition {newer.version}")
-            parcel.show(progress.delivered(parcel.upload([file])))
+            uploader.show(progress.delivered(uploader.upload([file])))
 
     request.run_job(run)
 
@@ -245,42 +245,44 @@ def _export(request: Request, text: str) -> None:
     requested, version = parse_export_request(text)
     edition, images = request.read(whitepaper.edition, version=version)
 
-    def send(parcel: FileUpload, form: ExportFormat) -> None:
-        written = export(edition, form, pictures=images)
-        parcel.show(draft_views.export_uploading(edition, form))
-        upload = parcel.upload([draft_views.file_of(edition, form, written)])
-        parcel.show(
-            draft_views.export_result(edition, form, upload=upload, written=written)
+    def send(uploader: FileUpload, form: ExportFormat) -> None:
+        exported = export(edition, form, pictures=images)
+        uploader.show(draft_views.export_uploading(edition, form))
+        outcome = uploader.upload([draft_views.file_of(edition, form, exported)])
+        uploader.show(
+            draft_views.export_result(edition, form, upload=outcome, written=exported)
         )
 
-    def make(parcel: FileUpload) -> None:
+    def make(uploader: FileUpload) -> None:
         if requested is not ExportFormat.CANVAS:
-            send(parcel, requested)
+            send(uploader, requested)
             return
         outcome = canvases.create(
             request.args.client,
-            user=parcel.to,
+            user=uploader.to,
             title=f"White paper, edition {edition.version}",
             markdown=canvas_text(edition.markdown, pictures=images),
             channel=request.read(channels.free_channel),
         )
         if outcome is CanvasLocation.NOWHERE:
-            parcel.show(draft_views.no_canvas(edition))
-            send(parcel, ExportFormat.HTML)
+            uploader.show(draft_views.no_canvas(edition))
+            send(uploader, ExportFormat.HTML)
         else:
             is_shared = outcome is CanvasLocation.IN_CHANNEL
-            parcel.show(draft_views.canvas_ready(edition, is_shared=is_shared))
+            uploader.show(draft_views.canvas_ready(edition, is_shared=is_shared))
 
     def run(job: Job) -> None:
-        parcel = job.file_upload(str(request.caller.person.user_id))
-        if not parcel.open(draft_views.export_started(edition, requested)):
+        uploader = job.file_upload(str(request.caller.person.user_id))
+        if not uploader.open(draft_views.export_started(edition, requested)):
             request.reply(draft_views.no_direct_message())
             return
         if not (request.channel or "").startswith("D"):
             request.reply(draft_views.sending_by_dm(edition, requested))
         request.run_guarded(
-            lambda: make(parcel),
-            lambda why: parcel.show(draft_views.export_failed(edition, requested, why)),
+            lambda: make(uploader),
+            lambda reason: uploader.show(
+                draft_views.export_failed(edition, requested, reason)
+            ),
         )
 
     request.run_job(run)

@@ -83,11 +83,11 @@ def _preview_file(request: Request, file: SharedFile) -> None:
 
 
 def _preview_message(
-    request: Request, preview: PaperImportPreview, *, is_again: bool = False
+    request: Request, preview: PaperImportPreview, *, is_refreshed: bool = False
 ) -> Post:
     target = ImportTarget(preview.import_id, request.caller.sig.id)
     return whitepaper_views.preview(
-        preview.name, preview.plan, target, is_again=is_again
+        preview.name, preview.plan, target, is_again=is_refreshed
     )
 
 
@@ -100,7 +100,9 @@ def _apply_import(request: Request) -> None:
             whitepaper_views.import_result(result.plan, conflicts, target), instead=True
         )
     else:
-        request.reply(_preview_message(request, result, is_again=True), instead=True)
+        request.reply(
+            _preview_message(request, result, is_refreshed=True), instead=True
+        )
 
 
 def _discard(request: Request) -> None:
@@ -125,21 +127,24 @@ def _list_conflicts(request: Request, _: str) -> None:
 
 def _open_conflict(request: Request) -> None:
     request, target = _button_target(request)
-    choice = request.read(whitepaper_imports.get_conflict, conflict_id=target.id)
+    view = request.read(whitepaper_imports.get_conflict, conflict_id=target.id)
     request.open_modal(
         whitepaper_views.conflict_modal(
-            choice, channel=request.channel, sig_id=request.caller.sig.id
+            view, channel=request.channel, sig_id=request.caller.sig.id
         )
     )
 
 
 def _resolve_conflict(request: Request) -> Post | View:
-    chosen = whitepaper_views.read_resolution(request.view)
-    choice = request.save(whitepaper_imports.resolve_conflict, chosen=chosen)
-    if choice.is_settled:
-        return whitepaper_views.conflict_resolved(choice.conflict.title)
+    resolution = whitepaper_views.read_resolution(request.view)
+    view = request.save(whitepaper_imports.resolve_conflict, chosen=resolution)
+    if view.is_settled:
+        return whitepaper_views.conflict_resolved(view.conflict.title)
     return whitepaper_views.conflict_modal(
-        choice, channel=request.channel, sig_id=request.caller.sig.id, typed=chosen.body
+        view,
+        channel=request.channel,
+        sig_id=request.caller.sig.id,
+        typed=resolution.body,
     )
 
 

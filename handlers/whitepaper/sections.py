@@ -23,7 +23,7 @@ from templates.actions.cards import with_actions
 from templates.common import pagination
 from templates.common.messages import Post
 from templates.whitepaper import comments, outline
-from templates.whitepaper import sections as texts
+from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import summaries
 
 COMMAND = "/whitepaper"
@@ -34,21 +34,23 @@ def register(on: Router) -> None:
     """Register the outline, section and comment listeners."""
     _register_outline(on)
     # A command identifies a section by name, a button by id.
-    for words, action_id, then in (
+    for words, action_id, handler in (
         (["edit", "write"], outline.WRITE, _edit),
         (["section"], outline.HISTORY, _show_text),
         (["comment"], comments.ADD_COMMENT, _open_comment),
         (["comments"], outline.COMMENTS, _show_comments),
         (["position"], comments.POSITION, _open_position),
     ):
-        on.subcommand(COMMAND, *words, handler=then)
-        on.action(action_id, handler=partial(_with_section_id, then))
-    on.form(texts.EDIT, on_submit=_submit_text)
-    on.action(*pagination.paging_action_ids(texts.FEATURE), handler=_page_revisions)
-    on.action(texts.DIFF, handler=_show_difference)
-    on.action(texts.RESTORE, handler=_restore)
-    on.action(texts.FILE, handler=_send_file)
-    on.action(texts.DISCARD, handler=_discard)
+        on.subcommand(COMMAND, *words, handler=handler)
+        on.action(action_id, handler=partial(_with_section_id, handler))
+    on.form(section_views.EDIT, on_submit=_submit_text)
+    on.action(
+        *pagination.paging_action_ids(section_views.FEATURE), handler=_page_revisions
+    )
+    on.action(section_views.DIFF, handler=_show_difference)
+    on.action(section_views.RESTORE, handler=_restore)
+    on.action(section_views.FILE, handler=_send_file)
+    on.action(section_views.DISCARD, handler=_discard)
     on.form(comments.NEW, on_submit=_submit_comment)
     on.action(*pagination.paging_action_ids(comments.FEATURE), handler=_page_comments)
     on.form(comments.POSITION_MODAL, on_submit=_submit_position)
@@ -59,8 +61,8 @@ def register(on: Router) -> None:
     on.action(comments.END, handler=_end_window)
 
 
-def _with_section_id(then: Callable[[Request, int], None], request: Request) -> None:
-    then(request, int(request.value))
+def _with_section_id(handler: Callable[[Request, int], None], request: Request) -> None:
+    handler(request, int(request.value))
 
 
 # --- The outline ---
@@ -93,7 +95,7 @@ def _list(request: Request) -> None:
     request.reply(outline.outline_list(request.read(outline_service.outline)))
 
 
-def _card(request: Request, section_id: int, *, said: str = "") -> Post:
+def _card(request: Request, section_id: int, *, notice: str = "") -> Post:
     card = request.read(outline_service.card, section_id=section_id)
     full_outline = request.read(outline_service.outline)
     open_comments = request.read(
@@ -101,7 +103,7 @@ def _card(request: Request, section_id: int, *, said: str = "") -> Post:
     )
     actions = request.read(action_queries.related_to_section, key=card.kept.section.key)
     return with_actions(
-        outline.section_card(card, full_outline, said=said, waiting=open_comments),
+        outline.section_card(card, full_outline, said=notice, waiting=open_comments),
         actions,
     )
 
@@ -116,10 +118,10 @@ def _apply_template(template: OutlineTemplate, request: Request) -> None:
 
 
 def _open_new(request: Request) -> None:
-    additions = request.read(outline_service.new_section_options)
+    options = request.read(outline_service.new_section_options)
     request.open_modal(
         outline.new_section_modal(
-            request.new_modal_state(), additions, request.deps.custom.names
+            request.new_modal_state(), options, request.deps.custom.names
         )
     )
 
@@ -128,7 +130,7 @@ def _submit_new(request: Request) -> Post:
     stored = request.save(
         outline_service.add, nonce=request.modal_state.nonce, typed=request.inputs
     )
-    return _card(request, stored.id, said="Saved.")
+    return _card(request, stored.id, notice="Saved.")
 
 
 def _open_settings(request: Request) -> None:
@@ -146,7 +148,7 @@ def _submit_settings(request: Request) -> Post:
         version=version,
         typed=request.inputs,
     )
-    return _card(request, section_id, said="Saved.")
+    return _card(request, section_id, notice="Saved.")
 
 
 def _move(request: Request) -> None:
@@ -176,7 +178,9 @@ def _restore_section(request: Request) -> None:
         outline_service.restore_section, section_id=int(request.value)
     )
     request.reply(
-        _card(request, stored.id, said="The section and its text have been restored."),
+        _card(
+            request, stored.id, notice="The section and its text have been restored."
+        ),
         instead=True,
     )
 
@@ -196,18 +200,18 @@ def _change_state(state: SectionState, request: Request) -> None:
 
 
 def _edit(request: Request, name: str | int) -> None:
-    editing = request.read(section_service.section_for_editing, name=name)
-    stored, unsaved = editing.kept, editing.unsaved
-    if texts.fits(editing):
-        about = request.new_modal_state(stored.id, stored.section.revision)
-        composed = _default_text(request, stored.section)
+    view = request.read(section_service.section_for_editing, name=name)
+    stored, unsaved = view.kept, view.unsaved
+    if section_views.fits(view):
+        state = request.new_modal_state(stored.id, stored.section.revision)
+        default_text = _default_text(request, stored.section)
         request.open_modal(
-            texts.edit_modal(
-                about, stored, unsaved=unsaved, is_stale=False, composed=composed
+            section_views.edit_modal(
+                state, stored, unsaved=unsaved, is_stale=False, composed=default_text
             )
         )
     else:
-        request.reply(texts.too_long(stored))
+        request.reply(section_views.too_long(stored))
         _send(request, stored)
 
 
@@ -221,28 +225,32 @@ def _default_text(request: Request, section: Section) -> str:
 
 
 def _submit_text(request: Request) -> Post | View:
-    about, typed = request.modal_state, request.inputs
+    state, values = request.modal_state, request.inputs
     saved = request.save(
         section_service.save,
-        section_id=about.record_id,
-        base_revision=about.version,
-        body=str(typed.get("body") or ""),
-        reason=str(typed.get("reason") or ""),
+        section_id=state.record_id,
+        base_revision=state.version,
+        body=str(values.get("body") or ""),
+        reason=str(values.get("reason") or ""),
     )
     if saved.refused is None:
-        return texts.saved(saved)
-    newest = replace(about, version=saved.kept.section.revision)
-    return texts.edit_modal(newest, saved.kept, unsaved=saved.refused, is_stale=True)
+        return section_views.saved(saved)
+    newest = replace(state, version=saved.kept.section.revision)
+    return section_views.edit_modal(
+        newest, saved.kept, unsaved=saved.refused, is_stale=True
+    )
 
 
 def _show_text(request: Request, name: str | int) -> None:
-    request.reply(texts.history(request.read(section_service.history, name=name)))
+    request.reply(
+        section_views.history(request.read(section_service.history, name=name))
+    )
 
 
 def _page_revisions(request: Request) -> None:
     section_id, offset = pagination.read_page(request.value)
     history = request.read(section_service.history, name=section_id)
-    request.reply(texts.history(history, offset=offset), instead=True)
+    request.reply(section_views.history(history, offset=offset), instead=True)
 
 
 def _show_difference(request: Request) -> None:
@@ -250,7 +258,7 @@ def _show_difference(request: Request) -> None:
     diff = request.read(
         section_service.difference, section_id=section_id, number=number
     )
-    request.reply(texts.difference(diff))
+    request.reply(section_views.difference(diff))
 
 
 def _restore(request: Request) -> None:
@@ -261,12 +269,12 @@ def _restore(request: Request) -> None:
         number=number,
         base_revision=base,
     )
-    request.reply(texts.restored(saved, number))
+    request.reply(section_views.restored(saved, number))
 
 
 def _discard(request: Request) -> None:
     request.reply(
-        texts.discarded(
+        section_views.discarded(
             request.save(section_service.discard, section_id=int(request.value))
         )
     )
@@ -280,7 +288,9 @@ def _send_file(request: Request) -> None:
 
 
 def _send(request: Request, stored: StoredSection) -> None:
-    request.send_files(lambda: [texts.file_of(stored)], texts.file_progress(stored))
+    request.send_files(
+        lambda: [section_views.file_of(stored)], section_views.file_progress(stored)
+    )
 
 
 # --- Comments ---
@@ -299,15 +309,15 @@ def _show_comments(request: Request, name: str | int) -> None:
 
 def _page_comments(request: Request) -> None:
     section_id, offset = pagination.read_page(request.value)
-    board = request.read(comment_service.section_comments, name=section_id)
-    request.reply(comments.section_comments(board, offset=offset), instead=True)
+    view = request.read(comment_service.section_comments, name=section_id)
+    request.reply(comments.section_comments(view, offset=offset), instead=True)
 
 
 def _open_comment(request: Request, name: str | int) -> None:
-    board = request.read(comment_service.comment_form_data, name=name)
+    view = request.read(comment_service.comment_form_data, name=name)
     request.open_modal(
         comments.form(
-            request.new_modal_state(board.kept.id), board.kept, is_late=board.is_late
+            request.new_modal_state(view.kept.id), view.kept, is_late=view.is_late
         )
     )
 
@@ -380,12 +390,12 @@ def _open_window(request: Request) -> None:
 
 
 def _submit_window(request: Request) -> Post:
-    opened = request.save(
+    period = request.save(
         comment_periods.open_period,
         nonce=request.modal_state.nonce,
         typed=request.inputs,
     )
-    return comments.period_opened(opened)
+    return comments.period_opened(period)
 
 
 def _end_window(request: Request) -> None:

@@ -10,7 +10,7 @@ from bot.domain.recommendations.rounds import tally_round
 from bot.domain.whitepaper import Paper, Snapshot
 from bot.domain.whitepaper.outline import initial_paper
 from storage import funding, matching, meetings, mergers, practices
-from storage import recommendations as rounds
+from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
 from storage.group import clusters, networks, sigs, themes
 from storage.group.directory import Directory, directory
@@ -27,25 +27,25 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         NotFoundError: There is no such group.
     """
     sig = sigs.get(session, sig_id)
-    who = directory(session, sig_id)
+    parties = directory(session, sig_id)
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=paper(session, sig_id, who=who) or initial_paper(sig),
+        paper=paper(session, sig_id, who=parties) or initial_paper(sig),
         themes=themes.themes(session, sig_id),
         clusters=clusters.clusters(session, sig_id),
         externals=clusters.externals(session, sig_id),
         networks=networks.networks(session, sig_id),
         practices=tuple(
-            each
-            for each in practices.numbered(session, sig_id)
-            if each.status is not PracticeStatus.IDEA
+            practice
+            for practice in practices.numbered(session, sig_id)
+            if practice.status is not PracticeStatus.IDEA
         ),
-        meetings=meetings.all_meetings(session, sig_id, who=who),
+        meetings=meetings.all_meetings(session, sig_id, who=parties),
         decisions=tuple(
-            each.decision
-            for each in decisions.all_decisions(session, sig_id)
-            if each.meeting_id is None
+            entry.decision
+            for entry in decisions.all_decisions(session, sig_id)
+            if entry.meeting_id is None
         ),
         sources=clusters.sources(session, sig_id),
         editions=editions.all_editions(session, sig_id),
@@ -57,13 +57,15 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
     # Add the endorsing clusters, taking mergers into account.
     recommendations = tuple(
         replace(
-            e.recommendation,
-            endorsed_by=tally_round(e, (), snapshot.lineage).endorsed_by,
+            entry.recommendation,
+            endorsed_by=tally_round(entry, (), snapshot.lineage).endorsed_by,
         )
-        for e in rounds.listed(session, sig_id)
+        for entry in recommendation_rows.listed(session, sig_id)
     )
-    named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
-    images = image_rows.named(session, sig_id, named)
+    image_names = PASTED.findall(
+        " ".join(section.body or "" for section in snapshot.paper.sections)
+    )
+    images = image_rows.named(session, sig_id, image_names)
     return replace(snapshot, recommendations=recommendations, pictures=images)
 
 
@@ -81,7 +83,9 @@ def paper(
     who = who or directory(session, sig_id)
     paper_sections = sections.of_paper(session, row.id, who=who)
     if not with_removed:
-        paper_sections = tuple(each for each in paper_sections if not each.is_removed)
+        paper_sections = tuple(
+            section for section in paper_sections if not section.is_removed
+        )
     return record_of(Paper, row, sections=paper_sections)
 
 
@@ -93,30 +97,30 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
     row = WhitePaperRow(sig_id=sig_id, **values_of(new, WhitePaperRow))
     session.add(row)
     session.flush()
-    who = directory(session, sig_id)
+    parties = directory(session, sig_id)
     for section in new.sections:
-        sections.save(session, row.id, section, who, None)
-    return paper(session, sig_id, who=who) or new
+        sections.save(session, row.id, section, parties, None)
+    return paper(session, sig_id, who=parties) or new
 
 
-def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
+def update_paper(session: Session, sig_id: int, updated: Paper) -> None:
     """Update the paper and the given sections; new text becomes a new revision.
 
     Other sections are left unchanged.
     """
     row = _paper_row(session, sig_id)
     if row is None:
-        add_paper(session, sig_id, changed)
+        add_paper(session, sig_id, updated)
         return
     row.sqlmodel_update(
-        values_of(changed, WhitePaperRow) | {"version": row.version + 1}
+        values_of(updated, WhitePaperRow) | {"version": row.version + 1}
     )
     session.flush()
-    who = directory(session, sig_id)
+    parties = directory(session, sig_id)
     query = select(SectionRow).where(SectionRow.paper_id == row.id)
     rows_by_key = {section_row.key: section_row for section_row in session.exec(query)}
-    for section in changed.sections:
-        sections.save(session, row.id, section, who, rows_by_key.get(section.key))
+    for section in updated.sections:
+        sections.save(session, row.id, section, parties, rows_by_key.get(section.key))
 
 
 def _paper_row(session: Session, sig_id: int) -> WhitePaperRow | None:

@@ -33,12 +33,12 @@ listed, first, find = _RECORDS.all, _RECORDS.first, _RECORDS.get
 
 
 def add_window(
-    session: Session, sig_id: int, window: CommentPeriod, *, by: int | None
+    session: Session, sig_id: int, period: CommentPeriod, *, by: int | None
 ) -> CommentPeriod:
     """Insert a comment period and return it with its id; idempotent by nonce."""
-    values = values_of(window, CommentWindowRow) | {"sig_id": sig_id}
+    values = values_of(period, CommentWindowRow) | {"sig_id": sig_id}
     insert_new(session, CommentWindowRow, opened_by=by, **values)
-    return windows(session, sig_id, nonce=window.nonce)[0]
+    return windows(session, sig_id, nonce=period.nonce)[0]
 
 
 def close_window(session: Session, period: CommentPeriod, *, at: datetime) -> None:
@@ -58,15 +58,15 @@ def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
     return _COMMENTS.one(session, _NOT_FOUND, sig_id=sig_id, nonce=nonce)
 
 
-def save(session: Session, changed: Comment) -> Comment:
+def save(session: Session, comment: Comment) -> Comment:
     """Update a comment with optimistic locking, and return it.
 
     Raises:
         StaleVersionError: It has changed since it was read.
     """
-    values = values_of(changed, SectionCommentRow)
-    update_versioned(session, SectionCommentRow, changed, stale=_CHANGED, **values)
-    return replace(changed, version=changed.version + 1)
+    values = values_of(comment, SectionCommentRow)
+    update_versioned(session, SectionCommentRow, comment, stale=_CHANGED, **values)
+    return replace(comment, version=comment.version + 1)
 
 
 def reopen_late(session: Session, sig_id: int, section_ids: Collection[int]) -> None:

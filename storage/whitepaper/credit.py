@@ -47,7 +47,9 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
     overrides = columns(
         session, _CREDIT.person_id, _CREDIT.roles, _CREDIT.version, sig_id=sig_id
     )
-    corrected = {person: frozenset(sort_roles(roles)) for person, roles, _ in overrides}
+    roles_by_person = {
+        person: frozenset(sort_roles(roles)) for person, roles, _ in overrides
+    }
     versions = {person: version for person, _, version in overrides}
     return tuple(
         Contributor(
@@ -59,7 +61,7 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
             has_edited=row.person_id in edited or row.person_id in commented,
             has_reviewed=row.person_id in reviewed,
             has_kept_minutes=row.person_id in minute_takers,
-            corrected=corrected.get(row.person_id),
+            corrected=roles_by_person.get(row.person_id),
             version=versions.get(row.person_id, 0),
         )
         for row in MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED))
@@ -116,4 +118,4 @@ def _writers(session: Session, sig_id: int) -> tuple[set[int], set[int]]:
     for section, author in session.exec(query):
         if first.setdefault(section, author) != author and author is not None:
             edited.add(author)
-    return {each for each in first.values() if each is not None}, edited
+    return {author for author in first.values() if author is not None}, edited

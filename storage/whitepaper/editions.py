@@ -90,9 +90,9 @@ def add(
         )
         raise StaleVersionError(message)
     for position, picture in enumerate(pictures):
-        place = {"edition_id": edition_id, "position": position}
+        key = {"edition_id": edition_id, "position": position}
         checksum = sha256(picture.content).hexdigest()
-        insert_record(session, EditionPictureRow, picture, sha256=checksum, **place)
+        insert_record(session, EditionPictureRow, picture, sha256=checksum, **key)
     return replace(edition, id=edition_id)
 
 
@@ -181,16 +181,16 @@ def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
 
 
 def resolve_conflict(
-    session: Session, found: Conflict, *, state: ConflictState, person_id: int
+    session: Session, current: Conflict, *, state: ConflictState, person_id: int
 ) -> None:
     """Record a conflict's resolution.
 
     Raises:
         StaleVersionError: Someone else has resolved it.
     """
-    stale = f"Someone else has just resolved the conflict in {found.title}."
+    stale = f"Someone else has just resolved the conflict in {current.title}."
     values = {"state": state, "settled_by": person_id}
-    update_versioned(session, SectionConflictRow, found, stale=stale, **values)
+    update_versioned(session, SectionConflictRow, current, stale=stale, **values)
 
 
 def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
@@ -200,8 +200,11 @@ def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
 
 
 def add_base(
-    session: Session, sig_id: int, text: str, of: EditedDraft, *, is_exact: bool
+    session: Session, sig_id: int, text: str, draft: EditedDraft, *, is_exact: bool
 ) -> None:
     """Store an exported draft that is not an edition, as a base for re-import."""
-    name, preview = f"{of.version} {of.snapshot}", _EXACT if is_exact else _SIMILAR
+    name, preview = (
+        f"{draft.version} {draft.snapshot}",
+        _EXACT if is_exact else _SIMILAR,
+    )
     add_import(session, sig_id, PaperImport(name=name, text=text, preview=preview))

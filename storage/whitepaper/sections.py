@@ -51,19 +51,19 @@ _UNSAVED = TableQuery(UnsavedText, SectionDraftRow)
 def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Section, ...]:
     """Return all sections of a paper in order, including removed ones."""
     rows = _load(session, SectionRow.paper_id == paper_id)
-    return tuple(_section(row, body, who=who) for row, body in rows)
+    return tuple(_section(row, body, parties=who) for row, body in rows)
 
 
 def list_sections(
     session: Session, sig_id: int, *, is_removed: bool = False
 ) -> tuple[StoredSection, ...]:
     """Return the sections of the group's paper in order, or the removed ones."""
-    who = directory(session, sig_id)
+    parties = directory(session, sig_id)
     removed = col(SectionRow.removed_at).is_not(None)
     rows = _load(
         session, WhitePaperRow.sig_id == sig_id, removed if is_removed else ~removed
     )
-    return tuple(_stored_section(row, body, who=who) for row, body in rows)
+    return tuple(_stored_section(row, body, parties=parties) for row, body in rows)
 
 
 def find(session: Session, sig_id: int, section_id: int) -> StoredSection:
@@ -74,7 +74,7 @@ def find(session: Session, sig_id: int, section_id: int) -> StoredSection:
     """
     rows = _load(session, WhitePaperRow.sig_id == sig_id, SectionRow.id == section_id)
     for row, body in rows:
-        return _stored_section(row, body, who=directory(session, sig_id))
+        return _stored_section(row, body, parties=directory(session, sig_id))
     raise NotFoundError(_NOT_FOUND)
 
 
@@ -104,8 +104,8 @@ def owned_by(
     ]
     if not rows:
         return ()
-    who = directory(session, sig_id)
-    return tuple(_section(row, _text(session, row), who=who) for row in rows)
+    parties = directory(session, sig_id)
+    return tuple(_section(row, _text(session, row), parties=parties) for row in rows)
 
 
 def write(
@@ -131,7 +131,7 @@ def write(
     """
     require_storable(body)
     row, newest = _lock(session, section_id)
-    require_writable(_section(row, newest, who=Directory({}, {}, {}, {})))
+    require_writable(_section(row, newest, parties=Directory({}, {}, {}, {})))
     if body == (newest or ""):
         return row.revision
     if row.revision != base_revision:
@@ -205,7 +205,7 @@ def save(
     session: Session,
     paper_id: int,
     section: Section,
-    who: Directory,
+    parties: Directory,
     row: SectionRow | None,
 ) -> None:
     """Insert or update a section from imported data.
@@ -213,7 +213,7 @@ def save(
     New text becomes a new revision. A section whose owner is not in the group is left
     unassigned.
     """
-    person_id, cluster_id = who.find(section.owner)
+    person_id, cluster_id = parties.find(section.owner)
     values = values_of(section, SectionRow, leave={"revision"})
     values |= {"owner_person_id": person_id, "owner_cluster_id": cluster_id}
     before, number = None, section.revision
@@ -232,9 +232,9 @@ def save(
     session.flush()
 
 
-def _add_text(session: Session, row: SectionRow, body: str, **more: object) -> None:
+def _add_text(session: Session, row: SectionRow, body: str, **extra: object) -> None:
     text = {"revision": row.revision, "body": body, "sha256": digest(body)}
-    insert_row(session, SectionRevisionRow, section_id=row.id, **text, **more)
+    insert_row(session, SectionRevisionRow, section_id=row.id, **text, **extra)
 
 
 def _text(session: Session, row: SectionRow) -> str | None:
@@ -268,22 +268,22 @@ def _load(session: Session, *conditions: Any) -> list[tuple[SectionRow, str | No
     return list(session.exec(query))
 
 
-def _section(row: SectionRow, body: str | None, *, who: Directory) -> Section:
-    owner = who.key_of(row.owner_person_id, row.owner_cluster_id)
+def _section(row: SectionRow, body: str | None, *, parties: Directory) -> Section:
+    owner = parties.key_of(row.owner_person_id, row.owner_cluster_id)
     return record_of(
         Section,
         row,
         owner=owner,
-        owner_name=who.names[owner] if owner else None,
+        owner_name=parties.names[owner] if owner else None,
         body=body,
         is_removed=row.removed_at is not None,
     )
 
 
 def _stored_section(
-    row: SectionRow, body: str | None, *, who: Directory
+    row: SectionRow, body: str | None, *, parties: Directory
 ) -> StoredSection:
-    section = _section(row, body, who=who)
+    section = _section(row, body, parties=parties)
     was_assigned = (row.owner_person_id or row.owner_cluster_id) is not None
     has_lost_owner = was_assigned and section.owner is None
     return record_of(StoredSection, row, section=section, has_lost_owner=has_lost_owner)

@@ -88,37 +88,37 @@ def command_button(
 
 def check_report(readiness: Readiness, *, most: int = FULL_REPORT) -> Post:
     """Return the editor's check as a message."""
-    listed = blocks(readiness, most=most)
-    if not listed:
+    findings = blocks(readiness, most=most)
+    if not findings:
         return paragraph("*Editor's check:* I found nothing to fix.")
     head = "*Editor's check*, most important first:"
     lines = [text for text, _ in _items(readiness)][:most]
-    return Post.of(head, listed, text=fallback_text(head, *lines))
+    return Post.of(head, findings, text=fallback_text(head, *lines))
 
 
 def blocks(readiness: Readiness, *, most: int) -> list[Block]:
     """Return the first findings, each with a button that fixes it."""
     items = [*_items(readiness)]
-    shown = [section(text, fix) for text, fix in items[:most]]
+    rows = [section(text, fix) for text, fix in items[:most]]
     if len(items) <= most:
-        return blocks_of(shown)
+        return blocks_of(rows)
     if most < FULL_REPORT:
         return blocks_of(
-            shown, command_button("Show more", "/whitepaper check", readiness.sig_id)
+            rows, command_button("Show more", "/whitepaper check", readiness.sig_id)
         )
     more = f"{len(items) - most} more will appear as you fix these."
-    return blocks_of(shown, forms.note(more))
+    return blocks_of(rows, forms.note(more))
 
 
 def _items(readiness: Readiness) -> Iterator[tuple[str, ButtonElement | None]]:
     """Yield publishing blockers, then other findings; only editors get buttons."""
     is_editor = Permission.DRAFT_WHITEPAPER in readiness.allowed
-    leads = Permission.OUTLINE_WHITEPAPER in readiness.allowed
+    is_leader = Permission.OUTLINE_WHITEPAPER in readiness.allowed
     for text, label, command in (
         *_blockers(readiness),
         *map(_finding, readiness.findings),
     ):
-        is_allowed = leads if command == "/whitepaper title" else is_editor
+        is_allowed = is_leader if command == "/whitepaper title" else is_editor
         yield (
             text,
             command_button(label, command, readiness.sig_id) if is_allowed else None,
@@ -127,8 +127,10 @@ def _items(readiness: Readiness) -> Iterator[tuple[str, ButtonElement | None]]:
 
 def _blockers(readiness: Readiness) -> Iterator[tuple[str, str, str]]:
     if readiness.conflicts:
-        many = common_words.count(readiness.conflicts, "section has", "sections have")
-        text = f":warning: {many} conflicting versions."
+        sections = common_words.count(
+            readiness.conflicts, "section has", "sections have"
+        )
+        text = f":warning: {sections} conflicting versions."
         yield text, "Resolve", "/whitepaper conflicts"
     if readiness.unplaced:
         text = ":warning: Some imported text hasn't been placed in a section yet."

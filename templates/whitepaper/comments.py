@@ -81,23 +81,23 @@ _SHOWN = 1200
 def overview(comments_overview: CommentsOverview) -> Post:
     """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
-    lines += [f"• {_open_until(each)}" for each in comments_overview.windows]
+    lines += [f"• {_open_until(period)}" for period in comments_overview.windows]
     if not comments_overview.windows:
         lines.append("No comment period is open, but comments are welcome at any time.")
-    ends = map(_end, comments_overview.windows[:1])
+    end_buttons = map(_end, comments_overview.windows[:1])
     rows = [
         pagination.row(
-            f"{title_of(kept)}: {total}"
+            f"{title_of(stored)}: {total}"
             + (f" ({open_count} open)" if open_count else ""),
             COMMENTS,
-            kept.id,
+            stored.id,
         )
-        for kept, total, open_count in comments_overview.sections
+        for stored, total, open_count in comments_overview.sections
         if total
     ]
     blocks = blocks_of(
         "\n".join(lines),
-        (button("Request comments", OPEN), ends)
+        (button("Request comments", OPEN), end_buttons)
         if comments_overview.may_open
         else None,
         rows or "No comments yet.",
@@ -106,17 +106,17 @@ def overview(comments_overview: CommentsOverview) -> Post:
     return Post(text=fallback_text(*lines), blocks=blocks[:50])
 
 
-def _end(window: CommentPeriod) -> ButtonElement:
-    why = "Later comments will be considered for the next edition."
-    sure = Confirm("End the comment period?", why, "End now", "Keep open")
-    return button("End comment period", END, window.id, sure=sure)
+def _end(period: CommentPeriod) -> ButtonElement:
+    text = "Later comments will be considered for the next edition."
+    confirm = Confirm("End the comment period?", text, "End now", "Keep open")
+    return button("End comment period", END, period.id, sure=confirm)
 
 
-def _open_until(window: CommentPeriod) -> str:
-    what = "the whole paper"
-    if window.sections:
-        what = ", ".join(f"`{each}`" for each in window.sections)
-    return f"Comments on {what} are open until {reader_time(window.closes_at)}."
+def _open_until(period: CommentPeriod) -> str:
+    scope = "the whole paper"
+    if period.sections:
+        scope = ", ".join(f"`{key}`" for key in period.sections)
+    return f"Comments on {scope} are open until {reader_time(period.closes_at)}."
 
 
 def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
@@ -128,21 +128,21 @@ def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
     if comments.is_late:
         head += f"\n{_LATE}"
     page = pagination.ListPage(comments.said, offset)
-    shown: list[Content] = (
+    blocks: list[Content] = (
         [] if comments.said else ["There are no comments to show yet."]
     )
-    for each in page.entries:
-        shown.append(_comment(each))
+    for entry in page.entries:
+        blocks.append(_comment(entry))
         if comments.may_answer:
-            shown += row(button("Reply", ANSWER, each.comment.id))
-    shown += row(*page.buttons(FEATURE, lambda at: f"{comments.kept.id}:{at}"))
+            blocks += row(button("Reply", ANSWER, entry.comment.id))
+    blocks += row(*page.buttons(FEATURE, lambda at: f"{comments.kept.id}:{at}"))
     if comments.may_comment:
-        ours = button("Our cluster's position", POSITION, part.id)
-        shown += (
+        position_button = button("Our cluster's position", POSITION, part.id)
+        blocks += (
             button("Comment", ADD_COMMENT, part.id),
-            ours if comments.has_cluster else None,
+            position_button if comments.has_cluster else None,
         )
-    return Post.of(head, shown, text=fallback_text(head))
+    return Post.of(head, blocks, text=fallback_text(head))
 
 
 def _comment(entry: CommentView) -> str:
@@ -167,21 +167,21 @@ def _comment(entry: CommentView) -> str:
 
 def form(state: RecordModalState, section: StoredSection, *, is_late: bool) -> View:
     """Return the modal for a new comment."""
-    shown = title_of(section), _LATE if is_late else "", _fields("", "")
-    return forms.modal(NEW, state, shown, title="Comment", submit="Send")
+    blocks = title_of(section), _LATE if is_late else "", _fields("", "")
+    return forms.modal(NEW, state, blocks, title="Comment", submit="Send")
 
 
 def _fields(text: str, proposal: str) -> list[Block]:
-    ask = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
+    text_input = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
     return [
-        ask("text", "Comment", text),
-        ask("proposal", "Suggested wording", proposal),
+        text_input("text", "Comment", text),
+        text_input("proposal", "Suggested wording", proposal),
     ]
 
 
 def position(state: RecordModalState, view: PositionView) -> View:
     """Return the modal for a cluster's position, with its members' comments."""
-    saved, shown = view.comment, view.refused or view.comment
+    saved, comment = view.comment, view.refused or view.comment
     head = (
         f"{title_of(view.kept)}\nThis is the joint position of "
         f"{mrkdwn(view.cluster)}. Anyone in your cluster can edit it."
@@ -191,15 +191,15 @@ def position(state: RecordModalState, view: PositionView) -> View:
         both = "\n".join(filter(None, [saved.text, saved.proposal]))
         texts += [_CONFLICT, mrkdwn(both)]
     options = {
-        str(each.comment.id): plain(f"{each.by}: {_gist(each.comment)}", 75)
-        for each in view.colleagues[-90:]
+        str(entry.comment.id): plain(f"{entry.by}: {_gist(entry.comment)}", 75)
+        for entry in view.colleagues[-90:]
     }
-    chosen = [str(each) for each in shown.consolidates if str(each) in options]
+    chosen = [str(number) for number in comment.consolidates if str(number) in options]
     label = "Colleagues' comments that it includes"
-    inputs = _fields(shown.text, shown.proposal)
-    taken_up = forms.multi_select("consolidates", label, options, chosen)
+    inputs = _fields(comment.text, comment.proposal)
+    select = forms.multi_select("consolidates", label, options, chosen)
     return forms.modal(
-        POSITION_MODAL, state, texts, inputs, taken_up, title="Cluster position"
+        POSITION_MODAL, state, texts, inputs, select, title="Cluster position"
     )
 
 
@@ -230,7 +230,7 @@ def window(
     state: RecordModalState, sections: Sequence[StoredSection], *, until: date
 ) -> View:
     """Return the modal that opens a comment period."""
-    options = {each.section.key: each.section.title for each in sections[:100]}
+    options = {stored.section.key: stored.section.title for stored in sections[:100]}
     blocks = (
         forms.date_picker(
             "until",
@@ -311,17 +311,17 @@ def reminder(notice: CommentPeriodNotice) -> Post:
     )
 
 
-def _about(period: CommentPeriodNotice) -> str:
-    if not period.titles:
+def _about(notice: CommentPeriodNotice) -> str:
+    if not notice.titles:
         return "the white paper"
-    return f"the white paper ({mrkdwn(', '.join(period.titles))})"
+    return f"the white paper ({mrkdwn(', '.join(notice.titles))})"
 
 
-def _until(period: CommentPeriodNotice) -> str:
+def _until(notice: CommentPeriodNotice) -> str:
     """Return the last day in the group's time zone; midnight ends the day before."""
-    local = period.window.closes_at.astimezone(ZoneInfo(period.zone))
+    local = notice.window.closes_at.astimezone(ZoneInfo(notice.zone))
     last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
-    return f"{long_date(last)} ({mrkdwn(period.zone)})"
+    return f"{long_date(last)} ({mrkdwn(notice.zone)})"
 
 
 def reply_notification(notice: CommentReplyNotice) -> Post:
@@ -337,9 +337,9 @@ def reply_notification(notice: CommentReplyNotice) -> Post:
     return paragraph(text)
 
 
-def proposal(found: tuple[Practice, Comment]) -> Post:
+def proposal(data: tuple[Practice, Comment]) -> Post:
     """Send the author a change or comment made in the white paper."""
-    practice, comment = found
+    practice, comment = data
     text = f"Someone reviewing the white paper has a suggestion for {named(practice)}:"
     text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
     if comment.proposal:

@@ -79,19 +79,19 @@ def files(pictures: tuple[Picture, ...]) -> list[OutgoingFile]:
     """Return the charts as files with alt text."""
     return [
         OutgoingFile(
-            name=each.name,
-            title=_TITLES.get(each.name, "Contributions by cluster"),
-            content=each.content,
-            description=truncate(each.alt, _ALT_TEXT_LIMIT),
+            name=picture.name,
+            title=_TITLES.get(picture.name, "Contributions by cluster"),
+            content=picture.content,
+            description=truncate(picture.alt, _ALT_TEXT_LIMIT),
         )
-        for each in pictures
+        for picture in pictures
     ]
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:
-    shown = truncate_list(lines, _ROWS, "• and {} more")
-    for start in range(0, len(shown), _LINES_PER_SECTION):
-        text = "\n".join(shown[start : start + _LINES_PER_SECTION])
+    visible = truncate_list(lines, _ROWS, "• and {} more")
+    for start in range(0, len(visible), _LINES_PER_SECTION):
+        text = "\n".join(visible[start : start + _LINES_PER_SECTION])
         yield truncate(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
 
 
@@ -99,20 +99,22 @@ def _themes(overview: CoverageTable) -> Iterator[str]:
     for row in overview.rows:
         name = mrkdwn(truncate(row.theme.label, _NAME))
         cells = zip(overview.countries, row.cells, strict=True)
-        shown = [f"{code} {cell}" if cell > 1 else code for code, cell in cells if cell]
-        text = f"• {name}: {row.total} ({', '.join(shown) or 'no country given'})"
+        countries = [
+            f"{code} {cell}" if cell > 1 else code for code, cell in cells if cell
+        ]
+        text = f"• {name}: {row.total} ({', '.join(countries) or 'no country given'})"
         yield truncate(text, _LINE) if row.total else f"• {name}: *none yet*"
 
 
 def _clusters(document: Document) -> Iterator[str]:
-    held = document.counts.meetings_held
-    for each in document.contributions:
-        parts = [count(each.practices, "practice")]
-        if held:
-            parts.append(f"{each.meetings} of {count(held, 'meeting')}")
-        if each.recommendations:
-            parts.append(f"cited in {count(each.recommendations, 'recommendation')}")
-        yield f"• {mrkdwn(truncate(each.name, _NAME))}: {', '.join(parts)}"
+    meetings = document.counts.meetings_held
+    for cluster in document.contributions:
+        parts = [count(cluster.practices, "practice")]
+        if meetings:
+            parts.append(f"{cluster.meetings} of {count(meetings, 'meeting')}")
+        if cluster.recommendations:
+            parts.append(f"cited in {count(cluster.recommendations, 'recommendation')}")
+        yield f"• {mrkdwn(truncate(cluster.name, _NAME))}: {', '.join(parts)}"
 
 
 CREDIT = "paper_credit"
@@ -133,8 +135,8 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
     After a concurrent edit it keeps the user's selection and shows the current roles
     above it.
     """
-    counted = _listed(roles.counted) if roles.counted else "none yet"
-    who = "Your roles" if roles.is_own else f"Roles for <@{roles.user_id}>"
+    derived = _listed(roles.counted) if roles.counted else "none yet"
+    subject = "Your roles" if roles.is_own else f"Roles for <@{roles.user_id}>"
     options = {str(role): role.word for role in CreditRole}
     chosen = roles.roles if roles.refused is None else roles.refused
     hint = "Leave empty for no roles."
@@ -142,7 +144,7 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
         ""
         if roles.refused is None
         else _CONFLICT.format(_listed(roles.roles) or "no roles"),
-        f"{who}, based on activity in the group: {counted}.\n{_HOW}",
+        f"{subject}, based on activity in the group: {derived}.\n{_HOW}",
         forms.multi_select(ROLES, "Roles", options, map(str, chosen), hint=hint),
     )
     # Modal versions start at 1.
@@ -152,11 +154,13 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
 
 def roles_saved(roles: ContributorRoles) -> Post:
     """Confirm a contributor's roles."""
-    who = "You" if roles.is_own else f"<@{roles.user_id}>"
+    subject = "You" if roles.is_own else f"<@{roles.user_id}>"
     if not roles.roles:
-        return paragraph(f"{who} won't be credited with any roles in the next draft.")
+        return paragraph(
+            f"{subject} won't be credited with any roles in the next draft."
+        )
     return paragraph(
-        f"{who} will be credited in the next draft with: {_listed(roles.roles)}."
+        f"{subject} will be credited in the next draft with: {_listed(roles.roles)}."
     )
 
 

@@ -50,25 +50,25 @@ _AFTER_UPLOAD = {
 
 
 def draft_ready(
-    draft: PaperDraft, upload: UploadOutcome, changes: str, trouble: str = ""
+    draft: PaperDraft, outcome: UploadOutcome, changes: str, error: str = ""
 ) -> Post:
     """Announce a draft: its contents, its changes and how to use its files."""
-    use = "Read the PDF. To make changes, edit the Word file and send it back to me."
+    hint = "Read the PDF. To make changes, edit the Word file and send it back to me."
     lines = [
         f"*Edition {draft.version}* of the white paper: {_contents(draft)}.",
         f"*What changed:* {mrkdwn(changes)}" if changes else "",
-        _AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use,
+        _AFTER_UPLOAD.get(outcome) or mrkdwn(error) or hint,
     ]
     return paragraph("\n".join(filter(None, lines)))
 
 
-def published(draft: PaperDraft, upload: UploadOutcome, trouble: str = "") -> Post:
+def published(draft: PaperDraft, outcome: UploadOutcome, error: str = "") -> Post:
     """Announce a published edition."""
-    use = "The PDF is ready to share."
+    hint = "The PDF is ready to share."
     return paragraph(
         f":page_facing_up: *Edition {draft.version} of the white paper has been "
         f"published:* {mrkdwn(draft.document.title)}\nIt contains {_contents(draft)}. "
-        f"{_AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use}"
+        f"{_AFTER_UPLOAD.get(outcome) or mrkdwn(error) or hint}"
     )
 
 
@@ -101,7 +101,7 @@ def interrupted() -> Post:
 
 
 def publication_ready(
-    kind: PublicationKind, draft: PaperDraft, upload: UploadOutcome
+    kind: PublicationKind, draft: PaperDraft, outcome: UploadOutcome
 ) -> Post:
     """Announce a position paper, booklet or slide deck."""
     hints = {
@@ -118,7 +118,7 @@ def publication_ready(
         ),
     }
     return paragraph(
-        f"*{kind.word}*, based on edition {draft.version}. {hints[upload]}"
+        f"*{kind.word}*, based on edition {draft.version}. {hints[outcome]}"
     )
 
 
@@ -156,13 +156,13 @@ def canvas_ready(edition: Edition, *, is_shared: bool) -> Post:
 
 
 def file_of(
-    edition: Edition, form: ExportFormat, written: ExportedFile
+    edition: Edition, form: ExportFormat, exported: ExportedFile
 ) -> OutgoingFile:
     """Return the exported edition as a file to upload."""
     return OutgoingFile(
         name=file_name(edition.version, form),
         title=f"White paper, edition {edition.version}",
-        content=written.content,
+        content=exported.content,
         description=f"Edition {edition.version} of the white paper as {form.word}",
     )
 
@@ -214,8 +214,11 @@ def _name(edition: Edition, form: ExportFormat) -> str:
 def _replaced(replaced: tuple[Replacement, ...]) -> str:
     if not replaced:
         return ""
-    shown = truncate_list(
-        [f"{each.character} as {each.words}" for each in replaced], _SHOWN
+    items = truncate_list(
+        [f"{item.character} as {item.words}" for item in replaced], _SHOWN
     )
-    characters, listed = count(len(replaced), "character"), mrkdwn("; ".join(shown))
-    return f"\nThe PDF's fonts don't support {characters}, so I wrote {listed}."
+    characters, replacements = (
+        count(len(replaced), "character"),
+        mrkdwn("; ".join(items)),
+    )
+    return f"\nThe PDF's fonts don't support {characters}, so I wrote {replacements}."

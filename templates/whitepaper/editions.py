@@ -38,19 +38,19 @@ _STATE = {
 def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
     """List the editions by page, newest first."""
     if not editions:
-        who = inside(who_may(Permission.DRAFT_WHITEPAPER))
+        roles = inside(who_may(Permission.DRAFT_WHITEPAPER))
         text = (
-            f"There are no editions yet. Only {who} can create one, with `/whitepaper "
-            "draft`."
+            f"There are no editions yet. Only {roles} can create one, with "
+            "`/whitepaper draft`."
         )
         return paragraph(text)
     page = pagination.ListPage(editions, offset)
     head = f"*White paper history*: {count(page.total, 'edition')}{page.shown}"
-    how = (
+    hint = (
         "Compare two editions with `/whitepaper diff 0.1 0.2`, or download one with "
         "`/whitepaper export pdf 0.2`."
     )
-    return Post.of(head, map(_edition, page.entries), page.buttons(FEATURE), how)
+    return Post.of(head, map(_edition, page.entries), page.buttons(FEATURE), hint)
 
 
 def comparison(changes: EditionDiff, *, has_file: bool) -> Post:
@@ -80,10 +80,10 @@ def comparison_file(changes: EditionDiff, title: str) -> OutgoingFile:
 
 def comparison_progress(changes: EditionDiff) -> DeliveryMessages:
     """Return the progress messages for sending the comparison."""
-    what = f"Changes from {changes.old} to {changes.new}"
+    title = f"Changes from {changes.old} to {changes.new}"
     return DeliveryMessages(
-        making=f"{what}: preparing the comparison…",
-        done=f"{what}: here's the full comparison.",
+        making=f"{title}: preparing the comparison…",
+        done=f"{title}: here's the full comparison.",
         refused="I'm not allowed to upload files here, so I can't send the comparison.",
         uncertain=(
             "Slack didn't confirm the upload. If the comparison is missing, please "
@@ -96,7 +96,9 @@ def status(readiness: Readiness) -> Post:
     """Show the latest edition, the sections, the editor's check and the next step."""
     lines = [_newest(readiness.newest), *_comments(readiness)]
     rows = [
-        _section(e, readiness) for e in readiness.sections if e.section.is_protected
+        _section(stored, readiness)
+        for stored in readiness.sections
+        if stored.section.is_protected
     ]
     return Post.of(
         "\n".join(lines),
@@ -109,27 +111,31 @@ def status(readiness: Readiness) -> Post:
 
 
 def publish_confirmation(
-    readiness: Readiness, sig_id: int, waiting: Sequence[Block] = ()
+    readiness: Readiness, sig_id: int, pending: Sequence[Block] = ()
 ) -> Post:
-    """Ask for confirmation to publish; ``waiting`` lists pending decisions."""
+    """Ask for confirmation to publish; ``pending`` lists open decisions."""
     head = f"*Publish edition {readiness.version}?*"
     lines = [*_comments(readiness)]
     if readiness.not_agreed:
-        names = ", ".join(mrkdwn(each.section.title) for each in readiness.not_agreed)
+        names = ", ".join(
+            mrkdwn(stored.section.title) for stored in readiness.not_agreed
+        )
         lines.append(f"Not marked as agreed yet: {truncate(names, _WORDS)}")
-    listed = [*checks.blocks(readiness, most=_SHOWN * 2), *waiting]
+    findings = [*checks.blocks(readiness, most=_SHOWN * 2), *pending]
     if readiness.is_blocked:
         after = "You can publish once the :warning: items have been resolved."
-        return Post.of(head, listed, "\n".join([*lines, after]))
-    is_clean = not listed and not lines
+        return Post.of(head, findings, "\n".join([*lines, after]))
+    is_clean = not findings and not lines
     lines += ["The editor's check found nothing to fix."] if is_clean else []
     lines.append("A published edition can't be changed, and copies can't be recalled.")
     title = f"Publish edition {readiness.version}?"
-    sure = Confirm(title, "I'll post it in the group's channel.", "Publish", "Not yet")
+    confirm = Confirm(
+        title, "I'll post it in the group's channel.", "Publish", "Not yet"
+    )
     label = "Publish" if is_clean else "Publish anyway"
     value = forms.pack_metadata({"g": sig_id})
-    publish = button(label, PUBLISH, value, style="primary", sure=sure)
-    return Post.of(head, listed, "\n".join(lines), publish)
+    publish = button(label, PUBLISH, value, style="primary", sure=confirm)
+    return Post.of(head, findings, "\n".join(lines), publish)
 
 
 def publishing_started(version: str) -> Post:
@@ -139,7 +145,7 @@ def publishing_started(version: str) -> Post:
 
 def withdraw_form(edition: Edition, *, channel: str | None) -> View:
     """Return the modal that asks why an edition is being withdrawn."""
-    about = RecordModalState(nonce=edition.version, channel=channel)
+    state = RecordModalState(nonce=edition.version, channel=channel)
     explanation = (
         f"Edition {edition.version} will be marked as withdrawn and I'll notify the "
         "group. Copies that have already been shared can't be recalled."
@@ -147,7 +153,7 @@ def withdraw_form(edition: Edition, *, channel: str | None) -> View:
     reason = forms.text("reason", "Reason", None, limit=500, lines=True, required=True)
     title = "Withdraw edition"
     return forms.modal(
-        WITHDRAW, about, explanation, reason, title=title, submit="Withdraw"
+        WITHDRAW, state, explanation, reason, title=title, submit="Withdraw"
     )
 
 
@@ -194,10 +200,10 @@ def _inline_diff(change: PartChange) -> str:
         text = " ".join(words.split())
         if kind is diff.DiffKind.SAME:
             text = _shorten_context(text, is_first=not pieces)
-        shown = mrkdwn(truncate(text, _WORDS))
-        if not shown:
+        escaped = mrkdwn(truncate(text, _WORDS))
+        if not escaped:
             continue
-        pieces.append(_MARKS[kind].format(shown))
+        pieces.append(_MARKS[kind].format(escaped))
         length += len(text)
         if length > _WORDS:
             pieces.append("…")
@@ -207,11 +213,11 @@ def _inline_diff(change: PartChange) -> str:
 
 def _shorten_context(text: str, *, is_first: bool) -> str:
     words = text.split(" ")
-    near = 5
+    context = 5
     if is_first:
-        return " ".join(["…", *words[-near:]]) if len(words) > near else text
-    if len(words) > 2 * near:
-        return " ".join([*words[:near], "…", *words[-near:]])
+        return " ".join(["…", *words[-context:]]) if len(words) > context else text
+    if len(words) > 2 * context:
+        return " ".join([*words[:context], "…", *words[-context:]])
     return text
 
 
@@ -226,8 +232,8 @@ def _newest(edition: Edition | None) -> str:
 
 def _comments(readiness: Readiness) -> Iterator[str]:
     if readiness.comments:
-        many = count(readiness.comments, "comment")
-        yield f":speech_balloon: {many} awaiting a reply (`/whitepaper comments`)"
+        amount = count(readiness.comments, "comment")
+        yield f":speech_balloon: {amount} awaiting a reply (`/whitepaper comments`)"
 
 
 def _section(stored: StoredSection, readiness: Readiness) -> str:
@@ -280,5 +286,5 @@ def _blocked_next_step(readiness: Readiness) -> str:
     has_import_issues = readiness.conflicts or readiness.unplaced
     if not has_import_issues and Permission.SUBMIT_PRACTICE in readiness.allowed:
         return "Next: share a practice."
-    who = inside(who_may(Permission.IMPORT_WHITEPAPER))
-    return f"Next: {who} can resolve the items marked above."
+    roles = inside(who_may(Permission.IMPORT_WHITEPAPER))
+    return f"Next: {roles} can resolve the items marked above."

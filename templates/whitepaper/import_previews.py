@@ -49,8 +49,8 @@ def summary(plan: PaperImportPlan) -> str:
 
 def change_counts(plan: PaperImportPlan) -> str:
     """Count an import's changes by kind."""
-    new = sum(each.is_new for each in plan.bodies)
-    suggested = sum(bool(each.by) for each in plan.generated)
+    new = sum(edit.is_new for edit in plan.bodies)
+    suggested = sum(bool(edit.by) for edit in plan.generated)
     counts = (
         (new, "new section", "new sections"),
         (len(plan.taken) - new, "changed section", "changed sections"),
@@ -64,25 +64,29 @@ def change_counts(plan: PaperImportPlan) -> str:
         ),
         (suggested, "suggestion", "suggestions"),
     )
-    parts = [count(int(number), one, many) for number, one, many in counts if number]
+    parts = [
+        count(int(number), singular, plural)
+        for number, singular, plural in counts
+        if number
+    ]
     return ", ".join(["no changed sections", *parts] if plan.changes_nothing else parts)
 
 
 def lines(plan: PaperImportPlan, *, most: int | None = None) -> Iterator[str]:
-    """Yield the changes and losses, at most ``most`` of each kind."""
+    """Yield the changes and losses, at most ``limit`` of each kind."""
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
-    yield from (f"• {_section(each)}" for each in plan.bodies)
-    if plan.order and sum(bool(each.chapter) for each in plan.taken) > 1:
+    yield from (f"• {_section(edit)}" for edit in plan.bodies)
+    if plan.order and sum(bool(edit.chapter) for edit in plan.taken) > 1:
         yield "• These sections will be in the same order as in the file."
     if plan.unplaced:
         yield f"• Kept as unplaced text: {_quoted(plan.unplaced)}"
     notes = [*map(_generated, plan.generated)]
-    yield from (f"• {each}" for each in truncate_list(notes, most or len(notes)))
+    yield from (f"• {note}" for note in truncate_list(notes, most or len(notes)))
     if plan.losses:
         yield "Not imported exactly as in the file:"
     for kind in LossKind:
-        if losses := [each for each in plan.losses if each.kind == kind]:
+        if losses := [loss for loss in plan.losses if loss.kind == kind]:
             yield f"• {_losses(losses, most or len(losses))}"
 
 
@@ -103,20 +107,24 @@ def _section(edit: BodyEdit) -> str:
 def _size(text: str) -> str:
     rows = text.split("\n")
     counts = {
-        "word": sum(any(map(str.isalnum, each)) for each in text.split()),
-        "table": sum("|" in e and "-" in e and not e.strip("|-: ") for e in rows),
-        "footnote": sum(e.startswith("[^") and "]:" in e for e in rows),
+        "word": sum(any(map(str.isalnum, word)) for word in text.split()),
+        "table": sum(
+            "|" in row and "-" in row and not row.strip("|-: ") for row in rows
+        ),
+        "footnote": sum(row.startswith("[^") and "]:" in row for row in rows),
         "picture": len(PASTED.findall(text)),
     }
-    return ", ".join(count(n, what) for what, n in counts.items() if n) or "no text yet"
+    return ", ".join(count(n, noun) for noun, n in counts.items() if n) or "no text yet"
 
 
 def _first_change(edit: BodyEdit) -> str:
     """Show the first changed line and count the others."""
-    old, new = ([*map(str.strip, e.split("\n"))] for e in (edit.base, edit.edited))
+    old, new = (
+        [*map(str.strip, text.split("\n"))] for text in (edit.base, edit.edited)
+    )
     before, after = {*old, ""}, {*new, ""}
-    added = [each for each in new if each not in before]
-    removed = [each for each in old if each not in after]
+    added = [line for line in new if line not in before]
+    removed = [line for line in old if line not in after]
     if not added:
         return f"deleted {_quoted(removed[0])}" if removed else "lines were moved"
     others = max(len(added), len(removed)) - 1
@@ -124,15 +132,15 @@ def _first_change(edit: BodyEdit) -> str:
 
 
 def _generated(edit: GeneratedEdit) -> str:
-    what = _quoted(edit.after) if edit.after else f"deleting {_quoted(edit.before)}"
+    change = _quoted(edit.after) if edit.after else f"deleting {_quoted(edit.before)}"
     if edit.by:
-        about = f" about {_quoted(edit.before)}" if edit.before else ""
-        suggestion = _quoted(edit.said) + about if edit.said else what
+        context = f" about {_quoted(edit.before)}" if edit.before else ""
+        suggestion = _quoted(edit.said) + context if edit.said else change
         section = edit.section.replace("_", " ")
         return f"{truncate(edit.by, _EXCERPT)} suggests in {section}: {suggestion}"
     where = f" in line {edit.line}" if edit.line else ""
     return (
-        f"Not imported, because the text{where} is filled in automatically: {what}. "
+        f"Not imported, because the text{where} is filled in automatically: {change}. "
         f"To change it, use {_where_to_edit(edit.anchor)}."
     )
 
@@ -145,10 +153,10 @@ def _where_to_edit(anchor: str) -> str:
     return command.format(ref=anchor.upper()) if command else _OTHERWISE
 
 
-def _losses(losses: Sequence[Loss], most: int) -> str:
-    texts = [*dict.fromkeys(_quoted(each.text) for each in losses if each.text)]
-    shown = ", ".join(truncate_list(texts, most))
-    return f"{losses[0].kind}: {shown}" if shown else f"{losses[0].kind}."
+def _losses(losses: Sequence[Loss], limit: int) -> str:
+    texts = [*dict.fromkeys(_quoted(loss.text) for loss in losses if loss.text)]
+    examples = ", ".join(truncate_list(texts, limit))
+    return f"{losses[0].kind}: {examples}" if examples else f"{losses[0].kind}."
 
 
 def _quoted(text: str) -> str:

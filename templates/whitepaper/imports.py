@@ -68,8 +68,8 @@ class ImportTarget(NamedTuple):
 def upload_modal(*, channel: str | None, sig_id: int) -> View:
     """Return the upload modal."""
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
-    endings = ("docx", "md", "markdown", "txt")
-    file = uploads.file_input(FILE, "File", endings, hint=hint, required=True)
+    extensions = ("docx", "md", "markdown", "txt")
+    file = uploads.file_input(FILE, "File", extensions, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}
     return forms.modal(IMPORT, meta, _HOW, file, title="Import text", submit="Preview")
 
@@ -81,7 +81,7 @@ def preview(
     head = f"*{mrkdwn(truncate(name, _EXCERPT))}*{previews.summary(plan)}."
     if is_again:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
-    lines = [mrkdwn(each) for each in previews.lines(plan, most=_SHOWN)]
+    lines = [mrkdwn(line) for line in previews.lines(plan, most=_SHOWN)]
     if plan.changes_nothing:
         lines.append("There's nothing to import.")
     if plan.conflicts:
@@ -117,26 +117,26 @@ def import_result(
     if plan.taken or plan.unplaced or plan.title:
         text += " It will be in the next draft."
         steps.insert(0, _command("Create draft", "draft", 0, target))
-    keep = (
+    save_prompt = (
         (_NOT_TAKEN, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))
         if plan.generated
         else ()
     )
-    return Post.of(text, steps, keep, _conflict_rows(conflicts, target.sig_id))
+    return Post.of(text, steps, save_prompt, _conflict_rows(conflicts, target.sig_id))
 
 
-def comments_saved(titles: Sequence[str], left: int) -> Post:
+def comments_saved(titles: Sequence[str], skipped: int) -> Post:
     """Report which sections received comments."""
     if not titles:
         return paragraph("There are no suggestions left to save.")
-    shown = ", ".join(mrkdwn(truncate(title, _EXCERPT)) for title in titles[:_SHOWN])
+    names = ", ".join(mrkdwn(truncate(title, _EXCERPT)) for title in titles[:_SHOWN])
     if len(titles) > _SHOWN:
-        shown += f" and {len(titles) - _SHOWN} more"
-    text = f"Saved as comments on {shown}. View them with `/whitepaper comments`."
-    if left:
+        names += f" and {len(titles) - _SHOWN} more"
+    text = f"Saved as comments on {names}. View them with `/whitepaper comments`."
+    if skipped:
         text += (
-            f" Another {left} are only in the file. Please make those changes in the "
-            "group's records."
+            f" Another {skipped} are only in the file. Please make those changes in "
+            "the group's records."
         )
     return paragraph(text)
 
@@ -158,17 +158,17 @@ def conflict_list(conflicts: Sequence[Conflict], sig_id: int) -> Post:
 
 
 def conflict_modal(
-    choice: ConflictView, *, channel: str | None, sig_id: int, typed: str | None = None
+    view: ConflictView, *, channel: str | None, sig_id: int, typed: str | None = None
 ) -> View:
     """Return the modal that compares two versions and asks which to keep.
 
-    ``typed`` is the user's own text, if the modal is shown again because the section
-    has changed.
+    ``own_text`` is the user's text, if the modal is shown again because the section has
+    changed.
     """
-    conflict, current, is_in_paper = choice.conflict, choice.current, bool(choice.kept)
+    conflict, current, is_in_paper = view.conflict, view.current, bool(view.kept)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
     blocks: list[Content] = ["" if typed is None else _CHANGED]
-    blocks.append(_conflict_reason(conflict, is_there=is_in_paper))
+    blocks.append(_conflict_reason(conflict, is_in_paper=is_in_paper))
     blocks.append(f"```{_difference(current, conflict.edited)}```")
     options: dict[str, str] = {ConflictSide.STORED: "The version in Slack (-)"}
     if is_in_paper:
@@ -192,21 +192,21 @@ def conflict_modal(
                 BODY, "My own text", text, limit=FORM_LIMIT, hint=hint, lines=True
             )
         )
-    about = RecordModalState(
-        channel=channel, record_id=conflict.id, version=choice.revision
+    state = RecordModalState(
+        channel=channel, record_id=conflict.id, version=view.revision
     )
-    meta = about.meta() | {"g": sig_id}
+    meta = state.meta() | {"g": sig_id}
     return forms.modal(RESOLVE_MODAL, meta, blocks, title="Resolve conflict")
 
 
 def read_resolution(view: Mapping[str, Any]) -> ConflictResolution:
     """Parse the submitted conflict modal."""
-    about, typed = RecordModalState.read(view), forms.read_values(view)
+    state, values = RecordModalState.read(view), forms.read_values(view)
     return ConflictResolution(
-        conflict_id=about.record_id,
-        pick=ConflictSide(str(typed.get(CHOICE))),
-        base_revision=about.version,
-        body=str(typed.get(BODY) or ""),
+        conflict_id=state.record_id,
+        pick=ConflictSide(str(values.get(CHOICE))),
+        base_revision=state.version,
+        body=str(values.get(BODY) or ""),
     )
 
 
@@ -221,9 +221,9 @@ def read_target(value: str) -> ImportTarget:
     return ImportTarget(int(payload.get("i", 0)), int(payload.get("g", 0)))
 
 
-def _conflict_reason(conflict: Conflict, *, is_there: bool) -> str:
+def _conflict_reason(conflict: Conflict, *, is_in_paper: bool) -> str:
     title = f"*{mrkdwn(conflict.title)}*"
-    if not is_there:
+    if not is_in_paper:
         return (
             f"{title} has been removed from the paper. Leave it out, or ask the chair "
             "to restore it (`/whitepaper outline`) and then choose a version."
@@ -248,8 +248,8 @@ def _difference(current: str, edited: str) -> str:
     for start, end, new_start, new_end in changed_ranges(old, new):
         lines += [f"- {line}" for line in old[start:end] if line.strip()]
         lines += [f"+ {line}" for line in new[new_start:new_end] if line.strip()]
-    shown = "\n".join(lines).replace("```", "'''")
-    return truncate(mrkdwn(shown), _LONGEST) or "(only blank lines differ)"
+    text = "\n".join(lines).replace("```", "'''")
+    return truncate(mrkdwn(text), _LONGEST) or "(only blank lines differ)"
 
 
 def _conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
@@ -260,10 +260,10 @@ def _conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Conte
         yield f"and {len(conflicts) - _SHOWN} more (`/whitepaper conflicts`)"
 
 
-def _command(text: str, words: str, place: int, target: ImportTarget) -> ButtonElement:
-    about = f"/whitepaper {words}"
+def _command(text: str, words: str, index: int, target: ImportTarget) -> ButtonElement:
+    command = f"/whitepaper {words}"
     return buttons.button(
-        text, buttons.INTENT_ACTIONS[place], target.sig_id, about=about
+        text, buttons.INTENT_ACTIONS[index], target.sig_id, about=command
     )
 
 

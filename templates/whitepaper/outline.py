@@ -91,22 +91,25 @@ def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
     """List the sections by page, with the chair's outline buttons."""
     page = pagination.ListPage(view.cards, offset)
     head = f"*White paper outline*: {count(page.total, 'section')}{page.shown}"
-    if waiting := sum(each.kept.needs_owner for each in view.cards):
-        head += f"\n:bust_in_silhouette: Sections without an owner: {waiting}"
-    lines = [_line(each, at) for at, each in enumerate(page.entries, page.first + 1)]
-    both = zip(lines, page.entries, strict=True)
+    if unowned := sum(card.kept.needs_owner for card in view.cards):
+        head += f"\n:bust_in_silhouette: Sections without an owner: {unowned}"
+    lines = [_line(card, at) for at, card in enumerate(page.entries, page.first + 1)]
+    pairs = zip(lines, page.entries, strict=True)
     return Post.of(
         head,
-        [pagination.row(line, SHOW, each.kept.id) for line, each in both],
+        [pagination.row(line, SHOW, card.kept.id) for line, card in pairs],
         row(*page.buttons(FEATURE)),
         [_outline_buttons(view), forms.note(_TEMPLATES)] if view.may_change else None,
         text=fallback_text(head, *lines),
     )
 
 
-def _line(card: SectionCard, place: int | None = None) -> str:
+def _line(card: SectionCard, position: int | None = None) -> str:
     part = card.kept.section
-    number, lock_icon = f"{place}. " if place else "", " :lock:" if part.locked else ""
+    number, lock_icon = (
+        f"{position}. " if position else "",
+        " :lock:" if part.locked else "",
+    )
     due = f"due {long_date(part.due_on)}" if part.due_on else ""
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
@@ -153,10 +156,10 @@ def _owner(card: SectionCard) -> str:
 def section_card(
     card: SectionCard, outline: OutlineView, *, said: str = "", waiting: int = 0
 ) -> Post:
-    """Show a section and the reader's actions; ``said`` is a notice shown above."""
-    places = {each.kept.id: at for at, each in enumerate(outline.cards, start=1)}
-    place = places.get(card.kept.id)
-    head = _line(card, place)
+    """Show a section and the reader's actions, below an optional ``notice``."""
+    positions = {other.kept.id: at for at, other in enumerate(outline.cards, start=1)}
+    position = positions.get(card.kept.id)
+    head = _line(card, position)
     if said:
         head = f"{mrkdwn(said)}\n{head}"
     if card.kept.section.is_removed:
@@ -165,8 +168,10 @@ def section_card(
         )
     if waiting:
         head += f"\n:speech_balloon: Comments waiting for a reply: {waiting}"
-    leading = _management_buttons(card, place, leads=outline.may_change)
-    return Post.of(head, row(*_text_buttons(card)), leading, text=fallback_text(head))
+    management = _management_buttons(card, position, is_leader=outline.may_change)
+    return Post.of(
+        head, row(*_text_buttons(card)), management, text=fallback_text(head)
+    )
 
 
 def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
@@ -178,20 +183,20 @@ def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
 
 
 def _management_buttons(
-    card: SectionCard, place: int | None, *, leads: bool
+    card: SectionCard, position: int | None, *, is_leader: bool
 ) -> Iterator[ButtonElement]:
     part, value = card.kept.section, card.kept.id
     if part.is_removed:
-        yield from [button("Restore section", RESTORE, value)] if leads else ()
+        yield from [button("Restore section", RESTORE, value)] if is_leader else ()
         return
     for state in next_states(card.kept) if card.may_write else ():
         word = "Reopen" if part.state is SectionState.AGREED else _STEP[state]
-        if leads or state is not SectionState.AGREED:
+        if is_leader or state is not SectionState.AGREED:
             yield button(word, STEP[state], value, part.revision)
-    if leads:
+    if is_leader:
         yield button("Settings", SETTINGS, value)
-        yield button("Move up", UP, value, place)
-        yield button("Move down", DOWN, value, place)
+        yield button("Move up", UP, value, position)
+        yield button("Move down", DOWN, value, position)
         yield button(*(("Unlock", UNLOCK) if part.locked else ("Lock", LOCK)), value)
         yield button("Remove", REMOVE, value)
 
@@ -201,7 +206,8 @@ def removed_sections(view: OutlineView) -> Post:
     if not view.removed:
         return paragraph("No sections have been removed.")
     rows = [
-        pagination.row(title_of(each), SHOW, each.id) for each in view.removed[:_ROWS]
+        pagination.row(title_of(stored), SHOW, stored.id)
+        for stored in view.removed[:_ROWS]
     ]
     more = len(view.removed) - _ROWS
     rest = forms.note(f"And {more} more, which will appear as you restore these.")
@@ -214,7 +220,10 @@ def new_section_modal(
 ) -> View:
     """Return the modal for a new section."""
     blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
-    if standard := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in options.known}:
+    if standard := {
+        section.key: f"{section.title} ({_MODE[section.mode]})"
+        for section in options.known
+    }:
         label = "Standard section"
         blocks.append(forms.menu("known", label, standard, None))
     # Without a custom template there is nothing to generate.
@@ -233,15 +242,17 @@ def new_section_modal(
     if names := {name: name for name in templates}:
         label = "Template for automatic content"
         blocks.append(forms.menu("template", label, names, None))
-    if places := {str(each.id): each.section.title for each in options.sections}:
+    if positions := {
+        str(stored.id): stored.section.title for stored in options.sections
+    }:
         last = str(options.sections[-1].id)
-        blocks.append(forms.menu("after", "Insert after", places, last))
+        blocks.append(forms.menu("after", "Insert after", positions, last))
     return forms.modal(NEW, state, blocks, title="Add section", submit="Add")
 
 
 def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
     """Return the modal for a section's settings."""
-    part, kept = settings.kept.section, settings.kept
+    part, stored = settings.kept.section, settings.kept
     blocks: list[Content] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Content", MODES, part.mode, required=True),
@@ -249,12 +260,12 @@ def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
     if part.is_protected and part.has_words:
         options = {"yes": "Hide the existing text (you can restore it later)"}
         blocks.append(forms.menu("aside", "If you switch to automatic", options, None))
-    if kept.has_lost_owner:
+    if stored.has_lost_owner:
         blocks.append(forms.note(_OWNER_LEFT))
     blocks.append(forms.user_select("person", "Owner", settings.user_id))
-    if clusters := {str(each.id): each.name for each in settings.clusters}:
+    if clusters := {str(cluster.id): cluster.name for cluster in settings.clusters}:
         current, hint = (
-            str(kept.owner_cluster_id),
+            str(stored.owner_cluster_id),
             "To assign a cluster, leave the owner field above empty.",
         )
         chosen = current if current in clusters else None

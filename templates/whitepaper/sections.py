@@ -83,7 +83,7 @@ def edit_modal(
     """Return the modal for editing a section, with any unsaved text restored.
 
     ``is_stale`` means someone else has saved since, so their text is shown too.
-    ``composed`` is the default text printed while the section is empty.
+    ``default_text`` is printed while the section is empty.
     """
     body = unsaved.body if unsaved else stored_section.body or composed
     reason = unsaved.reason if unsaved else ""
@@ -120,8 +120,8 @@ def _text(body: str, head: str) -> list[Block]:
         if len(parts) > _PIECES
         else []
     )
-    shown = (_rich([_part(each)]) for each in parts[:_PIECES])
-    return [forms.note(head), *shown, *more]
+    blocks = (_rich([_part(part)]) for part in parts[:_PIECES])
+    return [forms.note(head), *blocks, *more]
 
 
 def _part(
@@ -135,9 +135,9 @@ def _rich(parts: Iterable[RichTextElementParts.Text]) -> RichTextBlock:
     return RichTextBlock(elements=[RichTextSectionElement(elements=list(parts))])
 
 
-def fits(editing: SectionEditView) -> bool:
+def fits(view: SectionEditView) -> bool:
     """Whether the text fits into a Slack input field."""
-    body = editing.unsaved.body if editing.unsaved else editing.kept.body
+    body = view.unsaved.body if view.unsaved else view.kept.body
     return utf16_length(body) <= FORM_LIMIT
 
 
@@ -161,7 +161,9 @@ def saved(result: SectionSaveResult) -> Post:
             "The previous text had been agreed, so the section is back in review "
             "until the chair marks it as agreed again."
         )
-    lines += [f":warning: {mrkdwn(each)}" for each in describe_gaps(result.remarks)]
+    lines += [
+        f":warning: {mrkdwn(warning)}" for warning in describe_gaps(result.remarks)
+    ]
     value = f"{result.kept.id}:{part.revision}"
     return paragraph(
         "\n".join(lines),
@@ -176,7 +178,7 @@ def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(section_history.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
     page = pagination.ListPage(section_history.revisions, offset)
-    rows = [_revision(section_history, each) for each in page.entries]
+    rows = [_revision(section_history, revision) for revision in page.entries]
     paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.kept.id}:{at}"))
     return Post.of(
         head,
@@ -216,14 +218,14 @@ def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
 
 
 def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
-    by, newest = (
+    author, newest = (
         history.authors.get(revision.author_id or 0, ""),
         history.kept.section.revision,
     )
     facts = [
         f"*Revision {revision.number}*",
         reader_time(revision.written_at),
-        mrkdwn(by),
+        mrkdwn(author),
     ]
     lines = [" · ".join(filter(None, facts)), mrkdwn(revision.reason)]
     value = f"{history.kept.id}:{revision.number}"
@@ -236,7 +238,9 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
 def difference(diff: RevisionDiff) -> Post:
     """Show a revision's diff: deletions struck through, additions in bold."""
     head = f"{title_of(diff.kept)}: changes in revision {diff.revision.number}"
-    changes = [each for each in diff.pieces if each.change is not DiffKind.SAME]
+    changes = [
+        segment for segment in diff.pieces if segment.change is not DiffKind.SAME
+    ]
     if not changes:
         return paragraph(f"{head}: none.")
     # A text version for screen readers and notifications.

@@ -1,4 +1,4 @@
-"""Snapshots for tests of the white paper: small ones, and the corpus."""
+"""Factories for white paper tests: small records, and the sample group's snapshot."""
 
 import json
 from dataclasses import fields
@@ -57,7 +57,7 @@ def number(key):
     return int(key.rpartition("-")[2]) if key else None
 
 
-# --- small values -------------------------------------------------------------------
+# --- Factories ---
 
 
 def a_consent(**changes):
@@ -86,8 +86,12 @@ def a_practice(number=1, *, consent=None, **changes):
     }
     names = {item.name for item in fields(PracticeContent)}
     content |= {key: value for key, value in changes.items() if key in names}
-    own = {key: value for key, value in changes.items() if key not in names}
-    values = {"status": PracticeStatus.ACCEPTED, "sig_id": 1, "number": number} | own
+    overrides = {key: value for key, value in changes.items() if key not in names}
+    values = {
+        "status": PracticeStatus.ACCEPTED,
+        "sig_id": 1,
+        "number": number,
+    } | overrides
     return Practice(
         content=PracticeContent(**content), consent=consent or a_consent(), **values
     )
@@ -170,7 +174,7 @@ def a_snapshot(**changes):
     return Snapshot(**values | changes)
 
 
-# --- the corpus ---------------------------------------------------------------------
+# --- The sample group ---
 
 
 @cache

@@ -29,9 +29,9 @@ class Desk:
     def kept(self, key):
         with self.group.database.read() as session:
             return next(
-                each
-                for each in sections.list_sections(session, self.group.sig.id)
-                if each.section.key == key
+                stored
+                for stored in sections.list_sections(session, self.group.sig.id)
+                if stored.section.key == key
             )
 
     def body(self, key):
@@ -40,19 +40,23 @@ class Desk:
     def bodies(self):
         """Return all user-written text, by section."""
         with self.group.database.read() as session:
-            listed = sections.list_sections(session, self.group.sig.id)
-            return {each.section.key: each.body for each in listed if each.body}
+            all_sections = sections.list_sections(session, self.group.sig.id)
+            return {
+                stored.section.key: stored.body
+                for stored in all_sections
+                if stored.body
+            }
 
     def write(self, key, body):
-        kept = self.kept(key)
+        stored = self.kept(key)
         with self.group.database.begin() as session:
             return sections.write(
                 session,
-                kept.id,
+                stored.id,
                 body,
                 author_id=self.chair.person.id,
                 reason="",
-                base_revision=kept.section.revision,
+                base_revision=stored.section.revision,
                 now=self.group.clock(),
             )
 
@@ -72,9 +76,9 @@ class Desk:
             whitepaper_imports.preview_import, caller, file_name=name, data=data
         )
 
-    def take(self, looked, caller=None):
+    def take(self, preview, caller=None):
         return self.do(
-            whitepaper_imports.apply_import, caller, import_id=looked.import_id
+            whitepaper_imports.apply_import, caller, import_id=preview.import_id
         )
 
     def bring(self, markdown, caller=None):
@@ -85,13 +89,13 @@ class Desk:
 def a_desk(database):
     """Return a group whose paper has an introduction and an outlook."""
     group = Group(database)
-    desk = Desk(
+    fixture = Desk(
         group=group,
         chair=group.add(Role.CHAIR, "UCHAIR"),
         editor=group.add(Role.EDITOR, "UEDITOR"),
     )
     with database.begin() as session:
         ensure_paper(session, group.sig)
-    desk.write("introduction", INTRODUCTION)
-    desk.write("outlook", OUTLOOK)
-    return desk
+    fixture.write("introduction", INTRODUCTION)
+    fixture.write("outlook", OUTLOOK)
+    return fixture

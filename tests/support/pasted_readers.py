@@ -24,8 +24,8 @@ _INLINE = {"a", "br", "code", "em", "strong", "s", "sub", "sup"}
 def paper_of(texts):
     """Return the Markdown of a paper with each text as a section."""
     sections = tuple(
-        a_section(f"text_{place}", body=text, position=place)
-        for place, text in enumerate(texts)
+        a_section(f"text_{index}", body=text, position=index)
+        for index, text in enumerate(texts)
     )
     snapshot = a_snapshot(paper=Paper(title="Pasted", sections=sections))
     return documents.build_draft(snapshot, as_of=AS_OF).markdown
@@ -35,22 +35,22 @@ def html_sections(markdown):
     """Return what the page shows in each section."""
     page = documents.render_html(markdown, title="T", language="en")
     (main,) = parse_html(page).find("main")
-    found = []
+    sections = []
     for child in main.elements():
         if child.tag == "h2":
-            found.append([])
-        elif found:
-            found[-1] += _blocks(child)
-    return ["\n".join(lines) for lines in found]
+            sections.append([])
+        elif sections:
+            sections[-1] += _blocks(child)
+    return ["\n".join(lines) for lines in sections]
 
 
 def _blocks(element):
     tag = element.tag
     if tag in {"ul", "ol"}:
         number = int(element.attributes.get("start", 1))
-        for place, item in enumerate(element.elements()):
-            sign = "•" if tag == "ul" else f"{number + place}."
-            yield from _item(item, sign)
+        for index, item in enumerate(element.elements()):
+            marker = "•" if tag == "ul" else f"{number + index}."
+            yield from _item(item, marker)
     elif tag == "blockquote":
         yield from (f"> {line}" for line in _inside(element))
     elif tag == "pre":
@@ -81,9 +81,9 @@ def _inside(element):
             yield from _blocks(child)
 
 
-def _item(item, sign):
+def _item(item, marker):
     first, *rest = list(_inside(item)) or [""]
-    yield f"{sign} {first}"
+    yield f"{marker} {first}"
     yield from (line if line[0] == "`" else f"  {line}" for line in rest)
 
 
@@ -106,10 +106,10 @@ def _words(child):
 def word_sections(content):
     """Return what Word shows in each section."""
     document = docx.Document(BytesIO(content))
-    starts, counts, found = _starts(document), Counter(), []
+    starts, counts, sections = _starts(document), Counter(), []
     for child in document.element.body:
-        if child.tag == qn("w:tbl") and found:
-            found[-1] += [
+        if child.tag == qn("w:tbl") and sections:
+            sections[-1] += [
                 "|" + "".join(f" {cell} |" if cell else " |" for cell in _cells(row))
                 for row in child.iter(qn("w:tr"))
             ]
@@ -118,21 +118,21 @@ def word_sections(content):
         style = child.find(f".//{qn('w:pStyle')}")
         name = "" if style is None else style.get(qn("w:val"))
         if name == "Heading1":
-            found.append([])
-        elif found and (words := _run(child)):
-            found[-1].append(_paragraph(child, name, words, starts, counts))
-    return ["\n".join(lines) for lines in found]
+            sections.append([])
+        elif sections and (words := _run(child)):
+            sections[-1].append(_paragraph(child, name, words, starts, counts))
+    return ["\n".join(lines) for lines in sections]
 
 
 def _starts(document):
     """Return the number that each list begins with."""
     lists = document.part.numbering_part.element.findall(qn("w:num"))
     numbers = {}
-    for each in lists:
-        start = each.find(f".//{qn('w:startOverride')}")
-        kind = each.find(qn("w:abstractNumId")).get(qn("w:val"))
+    for numbering in lists:
+        start = numbering.find(f".//{qn('w:startOverride')}")
+        kind = numbering.find(qn("w:abstractNumId")).get(qn("w:val"))
         number = None if start is None else int(start.get(qn("w:val")))
-        numbers[each.get(qn("w:numId"))] = number if kind != "0" else None
+        numbers[numbering.get(qn("w:numId"))] = number if kind != "0" else None
     return numbers
 
 
@@ -143,15 +143,15 @@ def _paragraph(element, style, words, starts, counts):
         return f"# {words}"
     if style == "Quote":
         return f"> {words}"
-    listed = element.find(f".//{qn('w:numPr')}")
-    if listed is None:
+    numbering = element.find(f".//{qn('w:numPr')}")
+    if numbering is None:
         return words
-    number = listed.find(qn("w:numId")).get(qn("w:val"))
-    level = int(listed.find(qn("w:ilvl")).get(qn("w:val")))
+    number = numbering.find(qn("w:numId")).get(qn("w:val"))
+    level = int(numbering.find(qn("w:ilvl")).get(qn("w:val")))
     counts[number, level] += 1
     start = starts[number]
-    sign = "•" if start is None else f"{start + counts[number, level] - 1}."
-    return f"{'  ' * level}{sign} {words}"
+    marker = "•" if start is None else f"{start + counts[number, level] - 1}."
+    return f"{'  ' * level}{marker} {words}"
 
 
 def _cells(row):
@@ -159,12 +159,12 @@ def _cells(row):
 
 
 def _run(element):
-    shown = ""
-    for each in element.iter(qn("w:t"), qn("w:br")):
-        if each.tag == qn("w:br"):
-            shown += " / "
-        elif each.tag == qn("w:t"):
-            mark = each.getparent().find(f".//{qn('w:vertAlign')}")
-            place = "" if mark is None else mark.get(qn("w:val"))[:3]
-            shown += _MARKS.get(place, "%s").replace("%s", each.text)
-    return " ".join(shown.split())
+    text = ""
+    for node in element.iter(qn("w:t"), qn("w:br")):
+        if node.tag == qn("w:br"):
+            text += " / "
+        elif node.tag == qn("w:t"):
+            mark = node.getparent().find(f".//{qn('w:vertAlign')}")
+            position = "" if mark is None else mark.get(qn("w:val"))[:3]
+            text += _MARKS.get(position, "%s").replace("%s", node.text)
+    return " ".join(text.split())

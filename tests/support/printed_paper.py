@@ -83,19 +83,19 @@ def paper(analysis=ANALYSIS, **changes):
     )
     values = {"practices": practices, "recommendations": (a_recommendation(1),)}
     values |= changes
-    about = Paper(
+    details = Paper(
         title="The printed paper",
         subtitle="With a subtitle",
         language="en-GB",
         sections=sections,
     )
     return documents.build_draft(
-        a_snapshot(paper=about, **values), as_of=AS_OF
+        a_snapshot(paper=details, **values), as_of=AS_OF
     ).markdown
 
 
 def photo(size=(1600, 1200), **more):
     """Return an image as a camera would save it."""
-    made = BytesIO()
-    Image.radial_gradient("L").resize(size).save(made, "JPEG", **more)
-    return made.getvalue()
+    output = BytesIO()
+    Image.radial_gradient("L").resize(size).save(output, "JPEG", **more)
+    return output.getvalue()

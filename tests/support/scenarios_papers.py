@@ -11,9 +11,12 @@ def files(person, channel=CHANNEL):
 
 def draft(slack, person, channel=CHANNEL):
     """Draft the paper and return the new text files by suffix, without the images."""
-    before, told = len(files(person, channel)), len(seen(person, channel, "*Edition"))
+    before, announcements = (
+        len(files(person, channel)),
+        len(seen(person, channel, "*Edition")),
+    )
     assert person.command("/whitepaper", "draft", channel=channel).ok
-    slack.wait_until(lambda: len(seen(person, channel, "*Edition")) > told)
+    slack.wait_until(lambda: len(seen(person, channel, "*Edition")) > announcements)
     slack.wait_until(lambda: len(files(person, channel)) >= before + 3)
     new = files(person, channel)[before:]
     return {

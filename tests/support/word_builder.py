@@ -46,7 +46,7 @@ def run(text, properties=""):
 
 
 def _markup(parts):
-    return "".join(each if each.startswith("<") else run(each) for each in parts)
+    return "".join(part if part.startswith("<") else run(part) for part in parts)
 
 
 def para(*parts, properties="", style=""):
@@ -60,8 +60,8 @@ def heading(text, level=1):
 
 
 def item(numbering, *parts, level=0, style=""):
-    place = f'<w:ilvl w:val="{level}"/><w:numId w:val="{numbering}"/>'
-    return para(*parts, properties=f"<w:numPr>{place}</w:numPr>", style=style)
+    position = f'<w:ilvl w:val="{level}"/><w:numId w:val="{numbering}"/>'
+    return para(*parts, properties=f"<w:numPr>{position}</w:numPr>", style=style)
 
 
 def cell(content="", *, span=1, merge=None):
@@ -72,12 +72,14 @@ def cell(content="", *, span=1, merge=None):
 
 
 def row(*cells, skip=0):
-    inside = "".join(e if e.startswith("<w:tc>") else cell(e) for e in cells)
+    inside = "".join(
+        content if content.startswith("<w:tc>") else cell(content) for content in cells
+    )
     return f'<w:tr><w:trPr><w:gridBefore w:val="{skip}"/></w:trPr>{inside}</w:tr>'
 
 
 def table(*rows, widths=()):
-    grid = "".join(f'<w:gridCol w:w="{each}"/>' for each in widths)
+    grid = "".join(f'<w:gridCol w:w="{width}"/>' for width in widths)
     return f"<w:tbl><w:tblPr/><w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
 
 
@@ -88,12 +90,12 @@ def simple_field(instruction, result):
 def field(instruction, result, data=""):
     """Return a complex field; Word may split its instruction anywhere."""
     mark = '<w:r><w:fldChar w:fldCharType="{}">{}</w:fldChar></w:r>'.format
-    said = "".join(
-        f'<w:r><w:instrText xml:space="preserve">{each}</w:instrText></w:r>'
-        for each in (instruction[:14], instruction[14:])
+    instructions = "".join(
+        f'<w:r><w:instrText xml:space="preserve">{part}</w:instrText></w:r>'
+        for part in (instruction[:14], instruction[14:])
     )
-    shown = mark("separate", "") + run(result) if result else ""
-    return mark("begin", data) + said + shown + mark("end", "")
+    value = mark("separate", "") + run(result) if result else ""
+    return mark("begin", data) + instructions + value + mark("end", "")
 
 
 def tracked(kind, text, author="An editor"):
@@ -117,10 +119,10 @@ def text_box(*paragraphs):
     box = f"<w:txbxContent>{''.join(paragraphs)}</w:txbxContent>"
     new = drawing(box).removeprefix("<w:r>").removesuffix("</w:r>")
     old = f"<w:pict><v:shape><v:textbox>{box}</v:textbox></v:shape></w:pict>"
-    both = (
+    alternatives = (
         f'<mc:Choice Requires="w14">{new}</mc:Choice><mc:Fallback>{old}</mc:Fallback>'
     )
-    return f"<w:r><mc:AlternateContent>{both}</mc:AlternateContent></w:r>"
+    return f"<w:r><mc:AlternateContent>{alternatives}</mc:AlternateContent></w:r>"
 
 
 class WordBuilder:
@@ -128,17 +130,15 @@ class WordBuilder:
 
     def __init__(self, content=None):
         if content is None:
-            made = BytesIO()
-            docx.Document().save(made)
-            content = made.getvalue()
+            output = BytesIO()
+            docx.Document().save(output)
+            content = output.getvalue()
         with zipfile.ZipFile(BytesIO(content)) as file:
             self.files = {name: file.read(name) for name in file.namelist()}
         self.notes = 900
         self._insert("word/styles.xml", "</w:styles>", _STYLES)
-        for identity, levels in _LISTS.items():
-            self._insert(
-                "word/numbering.xml", "</w:numbering>", _list(identity, levels)
-            )
+        for list_id, levels in _LISTS.items():
+            self._insert("word/numbering.xml", "</w:numbering>", _list(list_id, levels))
 
     def _insert(self, name, before, markup):
         text = self.files[name].decode()
@@ -149,8 +149,10 @@ class WordBuilder:
         """Add a part and return its relationship id."""
         self.files[f"word/{kind}.xml"] = markup.encode()
         relation = f"{_SCHEMAS}/officeDocument/2006/relationships/{kind}"
-        listed = f'<Relationship Id="{kind}" Type="{relation}" Target="{kind}.xml"/>'
-        self._insert("word/_rels/document.xml.rels", "</Relationships>", listed)
+        relationship = (
+            f'<Relationship Id="{kind}" Type="{relation}" Target="{kind}.xml"/>'
+        )
+        self._insert("word/_rels/document.xml.rels", "</Relationships>", relationship)
         return kind
 
     def note(self, *parts, kind="footnote", properties=""):
@@ -170,11 +172,11 @@ class WordBuilder:
         if after:
             at = text.index("</w:p>", text.index(after)) + len("</w:p>")
         main = (text[:at] + "".join(blocks) + text[at:]).encode()
-        made = BytesIO()
-        with zipfile.ZipFile(made, "w") as file:
+        output = BytesIO()
+        with zipfile.ZipFile(output, "w") as file:
             for name, content in (self.files | {"word/document.xml": main}).items():
                 file.writestr(name, content)
-        return made.getvalue()
+        return output.getvalue()
 
 
 def without_bookmarks(content):
@@ -184,13 +186,13 @@ def without_bookmarks(content):
     return word.saved()
 
 
-def _list(identity, levels):
+def _list(list_id, levels):
     inside = "".join(
         f'<w:lvl w:ilvl="{at}"><w:start w:val="1"/><w:numFmt w:val="{form}"/>'
         f'<w:lvlText w:val="{label}"/></w:lvl>'
         for at, (form, label) in enumerate(levels)
     )
     return (
-        f'<w:abstractNum w:abstractNumId="{identity}">{inside}</w:abstractNum>'
-        f'<w:num w:numId="{identity}"><w:abstractNumId w:val="{identity}"/></w:num>'
+        f'<w:abstractNum w:abstractNumId="{list_id}">{inside}</w:abstractNum>'
+        f'<w:num w:numId="{list_id}"><w:abstractNumId w:val="{list_id}"/></w:num>'
     )

@@ -22,17 +22,20 @@ class WordEditor:
     def paragraphs(self):
         """All editable paragraphs, excluding the generated table of contents."""
         return [
-            each
-            for each in self.document.paragraphs
-            if each.text.strip() and not each.style.name.lower().startswith("toc")
+            paragraph
+            for paragraph in self.document.paragraphs
+            if paragraph.text.strip()
+            and not paragraph.style.name.lower().startswith("toc")
         ]
 
     def find(self, words):
-        return next(each for each in self.paragraphs if words in each.text)
+        return next(
+            paragraph for paragraph in self.paragraphs if words in paragraph.text
+        )
 
-    def write(self, words, more):
+    def write(self, words, text):
         """Append text to the paragraph that contains these words."""
-        self.find(words).add_run(more)
+        self.find(words).add_run(text)
 
     def replace(self, words, new):
         self._rewrite(self.find(words), new)
@@ -49,9 +52,9 @@ class WordEditor:
         paragraph = self.find(words)._p
         paragraph.getparent().remove(paragraph)
 
-    def track(self, words, more, *, author):
+    def track(self, words, text, *, author):
         """Append text as a tracked change."""
-        markup = _TRACKED.format(nsdecls("w"), author, more)
+        markup = _TRACKED.format(nsdecls("w"), author, text)
         self.find(words)._p.append(parse_xml(markup))
 
     def track_paragraph(self, words, text, *, author):
@@ -75,11 +78,11 @@ class WordEditor:
     def comment(self, words, text, *, author):
         self.document.add_comment(self.find(words).runs, text=text, author=author)
 
-    def edit_somewhere(self, chance, sentence):
+    def edit_somewhere(self, rng, sentence):
         """Insert a sentence or delete a paragraph; return the removed text."""
-        paragraph = chance.choice(self.paragraphs)
+        paragraph = rng.choice(self.paragraphs)
         before = paragraph.text
-        kind = chance.choice(["write", "write", "add", "replace", "delete"])
+        kind = rng.choice(["write", "write", "add", "replace", "delete"])
         if kind == "write":
             paragraph.add_run(f" {sentence}")
         elif kind == "add":
@@ -93,6 +96,6 @@ class WordEditor:
         return ""
 
     def saved(self):
-        made = BytesIO()
-        self.document.save(made)
-        return made.getvalue()
+        output = BytesIO()
+        self.document.save(output)
+        return output.getvalue()

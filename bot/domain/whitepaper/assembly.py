@@ -50,12 +50,12 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return the paper's content as of the date printed on it."""
     snapshot, paper = _until(snapshot, as_of), snapshot.paper
     printed = printable(snapshot.practices, paper.licence)
-    named = [*as_printed(snapshot, printed)]
+    attributed = [*as_printed(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
-    shown = {"P": numbers, "R": {item.number for item in snapshot.adopted}}
+    printed_numbers = {"P": numbers, "R": {item.number for item in snapshot.adopted}}
     numbering = ReferenceNumbering({source.key: source for source in snapshot.sources})
-    groups = theme_groups(snapshot, named, numbering)
-    decisions = group_records.decision_log(snapshot, shown)
+    groups = theme_groups(snapshot, attributed, numbering)
+    decisions = group_records.decision_log(snapshot, printed_numbers)
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = group_records.cluster_profiles(snapshot, printed)
     sections = with_annex(_sections(snapshot), "offers", "offers and requests", offers)
@@ -74,11 +74,11 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         overview=overview(groups),
         clusters=clusters,
         themes=groups,
-        register=_in_order(each.boxes for each in groups),
+        register=_in_order(group.boxes for group in groups),
         addressees=addressee_groups(snapshot, numbers, decisions, numbering),
         networks=group_records.network_entries(snapshot, printed),
-        contributors=contributors(snapshot, named),
-        meetings=tuple(group_records.meeting_log(snapshot, decisions, shown)),
+        contributors=contributors(snapshot, attributed),
+        meetings=tuple(group_records.meeting_log(snapshot, decisions, printed_numbers)),
         decisions=decisions,
         references=numbering.references(),
         former_clusters=group_records.former_clusters(snapshot, printed),
@@ -104,7 +104,9 @@ def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
             or meeting.starts_local.date() <= as_of
         ),
         decisions=tuple(
-            each for each in snapshot.decisions if (each.decided_on or as_of) <= as_of
+            decision
+            for decision in snapshot.decisions
+            if (decision.decided_on or as_of) <= as_of
         ),
     )
 
@@ -114,9 +116,11 @@ def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
     names = _ROLES | {cluster.key: cluster.name for cluster in snapshot.clusters}
     names |= {external.key: external.role for external in snapshot.externals}
     return tuple(
-        replace(each, owner_name=each.owner_name or names.get(each.owner or ""))
-        for each in outline.current(snapshot.paper.sections)
-        if not each.is_left_out
+        replace(
+            section, owner_name=section.owner_name or names.get(section.owner or "")
+        )
+        for section in outline.current(snapshot.paper.sections)
+        if not section.is_left_out
     )
 
 
@@ -131,9 +135,11 @@ def _counts(
     in_meetings = sum(len(meeting.decisions) for meeting in snapshot.meetings)
     return PaperCounts(
         clusters=len(snapshot.current),
-        cluster_countries=len(distinct(each.country for each in snapshot.current)),
+        cluster_countries=len(
+            distinct(cluster.country for cluster in snapshot.current)
+        ),
         externals=len(snapshot.externals),
-        countries=len(distinct(each.content.country for each in printed)),
+        countries=len(distinct(practice.content.country for practice in printed)),
         meetings_held=len(dates),
         first_meeting=min(dates, default=None),
         last_meeting=max(dates, default=None),
@@ -142,11 +148,13 @@ def _counts(
         practices_accepted=sum(map(is_accepted, submitted)),
         withheld=count_excluded(submitted, printed),
         recommendations=len(snapshot.adopted),
-        recommendations_open=sum(e.status in OPEN for e in snapshot.recommendations),
+        recommendations_open=sum(
+            item.status in OPEN for item in snapshot.recommendations
+        ),
         decisions=decisions,
         decisions_unprinted=in_meetings + len(snapshot.decisions) - decisions,
         themes=len(snapshot.themes),
-        themes_empty=sum(each.is_gap for each in groups),
+        themes_empty=sum(group.is_gap for group in groups),
         networks=len(snapshot.networks),
     )
 
@@ -164,7 +172,11 @@ class ReferenceNumbering:
     ) -> tuple[int, ...]:
         """Return the numbers of the references that ``ref`` cites, adding new ones."""
         keys = [(link, "") for link in links if link and not is_slack_message(link)]
-        keys += [("", e.source or "") for e in provenance if e.source in self.sources]
+        keys += [
+            ("", entry.source or "")
+            for entry in provenance
+            if entry.source in self.sources
+        ]
         for key in keys:
             self.cited.setdefault(key, (len(self.cited) + 1, set()))[1].add(ref)
         return tuple(sorted({self.cited[key][0] for key in keys}))
@@ -192,7 +204,10 @@ def theme_groups(
     snapshot: Snapshot, printed: Iterable[Practice], numbering: ReferenceNumbering
 ) -> tuple[ThemeGroup, ...]:
     """Group practices under their first known theme; other themes cross-refer."""
-    themes = {e.slug: e for e in sorted(snapshot.themes, key=lambda e: e.position)}
+    themes = {
+        theme.slug: theme
+        for theme in sorted(snapshot.themes, key=lambda theme: theme.position)
+    }
     names = {network.slug: network.name for network in snapshot.networks}
     citing, by_theme = defaultdict(list), defaultdict(list)
     for item in snapshot.adopted:
@@ -222,15 +237,15 @@ def theme_groups(
     return tuple(
         ThemeGroup(
             theme=themes.get(slug),
-            boxes=here,
+            boxes=own_boxes,
             elsewhere=tuple(
                 box
                 for box in all_boxes
                 if slug and slug in box.content.themes and box.themes[0].slug != slug
             ),
         )
-        for slug, here in boxes.items()
-        if slug or here
+        for slug, own_boxes in boxes.items()
+        if slug or own_boxes
     )
 
 
@@ -241,15 +256,18 @@ def _in_order(groups: Iterable[Iterable[CaseBox]]) -> tuple[CaseBox, ...]:
 def overview(groups: Sequence[ThemeGroup]) -> CoverageTable:
     """Count practices by theme and country, including themes with none."""
     codes_by_theme = [
-        [box.content.country for box in e.boxes + e.elsewhere] for e in groups
+        [box.content.country for box in group.boxes + group.elsewhere]
+        for group in groups
     ]
     countries = distinct(chain(*codes_by_theme))
     rows = (
         CoverageRow(
-            theme=each.theme, cells=tuple(map(codes.count, countries)), total=len(codes)
+            theme=group.theme,
+            cells=tuple(map(codes.count, countries)),
+            total=len(codes),
         )
-        for each, codes in zip(groups, codes_by_theme, strict=True)
-        if each.theme
+        for group, codes in zip(groups, codes_by_theme, strict=True)
+        if group.theme
     )
     return CoverageTable(countries=countries, rows=tuple(rows))
 
@@ -262,10 +280,12 @@ def addressee_groups(
 ) -> tuple[AddresseeGroup, ...]:
     """Group recommendations under their first addressee; others cross-refer."""
     items = [(item, item.addressees or (_NO_ADDRESSEE,)) for item in snapshot.adopted]
-    named = {slug for _, slugs in items for slug in slugs}
-    order = [e for e in ADDRESSEES if e in named] + sorted(named - set(ADDRESSEES))
+    addressees = {slug for _, slugs in items for slug in slugs}
+    order = [slug for slug in ADDRESSEES if slug in addressees] + sorted(
+        addressees - set(ADDRESSEES)
+    )
     meetings = {entry.decision.number: entry.meeting for entry in decisions}
-    names = {each.key: each.name for each in snapshot.clusters}
+    names = {cluster.key: cluster.name for cluster in snapshot.clusters}
     by_number: dict[int, PrintedRecommendation] = {}
 
     def advice(item: Recommendation) -> PrintedRecommendation:
@@ -276,17 +296,23 @@ def addressee_groups(
             decision=item.decision if item.decision in meetings else None,
             references=numbering.cite(item.ref, (), item.provenance),
             meeting=meetings.get(item.decision or 0),
-            endorsed_by=tuple(sorted(names[e] for e in item.endorsed_by if e in names)),
+            endorsed_by=tuple(
+                sorted(names[key] for key in item.endorsed_by if key in names)
+            ),
         )
         return by_number[item.number]
 
     def addressed(slug: str) -> AddresseeGroup:
-        theirs = [item for item, slugs in items if slug in slugs]
-        above = tuple(
-            by_number[item.number] for item in theirs if item.number in by_number
+        addressed_to = [item for item, slugs in items if slug in slugs]
+        listed_earlier = tuple(
+            by_number[item.number] for item in addressed_to if item.number in by_number
         )
-        here = tuple(advice(item) for item in theirs if item.number not in by_number)
-        return AddresseeGroup(addressee=slug, advice=here, elsewhere=above)
+        first_listed = tuple(
+            advice(item) for item in addressed_to if item.number not in by_number
+        )
+        return AddresseeGroup(
+            addressee=slug, advice=first_listed, elsewhere=listed_earlier
+        )
 
     return tuple(map(addressed, order))
 
@@ -306,8 +332,8 @@ def offer_entries(
         if cluster.status is not OrganisationStatus.DISSOLVED
         or lineage.has_ended(cluster.key)
     }
-    places = {theme.slug: theme.position for theme in snapshot.themes}
-    shown = (
+    positions = {theme.slug: theme.position for theme in snapshot.themes}
+    offers = (
         offer
         for offer in snapshot.offers
         if offer.may_print
@@ -319,7 +345,7 @@ def offer_entries(
     def place(offer: Offer) -> tuple[bool, int, str, date, str, int]:
         return (
             offer.kind is not OfferKind.NEED,
-            places.get(offer.theme or "", len(places) + 1),
+            positions.get(offer.theme or "", len(positions) + 1),
             names[offer.cluster_id].casefold(),
             offer.until,
             offer.text,
@@ -337,7 +363,7 @@ def offer_entries(
             if offer.practice_number in printed
             else None,
         )
-        for offer in sorted(shown, key=place)
+        for offer in sorted(offers, key=place)
     )
 
 
@@ -352,7 +378,11 @@ def with_annex(
     key = f"annex_{kind}"
     if not entries or any(section.key == key for section in sections):
         return sections
-    letters = [match[1].upper() for e in sections if (match := _LETTER.match(e.title))]
+    letters = [
+        match[1].upper()
+        for section in sections
+        if (match := _LETTER.match(section.title))
+    ]
     name = f"Annex {chr(ord(max(letters)) + 1)}" if letters else "Annex"
     position = max((section.position for section in sections), default=0) + 1
     mode = SectionMode.GENERATED

@@ -101,21 +101,23 @@ class EditionDiff:
 
     def of(self, *kinds: PartKind) -> tuple[PartChange, ...]:
         """Return the changes of parts of these kinds."""
-        return tuple(each for each in self.changes if each.part.kind in kinds)
+        return tuple(change for change in self.changes if change.part.kind in kinds)
 
     @property
     def summary(self) -> str:
         """A short summary for the list of editions."""
         numbered = self.of(PartKind.PRACTICE, PartKind.RECOMMENDATION)
-        written = self.of(PartKind.WRITTEN)
+        handwritten = self.of(PartKind.WRITTEN)
         lists = {
-            "New": [each for each in numbered if each.is_new],
-            "Removed": [each for each in numbered if each.is_removed],
+            "New": [change for change in numbered if change.is_new],
+            "Removed": [change for change in numbered if change.is_removed],
             "Updated": [
-                each for each in numbered if not each.is_new and not each.is_removed
+                change
+                for change in numbered
+                if not change.is_new and not change.is_removed
             ],
-            "Edited": [each for each in written if not each.is_removed],
-            "Text removed": [each for each in written if each.is_removed],
+            "Edited": [change for change in handwritten if not change.is_removed],
+            "Text removed": [change for change in handwritten if change.is_removed],
         }
         sentences = [
             f"{word}: {_listed(changes)}." for word, changes in lists.items() if changes
@@ -134,9 +136,11 @@ def compare_editions(
     before, after = parts(old), parts(new)
     changes = []
     for part in _in_order(before, after):
-        was, now = (e[part.id].text if part.id in e else "" for e in (before, after))
-        if part.id not in _STAMPED and _comparable(was) != _comparable(now):
-            changes.append(PartChange(part=part, before=was, after=now))
+        old_text, new_text = (
+            by_id[part.id].text if part.id in by_id else "" for by_id in (before, after)
+        )
+        if part.id not in _STAMPED and _comparable(old_text) != _comparable(new_text):
+            changes.append(PartChange(part=part, before=old_text, after=new_text))
     return EditionDiff(old=names[0], new=names[1], changes=tuple(changes))
 
 
@@ -199,7 +203,7 @@ def _in_order(
 
 
 def _listed(changes: Sequence[PartChange]) -> str:
-    names = [each.part.name for each in changes[:_NAMED]]
+    names = [change.part.name for change in changes[:_NAMED]]
     if more := len(changes) - len(names):
         names.append(f"{more} more")
     return ", ".join(names)

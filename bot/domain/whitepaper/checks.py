@@ -63,17 +63,17 @@ class EditorFinding:
 
 def check(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the problems to review before publishing, most important first."""
-    printed = {each.ref for each in paper.register} | {
-        e.ref for e in sorted_recommendations(paper)
+    printed = {box.ref for box in paper.register} | {
+        item.ref for item in sorted_recommendations(paper)
     }
     findings = [*_check_paper(paper)]
     for box in paper.register:
         findings += _check_practice(box, paper.language)
     for item in sorted_recommendations(paper):
         findings += _check_recommendation(item, paper.language)
-    for section in (each for each in paper.sections if each.is_protected):
+    for section in (section for section in paper.sections if section.is_protected):
         findings += _check_section(section, paper, printed)
-    return tuple(sorted(findings, key=lambda each: each.problem.value))
+    return tuple(sorted(findings, key=lambda finding: finding.problem.value))
 
 
 def _check_paper(paper: Document) -> Iterator[EditorFinding]:
@@ -112,9 +112,9 @@ def _is_truncated(title: str, description: str) -> bool:
     is_full = len(title) >= FIELDS["title"].kind.limit
     after = description[len(title) : len(title) + 2]
     # The title is the start of the description, cut mid-word or mid-sentence.
-    goes_on = description.startswith(title) and after.strip()[:1].islower()
+    continues = description.startswith(title) and after.strip()[:1].islower()
     is_name = title.count(" ") < _WORDS_OF_A_NAME
-    return is_full or (goes_on and not is_name) or prose.is_cut_off(title)
+    return is_full or (continues and not is_name) or prose.is_cut_off(title)
 
 
 def _check_recommendation(
@@ -141,7 +141,7 @@ def _check_section(
         yield EditorFinding(PaperProblem.UNWRITTEN, section)
     is_prose = not section.key.startswith("annex_")
     if is_prose and any(
-        prose.is_foreign(e, paper.language) for e in body.split("\n\n")
+        prose.is_foreign(block, paper.language) for block in body.split("\n\n")
     ):
         yield EditorFinding(PaperProblem.OTHER_LANGUAGE, section)
     # A trailing colon may introduce the generated part below.

@@ -100,26 +100,26 @@ class Comment:
 
 
 def period_for(
-    windows: Iterable[CommentPeriod], key: str, now: datetime
+    periods: Iterable[CommentPeriod], key: str, now: datetime
 ) -> tuple[CommentPeriod | None, bool]:
     """Return the period that a new comment belongs to, and whether it is late.
 
     If there has been no period, comments are never late.
     """
     applicable = [
-        each for each in windows if each.covers(key) and each.opened_at <= now
+        period for period in periods if period.covers(key) and period.opened_at <= now
     ]
     if not applicable:
         return None, False
-    newest = max(applicable, key=lambda each: (each.closes_at, each.id))
+    newest = max(applicable, key=lambda period: (period.closes_at, period.id))
     return newest, not newest.is_open(now)
 
 
 def position_nonce(
-    section_id: int, cluster_id: int, window: CommentPeriod | None
+    section_id: int, cluster_id: int, period: CommentPeriod | None
 ) -> str:
     """Return the key that allows one position per cluster, section and period."""
-    return f"position:{section_id}:{cluster_id}:{window.id if window else 0}"
+    return f"position:{section_id}:{cluster_id}:{period.id if period else 0}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,7 +127,7 @@ class CommentView:
     """A comment as seen by one reader, with a label for its author.
 
     ``is_mine``: the reader wrote it. ``is_ours``: it is from the reader's cluster.
-    ``taken_up``: the cluster's position includes it.
+    ``is_consolidated``: the cluster's position includes it.
     """
 
     comment: Comment
@@ -186,7 +186,7 @@ class CommentsOverview:
 class PositionView:
     """A cluster's position on a section, and its members' comments.
 
-    ``refused`` is a version that was not saved because a colleague saved first.
+    ``unsaved`` is a version that was not saved because a colleague saved first.
     """
 
     kept: StoredSection

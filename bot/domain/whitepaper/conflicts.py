@@ -62,8 +62,8 @@ def split_notes(
     notes: Sequence[GeneratedEdit],
 ) -> tuple[list[GeneratedEdit], list[Loss]]:
     """Split stored notes into real notes and losses."""
-    losses = [Loss(each.said, each.before) for each in notes if not each.section]
-    return [each for each in notes if each.section], losses
+    losses = [Loss(note.said, note.before) for note in notes if not note.section]
+    return [note for note in notes if note.section], losses
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,7 +71,7 @@ class Conflict:
     """Two versions of a section; ``section_id`` is None if it no longer exists.
 
     ``base`` is their common ancestor and ``edited`` is the file's version. ``current``
-    is the stored text at import time, at ``revision``.
+    is the stored text at import time, at ``revision``. ``fate`` is the merge outcome.
     """
 
     id: int
@@ -139,7 +139,7 @@ class ConflictResolution:
     base_revision: int
     body: str = ""
 
-    def text_of(self, choice: ConflictView) -> str:
+    def text_of(self, view: ConflictView) -> str:
         """Return the chosen text.
 
         Raises:
@@ -147,8 +147,8 @@ class ConflictResolution:
                 theirs would be lost.
         """
         texts = {
-            ConflictSide.STORED: choice.current,
-            ConflictSide.FROM_FILE: choice.conflict.edited,
+            ConflictSide.STORED: view.current,
+            ConflictSide.FROM_FILE: view.conflict.edited,
         }
         is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
         if is_own and self.pick in texts:
@@ -178,14 +178,14 @@ _CUT = "\n… (see the file for the full text)"
 def comment_for_edit(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
     """Return the comment text and the suggested wording for an edit."""
     if edit.said:
-        about = f"\nAbout: {edit.before}" if edit.before else ""
-        return _truncate(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{about}"), ""
+        context = f"\nAbout: {edit.before}" if edit.before else ""
+        return _truncate(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{context}"), ""
     name = edit.anchor.upper()
-    about = f", {name}" if _RECORD.fullmatch(name) else ""
+    context = f", {name}" if _RECORD.fullmatch(name) else ""
     line = f", line {edit.line}" if edit.line else ""
-    head = f"Edited in {file_name}{line}{about}."
+    head = f"Edited in {file_name}{line}{context}."
     if edit.by:
-        head = f"{edit.by} suggested a change in “{file_name}”{about}."
+        head = f"{edit.by} suggested a change in “{file_name}”{context}."
     if not edit.after.strip():
         head += " Deleted text:"
     elif edit.before.strip():

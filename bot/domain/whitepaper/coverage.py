@@ -47,21 +47,23 @@ class Readiness:
     @property
     def empty(self) -> tuple[Gap, ...]:
         """The required sections that are still unwritten."""
-        wanted = {
-            each.section.title for each in self.sections if each.section.is_wanted
+        required = {
+            stored.section.title for stored in self.sections if stored.section.is_wanted
         }
         return tuple(
-            e for e in self.gaps if e.kind in _TO_WRITE and e.subject in wanted
+            gap
+            for gap in self.gaps
+            if gap.kind in _TO_WRITE and gap.subject in required
         )
 
     @property
     def not_agreed(self) -> tuple[StoredSection, ...]:
         """The written sections that the group has not agreed yet."""
         return tuple(
-            each
-            for each in self.sections
-            if each.section.is_protected
-            and each.section.state not in {SectionState.AGREED, SectionState.EMPTY}
+            stored
+            for stored in self.sections
+            if stored.section.is_protected
+            and stored.section.state not in {SectionState.AGREED, SectionState.EMPTY}
         )
 
     @property
@@ -88,22 +90,24 @@ MAX_AGE_YEARS = 2
 _NEEDED = ("practices", "recommendations")
 
 
-def find_gaps(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...]:
+def find_gaps(paper: Document, adopted: Sequence[Recommendation]) -> tuple[Gap, ...]:
     """Return all gaps, most urgent first.
 
     Items with the same problem are combined into one gap.
     """
-    empty = (each.theme.label for each in paper.themes if each.theme and each.is_gap)
+    empty = (
+        group.theme.label for group in paper.themes if group.theme and group.is_gap
+    )
     limit = paper.as_of - relativedelta(years=MAX_AGE_YEARS)
     old = (box.ref for box in paper.register if _is_old(box, limit))
     # Without any recommendations, this would list every practice.
-    never = (box.ref for box in paper.register if advice and not box.carries)
+    uncited = (box.ref for box in paper.register if adopted and not box.carries)
     gaps = [
         *_section_gaps(paper.sections, paper.counts),
         *_combined_gap(GapKind.THEME_EMPTY, empty),
-        *_recommendation_gaps(advice, {box.number: box for box in paper.register}),
+        *_recommendation_gaps(adopted, {box.number: box for box in paper.register}),
         *_combined_gap(GapKind.OLD_FACTS, old, count=MAX_AGE_YEARS),
-        *_combined_gap(GapKind.NEVER_CITED, never),
+        *_combined_gap(GapKind.NEVER_CITED, uncited),
     ]
     for reason, number in paper.counts.withheld:
         gaps.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
@@ -113,7 +117,9 @@ def find_gaps(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, .
 
 def has_unplaced(sections: Iterable[StoredSection]) -> bool:
     """Whether imported text still needs to be moved into a section."""
-    return any(each.section.key == UNPLACED and each.body.strip() for each in sections)
+    return any(
+        stored.section.key == UNPLACED and stored.body.strip() for stored in sections
+    )
 
 
 def _combined_gap(
@@ -143,24 +149,24 @@ def _section_gaps(sections: tuple[Section, ...], counts: PaperCounts) -> Iterato
 
 
 def _recommendation_gaps(
-    advice: Sequence[Recommendation], boxes: Mapping[int, CaseBox]
+    adopted: Sequence[Recommendation], boxes: Mapping[int, CaseBox]
 ) -> Iterator[Gap]:
-    none, few, narrow = [], [], []
-    for item in advice:
+    no_evidence, few_practices, few_countries = [], [], []
+    for item in adopted:
         evidence = [boxes[number] for number in set(item.evidence) if number in boxes]
         if not evidence:
-            none.append(item.ref)
+            no_evidence.append(item.ref)
         elif len(evidence) < MIN_PRACTICES:
-            few.append(item.ref)
+            few_practices.append(item.ref)
         elif len(distinct(box.content.country for box in evidence)) < MIN_COUNTRIES:
-            narrow.append(item.ref)
+            few_countries.append(item.ref)
         if unprinted := len(set(item.evidence)) - len(evidence):
             yield Gap(kind=GapKind.EVIDENCE_WITHHELD, subject=item.ref, count=unprinted)
-    yield from _combined_gap(GapKind.NO_EVIDENCE, none)
-    yield from _combined_gap(GapKind.FEW_PRACTICES, few, count=MIN_PRACTICES)
-    yield from _combined_gap(GapKind.FEW_COUNTRIES, narrow, count=MIN_COUNTRIES)
+    yield from _combined_gap(GapKind.NO_EVIDENCE, no_evidence)
+    yield from _combined_gap(GapKind.FEW_PRACTICES, few_practices, count=MIN_PRACTICES)
+    yield from _combined_gap(GapKind.FEW_COUNTRIES, few_countries, count=MIN_COUNTRIES)
     yield from _combined_gap(
-        GapKind.NO_ADDRESSEE, (e.ref for e in advice if not e.addressees)
+        GapKind.NO_ADDRESSEE, (item.ref for item in adopted if not item.addressees)
     )
 
 
@@ -198,7 +204,7 @@ _CLAIM = (
     # Not the second half of 2021-10, 3.10 or 1 000.
     rf"(?<![\w.,\u2013-])(?<!\d[ \u00a0])(?P<number>\d{{1,4}}|{_SPELLED})\W{{1,4}}"
     rf"(?:(?:{'|'.join(_BETWEEN)})\W+){{0,2}}"
-    r"(?P<what>times|meetings|clusters|practices|recommendations|countries|themes)\b"
+    r"(?P<noun>times|meetings|clusters|practices|recommendations|countries|themes)\b"
     # "three times more" is not about meetings.
     r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)"
 )
@@ -262,16 +268,16 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
         "practices": counts.practices_accepted,
     }
     for match in re.finditer(_CLAIM, body, re.IGNORECASE):
-        word, what = match["number"].lower().replace(" ", "-"), match["what"].lower()
+        word, noun = match["number"].lower().replace(" ", "-"), match["noun"].lower()
         number = _NUMBERS.get(word) or int(word)
-        counted = actual[what]
+        expected = actual[noun]
         if number >= _SMALLEST_CLAIM and number not in {
-            counted,
-            alternatives.get(what),
+            expected,
+            alternatives.get(noun),
         }:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=title,
                 detail=re.sub(r"\W+", " ", match[0]),
-                count=counted,
+                count=expected,
             )

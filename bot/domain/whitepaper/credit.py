@@ -45,7 +45,7 @@ _BY_GROUP_ROLE = {
 class Contributor:
     """One person's contributions; nothing printed identifies them.
 
-    ``practices`` are the numbers of those they submitted. ``corrected`` overrides the
+    ``practices`` are the numbers of those they submitted. ``override`` replaces the
     derived roles, unless it is None. ``version`` is that of the override, or 0.
     """
 
@@ -60,10 +60,10 @@ class Contributor:
     corrected: frozenset[CreditRole] | None = None
     version: int = 0
 
-    def counted(self, traced: Collection[int]) -> frozenset[CreditRole]:
+    def counted(self, attributed: Collection[int]) -> frozenset[CreditRole]:
         """Return the roles derived from the person's activity.
 
-        ``traced`` are the practices that are printed with attribution.
+        ``attributed`` are the practices that are printed with attribution.
         """
         activity = {
             CreditRole.WRITING_DRAFT: self.has_drafted,
@@ -71,16 +71,16 @@ class Contributor:
             CreditRole.VALIDATION: self.has_reviewed,
             CreditRole.PROJECT_ADMINISTRATION: self.has_kept_minutes,
         }
-        roles = {role for role, is_theirs in activity.items() if is_theirs}
+        roles = {role for role, applies in activity.items() if applies}
         if self.role in _BY_GROUP_ROLE:
             roles.add(_BY_GROUP_ROLE[self.role])
-        if not self.practices.isdisjoint(traced):
+        if not self.practices.isdisjoint(attributed):
             roles |= PRACTICE_AUTHOR_ROLES
         return frozenset(roles)
 
-    def roles(self, traced: Collection[int]) -> frozenset[CreditRole]:
+    def roles(self, attributed: Collection[int]) -> frozenset[CreditRole]:
         """Return the overridden roles if there are any, otherwise the derived ones."""
-        return self.counted(traced) if self.corrected is None else self.corrected
+        return self.counted(attributed) if self.corrected is None else self.corrected
 
 
 def sort_roles(roles: Collection[str]) -> tuple[CreditRole, ...]:
@@ -92,7 +92,7 @@ def sort_roles(roles: Collection[str]) -> tuple[CreditRole, ...]:
 class ContributorRoles:
     """One person's derived and effective roles.
 
-    ``refused`` is a selection that was not saved because someone else saved first.
+    ``unsaved`` is a selection that was not saved because someone else saved first.
     ``version`` is that of the override, or 0.
     """
 

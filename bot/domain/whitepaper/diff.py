@@ -59,8 +59,8 @@ def pair_paragraphs(
             yield span
         elif span.end - span.start == span.new_end - span.new_start:
             for at in range(span.end - span.start):
-                here, there = span.start + at, span.new_start + at
-                yield DiffRange(here, here + 1, there, there + 1)
+                index, new_index = span.start + at, span.new_start + at
+                yield DiffRange(index, index + 1, new_index, new_index + 1)
         else:
             yield from _match_by_similarity(*(words or (old, new)), span)
 
@@ -71,16 +71,19 @@ def _match_by_similarity(
     from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
 
     at = span.new_start
-    for here in range(span.start, span.end):
+    for index in range(span.start, span.end):
         last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
-        scores = {there: ratio(old[here], new[there]) for there in range(at, last)}
+        scores = {
+            new_index: ratio(old[index], new[new_index])
+            for new_index in range(at, last)
+        }
         best = max(scores, key=scores.__getitem__, default=at)
         if scores.get(best, 0) < _MIN_SIMILARITY:
-            yield DiffRange(here, here + 1, at, at)
+            yield DiffRange(index, index + 1, at, at)
             continue
         if best > at:
-            yield DiffRange(here, here, at, best)
-        yield DiffRange(here, here + 1, best, best + 1)
+            yield DiffRange(index, index, at, best)
+        yield DiffRange(index, index + 1, best, best + 1)
         at = best + 1
     if at < span.new_end:
         yield DiffRange(span.end, span.end, at, span.new_end)
@@ -106,7 +109,7 @@ def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
             pending += _split_at_anchors(old, new, span)
         elif not span.is_empty:
             matches += _difflib_matches(old, new, span)
-    return sorted(each for each in matches if not each.is_empty)
+    return sorted(match for match in matches if not match.is_empty)
 
 
 def _difflib_matches(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:
@@ -128,13 +131,13 @@ def _split_at_anchors(old: Items, new: Items, span: DiffRange) -> Iterator[DiffR
 
 def _pairs(old: Items, new: Items, span: DiffRange) -> list[tuple[int, int]]:
     """Return the index pairs of items unique to both ranges, in old-list order."""
-    once = Counter(old[span.start : span.end])
-    new_once = Counter(new[span.new_start : span.new_end])
-    places = {new[at]: at for at in range(span.new_start, span.new_end)}
+    counts = Counter(old[span.start : span.end])
+    new_counts = Counter(new[span.new_start : span.new_end])
+    new_indexes = {new[at]: at for at in range(span.new_start, span.new_end)}
     return [
-        (at, places[old[at]])
+        (at, new_indexes[old[at]])
         for at in range(span.start, span.end)
-        if once[old[at]] == 1 and new_once[old[at]] == 1
+        if counts[old[at]] == 1 and new_counts[old[at]] == 1
     ]
 
 
@@ -145,16 +148,16 @@ def _longest_increasing(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int
     subsequences", Discrete Mathematics 11 (1975).
     """
     tops, piles = list[int](), list[int]()
-    before = list[int | None]()
+    previous = list[int | None]()
     for index, (_, new_at) in enumerate(pairs):
         pile = bisect_left(tops, new_at)
-        before.append(piles[pile - 1] if pile else None)
+        previous.append(piles[pile - 1] if pile else None)
         tops[pile : pile + 1] = [new_at]
         piles[pile : pile + 1] = [index]
-    result, index_now = list[tuple[int, int]](), piles[-1] if piles else None
-    while index_now is not None:
-        result.append(pairs[index_now])
-        index_now = before[index_now]
+    result, current = list[tuple[int, int]](), piles[-1] if piles else None
+    while current is not None:
+        result.append(pairs[current])
+        current = previous[current]
     return result[::-1]
 
 

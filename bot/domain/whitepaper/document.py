@@ -201,7 +201,10 @@ class PrintedRecommendation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddresseeGroup:
-    """Recommendations to one addressee; ``elsewhere`` appear under an earlier one."""
+    """Recommendations (``advice``) to one addressee.
+
+    Those in ``elsewhere`` are printed under an earlier addressee.
+    """
 
     addressee: str
     advice: tuple[PrintedRecommendation, ...]
@@ -366,10 +369,14 @@ class Document:
 
     def boxes(self, numbers: Iterable[int]) -> list[CaseBox]:
         """Return the printed practices that have these numbers."""
-        wanted = set(numbers)
-        return [box for box in self.register if box.number in wanted]
+        requested = set(numbers)
+        return [box for box in self.register if box.number in requested]
 
     def has(self, key: str) -> bool:
         """Whether the outline has this section with its generated part."""
-        generated = (e for e in self.sections if e.mode is not SectionMode.HANDWRITTEN)
-        return any(each.key == key for each in generated)
+        generated = (
+            section
+            for section in self.sections
+            if section.mode is not SectionMode.HANDWRITTEN
+        )
+        return any(section.key == key for section in generated)

@@ -50,7 +50,10 @@ def stamp(
     """
     version, history = first, tuple(editions)
     if editions:
-        newest, highest = editions[-1], max((e.version for e in editions), key=_rank)
+        newest, highest = (
+            editions[-1],
+            max((edition.version for edition in editions), key=_rank),
+        )
         version = max(next_version(highest), first, key=_rank)
         is_withdrawn = newest.state is EditionState.WITHDRAWN
         if newest.fingerprint == fingerprint and not is_withdrawn:
@@ -61,7 +64,9 @@ def stamp(
 
 def editions_before(editions: Sequence[Edition], version: str) -> tuple[Edition, ...]:
     """Return the editions that precede this version."""
-    return tuple(each for each in editions if _rank(each.version) < _rank(version))
+    return tuple(
+        edition for edition in editions if _rank(edition.version) < _rank(version)
+    )
 
 
 def _rank(version: str) -> tuple[int, ...]:
@@ -88,7 +93,7 @@ class ExportFormat(LabelledEnum):
     CANVAS = "canvas", "a canvas"
 
 
-_FORMATS = {str(each): each for each in ExportFormat} | {
+_FORMATS = {str(form): form for form in ExportFormat} | {
     "markdown": ExportFormat.MARKDOWN,
     "htm": ExportFormat.HTML,
     "web": ExportFormat.HTML,
@@ -105,10 +110,16 @@ def parse_export_request(text: str) -> tuple[ExportFormat, str]:
     """
     tokens = normalise_line(text).lower().replace(",", " ").split()
     words = [
-        e for e in tokens if e not in {"as", "edition", "version", "the", "newest"}
+        token
+        for token in tokens
+        if token not in {"as", "edition", "version", "the", "newest"}
     ]
     forms = [form for word in words if (form := _FORMATS.get(word.removeprefix(".")))]
-    others = [e.removeprefix("v") for e in words if e.removeprefix(".") not in _FORMATS]
+    others = [
+        word.removeprefix("v")
+        for word in words
+        if word.removeprefix(".") not in _FORMATS
+    ]
     if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _LONGEST_VERSION:
         message = (
             f"Please choose one format ({', '.join(ExportFormat)}), and add the "
@@ -121,7 +132,11 @@ def parse_export_request(text: str) -> tuple[ExportFormat, str]:
 
 def next_publication(editions: Sequence[Edition]) -> str:
     """Return the number of the next published edition: 1.0, then 2.0."""
-    ranks = (_rank(e.version) for e in editions if e.state is not EditionState.DRAFT)
+    ranks = (
+        _rank(edition.version)
+        for edition in editions
+        if edition.state is not EditionState.DRAFT
+    )
     return f"{max([(0, 0), *ranks])[0] + 1}.0"
 
 
@@ -162,29 +177,33 @@ _PUBLICATION_ALIASES = {
     "brochure": PublicationKind.BOOKLET,
     "pptx": PublicationKind.SLIDES,
     "powerpoint": PublicationKind.SLIDES,
-    **{str(each): each for each in PublicationKind},
+    **{str(kind): kind for kind in PublicationKind},
 }
 
 
 def parse_publication(text: str) -> tuple[PublicationKind, tuple[int, ...]]:
     """Parse `booklet` or `slides P-7` into a publication and practice numbers."""
-    named = (
+    kinds = (
         _PUBLICATION_ALIASES[word]
         for word in text.lower().split()
         if word in _PUBLICATION_ALIASES
     )
-    return next(named, PublicationKind.REPORT), tuple(map(int, _PRACTICE.findall(text)))
+    return next(kinds, PublicationKind.REPORT), tuple(map(int, _PRACTICE.findall(text)))
 
 
 def key_message_sections(paper: Document) -> Sequence[Section]:
     """Return the sections that hold the group's key messages, if written."""
-    return [each for each in paper.sections if each.key in _MESSAGES and each.has_words]
+    return [
+        section
+        for section in paper.sections
+        if section.key in _MESSAGES and section.has_words
+    ]
 
 
 def sorted_recommendations(paper: Document) -> Sequence[PrintedRecommendation]:
     """Return the recommendations by number."""
-    items = (each for group in paper.addressees for each in group.advice)
-    return sorted(items, key=lambda each: each.recommendation.number)
+    items = (item for group in paper.addressees for item in group.advice)
+    return sorted(items, key=lambda item: item.recommendation.number)
 
 
 def position_paper_practices(paper: Document) -> frozenset[int]:

@@ -59,9 +59,11 @@ def cluster_profiles(
 
 def chairing_cluster(snapshot: Snapshot) -> Cluster | None:
     """Return the cluster of the group's chair, if the chair belongs to one."""
-    chairs = (e.cluster for e in snapshot.contributors if e.role is Role.CHAIR)
+    chairs = (
+        person.cluster for person in snapshot.contributors if person.role is Role.CHAIR
+    )
     keys = {snapshot.lineage.voice(key) for key in chairs if key}
-    return next((each for each in snapshot.current if each.key in keys), None)
+    return next((cluster for cluster in snapshot.current if cluster.key in keys), None)
 
 
 def former_clusters(
@@ -69,7 +71,7 @@ def former_clusters(
 ) -> tuple[FormerCluster, ...]:
     """Return the former clusters by name, noting what happened to each."""
     lineage, numbers = snapshot.lineage, _by_cluster(snapshot, printed)
-    ended = [each for each in snapshot.clusters if lineage.has_ended(each.key)]
+    ended = [cluster for cluster in snapshot.clusters if lineage.has_ended(cluster.key)]
     return tuple(
         FormerCluster(
             name=lineage.historic_name(cluster.key),
@@ -95,13 +97,17 @@ def network_entries(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[NetworkEntry, ...]:
     """Return the networks in the group's order, with their clusters and practices."""
-    clusters = sorted(snapshot.current, key=lambda each: each.country)
+    clusters = sorted(snapshot.current, key=lambda cluster: cluster.country)
     return tuple(
         NetworkEntry(
             network=network,
-            clusters=tuple(each for each in clusters if network.slug in each.networks),
+            clusters=tuple(
+                cluster for cluster in clusters if network.slug in cluster.networks
+            ),
             practices=tuple(
-                e.number or 0 for e in printed if network.slug in e.content.networks
+                practice.number or 0
+                for practice in printed
+                if network.slug in practice.content.networks
             ),
         )
         for network in sorted(snapshot.networks, key=lambda item: item.position)
@@ -116,7 +122,7 @@ def meeting_log(
     Clusters are counted as they were on the day. A title that mentions an unprinted
     record is replaced.
     """
-    for meeting in sorted(snapshot.meetings, key=lambda each: each.number):
+    for meeting in sorted(snapshot.meetings, key=lambda meeting: meeting.number):
         day, attendance = meeting.starts_local.date(), meeting.attendance
         discloses = _mentions_unprinted(meeting.title, numbers)
         yield MeetingEntry(
@@ -126,7 +132,9 @@ def meeting_log(
             ),
             externals_present=len(attendance.external_present),
             decisions=tuple(
-                e.decision.number for e in decisions if e.meeting == meeting.number
+                entry.decision.number
+                for entry in decisions
+                if entry.meeting == meeting.number
             ),
         )
 
@@ -145,12 +153,12 @@ def decision_log(
     ]
     recorded += [(None, decision) for decision in snapshot.decisions]
     adopted = [pair for pair in recorded if pair[1].status in IN_FORCE]
-    later = {decision.supersedes: decision.number for _, decision in adopted}
+    superseded_by = {decision.supersedes: decision.number for _, decision in adopted}
     return tuple(
         DecisionEntry(
             decision=decision,
             meeting=meeting,
-            superseded_by=later.get(decision.number),
+            superseded_by=superseded_by.get(decision.number),
         )
         for meeting, decision in sorted(adopted, key=lambda pair: pair[1].number)
         if not _mentions_unprinted(decision.text, numbers)
@@ -173,7 +181,9 @@ def contributions(
     A former cluster counts for its successor. Anonymous practices are not in the
     profiles, so they are not counted.
     """
-    present = (snapshot.lineage.voices(e.attendance.present) for e in snapshot.held)
+    present = (
+        snapshot.lineage.voices(meeting.attendance.present) for meeting in snapshot.held
+    )
     attended = Counter(key for keys in present for key in keys)
     evidence = [frozenset(item.evidence) for item in snapshot.adopted]
     return tuple(
@@ -183,7 +193,9 @@ def contributions(
             key=profile.cluster.key,
             practices=len(profile.practices),
             meetings=attended[profile.cluster.key],
-            recommendations=sum(not e.isdisjoint(profile.practices) for e in evidence),
+            recommendations=sum(
+                not cited.isdisjoint(profile.practices) for cited in evidence
+            ),
         )
         for profile in clusters
     )
@@ -196,17 +208,23 @@ def credit_entries(
 
     Practices by former members count for their cluster.
     """
-    traced = {number for profile in profiles for number in profile.practices}
-    own = {number for each in snapshot.contributors for number in each.practices}
+    attributed = {number for profile in profiles for number in profile.practices}
+    by_members = {
+        number
+        for contributor in snapshot.contributors
+        for number in contributor.practices
+    }
     roles: defaultdict[str | None, set[CreditRole]] = defaultdict(set)
     for profile in profiles:
-        if set(profile.practices) - own:
+        if set(profile.practices) - by_members:
             roles[profile.cluster.key] |= PRACTICE_AUTHOR_ROLES
-    for each in snapshot.contributors:
-        organisation = snapshot.lineage.voice(each.cluster) if each.cluster else None
-        if each.role is Role.EXTERNAL:
+    for contributor in snapshot.contributors:
+        organisation = (
+            snapshot.lineage.voice(contributor.cluster) if contributor.cluster else None
+        )
+        if contributor.role is Role.EXTERNAL:
             organisation = _EXTERNAL
-        roles[organisation] |= each.roles(traced)
+        roles[organisation] |= contributor.roles(attributed)
     names = {profile.cluster.key: profile.cluster.name for profile in profiles}
     rest = {None: snapshot.group_name, _EXTERNAL: "External stakeholders"}
     return tuple(

@@ -70,9 +70,13 @@ def strongest(
     ranked: Sequence[QuotedResult], *, language: str, most: int
 ) -> list[QuotedResult]:
     """Return the top results in the paper's language, spread across countries."""
-    firsts = {each.box.content.country: each for each in reversed(ranked)}
-    spread = sorted(ranked, key=lambda e: firsts[e.box.content.country] is not e)
-    readable = (each for each in spread if not prose.is_foreign(each.quote, language))
+    firsts = {result.box.content.country: result for result in reversed(ranked)}
+    by_country = sorted(
+        ranked, key=lambda result: firsts[result.box.content.country] is not result
+    )
+    readable = (
+        result for result in by_country if not prose.is_foreign(result.quote, language)
+    )
     return [*islice(readable, most)]
 
 
@@ -88,7 +92,9 @@ def _quote(box: CaseBox) -> str:
         return text if _is_quotable(text) else ""
     quotable = filter(_is_quotable, prose.sentences(text))
     return max(
-        quotable, key=lambda each: bool(_CHANGE.search(each.lower())), default=""
+        quotable,
+        key=lambda sentence: bool(_CHANGE.search(sentence.lower())),
+        default="",
     )
 
 
@@ -116,12 +122,12 @@ def _strength(result: QuotedResult) -> tuple[bool, int, int, int]:
 def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
     """Return the topics that several practices list as difficulties, with counts."""
     texts = [text.lower() for box in boxes if (text := box.content.difficulties)]
-    counted = [
+    counts = [
         (topic, sum(bool(pattern.search(text)) for text in texts))
         for topic, pattern in _TOPICS.items()
     ]
-    recurring = (each for each in counted if each[1] >= _RECURRING)
-    return sorted(recurring, key=lambda each: -each[1])
+    recurring = (pair for pair in counts if pair[1] >= _RECURRING)
+    return sorted(recurring, key=lambda pair: -pair[1])
 
 
 def lead_sentence(box: CaseBox) -> str:

@@ -75,14 +75,14 @@ class Manuscript:
         if not data.startswith(_STORED.encode()):
             return None
         fields = json.loads(data)
-        chapters = tuple(Chapter(**each) for each in fields.pop("chapters"))
+        chapters = tuple(Chapter(**values) for values in fields.pop("chapters"))
         return cls(chapters=chapters, **fields)
 
 
 def looks_like_a_paper(text: str) -> bool:
     """Whether a text's Markdown headings look like the chapters of a paper."""
-    titles = (each["title"] for each in islice(_HEADING.finditer(text), 200))
-    keys = {_standard_key(each) for each in titles} - {None}
+    titles = (match["title"] for match in islice(_HEADING.finditer(text), 200))
+    keys = {_standard_key(title) for title in titles} - {None}
     return len(keys) > 1 + ("recommendations" not in keys) and bool(
         keys & _DISTINCTIVE_KEYS
     )
@@ -100,37 +100,50 @@ def plan_chapters(
     ``paper`` includes its removed sections. ``has_title`` means its title is not the
     default.
     """
-    by_key = {each.key: each for each in paper.sections}
-    present = [each for each in paper.sections if not each.is_removed]
-    chapters = [_rename_if_locked(each, present) for each in manuscript.chapters]
-    placed = _matches(chapters, present)
+    by_key = {section.key: section for section in paper.sections}
+    present = [section for section in paper.sections if not section.is_removed]
+    chapters = [_rename_if_locked(chapter, present) for chapter in manuscript.chapters]
+    targets = _matches(chapters, present)
     for at, chapter in enumerate(chapters):
-        if at not in placed:
-            placed[at] = _new_section(chapter, by_key, [e.key for e in placed.values()])
-    edits = [_edit(chapter, placed[at], present) for at, chapter in enumerate(chapters)]
+        if at not in targets:
+            targets[at] = _new_section(
+                chapter, by_key, [section.key for section in targets.values()]
+            )
+    edits = [
+        _edit(chapter, targets[at], present) for at, chapter in enumerate(chapters)
+    ]
     bodies = tuple(
-        e for e in edits if e.is_new or not _ends_with_chapter(e.current, e.edited)
+        edit
+        for edit in edits
+        if edit.is_new or not _ends_with_chapter(edit.current, edit.edited)
     )
-    filled = {each.key for each in bodies if each.fate.is_clean}
+    filled = {edit.key for edit in bodies if edit.fate.is_clean}
     unplaced_text = by_key[UNPLACED].body or "" if UNPLACED in by_key else ""
     title = "" if has_title or manuscript.title == paper.title else manuscript.title
     subtitle = "" if paper.subtitle else manuscript.subtitle
     used = {paper.title, paper.subtitle, title, subtitle}
-    unused = [e for e in (manuscript.title, manuscript.subtitle) if e not in used]
+    unused = [
+        text for text in (manuscript.title, manuscript.subtitle) if text not in used
+    ]
     return PaperImportPlan(
         version="",
         bodies=bodies,
-        generated=tuple(_placed_note(each, chapters, placed) for each in notes),
+        generated=tuple(_placed_note(note, chapters, targets) for note in notes),
         unplaced="" if manuscript.preamble in unplaced_text else manuscript.preamble,
-        losses=tuple(Loss(LossKind.TITLE, each) for each in unused if each),
+        losses=tuple(Loss(LossKind.TITLE, text) for text in unused if text),
         title=title,
         subtitle=subtitle,
         sections=tuple(
-            replace(each, mode=each.mode if each.is_protected else SectionMode.MIXED)
-            for each in placed.values()
-            if each.key in {edit.key for edit in bodies} and not each.locked
+            replace(
+                section,
+                mode=section.mode if section.is_protected else SectionMode.MIXED,
+            )
+            for section in targets.values()
+            if section.key in {edit.key for edit in bodies} and not section.locked
         ),
-        order=_order([e.key for e in present], [e.key for e in edits], filled),
+        order=_order(
+            [section.key for section in present], [edit.key for edit in edits], filled
+        ),
     )
 
 
@@ -156,14 +169,21 @@ def _matches(
 ) -> dict[int, Section]:
     """Match chapters to existing sections, preferring identical titles."""
     free = {
-        each.key: each for each in sections if each.key not in {TITLE_PAGE, UNPLACED}
+        section.key: section
+        for section in sections
+        if section.key not in {TITLE_PAGE, UNPLACED}
     }
     matched = dict[int, Section]()
     for key_of in (
-        lambda title: next((k for k, e in free.items() if e.title == title), None),
+        lambda title: next(
+            (k for k, section in free.items() if section.title == title), None
+        ),
         lambda title: names.same_as(
             _without_annex_prefix(title),
-            ((_without_annex_prefix(e.title), e.key) for e in free.values()),
+            (
+                (_without_annex_prefix(section.title), section.key)
+                for section in free.values()
+            ),
         ),
         _standard_key,
     ):
@@ -179,18 +199,20 @@ def _without_annex_prefix(title: str) -> str:
 
 def _standard_key(title: str) -> str | None:
     titles = [
-        (each, key) for key, all_ in _SYNONYMS.items() for each in all_.split(", ")
+        (synonym, key)
+        for key, synonyms in _SYNONYMS.items()
+        for synonym in synonyms.split(", ")
     ]
     titles += [(section.title, key) for key, section in STANDARD_SECTIONS.items()]
     return names.same_as(_without_annex_prefix(title), titles)
 
 
 def _new_section(
-    chapter: Chapter, held: Mapping[str, Section], taken: Sequence[str]
+    chapter: Chapter, by_key: Mapping[str, Section], taken: Sequence[str]
 ) -> Section:
     """Return a hand-written section, under its standard key if that is free."""
     key = _standard_key(chapter.title) or ""
-    old = held.get(key)
+    old = by_key.get(key)
     is_used = key in taken or (old and (old.has_words or old.locked))
     if (
         key not in STANDARD_SECTIONS
@@ -198,7 +220,7 @@ def _new_section(
         or is_used
     ):
         key, old = (
-            new_key(chapter.title, [*held, *STANDARD_SECTIONS, *taken, UNPLACED]),
+            new_key(chapter.title, [*by_key, *STANDARD_SECTIONS, *taken, UNPLACED]),
             None,
         )
     new = Section(
@@ -210,23 +232,23 @@ def _new_section(
 def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> BodyEdit:
     """Append a chapter to its section, or flag a conflict if it is another version."""
     current = section.body or ""
-    fate = (
+    outcome = (
         MergeOutcome.CHANGED
         if _can_append(current, chapter.body)
         else MergeOutcome.CONFLICT
     )
-    fate = MergeOutcome.LOCKED if section.locked else fate
-    both = (
+    outcome = MergeOutcome.LOCKED if section.locked else outcome
+    combined = (
         f"{current.rstrip()}\n\n{chapter.body}" if section.has_words else chapter.body
     )
     return BodyEdit(
         key=section.key,
         title=section.title,
-        fate=fate,
+        fate=outcome,
         base="",
         current=current,
         edited=chapter.body,
-        result=both if fate.is_clean else current,
+        result=combined if outcome.is_clean else current,
         revision=section.revision,
         chapter=chapter.title,
         is_new=section not in present,
@@ -235,7 +257,7 @@ def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> Bod
 
 def _can_append(text: str, chapter: str) -> bool:
     """Whether two texts are distinct and share no footnote or link label."""
-    old, new = ({*pairwise(each.casefold().split())} for each in (text, chapter))
+    old, new = ({*pairwise(body.casefold().split())} for body in (text, chapter))
     is_version = len(old & new) > _SAME_PHRASES * min(len(old), len(new))
     return not is_version and not {*_DEFINED.findall(text)} & {
         *_DEFINED.findall(chapter)
@@ -259,7 +281,9 @@ def _order(
 
 
 def _placed_note(
-    note: GeneratedEdit, chapters: Sequence[Chapter], placed: Mapping[int, Section]
+    note: GeneratedEdit, chapters: Sequence[Chapter], targets: Mapping[int, Section]
 ) -> GeneratedEdit:
-    above = [at for at, each in enumerate(chapters) if each.line <= note.line]
-    return replace(note, line=0, section=placed[above[-1]].key if above else TITLE_PAGE)
+    above = [at for at, chapter in enumerate(chapters) if chapter.line <= note.line]
+    return replace(
+        note, line=0, section=targets[above[-1]].key if above else TITLE_PAGE
+    )

@@ -24,7 +24,7 @@ from bot.domain.whitepaper.models import Section
 
 _SHOWN_DIGITS = 8
 KEY = r"[A-Za-z0-9][A-Za-z0-9_.-]*"
-FRONT_MATTER = re.compile(r"\A---\n(?P<facts>.*?)\n---\n", re.DOTALL)
+FRONT_MATTER = re.compile(r"\A---\n(?P<yaml>.*?)\n---\n", re.DOTALL)
 _REGION = re.compile(
     rf"^<!-- sig:begin (?P<key>{KEY}) "
     r"rev=(?P<revision>\d+) sha=(?P<sha>[0-9a-f]+) -->\n"
@@ -85,7 +85,7 @@ def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
     """Replace region bodies by key, leaving the markers unchanged."""
 
     def region(match: re.Match[str]) -> str:
-        start, end = (place - match.start() for place in match.span("body"))
+        start, end = (offset - match.start() for offset in match.span("body"))
         body = bodies.get(match["key"], match["body"])
         return match[0][:start] + body + match[0][end:]
 
@@ -114,7 +114,7 @@ MAX_BYTES = 8_000_000
 _REFUSED = "I can't import this file into the paper. Nothing was changed."
 _MOST_PROBLEMS = 20
 # An editor may wrap a marker over two or three lines; anything longer is not a marker.
-_ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<said>.{0,300}?)-->", re.DOTALL)
+_ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<content>.{0,300}?)-->", re.DOTALL)
 _OPENED = re.compile(r"<!--\s*sig\s*:")
 _BEGIN = re.compile(
     rf"begin\s+(?P<key>{KEY})\s+rev=(?P<revision>\d{{1,9}})\s+sha=(?P<sha>[0-9a-f]{{8}})"
@@ -184,10 +184,10 @@ def require_size(size: int) -> None:
 
 def import_error(*problems: str) -> ImportRejectedError:
     """Return the error that rejects a whole file, with the reasons."""
-    shown = problems[:_MOST_PROBLEMS]
-    if more := len(problems) - len(shown):
-        shown = (*shown, f"and {more} more")
-    return ImportRejectedError(_REFUSED, shown)
+    reasons = problems[:_MOST_PROBLEMS]
+    if more := len(problems) - len(reasons):
+        reasons = (*reasons, f"and {more} more")
+    return ImportRejectedError(_REFUSED, reasons)
 
 
 def looks_like_a_draft(data: bytes) -> bool:
@@ -204,7 +204,7 @@ def read(data: bytes) -> EditedDraft:
     """
     text = decode_draft(data)
     front = FRONT_MATTER.match(text.lstrip("\n"))
-    facts = dict(_FRONT.findall(front["facts"])) if front else {}
+    metadata = dict(_FRONT.findall(front["yaml"])) if front else {}
     texts, bodies, at, line = [], [], 0, 1
     for begin, match, end in _pairs(_markers(text)):
         texts.append(OutsideText(line, text[at : begin.start]))
@@ -213,8 +213,8 @@ def read(data: bytes) -> EditedDraft:
         bodies.append(region_of(match, text[begin.after : stop], begin.line))
         at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
     return EditedDraft(
-        version=facts.get("version", ""),
-        snapshot=facts.get("snapshot", ""),
+        version=metadata.get("version", ""),
+        snapshot=metadata.get("snapshot", ""),
         texts=(*texts, OutsideText(line, text[at:])),
         bodies=tuple(bodies),
     )
@@ -223,8 +223,8 @@ def read(data: bytes) -> EditedDraft:
 def _markers(text: str) -> list[_SectionMarker]:
     complete = {match.start(): match for match in _ANY_MARKER.finditer(text)}
     problems, markers, line, seen = [], [], 1, 0
-    for opened in _OPENED.finditer(text):
-        start = opened.start()
+    for opening in _OPENED.finditer(text):
+        start = opening.start()
         line, seen = line + text.count("\n", seen, start), start
         match = complete.get(start)
         if match is None:
@@ -235,7 +235,7 @@ def _markers(text: str) -> list[_SectionMarker]:
         if before.strip() or text[match.end() : after].strip():
             problems.append(f"Line {line}: a marker must be on a line of its own.")
         markers.append(
-            _SectionMarker(" ".join(match["said"].split()), start, after, line)
+            _SectionMarker(" ".join(match["content"].split()), start, after, line)
         )
     if problems:
         raise import_error(*problems)
@@ -247,27 +247,27 @@ def _pairs(
 ) -> list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]:
     """Pair each begin marker with its end marker, or report all errors."""
     problems, pairs = [], list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]()
-    opened: tuple[_SectionMarker, re.Match[str]] | None = None
+    open_marker: tuple[_SectionMarker, re.Match[str]] | None = None
     for marker in markers:
         begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
         where, content = f"Line {marker.line}:", f"“{marker.said[:60]}”"
         if not begin and not end:
             problems.append(f"{where} this marker has been changed: {content}.")
             continue
-        if opened and end and opened[1]["key"] == end["key"]:
-            pairs.append((*opened, marker))
-        elif opened:
+        if open_marker and end and open_marker[1]["key"] == end["key"]:
+            pairs.append((*open_marker, marker))
+        elif open_marker:
             problems.append(
-                f"{where} {content} is inside the section {opened[1]['key']}, which "
-                f"starts on line {opened[0].line}."
+                f"{where} {content} is inside the section {open_marker[1]['key']}, "
+                f"which starts on line {open_marker[0].line}."
             )
         elif end:
             problems.append(f"{where} the begin marker for {end['key']} is missing.")
         # Recover after an error, so that each one is reported only once.
-        opened = (marker, begin) if begin else None
-    if opened:
-        problem = f"the end marker (sig:end {opened[1]['key']}) is missing"
-        problems.append(f"Line {opened[0].line}: {problem}.")
+        open_marker = (marker, begin) if begin else None
+    if open_marker:
+        problem = f"the end marker (sig:end {open_marker[1]['key']}) is missing"
+        problems.append(f"Line {open_marker[0].line}: {problem}.")
     if not markers:
         problems.append(
             "It has no section markers (<!-- sig:begin ...). Is it the right file?"

@@ -232,25 +232,35 @@ class Snapshot:
     @cached_property
     def lineage(self) -> Lineage:
         """The clusters' mergers and splits, with their current names."""
-        return Lineage(self.successions, {e.key: e.name for e in self.clusters})
+        return Lineage(
+            self.successions, {cluster.key: cluster.name for cluster in self.clusters}
+        )
 
     @cached_property
     def current(self) -> Sequence[Cluster]:
         """The group's current clusters; merged clusters count as one."""
-        active = (e for e in self.clusters if e.status is OrganisationStatus.ACTIVE)
-        return [each for each in active if not self.lineage.has_ended(each.key)]
+        active = (
+            cluster
+            for cluster in self.clusters
+            if cluster.status is OrganisationStatus.ACTIVE
+        )
+        return [
+            cluster for cluster in active if not self.lineage.has_ended(cluster.key)
+        ]
 
     @property
     def held(self) -> Sequence[Meeting]:
         """The meetings that took place."""
-        return [each for each in self.meetings if each.status is MeetingStatus.HELD]
+        return [
+            meeting for meeting in self.meetings if meeting.status is MeetingStatus.HELD
+        ]
 
     @property
     def adopted(self) -> Sequence[Recommendation]:
         """The adopted recommendations by number."""
-        by_number = sorted(self.recommendations, key=lambda each: each.number)
+        by_number = sorted(self.recommendations, key=lambda item: item.number)
         return [
-            each for each in by_number if each.status is RecommendationStatus.ADOPTED
+            item for item in by_number if item.status is RecommendationStatus.ADOPTED
         ]
 
     @property

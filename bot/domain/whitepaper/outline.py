@@ -92,7 +92,7 @@ _FORMER = (
     ("recommendations", "Recommendations", _GENERATED, _CHAIR),
     ("networks", "Relation with other networks", _MIXED, _SECRETARIAT),
     _OUTLOOK,
-    *(each for each in _LONG if each[1].startswith("Annex ")),
+    *(entry for entry in _LONG if entry[1].startswith("Annex ")),
     ("annex_references", "Annex F: references", _MIXED, _SECRETARIAT),
 )
 # Sections on how the group works, which outside readers rarely need.
@@ -125,7 +125,9 @@ _OUTLINES = (*TEMPLATES.values(), FORMER_SECTIONS)
 STANDARD_SECTIONS: Mapping[str, Section] = {
     section.key: section for outline in reversed(_OUTLINES) for section in outline
 }
-_GIVEN_TITLES = {(e.key, e.title) for outline in _OUTLINES for e in outline}
+_GIVEN_TITLES = {
+    (section.key, section.title) for outline in _OUTLINES for section in outline
+}
 
 
 def is_former_default(sections: Sequence[Section]) -> bool:
@@ -133,15 +135,19 @@ def is_former_default(sections: Sequence[Section]) -> bool:
 
     Writing text does not count as a modification; a due date or a lock does.
     """
-    if any(each.locked or each.due_on for each in sections):
+    if any(section.locked or section.due_on for section in sections):
         return False
-    entries = [(e.key, e.title, e.mode) for e in sections if e.key != UNPLACED]
+    entries = [
+        (section.key, section.title, section.mode)
+        for section in sections
+        if section.key != UNPLACED
+    ]
     return entries == [entry[:3] for entry in _FORMER]
 
 
 def current(sections: Sequence[Section]) -> Sequence[Section]:
     """Return the sorted outline: the group's own if it chose one, else the standard."""
-    ordered = sorted(sections, key=lambda each: (each.position, each.id))
+    ordered = sorted(sections, key=lambda section: (section.position, section.id))
     if not ordered or is_former_default(ordered):
         return apply_template(OutlineTemplate.STANDARD, ordered)[0]
     return ordered
@@ -157,16 +163,28 @@ def apply_template(
     dropped ones can be restored.
     """
     by_key = {section.key: section for section in sections}
-    wanted = TEMPLATES[template]
-    keys = {section.key for section in wanted}
-    result = [_merge_section(section, by_key.get(section.key)) for section in wanted]
-    rest = [each for each in sections if each.key not in keys and not each.is_removed]
-    extra = [each for each in rest if each.has_words or each.locked or each.is_opening]
-    for each in extra:
-        before = (at for at, e in enumerate(result) if e.key == _successor(each))
-        result.insert(next(before, len(result)), _text_only(each, template))
-    numbered = tuple(replace(e, position=at) for at, e in enumerate(result, start=1))
-    return numbered, tuple(each for each in rest if each not in extra)
+    target = TEMPLATES[template]
+    keys = {section.key for section in target}
+    result = [_merge_section(section, by_key.get(section.key)) for section in target]
+    rest = [
+        section
+        for section in sections
+        if section.key not in keys and not section.is_removed
+    ]
+    extra = [
+        section
+        for section in rest
+        if section.has_words or section.locked or section.is_opening
+    ]
+    for section in extra:
+        before = (
+            at for at, other in enumerate(result) if other.key == _successor(section)
+        )
+        result.insert(next(before, len(result)), _text_only(section, template))
+    numbered = tuple(
+        replace(section, position=at) for at, section in enumerate(result, start=1)
+    )
+    return numbered, tuple(section for section in rest if section not in extra)
 
 
 def _successor(extra: Section) -> str | None:
@@ -187,14 +205,14 @@ def _text_only(extra: Section, template: OutlineTemplate) -> Section:
     return extra
 
 
-def _merge_section(wanted: Section, existing: Section | None) -> Section:
+def _merge_section(standard: Section, existing: Section | None) -> Section:
     if existing is None:
-        return wanted
+        return standard
     has_standard_title = (existing.key, existing.title) in _GIVEN_TITLES
-    mode = wanted.mode
+    mode = standard.mode
     if mode is SectionMode.GENERATED and existing.has_words:
         mode = SectionMode.MIXED
-    title = wanted.title if has_standard_title else existing.title
+    title = standard.title if has_standard_title else existing.title
     return replace(existing, title=title, mode=mode, is_removed=False)
 
 
@@ -207,11 +225,11 @@ def new_key(title: str, taken: Sequence[str]) -> str:
 
 def moved(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
     """Return the order with one section moved up (-1) or down (1), if possible."""
-    place = order.index(section_id)
-    other = min(max(0, place + step), len(order) - 1)
-    changed = list(order)
-    changed.insert(other, changed.pop(place))
-    return tuple(changed)
+    index = order.index(section_id)
+    new_index = min(max(0, index + step), len(order) - 1)
+    result = list(order)
+    result.insert(new_index, result.pop(index))
+    return tuple(result)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -262,8 +280,8 @@ def with_article(group_name: str) -> str | None:
 
 def default_title(group_name: str, kind: str = "White paper") -> str:
     """Return the title of a paper until the chair sets one."""
-    named = with_article(group_name)
-    title = f"{kind} of {named}" if named else f"{group_name} {kind.lower()}"
+    name = with_article(group_name)
+    title = f"{kind} of {name}" if name else f"{group_name} {kind.lower()}"
     return title[:PAPER_TITLE_LIMIT]
 
 

@@ -24,13 +24,13 @@ _FENCE = re.compile(r"(?P<fence>`{3,}(?!.*`)|~{3,})(?P<info>.*)")
 _BLOCK = re.compile(r"#{1,6}(?:\s|$)|[>|]|<!--")
 # Markdown bullets, other programs' bullets, and letters that Word shows as bullets.
 _ITEM = re.compile(
-    rf"(?:(?P<ours>[-*+]){_SPACE}+|(?P<theirs>[•‣◦▪▫■□●○❖❑◻➢∙\u2043・·]){_SPACE}*"
+    rf"(?:(?P<markdown>[-*+]){_SPACE}+|(?P<foreign>[•‣◦▪▫■□●○❖❑◻➢∙\u2043・·]){_SPACE}*"
     rf"|(?P<letter>[o§Øüvq])(?:\t|[ \u00a0]{{3}}){_SPACE}*"
     rf"|(?P<number>\d{{1,9}})(?P<dot>[.)]){_SPACE}+)(?=\S)"
 )
 # These only count as list items next to others of the same kind.
 _AMBIGUOUS_ITEM = re.compile(
-    rf"(?:(?P<theirs>[\u2012-\u2015\u2212]){_SPACE}+|(?P<ours>-)(?=[^\W\d_])"
+    rf"(?:(?P<foreign>[\u2012-\u2015\u2212]){_SPACE}+|(?P<markdown>-)(?=[^\W\d_])"
     r"|(?P<number>\d{1,3})(?P<dot>[.)])(?=[^\W\d_]))(?=\S)"
 )
 _LABEL = re.compile(
@@ -116,7 +116,7 @@ class _PasteConverter:
             match = _AMBIGUOUS_ITEM.match(text)
             if match is None or not self._has_sibling(at, match):
                 return False
-        is_pasted = bool(match["theirs"] or match.groupdict().get("letter"))
+        is_pasted = bool(match["foreign"] or match.groupdict().get("letter"))
         if not self.items and not is_pasted:
             is_code = column >= _CODE and self.source[at][0] != "\t"
             is_wrapped = match["number"] and match["number"] != "1" and self._runs_on()
@@ -137,7 +137,7 @@ class _PasteConverter:
         sign = match["dot"] or match[0].strip()[:1]
         sibling = self._sibling(column, sign, is_pasted=is_pasted)
         marker = f"{int(match['number'])}{match['dot']}" if match["number"] else sign
-        if not match["number"] and not match["ours"]:
+        if not match["number"] and not match["markdown"]:
             marker = "-"
             if sibling is not None and sibling.marker in {"*", "+"}:
                 marker = sibling.marker
@@ -163,8 +163,8 @@ class _PasteConverter:
         return last
 
     def _is_open(self, sign: str, column: int) -> bool:
-        beside = (each for each in self.items if abs(each.column - column) < _DEEPER)
-        return any(each.sign == sign for each in beside)
+        siblings = (item for item in self.items if abs(item.column - column) < _DEEPER)
+        return any(item.sign == sign for item in siblings)
 
     def _close(self, column: int) -> None:
         """Close the items that a block in this column does not belong to."""
@@ -173,10 +173,10 @@ class _PasteConverter:
 
     def _has_sibling(self, at: int, match: re.Match[str]) -> bool:
         """Whether an adjacent line is an item of the same kind."""
-        for beside in (at - 1, at + 1):
-            if 0 <= beside < len(self.source):
-                other = match.re.match(self.source[beside].strip())
-                if other and _are_consecutive(match, other, beside - at):
+        for neighbour in (at - 1, at + 1):
+            if 0 <= neighbour < len(self.source):
+                other = match.re.match(self.source[neighbour].strip())
+                if other and _are_consecutive(match, other, neighbour - at):
                     return True
         return False
 
@@ -215,7 +215,7 @@ class _PasteConverter:
         kind = _label(self.source[at].strip())
         neighbours = [at - 1, at + 1] if at + 1 < len(self.source) else [at - 1]
         return bool(kind) and any(
-            _label(self.source[each].strip()) == kind for each in neighbours
+            _label(self.source[index].strip()) == kind for index in neighbours
         )
 
     def _runs_on(self) -> bool:
@@ -238,14 +238,14 @@ class _PasteConverter:
     def _fenced(self, at: int, column: int) -> int:
         self._close(column)
         margin = " " * (self.items[-1].inside if self.items else min(column, 3))
-        opened = _FENCE.match(self.source[at].strip())
-        fence = opened["fence"] if opened else ""
-        for place in range(at, len(self.source)):
-            line = self.source[place].expandtabs(_TAB)
+        opening = _FENCE.match(self.source[at].strip())
+        fence = opening["fence"] if opening else ""
+        for index in range(at, len(self.source)):
+            line = self.source[index].expandtabs(_TAB)
             indent = min(column, len(line) - len(line.lstrip(" ")))
             self.made.append(margin + line[indent:])
-            if place > at and re.fullmatch(rf"{fence}{fence[0]}*", line.strip()):
-                return place + 1
+            if index > at and re.fullmatch(rf"{fence}{fence[0]}*", line.strip()):
+                return index + 1
         return len(self.source)
 
     def _quoted(self, at: int, column: int) -> int:
@@ -254,7 +254,8 @@ class _PasteConverter:
         margin = " " * (self.items[-1].inside if self.items else 0)
         inner = [re.sub(r"^\s*> ?", "", line) for line in self.source[at:end]]
         self.made += [
-            f"{margin}> {e}" for e in _PasteConverter(inner, self.depth + 1).lines()
+            f"{margin}> {line}"
+            for line in _PasteConverter(inner, self.depth + 1).lines()
         ]
         return end
 
@@ -268,12 +269,13 @@ class _PasteConverter:
         self.made += [*(f"| {' | '.join(row)} |" for row in cells), ""]
 
 
-def _are_consecutive(one: re.Match[str], other: re.Match[str], step: int) -> bool:
-    if one["number"]:
+def _are_consecutive(first: re.Match[str], second: re.Match[str], step: int) -> bool:
+    if first["number"]:
         return (
-            bool(other["number"]) and int(other["number"]) == int(one["number"]) + step
+            bool(second["number"])
+            and int(second["number"]) == int(first["number"]) + step
         )
-    return other[0][0] == one[0][0]
+    return second[0][0] == first[0][0]
 
 
 def _label(text: str) -> str:
@@ -299,11 +301,13 @@ def _is_text(text: str) -> bool:
 def _table_at(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Return the rows of a table starting at a line, and the next line's index."""
     candidates = (read(lines, at) for read in (_grid, _simple, _piped, _tabbed))
-    return next((each for each in candidates if each[0]), ([], at))
+    return next((table for table in candidates if table[0]), ([], at))
 
 
-def _skip_while(lines: Sequence[str], at: int, holds: Callable[[str], object]) -> int:
-    while at < len(lines) and holds(lines[at]):
+def _skip_while(
+    lines: Sequence[str], at: int, predicate: Callable[[str], object]
+) -> int:
+    while at < len(lines) and predicate(lines[at]):
         at += 1
     return at
 
@@ -360,10 +364,10 @@ def _grid(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
 
 def _simple(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Parse a table whose columns are aligned with spaces."""
-    ruled = lines[at + 1] if at + 1 < len(lines) else ""
-    if not _COLUMNS.fullmatch(ruled) or not lines[at].strip():
+    ruler = lines[at + 1] if at + 1 < len(lines) else ""
+    if not _COLUMNS.fullmatch(ruler) or not lines[at].strip():
         return [], at
-    starts = [match.start() for match in re.finditer("-+", ruled)]
+    starts = [match.start() for match in re.finditer("-+", ruler)]
     end = _skip_while(lines, at + 2, str.strip)
     rows = [lines[at], *lines[at + 2 : end]]
     if len(rows) > 1 and _COLUMNS.fullmatch(rows[-1]):

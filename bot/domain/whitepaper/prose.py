@@ -109,8 +109,10 @@ def repeats(short: str, long: str) -> bool:
 
 def is_covered(text: str, *others: str) -> bool:
     """Whether every sentence of a text is also a sentence of one of the others."""
-    present = {each.rstrip(".") for other in others for each in sentences(other)}
-    return all(each.rstrip(".") in present for each in sentences(text))
+    present = {
+        sentence.rstrip(".") for other in others for sentence in sentences(other)
+    }
+    return all(sentence.rstrip(".") in present for sentence in sentences(text))
 
 
 def sentences(text: str) -> list[str]:
@@ -148,11 +150,11 @@ def is_foreign(text: str, language: str) -> bool:
     # Skip capitalised words after the first: they are names ("La Paz") or acronyms.
     common = [words[0].lower(), *(word for word in words[1:] if word.islower())]
     hits = Counter(code for word in common for code in _LANGUAGES_OF.get(word, ()))
-    own = hits.pop(language, 0)
-    other = max(hits.values(), default=0)
-    if other >= _FEWEST_HITS and other > 2 * own:
+    own_hits = hits.pop(language, 0)
+    other_hits = max(hits.values(), default=0)
+    if other_hits >= _FEWEST_HITS and other_hits > 2 * own_hits:
         return True
     # Finnish, Estonian or Hungarian have few short words, but many accents.
     accented = sum(not word.isascii() for word in common)
     is_english = language == "en" and len(words) >= _FEWEST_WORDS
-    return is_english and not own and accented + other >= _FEWEST_HITS
+    return is_english and not own_hits and accented + other_hits >= _FEWEST_HITS

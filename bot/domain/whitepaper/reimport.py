@@ -55,9 +55,9 @@ class MergeOutcome(StrEnum):
 class BodyEdit:
     """An edited section: ``base`` as exported, ``current`` as stored, ``edited``.
 
-    ``result`` is the text after the import, and ``revision`` is that of ``current``.
-    ``chapter`` is its heading in a paper written outside Convenor. ``is_new`` means the
-    outline has no such section yet.
+    ``fate`` is the merge outcome, ``result`` the text after the import, and
+    ``revision`` that of ``current``. ``chapter`` is its heading in a paper written
+    outside Convenor. ``is_new`` means the outline has no such section yet.
     """
 
     key: str
@@ -120,12 +120,12 @@ class PaperImportPlan:
     @property
     def taken(self) -> tuple[BodyEdit, ...]:
         """The edits that apply cleanly."""
-        return tuple(each for each in self.bodies if each.fate.is_clean)
+        return tuple(edit for edit in self.bodies if edit.fate.is_clean)
 
     @property
     def conflicts(self) -> tuple[BodyEdit, ...]:
         """The edits that need a user's decision."""
-        return tuple(each for each in self.bodies if not each.fate.is_clean)
+        return tuple(edit for edit in self.bodies if not edit.fate.is_clean)
 
     @property
     def changes_nothing(self) -> bool:
@@ -182,30 +182,36 @@ def plan_import(
     texts = [part for part in parts if isinstance(part, str)]
     _require_same_regions(incoming, regions)
     incoming = _with_prompts_answered(incoming, regions, texts)
-    habits = _detect_quirks(incoming, edition.markdown, texts)
+    quirks = _detect_quirks(incoming, edition.markdown, texts)
     by_key = {section.key: section for section in sections}
     pairs = zip(incoming.bodies, regions, strict=True)
     edits = [
-        _body_edit(region, habits.undone(region.body, body.body), by_key.get(body.key))
+        _body_edit(region, quirks.undone(region.body, body.body), by_key.get(body.key))
         for body, region in pairs
-        if not habits.same(region.body, body.body)
+        if not quirks.same(region.body, body.body)
     ]
     generated, added = [], []
     unplaced_text = (by_key[UNPLACED].body or "") if UNPLACED in by_key else ""
-    for each in _edits_outside_regions(incoming.texts, texts, habits):
-        if isinstance(each, GeneratedEdit):
-            generated.append(each)
+    for change in _edits_outside_regions(incoming.texts, texts, quirks):
+        if isinstance(change, GeneratedEdit):
+            generated.append(change)
         elif not is_exact:
-            generated.append(GeneratedEdit(line=each.line, after=each.text))
-        elif each.text not in unplaced_text:
-            added.append(each.text)
+            generated.append(GeneratedEdit(line=change.line, after=change.text))
+        elif change.text not in unplaced_text:
+            added.append(change.text)
     # An empty section always shows its default text.
-    composed = {each.key for each in regions if each.is_composed}
-    emptied = [e for e in edits if e.key in composed and not e.edited.strip()]
-    losses = [Loss(LossKind.COMPOSED, each.title) for each in emptied]
+    with_default = {region.key for region in regions if region.is_composed}
+    emptied = [
+        edit for edit in edits if edit.key in with_default and not edit.edited.strip()
+    ]
+    losses = [Loss(LossKind.COMPOSED, edit.title) for edit in emptied]
     return PaperImportPlan(
         version=edition.version,
-        bodies=tuple(e for e in edits if e.edited != e.current and e not in emptied),
+        bodies=tuple(
+            edit
+            for edit in edits
+            if edit.edited != edit.current and edit not in emptied
+        ),
         losses=(*losses, *([] if is_exact else [Loss(LossKind.NO_BASE)])),
         generated=tuple(generated),
         unplaced="\n\n".join(added),
@@ -239,8 +245,8 @@ def _with_prompts_answered(
         anchor = f"{{#{_SECTION}{region.key}}}"
         above, separator, below = texts[at].text.partition(anchor)
         if separator and is_prompt(prompt) and below.split() != prompt.split():
-            typed = [without_prompt(below.strip(), prompt), bodies[at].body]
-            bodies[at] = replace(bodies[at], body="\n\n".join(filter(None, typed)))
+            answers = [without_prompt(below.strip(), prompt), bodies[at].body]
+            bodies[at] = replace(bodies[at], body="\n\n".join(filter(None, answers)))
             texts[at] = OutsideText(
                 texts[at].line, f"{above}{separator}\n\n{prompt}\n\n"
             )
@@ -288,15 +294,15 @@ def _detect_quirks(
     incoming: EditedDraft, markdown: str, texts: Sequence[str]
 ) -> _EditorQuirks:
     """Infer the text editor's side effects from the generated parts."""
-    now = [text.text for text in incoming.texts]
-    everything = [*now, *(body.body for body in incoming.bodies)]
+    edited = [text.text for text in incoming.texts]
+    everything = [*edited, *(body.body for body in incoming.bodies)]
     had_spaces = _SPACE_AT_END.search(markdown) is not None
     has_spaces = any(_SPACE_AT_END.search(text) for text in everything)
     return _EditorQuirks(
         strips=had_spaces and not has_spaces,
         wraps=any(
             _stripped(before) != _stripped(after) and _words(before) == _words(after)
-            for before, after in zip(texts, now, strict=True)
+            for before, after in zip(texts, edited, strict=True)
         ),
     )
 
@@ -315,15 +321,15 @@ def _body_edit(region: Region, edited: str, section: Section | None) -> BodyEdit
     if region.is_composed and not current.strip():
         current = region.body
     merged = merge(region.body, current, edited)
-    fate = _merge_outcome(region.body, current, merged, section)
+    outcome = _merge_outcome(region.body, current, merged, section)
     return BodyEdit(
         key=region.key,
         title=section.title if section else region.key,
-        fate=fate,
+        fate=outcome,
         base=region.body,
         current=current,
         edited=edited,
-        result=merged if fate.is_clean and merged is not None else current,
+        result=merged if outcome.is_clean and merged is not None else current,
         revision=section.revision if section else 0,
     )
 
@@ -343,7 +349,7 @@ def _merge_outcome(
 def _blocks(text: str, line: int) -> list[OutsideText]:
     """Split a text into blocks at blank lines."""
     blocks = []
-    for is_text, group in groupby(text.split("\n"), lambda each: bool(each.strip())):
+    for is_text, group in groupby(text.split("\n"), lambda row: bool(row.strip())):
         lines = [*group]
         blocks += [OutsideText(line, "\n".join(lines))] if is_text else []
         line += len(lines)
@@ -351,27 +357,29 @@ def _blocks(text: str, line: int) -> list[OutsideText]:
 
 
 def _edits_outside_regions(
-    now: Sequence[OutsideText], before: Sequence[str], habits: _EditorQuirks
+    edited: Sequence[OutsideText], before: Sequence[str], quirks: _EditorQuirks
 ) -> Iterator[GeneratedEdit | OutsideText]:
     """Yield the edits and added blocks outside the editable regions."""
-    place = GeneratedEdit()
-    for text, exported in zip(now, before, strict=True):
-        if not habits.same(exported, text.text):
+    location = GeneratedEdit()
+    for text, exported in zip(edited, before, strict=True):
+        if not quirks.same(exported, text.text):
             old, new = _blocks(exported, 1), _blocks(text.text, text.line)
-            yield from _changes(old, new, place)
-        place = place.below(_ANCHOR.findall(exported))
+            yield from _changes(old, new, location)
+        location = location.below(_ANCHOR.findall(exported))
 
 
 def _changes(
-    old: Sequence[OutsideText], new: Sequence[OutsideText], place: GeneratedEdit
+    old: Sequence[OutsideText], new: Sequence[OutsideText], location: GeneratedEdit
 ) -> Iterator[GeneratedEdit | OutsideText]:
-    words = ([tuple(block.text.split()) for block in each] for each in (old, new))
+    words = ([tuple(block.text.split()) for block in blocks] for blocks in (old, new))
     seen = 0
     for start, end, new_start, new_end in changed_ranges(*words):
         if start == end:
             yield from new[new_start:new_end]
             continue
-        place = place.below(_ANCHOR.findall("\n".join(_lines(old[seen : start + 1]))))
+        location = location.below(
+            _ANCHOR.findall("\n".join(_lines(old[seen : start + 1])))
+        )
         seen = start + 1
         # Trim the unchanged lines at both ends.
         before, after = _lines(old[start:end]), _lines(new[new_start:new_end])
@@ -380,7 +388,7 @@ def _changes(
                 del before[edge], after[edge]
         line = new[min(new_start, len(new) - 1)].line if new else 0
         yield replace(
-            place, line=line, before="\n".join(before), after="\n".join(after)
+            location, line=line, before="\n".join(before), after="\n".join(after)
         )
 
 

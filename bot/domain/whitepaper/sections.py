@@ -176,7 +176,7 @@ def is_storable(body: str) -> bool:
 def require_writable(section: Section, *, leads: bool = False) -> None:
     """Check that a section accepts new text.
 
-    ``leads`` means the user can change the outline, which affects the message.
+    ``is_leader`` means the user can change the outline, which affects the message.
 
     Raises:
         InvalidTransitionError: It is locked, removed or generated.
@@ -187,8 +187,10 @@ def require_writable(section: Section, *, leads: bool = False) -> None:
             "You can restore it" if leads else "The chair can restore it"
         )
     elif section.locked:
-        who = "You can unlock it" if leads else "The chair or secretariat can unlock it"
-        problem = _LOCKED.format(who)
+        hint = (
+            "You can unlock it" if leads else "The chair or secretariat can unlock it"
+        )
+        problem = _LOCKED.format(hint)
     elif section.mode is SectionMode.GENERATED:
         problem = _GENERATED.format("change" if leads else "ask the chair to change")
     if problem is not None:
@@ -208,22 +210,27 @@ def require_storable(body: str) -> None:
         raise InvalidInputError({"body": CONTAINS_MARKER})
 
 
-def find_section(typed: str, sections: Sequence[StoredSection]) -> StoredSection:
+def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     """Find a section by key, position or title.
 
     Raises:
         InvalidInputError: The input is empty or ambiguous.
         NotFoundError: Nothing matches; the message suggests similar names.
     """
-    query = " ".join(typed[:TITLE_LIMIT].split())
+    query = " ".join(name[:TITLE_LIMIT].split())
     if not query:
         message = "Which section? Add its title or number from /whitepaper outline."
         raise InvalidInputError({"section": message})
-    keys = {each.section.key: each for each in sections}
-    places = {str(place): each for place, each in enumerate(sections, start=1)}
-    if exact := keys.get(query) or places.get(query.rstrip(".").lstrip("0")):
+    keys = {stored.section.key: stored for stored in sections}
+    positions = {
+        str(position): stored for position, stored in enumerate(sections, start=1)
+    }
+    if exact := keys.get(query) or positions.get(query.rstrip(".").lstrip("0")):
         return exact
-    candidates = [*keys.items(), *((each.section.title, each) for each in sections)]
+    candidates = [
+        *keys.items(),
+        *((stored.section.title, stored) for stored in sections),
+    ]
     matches = names.matches(query, candidates)
     if len(matches) > 1:
         message = f"That matches several sections: {_listed(matches)}."
@@ -241,8 +248,10 @@ def find_section(typed: str, sections: Sequence[StoredSection]) -> StoredSection
 
 
 def _listed(sections: Sequence[StoredSection]) -> str:
-    shown = sections[:5]
-    return ", ".join(f"{each.section.title} ({each.section.key})" for each in shown)
+    first = sections[:5]
+    return ", ".join(
+        f"{stored.section.title} ({stored.section.key})" for stored in first
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -255,10 +264,9 @@ class SectionEditView:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SectionSaveResult:
-    """The result of saving a text; ``refused`` is set if a newer one existed.
+    """The result of saving a text; ``unsaved`` is set if a newer one existed.
 
-    ``was_agreed`` means the previous text had been agreed. ``remarks`` are warnings for
-    the editor.
+    ``was_agreed`` means the previous text had been agreed.
     """
 
     kept: StoredSection

@@ -40,17 +40,25 @@ def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ..
 
     Consent applies to one licence only; any other would need new consent.
     """
-    allowed = (each for each in practices if each.is_printable and each.number)
-    chosen = (e for e in allowed if e.consent and e.consent.licence == licence)
-    return tuple(sorted(chosen, key=lambda each: each.number or 0))
+    allowed = (
+        practice for practice in practices if practice.is_printable and practice.number
+    )
+    chosen = (
+        practice
+        for practice in allowed
+        if practice.consent and practice.consent.licence == licence
+    )
+    return tuple(sorted(chosen, key=lambda practice: practice.number or 0))
 
 
 def count_excluded(
     practices: Iterable[Practice], printed: Collection[Practice]
 ) -> tuple[tuple[ExclusionReason, int], ...]:
     """Count the unprinted practices by reason, without identifying them."""
-    shown = {item.number for item in printed}
-    numbers = Counter(_reason(item) for item in practices if item.number not in shown)
+    printed_numbers = {item.number for item in printed}
+    numbers = Counter(
+        _reason(item) for item in practices if item.number not in printed_numbers
+    )
     return tuple(
         (reason, numbers[reason]) for reason in ExclusionReason if numbers[reason]
     )
@@ -93,16 +101,18 @@ def submitted_by(practice: Practice) -> tuple[str, ...]:
 
 def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributors:
     """Group the printed practices by their credited organisation."""
-    named = [each for each in printed if submitted_by(each)]
+    credited = [practice for practice in printed if submitted_by(practice)]
     by_organisation = defaultdict(list)
-    for practice in named:
+    for practice in credited:
         by_organisation[practice.content.organisation].append(practice)
     organisations = (
         Organisation(
             name=name,
-            countries=distinct(each.content.country for each in by_organisation[name]),
+            countries=distinct(
+                practice.content.country for practice in by_organisation[name]
+            ),
             names=distinct(map(person_named, by_organisation[name])),
-            practices=tuple(each.number or 0 for each in by_organisation[name]),
+            practices=tuple(practice.number or 0 for practice in by_organisation[name]),
         )
         for name in sorted(by_organisation, key=lambda name: (name.casefold(), name))
     )
@@ -110,7 +120,7 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
     return Contributors(
         organisations=tuple(organisations),
         externals=tuple(sorted(kinds.items())),
-        anonymous=len(printed) - len(named),
+        anonymous=len(printed) - len(credited),
     )
 
 
@@ -132,7 +142,7 @@ def printed_content(practice: Practice, snapshot: Snapshot) -> PracticeContent:
     ):
         changes["summary"] = ""
     if attribution(practice) is Attribution.ANONYMOUS:
-        if content.organisation in {each.name for each in snapshot.clusters}:
+        if content.organisation in {cluster.name for cluster in snapshot.clusters}:
             changes["organisation"] = ""
     elif not changes.get("organisation", content.organisation):
         cluster = cluster_of(practice, snapshot)
@@ -154,7 +164,9 @@ def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
         return None
     key, clusters = practice.cluster_key, snapshot.clusters
     matches = (
-        e for e in clusters if (e.key == key if key else e.id == practice.cluster_id)
+        cluster
+        for cluster in clusters
+        if (cluster.key == key if key else cluster.id == practice.cluster_id)
     )
     return next(matches, None)
 

@@ -23,9 +23,12 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     text_keys, best, highest = {*map(_key, _blocks(text))}, None, 0.0
     for draft in drafts:
         generated = [
-            e for part in split(draft) if isinstance(part, str) for e in _blocks(part)
+            block
+            for part in split(draft)
+            if isinstance(part, str)
+            for block in _blocks(part)
         ]
-        headings = {_key(each) for each in generated if each.startswith("## ")}
+        headings = {_key(block) for block in generated if block.startswith("## ")}
         assembled = {
             key for key in map(_key, generated) if len(key) >= _SENTENCE
         } - headings
@@ -59,13 +62,15 @@ def restore_markers(text: str, draft: str) -> str:
             if span.start == span.end and span.start:
                 # An addition belongs to the adjacent hand-written region.
                 touched = range(old[span.start - 1][0], part + 1)
-                own = (e for e in touched if isinstance(parts[e], Region))
-                part = next(own, part)
+                regions = (
+                    index for index in touched if isinstance(parts[index], Region)
+                )
+                part = next(regions, part)
             blocks_by_part[part] += new[span.new_start : span.new_end]
             at, new_at = span.end, span.new_end
     front = FRONT_MATTER.match(draft)
-    written = map(_render_part, parts, blocks_by_part)
-    return "\n\n".join([front[0].rstrip() if front else "", *written]) + "\n"
+    texts = map(_render_part, parts, blocks_by_part)
+    return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
 
 
 def _render_part(part: str | Region, blocks: Sequence[str]) -> str:
@@ -85,7 +90,7 @@ def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
 
 def _blocks(text: str) -> list[str]:
     blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
-    return [each.strip("\n") for each in blocks if each.strip()]
+    return [block.strip("\n") for block in blocks if block.strip()]
 
 
 def _key(block: str) -> str:

@@ -37,7 +37,11 @@ def latest_published(
 ) -> tuple[Edition, Sequence[Picture]] | None:
     """Return the latest published edition and its images."""
     with db.read() as session:
-        released = [e for e in editions.all_editions(session, sig_id) if e.is_published]
+        released = [
+            edition
+            for edition in editions.all_editions(session, sig_id)
+            if edition.is_published
+        ]
         return (
             (released[-1], editions.pictures(session, released[-1].id))
             if released
@@ -65,8 +69,8 @@ def save_edition(
         if existing.version == edition.version and existing.sha256 == edition.sha256:
             return existing
     # Create sections for the theme introductions, so that they can be edited.
-    regions = (each for each in split(edition.markdown) if isinstance(each, Region))
-    openings = [each.key for each in regions if each.key.startswith(THEME_PREFIX)]
+    regions = (part for part in split(edition.markdown) if isinstance(part, Region))
+    openings = [region.key for region in regions if region.key.startswith(THEME_PREFIX)]
     ensure_paper(work.session, work.sig, openings)
     stored = editions.add(work.session, work.sig.id, edition, pictures=pictures)
     work.audit("drafted", "edition", stored.id)
@@ -104,13 +108,13 @@ def compare(work: UserUnitOfWork, *, text: str) -> tuple[EditionDiff, Edition]:
     if len(chosen) < _TWO:
         all_editions = editions.all_editions(work.session, work.sig.id)
         chosen.append(_previous_edition(chosen[0], all_editions))
-    older, newer = sorted(chosen, key=lambda each: each.id)
+    older, newer = sorted(chosen, key=lambda edition: edition.id)
     labels = (older.version, newer.version)
     return compare_editions(older.markdown, newer.markdown, names=labels), newer
 
 
 def _previous_edition(edition: Edition, editions: tuple[Edition, ...]) -> Edition:
-    earlier = [each for each in editions if each.id < edition.id]
+    earlier = [other for other in editions if other.id < edition.id]
     if not earlier:
         message = (
             f"Edition {edition.version} is the first, so there's nothing to compare "

@@ -49,11 +49,11 @@ def open_period(
     Unanswered late comments from the previous period are reopened.
     """
     sections = list_sections(work)
-    keys = {each.section.key for each in sections}
-    window = _read(work, FormReader(typed), keys, nonce=nonce)
-    covered = [each.id for each in sections if window.covers(each.section.key)]
+    keys = {stored.section.key for stored in sections}
+    period = _read(work, FormReader(typed), keys, nonce=nonce)
+    covered = [stored.id for stored in sections if period.covers(stored.section.key)]
     comment_rows.reopen_late(work.session, work.sig.id, covered)
-    added = comment_rows.add_window(work.session, work.sig.id, window, by=work.actor_id)
+    added = comment_rows.add_window(work.session, work.sig.id, period, by=work.actor_id)
     _announce(work, MessageKind.COMMENTS_OPENED, added, due=work.now)
     reminder = added.closes_at - REMINDER
     if reminder > work.now + REMINDER / 2:
@@ -85,15 +85,15 @@ def _read(
     )
 
 
-def _key(kind: MessageKind, window: CommentPeriod) -> str:
-    return f"{kind.value}:{window.id}"
+def _key(kind: MessageKind, period: CommentPeriod) -> str:
+    return f"{kind.value}:{period.id}"
 
 
 def _announce(
-    work: UserUnitOfWork, kind: MessageKind, window: CommentPeriod, *, due: datetime
+    work: UserUnitOfWork, kind: MessageKind, period: CommentPeriod, *, due: datetime
 ) -> None:
-    key = _key(kind, window)
-    work.notify_channel(kind, window.id, key=key, due=due, until=window.closes_at)
+    key = _key(kind, period)
+    work.notify_channel(kind, period.id, key=key, due=due, until=period.closes_at)
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
@@ -116,8 +116,12 @@ def opened_for_message(
     period = comment_rows.window(work.session, work.sig.id, message.object_id)
     if not period.is_open(work.now):
         return None
-    about = (e.section for e in list_sections(work) if e.section.key in period.sections)
-    titles = tuple(each.title for each in about)
+    sections = (
+        stored.section
+        for stored in list_sections(work)
+        if stored.section.key in period.sections
+    )
+    titles = tuple(section.title for section in sections)
     count = len(comment_rows.listed(work.session, work.sig.id, window_id=period.id))
     return CommentPeriodNotice(
         window=period, titles=titles, zone=work.sig.zone, comments=count
@@ -173,6 +177,6 @@ def for_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[Practice, Comment] | None:
     """Load a practice and the change suggested for it."""
-    about = subject_of(message.key)
+    subject = subject_of(message.key)
     comment = comment_rows.find(work.session, work.sig.id, message.object_id)
-    return practices.by_id(work.session, about.id if about else 0), comment
+    return practices.by_id(work.session, subject.id if subject else 0), comment

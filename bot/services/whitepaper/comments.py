@@ -36,14 +36,14 @@ from storage.whitepaper import comments as comment_rows
 @reads_outline(Permission.READ_WHITEPAPER)
 def overview(work: UserUnitOfWork) -> CommentsOverview:
     """Return the comment counts by section, and the open comment periods."""
-    counted = []
+    counts = []
     for stored in list_sections(work):
-        states = [each.comment.state for each in visible_comments(work, stored)]
-        counted.append((stored, len(states), states.count(CommentState.OPEN)))
+        states = [view.comment.state for view in visible_comments(work, stored)]
+        counts.append((stored, len(states), states.count(CommentState.OPEN)))
     periods = comment_rows.windows(work.session, work.sig.id)
     return CommentsOverview(
-        sections=tuple(counted),
-        windows=tuple(each for each in periods if each.is_open(work.now)),
+        sections=tuple(counts),
+        windows=tuple(period for period in periods if period.is_open(work.now)),
         may_open=work.may(Permission.OUTLINE_WHITEPAPER),
         sig_id=work.sig.id,
     )
@@ -67,11 +67,11 @@ def comment_form_data(work: UserUnitOfWork, *, name: str | int) -> SectionCommen
 
 def _board(work: UserUnitOfWork, name: str | int) -> SectionComments:
     stored = find(work, name)
-    window, is_late = current_period(work, stored)
+    period, is_late = current_period(work, stored)
     return SectionComments(
         kept=stored,
         said=visible_comments(work, stored),
-        window=window,
+        window=period,
         is_late=is_late,
         may_comment=work.may(Permission.COMMENT_WHITEPAPER),
         may_answer=work.may(Permission.ANSWER_COMMENTS),
@@ -101,9 +101,9 @@ def visible_comments(
     actor = work.caller.actor
     sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, section)
     return tuple(
-        each
-        for each in (_comment_views(work, comments) if comments else ())
-        if sees_all or each.is_mine or each.is_ours or each.comment.is_position
+        view
+        for view in (_comment_views(work, comments) if comments else ())
+        if sees_all or view.is_mine or view.is_ours or view.comment.is_position
     )
 
 
@@ -111,19 +111,24 @@ def _comment_views(
     work: UserUnitOfWork, comments: Sequence[Comment]
 ) -> Iterator[CommentView]:
     """Yield comments as the caller sees them."""
-    clusters = {e.id: e.name for e in work.clusters()}
-    persons, own_cluster = member_labels(work), work.caller.actor.cluster_id
-    taken_up = {number for e in comments if e.is_position for number in e.consolidates}
-    for each in comments:
-        by = persons.get(each.person_id or 0, FORMER_MEMBER)
+    clusters = {cluster.id: cluster.name for cluster in work.clusters()}
+    labels, own_cluster = member_labels(work), work.caller.actor.cluster_id
+    consolidated = {
+        number
+        for comment in comments
+        if comment.is_position
+        for number in comment.consolidates
+    }
+    for comment in comments:
+        author = labels.get(comment.person_id or 0, FORMER_MEMBER)
         yield CommentView(
-            comment=each,
-            by=clusters.get(each.cluster_id or 0, FORMER_MEMBER)
-            if each.is_position
-            else by,
-            is_mine=not each.is_position and each.person_id == work.actor_id,
-            is_ours=own_cluster is not None and each.cluster_id == own_cluster,
-            taken_up=each.id in taken_up,
+            comment=comment,
+            by=clusters.get(comment.cluster_id or 0, FORMER_MEMBER)
+            if comment.is_position
+            else author,
+            is_mine=not comment.is_position and comment.person_id == work.actor_id,
+            is_ours=own_cluster is not None and comment.cluster_id == own_cluster,
+            taken_up=comment.id in consolidated,
         )
 
 
@@ -157,11 +162,11 @@ def add_comment(
 def store_comment(
     work: UserUnitOfWork, section: StoredSection, *, said: tuple[str, str], nonce: str
 ) -> Comment:
-    """Store a comment; ``said`` is its text and suggested wording."""
-    window, is_late = current_period(work, section)
+    """Store a comment; ``content`` is its text and suggested wording."""
+    period, is_late = current_period(work, section)
     new = Comment(
         section_id=section.id,
-        window_id=window.id if window else None,
+        window_id=period.id if period else None,
         person_id=work.actor_id,
         cluster_id=work.caller.actor.cluster_id,
         text=said[0],
@@ -200,23 +205,25 @@ def _position(
     work: UserUnitOfWork, section: StoredSection, cluster_id: int
 ) -> tuple[PositionView, str]:
     """Return a cluster's position and its idempotency key."""
-    window, is_late = current_period(work, section)
-    nonce = rules.position_nonce(section.id, cluster_id, window)
+    period, is_late = current_period(work, section)
+    nonce = rules.position_nonce(section.id, cluster_id, period)
     blank = Comment(
         section_id=section.id,
-        window_id=window.id if window else None,
+        window_id=period.id if period else None,
         kind=CommentKind.POSITION,
         cluster_id=cluster_id,
         text="",
     )
     view = PositionView(
         kept=section,
-        cluster=next(each.name for each in work.clusters() if each.id == cluster_id),
+        cluster=next(
+            cluster.name for cluster in work.clusters() if cluster.id == cluster_id
+        ),
         comment=comment_rows.first(work.session, work.sig.id, nonce=nonce) or blank,
         colleagues=tuple(
-            e
-            for e in visible_comments(work, section)
-            if e.is_ours and not e.comment.is_position
+            view
+            for view in visible_comments(work, section)
+            if view.is_ours and not view.comment.is_position
         ),
         is_late=is_late,
     )
@@ -236,7 +243,7 @@ def save_position(
     text, proposal = _read(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
     current, nonce = _position(work, find(work, section_id), cluster_id)
-    allowed = {str(each.comment.id) for each in current.colleagues}
+    allowed = {str(view.comment.id) for view in current.colleagues}
     chosen = form.choices("consolidates", allowed)
     form.raise_errors()
     numbers = tuple(map(int, chosen))
@@ -271,14 +278,14 @@ def answer(
     comment = comment_rows.find(work.session, work.sig.id, comment_id)
     if (comment.state, comment.answer) == (state, reply):
         return comment  # unchanged, or a duplicate submission
-    changed = replace(
+    updated = replace(
         comment,
         state=CommentState(state or comment.state),
         answer=reply,
         answered_by=work.actor_id,
         version=version,
     )
-    saved = comment_rows.save(work.session, changed)
+    saved = comment_rows.save(work.session, updated)
     comment_periods.notify_reply(work, saved)
     work.audit(saved.state, "comment", saved.id)
     return saved

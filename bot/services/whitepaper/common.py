@@ -26,9 +26,9 @@ from bot.services.group.unit_of_work import (
     UseCase,
     UseCaseBody,
     UserUnitOfWork,
+    named_after,
     query,
 )
-from bot.services.group.unit_of_work import named_after as called
 from storage import whitepaper as paper_rows
 from storage.common.database import Database
 from storage.group import sigs, themes
@@ -40,8 +40,8 @@ FORMER_MEMBER = "a former member"
 def ensure_paper(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
     """Return the id of the group's paper, creating the standard outline if needed.
 
-    The outline is locked until the commit. ``written`` are the keys of sections about
-    to get text: a theme introduction is added, and a dropped empty section is restored.
+    The outline is locked until the commit. ``keys`` are those of sections about to get
+    text: a theme introduction is added, and a dropped empty section is restored.
     """
     sigs.lock_weakly(session, sig.id)
     paper = paper_rows.paper(session, sig.id)
@@ -59,18 +59,22 @@ def switch_template(
     session: Session, sig: Sig, paper_id: int, template: OutlineTemplate
 ) -> None:
     """Switch to a template; no text is lost, and dropped sections can be restored."""
-    by_id = {each.id: each for each in _all(session, sig)}
-    wanted, dropped = outline.apply_template(
-        template, [each.section for each in by_id.values()]
+    by_id = {stored.id: stored for stored in _all(session, sig)}
+    sections, dropped = outline.apply_template(
+        template, [stored.section for stored in by_id.values()]
     )
-    for each in wanted:
-        if not each.id:
-            section_rows.add(session, paper_id, each)
-        elif each != by_id[each.id].section:
-            values = {"title": each.title, "mode": each.mode, "position": each.position}
-            section_rows.update(session, by_id[each.id], removed_at=None, **values)
-    for each in dropped:
-        section_rows.remove(session, by_id[each.id])
+    for section in sections:
+        if not section.id:
+            section_rows.add(session, paper_id, section)
+        elif section != by_id[section.id].section:
+            values = {
+                "title": section.title,
+                "mode": section.mode,
+                "position": section.position,
+            }
+            section_rows.update(session, by_id[section.id], removed_at=None, **values)
+    for section in dropped:
+        section_rows.remove(session, by_id[section.id])
 
 
 def _all(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
@@ -82,46 +86,48 @@ def _all(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
 def _add_missing_sections(
     session: Session, sig: Sig, paper_id: int, keys: Collection[str]
 ) -> None:
-    by_key = {each.section.key: each for each in _all(session, sig)}
-    present = [each.section for each in by_key.values() if not each.section.is_removed]
+    by_key = {stored.section.key: stored for stored in _all(session, sig)}
+    present = [
+        stored.section for stored in by_key.values() if not stored.section.is_removed
+    ]
     new = [
         Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
         for theme in themes.themes(session, sig.id)
         if (key := opening_key(theme)) in keys and key not in by_key
     ]
-    added = [section_rows.add(session, paper_id, each) for each in new]
-    for kept in (by_key[key] for key in keys if key in by_key):
-        if kept.section.is_removed and kept.section.body is None:
-            section_rows.update(session, kept, removed_at=None)
-            added.append(kept.id)
+    added = [section_rows.add(session, paper_id, section) for section in new]
+    for stored in (by_key[key] for key in keys if key in by_key):
+        if stored.section.is_removed and stored.section.body is None:
+            section_rows.update(session, stored, removed_at=None)
+            added.append(stored.id)
     if added:
-        order = [each.id for each in present]
-        near = (
-            place
-            for place, each in enumerate(present, start=1)
-            if each.key == "practices" or each.is_opening
+        order = [section.id for section in present]
+        positions = (
+            position
+            for position, section in enumerate(present, start=1)
+            if section.key == "practices" or section.is_opening
         )
-        place = max(near, default=len(order))
-        section_rows.reorder(session, [*order[:place], *added, *order[place:]])
+        position = max(positions, default=len(order))
+        section_rows.reorder(session, [*order[:position], *added, *order[position:]])
 
 
-def set_title(work: UnitOfWork, title: str, subtitle: str, **more: str | None) -> None:
+def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) -> None:
     """Store the paper's title and subtitle, and any other of its fields."""
     ensure_paper(work.session, work.sig)
     paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
-    facts: dict[str, Any] = {"title": title, "subtitle": subtitle, **more}
+    values: dict[str, Any] = {"title": title, "subtitle": subtitle, **extra}
     paper_rows.update_paper(
-        work.session, work.sig.id, replace(paper, sections=(), **facts)
+        work.session, work.sig.id, replace(paper, sections=(), **values)
     )
 
 
 def reads_outline(
     permission: Permission,
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
-    """Like ``reads``, but first creates the default outline if there is none."""
+    """Like ``query``, but first creates the default outline if there is none."""
 
-    def make(does: UseCaseBody[P, T]) -> UseCase[P, T]:
-        read = query(permission)(does)
+    def make(body: UseCaseBody[P, T]) -> UseCase[P, T]:
+        read = query(permission)(body)
 
         def run(
             db: Database,
@@ -133,15 +139,15 @@ def reads_outline(
             require_permission(clock, caller, permission)
             with db.read() as session:
                 sections = [
-                    each.section
-                    for each in section_rows.list_sections(session, caller.sig.id)
+                    stored.section
+                    for stored in section_rows.list_sections(session, caller.sig.id)
                 ]
             if not sections or outline.is_former_default(sections):
                 with db.begin() as session:
                     ensure_paper(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)
 
-        return called(run, does)
+        return named_after(run, body)
 
     return make
 
@@ -193,26 +199,26 @@ def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
     """
     if may_write(work.caller.actor, section):
         return
-    who = owner_label(section, member_labels(work))
+    owner = owner_label(section, member_labels(work))
     raise NotAllowedError(
-        f"Only the editors and the owner ({who}) can edit {section.section.title}. You "
-        f"can comment with /whitepaper comment {section.section.key}"
+        f"Only the editors and the owner ({owner}) can edit {section.section.title}. "
+        f"You can comment with /whitepaper comment {section.section.key}"
     )
 
 
-def owner_label(section: StoredSection, known: Mapping[int, str]) -> str:
+def owner_label(section: StoredSection, labels: Mapping[int, str]) -> str:
     """Describe a section's owner by role or cluster, never by name."""
     if section.owner_person_id is not None and not section.has_lost_owner:
-        return known.get(section.owner_person_id, FORMER_MEMBER)
+        return labels.get(section.owner_person_id, FORMER_MEMBER)
     return section.section.owner_name or "unassigned"
 
 
 def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
     """Return a label of cluster and role for each member, by person id."""
-    names = {e.id: e.name for e in work.clusters()}
+    names = {cluster.id: cluster.name for cluster in work.clusters()}
     labels = {}
-    for each in work.roster():
-        role = each.place.role.replace("_", " ")
-        name = names.get(each.place.cluster_id or 0)
-        labels[each.person.id] = f"{name} ({role})" if name else f"the {role}"
+    for member in work.roster():
+        role = member.place.role.replace("_", " ")
+        name = names.get(member.place.cluster_id or 0)
+        labels[member.person.id] = f"{name} ({role})" if name else f"the {role}"
     return labels

@@ -69,10 +69,11 @@ def _authorised_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
 def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
     contributors = credit_rows.contributors(work.session, work.sig.id)
     contributor = first_or_raise(
-        [each for each in contributors if each.person_id == person_id], _UNKNOWN_PERSON
+        [person for person in contributors if person.person_id == person_id],
+        _UNKNOWN_PERSON,
     )
-    practices = (each.practice for each in outlines(work.session, work.sig.id))
-    traced = {
+    practices = (entry.practice for entry in outlines(work.session, work.sig.id))
+    attributed = {
         practice.number or 0
         for practice in printable(practices, work.sig.licence)
         if practice.cluster_id and attribution(practice) is not Attribution.ANONYMOUS
@@ -80,8 +81,8 @@ def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
     return ContributorRoles(
         person_id=person_id,
         user_id=member_rows.person(work.session, person_id).user_id or "",
-        counted=sort_roles(contributor.counted(traced)),
-        roles=sort_roles(contributor.roles(traced)),
+        counted=sort_roles(contributor.counted(attributed)),
+        roles=sort_roles(contributor.roles(attributed)),
         is_own=person_id == work.caller.person.id,
         version=contributor.version,
     )

@@ -59,13 +59,13 @@ def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
 def writable_sections(session: Session, sig_id: int) -> list[Section]:
     """Return the sections that an edited draft may contain text for.
 
-    These are the outline's, plus those that ``ensure`` adds when they get text.
+    These are the outline's, plus those that ``ensure_paper`` adds when they get text.
     """
     all_sections = _all(session, sig_id).values()
     return [
-        replace(e, is_removed=False)
-        for e in all_sections
-        if not e.is_removed or e.body is None
+        replace(section, is_removed=False)
+        for section in all_sections
+        if not section.is_removed or section.body is None
     ]
 
 
@@ -73,17 +73,22 @@ def _all(session: Session, sig_id: int) -> dict[str, Section]:
     """Return all sections by key, including theme introductions without a row."""
     by_hand = SectionMode.HANDWRITTEN
     openings = (
-        Section(key=opening_key(each), title=each.label, position=0, mode=by_hand)
-        for each in themes.themes(session, sig_id)
+        Section(key=opening_key(theme), title=theme.label, position=0, mode=by_hand)
+        for theme in themes.themes(session, sig_id)
     )
     paper = papers.paper(session, sig_id, with_removed=True)
-    return {each.key: each for each in (*openings, *(paper.sections if paper else ()))}
+    return {
+        section.key: section
+        for section in (*openings, *(paper.sections if paper else ()))
+    }
 
 
 def recent_drafts(db: Database, sig_id: int) -> list[str]:
     """Return the recent drafts that may have been exported, oldest first."""
     with db.read() as session:
-        stored = [each.markdown for each in editions.all_editions(session, sig_id)]
+        stored = [
+            edition.markdown for edition in editions.all_editions(session, sig_id)
+        ]
         return stored[-_RECENT:] + editions.bases(session, sig_id)[-_RECENT:]
 
 
@@ -115,13 +120,15 @@ def rebuild_data(
         if (exported := _sections(session, sig_id, incoming)) is None:
             return None
         today = papers.snapshot(session, sig_id)
-    by_key = {each.key: each for each in exported}
-    written = tuple(by_key.get(each.key, each) for each in today.paper.sections)
-    paper = replace(today.paper, sections=written)
+    by_key = {section.key: section for section in exported}
+    old_sections = tuple(
+        by_key.get(section.key, section) for section in today.paper.sections
+    )
+    paper = replace(today.paper, sections=old_sections)
     rebuilt = replace(
         today, paper=paper, editions=editions_before(today.editions, version)
     )
-    return rebuilt, {key: each.body or "" for key, each in by_key.items()}
+    return rebuilt, {key: section.body or "" for key, section in by_key.items()}
 
 
 def _stored_base(
@@ -150,7 +157,8 @@ def _sections(
         if (part := by_key.get(body.key)) is None:
             return None
         texts = {
-            each.number: each.body for each in sections.revisions(session, part.id)
+            revision.number: revision.body
+            for revision in sections.revisions(session, part.id)
         }
         # A section has no revision until it is first written.
         is_early = body.revision <= min(texts, default=body.revision)

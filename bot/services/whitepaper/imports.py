@@ -52,7 +52,7 @@ _RETENTION = timedelta(days=60)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperImportPreview:
-    """An import and its plan; ``is_taken`` means it has been applied."""
+    """An import and its plan."""
 
     import_id: int
     name: str
@@ -121,7 +121,7 @@ def apply_import(
     """Apply a previewed import, atomically and idempotently.
 
     If the paper has changed since the preview, nothing is applied and the result is a
-    new preview with ``is_taken`` False.
+    new preview with ``is_applied`` False.
 
     Raises:
         InvalidTransitionError: The import was discarded.
@@ -233,10 +233,10 @@ def _apply(work: UnitOfWork, import_id: int) -> PaperImportPreview:
 def _store(
     work: UnitOfWork, paper_import: PaperImport, import_plan: PaperImportPlan
 ) -> None:
-    edited = [each.key for each in import_plan.taken if not each.chapter]
+    edited = [edit.key for edit in import_plan.taken if not edit.chapter]
     paper_id = ensure_paper(work.session, work.sig, written=edited)
     _change_outline(work, paper_id, import_plan)
-    by_key = {each.section.key: each for each in list_sections(work)}
+    by_key = {stored.section.key: stored for stored in list_sections(work)}
     source = (
         f"Edited draft {import_plan.version}:"
         if import_plan.version
@@ -251,7 +251,10 @@ def _store(
         else ()
     )
     for edit in import_plan.conflicts:
-        if any((e.key, e.edited) == (edit.key, edit.edited) for e in open_conflicts):
+        if any(
+            (conflict.key, conflict.edited) == (edit.key, edit.edited)
+            for conflict in open_conflicts
+        ):
             continue  # the same file again
         section_id = by_key[edit.key].id if edit.key in by_key else None
         edition_rows.add_conflict(
@@ -280,10 +283,10 @@ def _change_outline(
     if not import_plan.sections:
         return
     by_key = {
-        e.section.key: e
-        for e in list_sections(work) + list_sections(work, is_removed=True)
+        stored.section.key: stored
+        for stored in list_sections(work) + list_sections(work, is_removed=True)
     }
-    ids = {key: each.id for key, each in by_key.items()}
+    ids = {key: stored.id for key, stored in by_key.items()}
     for new in import_plan.sections:
         if (old := by_key.get(new.key)) is None:
             ids[new.key] = sections.add(work.session, paper_id, new)
@@ -299,7 +302,7 @@ def _unplaced_section(work: UnitOfWork, paper_id: int) -> StoredSection:
         if stored.section.key == UNPLACED:
             sections.update(work.session, stored, removed_at=None)
             return stored
-    last = max((each.section.position for each in list_sections(work)), default=0)
+    last = max((stored.section.position for stored in list_sections(work)), default=0)
     by_hand = SectionMode.HANDWRITTEN
     new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
     return StoredSection(
@@ -323,7 +326,12 @@ def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
     conflict = edition_rows.conflict(work.session, work.sig.id, conflict_id)
     conflict.require_open()
     stored = next(
-        (each for each in list_sections(work) if each.section.key == conflict.key), None
+        (
+            stored
+            for stored in list_sections(work)
+            if stored.section.key == conflict.key
+        ),
+        None,
     )
     return ConflictView(conflict=conflict, kept=stored)
 
@@ -338,18 +346,18 @@ def resolve_conflict(
     removed section. If the section has changed since the user saw it, nothing is saved
     and the conflict stays open.
     """
-    choice = _conflict_view(work, chosen.conflict_id)
-    if choice.revision != chosen.base_revision:
-        return choice
-    body, state = chosen.text_of(choice), ConflictState.KEPT
-    if choice.kept is not None and body != choice.current:
+    view = _conflict_view(work, chosen.conflict_id)
+    if view.revision != chosen.base_revision:
+        return view
+    body, state = chosen.text_of(view), ConflictState.KEPT
+    if view.kept is not None and body != view.current:
         state = ConflictState.TAKEN
-        write(work, choice.kept, body, choice.revision, "Import conflict resolved")
+        write(work, view.kept, body, view.revision, "Import conflict resolved")
     edition_rows.resolve_conflict(
-        work.session, choice.conflict, state=state, person_id=work.caller.person.id
+        work.session, view.conflict, state=state, person_id=work.caller.person.id
     )
-    work.audit("settled", "section_conflict", choice.conflict.id)
-    return replace(choice, is_settled=True)
+    work.audit("settled", "section_conflict", view.conflict.id)
+    return replace(view, is_settled=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -368,7 +376,7 @@ def keep_as_comments(
     stored, import_plan = lock_import(work, import_id)
     ensure_paper(work.session, work.sig)
     present, titles = list_sections(work), []
-    by_key = {each.section.key: each for each in present}
+    by_key = {stored.section.key: stored for stored in present}
     for edit in import_plan.generated[:most]:
         # A section that has since been removed cannot take comments.
         parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
@@ -379,5 +387,5 @@ def keep_as_comments(
         )
         comment_periods.forward_to_author(work, comment, anchor=edit.anchor)
         titles.append(target.section.title)
-    left = max(0, len(import_plan.generated) - most)
-    return ImportedComments(titles=tuple(dict.fromkeys(titles)), left=left)
+    skipped = max(0, len(import_plan.generated) - most)
+    return ImportedComments(titles=tuple(dict.fromkeys(titles)), left=skipped)

@@ -66,11 +66,11 @@ def card(work: UserUnitOfWork, *, section_id: int) -> SectionCard:
 
 
 def _card(
-    work: UserUnitOfWork, section: StoredSection, known: Mapping[int, str]
+    work: UserUnitOfWork, section: StoredSection, labels: Mapping[int, str]
 ) -> SectionCard:
     return SectionCard(
         kept=section,
-        owner=owner_label(section, known) if section.section.owner else "",
+        owner=owner_label(section, labels) if section.section.owner else "",
         may_write=is_writer(work, section),
         is_overdue=section.section.is_overdue(work.today),
     )
@@ -94,7 +94,7 @@ def move(
     A repeated click moves it only once.
     """
     stored = _lock_and_find(work, section_id)
-    order = [each.id for each in list_sections(work)]
+    order = [other.id for other in list_sections(work)]
     if stored.id in order and order.index(stored.id) + 1 == place:
         section_rows.reorder(work.session, outlines.moved(order, stored.id, step))
         work.audit("moved", "section", stored.id)
@@ -136,7 +136,7 @@ def restore_section(work: UserUnitOfWork, *, section_id: int) -> StoredSection:
     stored = _lock_and_find(work, section_id)
     if stored.section.is_removed:
         section_rows.update(work.session, stored, removed_at=None)
-        order = [each.id for each in list_sections(work)]
+        order = [other.id for other in list_sections(work)]
         section_rows.reorder(work.session, order)
         work.audit("put back", "section", stored.id)
     return find(work, section_id)
@@ -161,9 +161,11 @@ _ALREADY_SUBMITTED = "This form has already been submitted. See /whitepaper outl
 def new_section_options(work: UserUnitOfWork) -> NewSectionOptions:
     """Return the options for the new section modal."""
     present = list_sections(work)
-    keys = {each.section.key for each in present}
+    keys = {stored.section.key for stored in present}
     available = tuple(
-        each for key, each in outlines.STANDARD_SECTIONS.items() if key not in keys
+        section
+        for key, section in outlines.STANDARD_SECTIONS.items()
+        if key not in keys
     )
     return NewSectionOptions(known=available, sections=present)
 
@@ -186,7 +188,10 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> StoredSection
     _check_title(form, title, present)
     mode = form.choice("mode", list(SectionMode)) or SectionMode.HANDWRITTEN
     form.raise_errors()
-    by_key = {e.section.key: e for e in present + list_sections(work, is_removed=True)}
+    by_key = {
+        stored.section.key: stored
+        for stored in present + list_sections(work, is_removed=True)
+    }
     new = Section(
         key=standard.key if standard else outlines.new_key(title, [*by_key]),
         title=title,
@@ -197,16 +202,18 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> StoredSection
     if before := by_key.get(new.key):  # restore a removed section
         section_rows.update(work.session, before, title=title, removed_at=None)
     section_id = before.id if before else section_rows.add(work.session, paper_id, new)
-    order = [each.id for each in present]
-    places = {str(each.id): place for place, each in enumerate(present, start=1)}
-    order.insert(places.get(form.raw("after"), len(order)), section_id)
+    order = [stored.id for stored in present]
+    positions = {
+        str(stored.id): position for position, stored in enumerate(present, start=1)
+    }
+    order.insert(positions.get(form.raw("after"), len(order)), section_id)
     section_rows.reorder(work.session, order)
     work.audit("added", "section", section_id)
     return find(work, section_id)
 
 
 def _with_title(title: str, sections: Iterable[StoredSection]) -> StoredSection | None:
-    return names.same_as(title, [(each.section.title, each) for each in sections])
+    return names.same_as(title, [(stored.section.title, stored) for stored in sections])
 
 
 def _check_title(form: FormReader, title: str, others: Iterable[StoredSection]) -> None:
@@ -262,24 +269,24 @@ def update_settings(
     )
     part, title = stored.section, form.title("title", TITLE_LIMIT)
     _check_title(
-        form, title, (each for each in list_sections(work) if each.id != stored.id)
+        form, title, (other for other in list_sections(work) if other.id != stored.id)
     )
     mode = SectionMode(form.choice("mode", list(SectionMode)) or part.mode)
     is_lost = mode is SectionMode.GENERATED and part.is_protected and part.has_words
     if is_lost and form.raw("aside") != "yes":
         form.add_error("mode", _WOULD_HIDE_TEXT)
     person, cluster = _owner(work, form, stored)
-    values: dict[str, object] = {
+    changes: dict[str, object] = {
         "title": title,
         "mode": mode,
         "due_on": form.day("due"),
     }
-    values |= {"owner_person_id": person, "owner_cluster_id": cluster}
+    changes |= {"owner_person_id": person, "owner_cluster_id": cluster}
     form.raise_errors()
     current = asdict(part) | asdict(stored)
-    if all(current[name] == value for name, value in values.items()):
+    if all(current[name] == value for name, value in changes.items()):
         return stored  # unchanged, or a duplicate submission
-    return _update(work, replace(stored, version=version), "changed", **values)
+    return _update(work, replace(stored, version=version), "changed", **changes)
 
 
 def _owner(
@@ -291,7 +298,7 @@ def _owner(
         form.add_error("cluster", "Select either a person or a cluster, not both.")
     if chosen:
         active = work.active_clusters()
-        cluster_ids = {str(each.id): each.id for each in active}
+        cluster_ids = {str(cluster.id): cluster.id for cluster in active}
         if chosen not in cluster_ids:
             form.add_error("cluster", "Please select a cluster from the list.")
         return None, cluster_ids.get(chosen)

@@ -93,7 +93,7 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
         or has_unplaced(list_sections(work))
     ):
         raise InvalidTransitionError(_BLOCKED)
-    if {each.number for each in printed} != set(publication.practices):
+    if {practice.number for practice in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
     published = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
     stored = editions.add(session, sig.id, published, pictures=publication.pictures)
@@ -139,12 +139,18 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
 def for_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
     """Load the edition that a message is about."""
     stored = editions.all_editions(work.session, work.sig.id)
-    return next((each for each in stored if each.id == message.object_id), None)
+    return next(
+        (edition for edition in stored if edition.id == message.object_id), None
+    )
 
 
 def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:
     document, sections = assemble(snapshot, as_of=work.today), list_sections(work)
-    unwritten = (e for e in sections if e.section.is_wanted and not e.section.locked)
+    unwritten = (
+        stored
+        for stored in sections
+        if stored.section.is_wanted and not stored.section.locked
+    )
     return Readiness(
         today=work.today,
         version=next_publication(snapshot.editions),
@@ -155,7 +161,9 @@ def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:
         conflicts=len(editions.conflicts(work.session, work.sig.id)),
         comments=sum(comments.open_counts(work.session, work.sig.id).values()),
         allowed=frozenset(filter(work.may, Permission)),
-        to_write=tuple(each.section.key for each in unwritten if is_writer(work, each)),
+        to_write=tuple(
+            stored.section.key for stored in unwritten if is_writer(work, stored)
+        ),
         findings=check(document),
         sig_id=work.sig.id,
     )
@@ -163,7 +171,7 @@ def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:
 
 def _withdrawable(work: UnitOfWork, version: str) -> Edition:
     stored = () if version else editions.all_editions(work.session, work.sig.id)
-    published = [each for each in stored if each.is_published]
+    published = [edition for edition in stored if edition.is_published]
     edition = (
         published[-1]
         if published
@@ -176,7 +184,7 @@ def _withdrawable(work: UnitOfWork, version: str) -> Edition:
 def _set_status(work: UnitOfWork, status: str, version: str | None = None) -> None:
     ensure_paper(work.session, work.sig)
     paper = whitepaper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
-    changed = replace(paper, status=status, version=version or paper.version)
+    updated = replace(paper, status=status, version=version or paper.version)
     whitepaper_rows.update_paper(
-        work.session, work.sig.id, replace(changed, sections=())
+        work.session, work.sig.id, replace(updated, sections=())
     )

@@ -52,8 +52,8 @@ def section_for_editing(work: UserUnitOfWork, *, name: str | int) -> SectionEdit
 def _require_writable(work: UserUnitOfWork, section: StoredSection) -> None:
     require_writer(work, section)
     # The chair and secretariat can unlock or restore a section themselves.
-    leads = work.may(Permission.OUTLINE_WHITEPAPER)
-    require_writable(section.section, leads=leads)
+    is_leader = work.may(Permission.OUTLINE_WHITEPAPER)
+    require_writable(section.section, leads=is_leader)
 
 
 def save(
@@ -80,30 +80,30 @@ def save(
     reason = normalise_line(reason)
     if len(reason) > REASON_LIMIT:
         raise InvalidInputError({"reason": _TOO_LONG.format(REASON_LIMIT, len(reason))})
-    typed = UnsavedText(body=body, reason=reason, base_revision=base_revision)
+    text = UnsavedText(body=body, reason=reason, base_revision=base_revision)
     try:
-        return _save(db, clock, caller, section_id, typed)
+        return _save(db, clock, caller, section_id, text)
     except (InvalidTransitionError, InvalidInputError, StaleTextError) as error:
-        stored = _keep_unsaved(db, clock, caller, section_id, typed)
+        stored = _keep_unsaved(db, clock, caller, section_id, text)
         if not isinstance(error, StaleTextError):
             raise
-        return SectionSaveResult(kept=stored, refused=typed)
+        return SectionSaveResult(kept=stored, refused=text)
 
 
 def _write(
-    work: UserUnitOfWork, section_id: int, typed: UnsavedText
+    work: UserUnitOfWork, section_id: int, text: UnsavedText
 ) -> SectionSaveResult:
     before = find(work, section_id)
     _require_writable(work, before)
-    number = write(work, before, typed.body, typed.base_revision, typed.reason)
+    number = write(work, before, text.body, text.base_revision, text.reason)
     section_rows.drop_unsaved(work.session, section_id, work.caller.person.id)
     stored = find(work, section_id)
     is_new = number != before.section.revision
     if is_new:
         work.audit("wrote", "section", stored.id)
     was_agreed = is_new and before.section.state is SectionState.AGREED
-    remarks = tuple(structure_warnings(stored.section))
-    return SectionSaveResult(kept=stored, was_agreed=was_agreed, remarks=remarks)
+    warnings = tuple(structure_warnings(stored.section))
+    return SectionSaveResult(kept=stored, was_agreed=was_agreed, remarks=warnings)
 
 
 _save = command(Permission.WRITE_SECTION)(_write)
@@ -111,13 +111,13 @@ _save = command(Permission.WRITE_SECTION)(_write)
 
 @command(Permission.WRITE_SECTION)
 def _keep_unsaved(
-    work: UserUnitOfWork, section_id: int, typed: UnsavedText
+    work: UserUnitOfWork, section_id: int, text: UnsavedText
 ) -> StoredSection:
     """Keep a rejected text for its author, and return the current section."""
     stored = find(work, section_id)
-    if is_storable(typed.body):
+    if is_storable(text.body):
         section_rows.keep_unsaved(
-            work.session, stored.id, work.caller.person.id, unsaved=typed
+            work.session, stored.id, work.caller.person.id, unsaved=text
         )
     return stored
 
@@ -149,10 +149,12 @@ def difference(work: UserUnitOfWork, *, section_id: int, number: int) -> Revisio
     """Return the diff between a revision and the previous one."""
     stored = find(work, section_id)
     texts = section_rows.revisions(work.session, section_id)
-    later = next((each for each in texts if each.number == number), None)
+    later = next((revision for revision in texts if revision.number == number), None)
     if later is None:
         raise NotFoundError(f"{stored.section.title} has no revision {number}.")
-    earlier = next((each.body for each in texts if each.number < number), "")
+    earlier = next(
+        (revision.body for revision in texts if revision.number < number), ""
+    )
     return RevisionDiff(
         kept=stored, revision=later, pieces=diff_texts(earlier, later.body)
     )
@@ -169,8 +171,8 @@ def restore(
     find(work, section_id)
     old = section_rows.revision(work.session, section_id, number)
     reason = f"Revision {number} restored"
-    typed = UnsavedText(body=old.body, reason=reason, base_revision=base_revision)
-    return _write(work, section_id, typed)
+    text = UnsavedText(body=old.body, reason=reason, base_revision=base_revision)
+    return _write(work, section_id, text)
 
 
 @query(Permission.READ_WHITEPAPER)

@@ -115,13 +115,13 @@ def build_draft(
         # The content has changed since publication, so this is a new draft.
         paper = replace(paper, status=DRAFTING) if paper.is_published else paper
         editions = (*snapshot.editions[:-1], replace(newest, state=EditionState.DRAFT))
-        again = replace(snapshot, paper=paper, editions=editions)
-        return build_draft(again, as_of=as_of, custom=custom, draw=draw)
-    printed = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
-    text = write(printed)
+        reopened = replace(snapshot, paper=paper, editions=editions)
+        return build_draft(reopened, as_of=as_of, custom=custom, draw=draw)
+    new_stamp = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
+    text = write(new_stamp)
     pictures = (
         *draw(document, text),
-        *(e for e in snapshot.pictures if e.name in text),
+        *(picture for picture in snapshot.pictures if picture.name in text),
     )
     summary = (
         compare_editions(newest.markdown, text).summary
@@ -129,8 +129,8 @@ def build_draft(
         else _first_summary(document)
     )
     edition = Edition(
-        version=printed.version,
-        as_of=printed.as_of,
+        version=new_stamp.version,
+        as_of=new_stamp.as_of,
         sha256=digest(text),
         fingerprint=fingerprint,
         summary=_published_summary(document) if paper.is_published else summary,
@@ -142,9 +142,9 @@ def build_draft(
     return PaperDraft(edition=edition, document=document, html=page, pictures=pictures)
 
 
-def render_markdown(document: Document, printed: Stamp) -> str:
+def render_markdown(document: Document, edition_stamp: Stamp) -> str:
     """Return only the paper's Markdown, without building a draft."""
-    return _writer(document, NO_CUSTOM_TEMPLATES)(printed)
+    return _writer(document, NO_CUSTOM_TEMPLATES)(edition_stamp)
 
 
 def _writer(document: Document, custom: CustomTemplates) -> Callable[[Stamp], str]:
@@ -163,8 +163,8 @@ def _published_summary(document: Document) -> str:
 
 def _contents(document: Document) -> str:
     practices = count(document.counts.practices, "practice")
-    advice = count(document.counts.recommendations, "recommendation")
-    return f"{practices}, {advice}"
+    recommendations = count(document.counts.recommendations, "recommendation")
+    return f"{practices}, {recommendations}"
 
 
 # The maximum number of names listed for one gap.

@@ -22,12 +22,12 @@ _INDENT = "    "
 def canvas_text(markdown: str, *, pictures: Sequence[Picture] = ()) -> str:
     """Return the paper as canvas Markdown, in which user text cannot mention anyone."""
     content = render_content(markdown, pictures)
-    setter = NodeBuilder(parse_html(content.main))
-    _, lines = setter.cover(content.header)
+    builder = NodeBuilder(parse_html(content.main))
+    _, lines = builder.cover(content.header)
     writer = _CanvasWriter()
-    blocks = [writer.line(line) for line in lines] + writer.blocks(setter.body())
+    blocks = [writer.line(line) for line in lines] + writer.blocks(builder.body())
     if writer.notes:
-        notes = [f"{place}. {note}" for place, note in enumerate(writer.notes, 1)]
+        notes = [f"{index}. {note}" for index, note in enumerate(writer.notes, 1)]
         blocks += ["## Notes", "\n".join(notes)]
     return "\n\n".join(blocks) + "\n"
 
@@ -39,9 +39,9 @@ class _CanvasWriter:
         self.notes: list[str] = []
         self.numbers: dict[str, int] = {}
         self._blocks: dict[str, Callable[..., Iterable[str]]] = {
-            "par": lambda words: [self.line(words)],
-            "heading": lambda level, _, words: [
-                f"{'#' * min(level, _LEVELS)} {self.line(words)}"
+            "par": lambda content: [self.line(content)],
+            "heading": lambda level, _, content: [
+                f"{'#' * min(level, _LEVELS)} {self.line(content)}"
             ],
             "list": lambda items: [self._items(None, items)],
             "enum": lambda start, items: [self._items(start, items)],
@@ -61,11 +61,13 @@ class _CanvasWriter:
             "sub": self.line,
             "code": _code,
             "plain": self.line,
-            "ref": lambda _, words: self.line(words),
+            "ref": lambda _, content: self.line(content),
             "break": lambda: " ",
             "picture": lambda _, alt: f"*{_escape(alt)}*",
             "anchor": lambda _: "",
-            "link": lambda url, words: f"[{self.line(words)}](<{_escape_url(url)}>)",
+            "link": lambda url, content: (
+                f"[{self.line(content)}](<{_escape_url(url)}>)"
+            ),
             "note": self._note,
             "again": lambda anchor: f" ({self.numbers.get(anchor, '')})",
         }
@@ -86,9 +88,11 @@ class _CanvasWriter:
         return " ".join(" ".join(self.blocks(nodes)).split())
 
     def _around(self, mark: str, nodes: Sequence[Node]) -> str:
-        words = self.line(nodes)
-        inside = words.strip()
-        return words.replace(inside, f"{mark}{inside}{mark}", 1) if inside else words
+        content = self.line(nodes)
+        inside = content.strip()
+        return (
+            content.replace(inside, f"{mark}{inside}{mark}", 1) if inside else content
+        )
 
     def _note(self, anchor: str, body: list[Node]) -> str:
         self.numbers[anchor] = number = len(self.notes) + 1
@@ -97,11 +101,11 @@ class _CanvasWriter:
 
     def _items(self, start: int | None, items: list[list[Node]]) -> str:
         lines = []
-        for place, item in enumerate(items):
-            marker = "-" if start is None else f"{start + place}."
+        for index, item in enumerate(items):
+            marker = "-" if start is None else f"{start + index}."
             nested = [node for node in item if node[0] in {"list", "enum"}]
-            words = self._flat([node for node in item if node not in nested])
-            lines.append(f"{marker} {words}")
+            content = self._flat([node for node in item if node not in nested])
+            lines.append(f"{marker} {content}")
             for node in nested:
                 inner = "\n".join(self.blocks([node])).split("\n")
                 lines += [f"{_INDENT}{line}" for line in inner]
@@ -127,15 +131,15 @@ class _CanvasWriter:
 
 def _escape(text: str) -> str:
     """Escape a run of text, keeping its leading and trailing spaces."""
-    words = text.strip()
-    before, _, after = text.partition(words) if words else (text, "", "")
-    return f"{before}{markdown_inline(words)}{after}"
+    content = text.strip()
+    before, _, after = text.partition(content) if content else (text, "", "")
+    return f"{before}{markdown_inline(content)}{after}"
 
 
 def _code(text: str) -> str:
     """Return inline code that cannot end the span or table cell, or mention anyone."""
-    words = text.replace("`", "'").replace("|", "¦").replace("![", "! [")
-    return f"`{' '.join(words.split())}`"
+    content = text.replace("`", "'").replace("|", "¦").replace("![", "! [")
+    return f"`{' '.join(content.split())}`"
 
 
 def _escape_url(url: str) -> str:

@@ -29,8 +29,10 @@ def load(folder: Path | None) -> CustomTemplates:
     from templates.whitepaper.documents import template_validation  # noqa: PLC0415 - most groups have none
 
     try:
-        paths = (each for each in sorted(folder.iterdir()) if each.suffix == SUFFIX)
-        sources = tuple((e.stem, _text(e)) for e in paths if _NAME.fullmatch(e.stem))
+        paths = (path for path in sorted(folder.iterdir()) if path.suffix == SUFFIX)
+        sources = tuple(
+            (path.stem, _text(path)) for path in paths if _NAME.fullmatch(path.stem)
+        )
     except OSError as error:
         message = f"Can't read the folder {folder}: {error.strerror}."
         raise ConvenorError(message) from None

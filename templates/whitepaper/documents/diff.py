@@ -49,7 +49,7 @@ def render_differences(changes: EditionDiff, *, title: str) -> bytes:
         title=escape(normalise_line(heading)),
         style=_STYLE,
         summary=escape(changes.summary),
-        parts="\n".join(_part(each) for each in changes.changes),
+        parts="\n".join(_part(change) for change in changes.changes),
     )
     return page.encode()
 

@@ -9,7 +9,7 @@ from bot.domain.common.errors import UnavailableError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Document, Edition
 from bot.domain.whitepaper.editions import ExportFormat
-from templates.common.text import yaml_string as quoted
+from templates.common.text import yaml_string
 from templates.whitepaper.documents import word
 from templates.whitepaper.documents.pages import (
     ExportedFile,
@@ -49,8 +49,8 @@ def export(
     if form is ExportFormat.DOCX:
         return word.render_docx(text, pictures=pictures)
     if form is ExportFormat.HTML:
-        facts, _ = read_front_matter(text)
-        title, language = facts.title, facts.language
+        front_matter, _ = read_front_matter(text)
+        title, language = front_matter.title, front_matter.language
         text = render_html(text, title=title, language=language, pictures=pictures)
     return ExportedFile(content=text.encode())
 
@@ -59,8 +59,8 @@ def word_file(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]
     """Return the Word file for editing, if Word support is installed."""
     if not word.is_available():
         return {}
-    written = export(edition, ExportFormat.DOCX, pictures=pictures)
-    return {file_name(edition.version, ExportFormat.DOCX): written.content}
+    exported = export(edition, ExportFormat.DOCX, pictures=pictures)
+    return {file_name(edition.version, ExportFormat.DOCX): exported.content}
 
 
 def pdf_and_word(
@@ -70,8 +70,8 @@ def pdf_and_word(
     files, errors = {}, ""
     for form in (ExportFormat.PDF, ExportFormat.DOCX):
         try:
-            written = export(edition, form, pictures=pictures)
-            files[file_name(edition.version, form)] = written.content
+            exported = export(edition, form, pictures=pictures)
+            files[file_name(edition.version, form)] = exported.content
         except UnavailableError as error:
             errors = f"{errors} {error}".strip()
     return files, errors
@@ -87,7 +87,7 @@ def split_for_thread(
     has_pdf = any(name.endswith(".pdf") for name in files)
     order = (".pdf" if has_pdf else ".html", ".docx", ".md", ".pptx")
     main = {name: files[name] for end in order for name in files if name.endswith(end)}
-    others = {name: each for name, each in files.items() if name not in main}
+    others = {name: content for name, content in files.items() if name not in main}
     pictures = [name for name in others if name.endswith((".png", ".jpg"))]
     if len(pictures) > _LOOSE_PICTURES:
         archive = BytesIO()
@@ -105,7 +105,7 @@ def citation_file(edition: Edition, paper: Document) -> dict[str, bytes]:
     paper is neither software nor a dataset, so it is given as the preferred citation.
     """
     values = (paper.title, paper.group_name, edition.version, paper.licence)
-    title, group, version, licence = map(quoted, values)
+    title, group, version, licence = map(yaml_string, values)
     text = f"""\
 cff-version: 1.2.0
 message: "Please cite this white paper as below."

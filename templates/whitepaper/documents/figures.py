@@ -27,7 +27,7 @@ def alt_texts_by_name(document: Document) -> dict[str, str]:
     alt_texts = {}
     if document.overview.countries and any(row.total for row in document.overview.rows):
         alt_texts[COVERAGE] = _coverage_alt(document)
-    if any(not each.is_empty for each in document.contributions):
+    if any(not cluster.is_empty for cluster in document.contributions):
         alt_texts[CONTRIBUTIONS] = _contributions_alt(document)
     return alt_texts
 
@@ -41,8 +41,8 @@ def render_for_readers(
     """
     rows = tuple(row for row in document.overview.rows if row.total)
     try:
-        shown = replace(document, overview=replace(document.overview, rows=rows))
-        return render_charts(shown, text)
+        filtered = replace(document, overview=replace(document.overview, rows=rows))
+        return render_charts(filtered, text)
     except UnavailableError:
         return ()
 
@@ -64,26 +64,30 @@ def render_charts(document: Document, text: str | None = None) -> tuple[Picture,
 def _coverage_alt(document: Document) -> str:
     rows = document.overview.rows
     highest = max(row.total for row in rows)
-    most = [row.theme.label for row in rows if row.total == highest]
+    leading = [row.theme.label for row in rows if row.total == highest]
     return (
         "Heat map of practices across "
-        f"{words.count(sum(bool(e.total) for e in rows), 'theme')} and "
+        f"{words.count(sum(bool(row.total) for row in rows), 'theme')} and "
         f"{words.count(len(document.overview.countries), 'country', 'countries')}. "
-        f"Best covered: {_series(most)} ({highest})."
+        f"Best covered: {_series(leading)} ({highest})."
     )
 
 
 def _contributions_alt(document: Document) -> str:
     contributions, counts = document.contributions, document.counts
-    most = max(each.practices for each in contributions)
-    leading = [each.name for each in contributions if most and each.practices == most]
+    highest = max(cluster.practices for cluster in contributions)
+    leading = [
+        cluster.name
+        for cluster in contributions
+        if highest and cluster.practices == highest
+    ]
     text = (
         f"Bar charts for {words.count(len(contributions), 'cluster')}: practices in "
         f"this paper, attendance at {words.count(counts.meetings_held, 'meeting')} "
         "and recommendations based on those practices"
     )
     if leading:
-        text += f"; most practices come from {_series(leading)} ({most})"
+        text += f"; most practices come from {_series(leading)} ({highest})"
     return f"{text}."
 
 
@@ -109,26 +113,30 @@ def _coverage(document: Document) -> bytes:
 
 def _contributions(document: Document) -> bytes:
     contributions, counts = document.contributions, document.counts
-    shown, held, adopted = (
+    clusters, meetings, adopted = (
         contributions[:_ROWS],
         counts.meetings_held,
         counts.recommendations,
     )
 
-    def panel(title: str, name: str, of: int = 0) -> ChartPanel:
-        values = [getattr(each, name) for each in shown]
+    def panel(title: str, name: str, total: int = 0) -> ChartPanel:
+        values = [getattr(cluster, name) for cluster in clusters]
         return ChartPanel(
-            title=title, series=[ChartSeries(label=name, values=values)], of=of
+            title=title, series=[ChartSeries(label=name, values=values)], of=total
         )
 
     return charts.bar_charts(
         "Contributions by cluster",
         "Recommendations are counted if they draw on one of the cluster's practices."
-        + ("" if shown == contributions else f" The first {_ROWS} clusters are shown."),
-        names=[each.short for each in shown],
+        + (
+            ""
+            if clusters == contributions
+            else f" The first {_ROWS} clusters are shown."
+        ),
+        names=[cluster.short for cluster in clusters],
         panels=[
             panel("Practices included", "practices"),
-            panel(f"Meetings (of {held})", "meetings", held),
+            panel(f"Meetings (of {meetings})", "meetings", meetings),
             panel(f"Recommendations (of {adopted})", "recommendations", adopted),
         ],
         columns=_PANELS,

@@ -39,7 +39,9 @@ FOOTNOTE_DEFINITION = re.compile(
 _TARGET = re.compile(r"\[[^^\]][^\]]*\]:\s*\S*[/.#:@]")
 _INDENT = re.compile(r"^(?: {4}|\t)", re.MULTILINE)
 # The attributes that Pandoc and kramdown write after headings, images, links and spans.
-_ATTRIBUTES = re.compile(r"\{:?\s*(?P<said>(?:[.#][^\s{}]+|[\w-]+=[^{}]*)[^{}\n]*)\}")
+_ATTRIBUTES = re.compile(
+    r"\{:?\s*(?P<content>(?:[.#][^\s{}]+|[\w-]+=[^{}]*)[^{}\n]*)\}"
+)
 _SPAN = re.compile(rf"\[(?P<words>[^\[\]]+)\]{_ATTRIBUTES.pattern}")
 _ANCHOR = re.compile(r"#(?P<anchor>[^\s{}]+)")
 # A backslash at the end of a paragraph is no line break and should not be printed.
@@ -68,7 +70,7 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> RenderedHtml | 
     """Render a text with ``prefix`` on all ids; return None if nested too deeply."""
     notes: dict[str, str] = {}
 
-    def kept(match: re.Match[str]) -> str:
+    def extract_note(match: re.Match[str]) -> str:
         if match["label"] is None or match["label"] in notes:
             return match[0]
         notes[match["label"]] = _INDENT.sub("", match["text"])
@@ -76,7 +78,9 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> RenderedHtml | 
 
     section = _SectionRenderer(prefix, pictures, notes)
     try:
-        return section.rendered(FOOTNOTE_DEFINITION.sub(kept, _without_comments(text)))
+        return section.rendered(
+            FOOTNOTE_DEFINITION.sub(extract_note, _without_comments(text))
+        )
     except _TooDeepError:
         return None
 
@@ -139,10 +143,10 @@ class _SectionRenderer:
     # --- Headings: demoted below the section's own, each with an id ---
 
     def _head(self, tokens: Sequence[Token]) -> None:
-        opened = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
-        top = min((int(tokens[at].tag[1]) for at in opened), default=7)
+        starts = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
+        top = min((int(tokens[at].tag[1]) for at in starts), default=7)
         before = _TOP_INSIDE_SECTION - 1
-        for at in opened:
+        for at in starts:
             # Never skip a level (WCAG 1.3.1).
             level = int(tokens[at].tag[1]) + max(0, _TOP_INSIDE_SECTION - top)
             before = min(level, before + 1, 6)
@@ -160,9 +164,9 @@ class _SectionRenderer:
             match = re.search(rf"\s*{_ATTRIBUTES.pattern}\s*$", last.content)
             if match:
                 last.content = last.content[: match.start()]
-                named = _ANCHOR.search(match["said"])
-                anchor = named["anchor"] if named else ""
-        words = "".join(each.content for each in children if not each.nesting)
+                explicit = _ANCHOR.search(match["content"])
+                anchor = explicit["anchor"] if explicit else ""
+        words = "".join(child.content for child in children if not child.nesting)
         if not anchor or anchor in self.anchors:
             anchor = _unique_name(slug(words) or "heading", self.anchors)
         self.anchors.add(anchor)
@@ -172,21 +176,23 @@ class _SectionRenderer:
 
     def _line(self, children: Sequence[Token]) -> list[Token]:
         tokens: list[Token] = []
-        marks = _allowed_tags(children)
+        tags = _allowed_tags(children)
         is_linked = False
         for at, child in enumerate(children):
             if child.type in {"link_open", "link_close"}:
                 is_linked = child.type == "link_open"
                 tokens.append(child)
             elif child.type == "html_inline":
-                tokens.append(marks.get(at) or _text(child.content))
+                tokens.append(tags.get(at) or _text(child.content))
             elif child.type == "note":
                 tokens.append(Token("html_inline", "", 0, content=child.content))
             elif child.type == "image":
                 tokens += self._picture(child)
             elif child.type == "text":
-                is_said = bool(tokens) and tokens[-1].type in _DESCRIBED
-                words = _without_attributes(child.content, is_said=is_said)
+                follows_element = bool(tokens) and tokens[-1].type in _DESCRIBED
+                words = _without_attributes(
+                    child.content, follows_element=follows_element
+                )
                 tokens += [_text(words)] if is_linked else _with_links(words)
             else:
                 tokens.append(child)
@@ -237,20 +243,20 @@ class _SectionRenderer:
         times = self.cited[label] = self.cited.get(label, 0) + 1
         number = list(self.cited).index(label) + 1
         name = escape(label)
-        again = "" if times == 1 else str(times)
+        suffix = "" if times == 1 else str(times)
         return (
-            f'<sup id="{self.prefix}fnref{again}:{name}"><a class="footnote-ref" '
+            f'<sup id="{self.prefix}fnref{suffix}:{name}"><a class="footnote-ref" '
             f'href="#{self.prefix}fn:{name}">{number}</a></sup>'
         )
 
     def _notes(self) -> Iterator[str]:
         """Yield the footnotes in numerical order; one may cite another."""
-        written: set[str] = set()
+        seen: set[str] = set()
         while remaining := [
-            each for each in (*self.cited, *self.notes) if each not in written
+            name for name in (*self.cited, *self.notes) if name not in seen
         ]:
             label = remaining[0]
-            written.add(label)
+            seen.add(label)
             self.cited.setdefault(label, 0)
             body, name = self._html(self.notes[label]).rstrip(), escape(label)
             number = list(self.cited).index(label) + 1
@@ -295,7 +301,7 @@ def _reference(
 def _allowed_tags(children: Sequence[Token]) -> dict[int, Token]:
     """Return the allowed tags by token index, ignoring unpaired ones."""
     tags: dict[int, Token] = {}
-    opened: list[tuple[int, str]] = []
+    stack: list[tuple[int, str]] = []
     for at, child in enumerate(children):
         match = _MARK.fullmatch(child.content) if child.type == "html_inline" else None
         if match is None:
@@ -304,18 +310,18 @@ def _allowed_tags(children: Sequence[Token]) -> dict[int, Token]:
         if name == "br":
             tags[at] = Token("hardbreak", "br", 0)
         elif not match["end"]:
-            opened.append((at, name))
-        elif opened and opened[-1][1] == name:
-            start, _ = opened.pop()
+            stack.append((at, name))
+        elif stack and stack[-1][1] == name:
+            start, _ = stack.pop()
             tags[start] = Token(f"{name}_open", name, 1)
             tags[at] = Token(f"{name}_close", name, -1)
     return tags
 
 
-def _without_attributes(text: str, *, is_said: bool) -> str:
+def _without_attributes(text: str, *, follows_element: bool) -> str:
     if "{" not in text:
         return text
-    if is_said and (match := _ATTRIBUTES.match(text)):
+    if follows_element and (match := _ATTRIBUTES.match(text)):
         text = text[match.end() :]
     return _SPAN.sub(lambda match: match["words"], text)
 
@@ -337,8 +343,8 @@ def _with_task(children: list[Token]) -> list[Token]:
 
 
 def _link(address: str, words: str) -> list[Token]:
-    opened = Token("link_open", "a", 1, attrs={"href": address})
-    return [opened, _text(words), Token("link_close", "a", -1)]
+    opening = Token("link_open", "a", 1, attrs={"href": address})
+    return [opening, _text(words), Token("link_close", "a", -1)]
 
 
 def _text(content: str) -> Token:

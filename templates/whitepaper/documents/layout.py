@@ -51,12 +51,14 @@ def split_prompt(text: str) -> tuple[str, str]:
 
 
 def sections(
-    paper: Document, generated: Mapping[str, str], composed: Mapping[str, str]
+    paper: Document, generated: Mapping[str, str], defaults: Mapping[str, str]
 ) -> Iterator[str]:
     """Yield the paper's blocks; both mappings hold texts by section key."""
     slots = {key for text in generated.values() for key in _SLOT.findall(text)}
     letters = iter(ascii_uppercase)
-    openings = {each.key: each for each in paper.sections if each.is_opening}
+    openings = {
+        section.key: section for section in paper.sections if section.is_opening
+    }
 
     def opening(slot: re.Match[str]) -> str:
         key, mode = slot[1], SectionMode.HANDWRITTEN
@@ -64,20 +66,20 @@ def sections(
             return ""
         slots.remove(key)
         blank = Section(key=key, title="", position=0, mode=mode)
-        return _region(openings.get(key, blank), composed)
+        return _region(openings.get(key, blank), defaults)
 
     yield generated[TITLE_PAGE]
-    for section in [each for each in paper.sections if each.key not in slots]:
+    for section in [section for section in paper.sections if section.key not in slots]:
         if section.key == TITLE_PAGE:
             yield from [with_section_markers(section)] if section.is_protected else []
             continue
         content = _SLOT.sub(opening, generated.get(section.key, ""))
-        has_text = section.has_words or composed.get(section.key)
+        has_text = section.has_words or defaults.get(section.key)
         if content or (has_text and section.is_protected):
             # Letter only the annexes that are printed, so that no letter is skipped.
             title = _ANNEX.sub(lambda _: f"Annex {next(letters, '')}", section.title, 1)
             yield _heading(title, section)
-            handwritten = _region(section, composed) if section.is_protected else ""
+            handwritten = _region(section, defaults) if section.is_protected else ""
             parts = (
                 (content, handwritten)
                 if section.key in _BODY_LAST
@@ -94,13 +96,13 @@ def _heading(title: str, section: Section) -> str:
     return f"## {markdown_inline(title)} {anchor(section.key, 'sec')}"
 
 
-def _region(section: Section, composed: Mapping[str, str]) -> str:
+def _region(section: Section, defaults: Mapping[str, str]) -> str:
     """Return a section's text between its markers, or its default text if empty.
 
     The markers hold the checksum of the stored text, which distinguishes the two.
     """
     return with_bodies(
-        with_section_markers(section), {} if section.has_words else composed
+        with_section_markers(section), {} if section.has_words else defaults
     )
 
 

@@ -84,43 +84,46 @@ def from_word(data: bytes) -> ManuscriptSource:
     Raises:
         ImportRejectedError: The file cannot be read.
     """
-    album = ImageCollector()
-    file = read_word(data, album)
+    images = ImageCollector()
+    file = read_word(data, images)
     cover = dict[str, WordBlock]()
-    for piece in file.plain.pieces:
-        if piece.level:
+    for block in file.plain.pieces:
+        if block.level:
             break
         if (
-            piece.role
-            and not INLINE_FOOTNOTE.search(piece.text)
-            and "](" not in piece.text
+            block.role
+            and not INLINE_FOOTNOTE.search(block.text)
+            and "](" not in block.text
         ):
-            cover.setdefault(piece.role, piece)
-    texts = ["" if e is cover.get(e.role) else e.text for e in file.plain.pieces]
-    lines = accumulate((each.count("\n") + 2 for each in texts), initial=0)
-    title, subtitle = (cover.get(each) for each in ("title", "subtitle"))
+            cover.setdefault(block.role, block)
+    texts = [
+        "" if block is cover.get(block.role) else block.text
+        for block in file.plain.pieces
+    ]
+    lines = accumulate((text.count("\n") + 2 for text in texts), initial=0)
+    title, subtitle = (cover.get(role) for role in ("title", "subtitle"))
     return ManuscriptSource(
         markdown=label_footnotes("\n\n".join(texts)),
         title=_plain(title.text) if title else "",
         subtitle=_plain(subtitle.text) if subtitle else "",
-        notes=[*suggestions(file, [GeneratedEdit(line=each) for each in lines])],
+        notes=[*suggestions(file, [GeneratedEdit(line=text) for text in lines])],
         losses=file.losses,
-        pictures=[*album.new.values()],
+        pictures=[*images.new.values()],
     )
 
 
 def image_paths(markdown: str) -> list[str]:
     """Return the paths or URLs of the images in a Markdown text."""
     links = _link_targets(markdown)
-    return [_address(each, links) for each in _IMAGE.finditer(markdown)]
+    return [_address(match, links) for match in _IMAGE.finditer(markdown)]
 
 
 def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
     """Parse a Markdown file; ``files`` holds the images that came with it."""
-    front, album, losses = FRONT_MATTER.match(text), ImageCollector(), list[Loss]()
-    facts, text = read_front_matter(text)
-    lines = front["facts"].split("\n") if front else []
-    if rest := [e for e in lines if not e.startswith(("title:", "subtitle:"))]:
+    front, images, losses = FRONT_MATTER.match(text), ImageCollector(), list[Loss]()
+    metadata, text = read_front_matter(text)
+    lines = front["yaml"].split("\n") if front else []
+    if rest := [line for line in lines if not line.startswith(("title:", "subtitle:"))]:
         losses.append(Loss(LossKind.METADATA, " ".join(rest)))
     links = _link_targets(text)
 
@@ -130,7 +133,7 @@ def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
             if not PASTED.fullmatch(address):
                 losses.append(Loss(LossKind.PICTURE_LINKED, alt or address))
             return match[0]
-        name = album.add(content, alt)
+        name = images.add(content, alt)
         return f"![{alt or 'Picture'}]({name})" if name else ""
 
     text = _IMAGE.sub(embedded, text)
@@ -139,14 +142,14 @@ def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
         for token in markdown_parser().parse(text)
         for child in token.children or ()
     )
-    tags = (each.content for each in inline if each.type == "html_inline")
-    losses += [Loss(LossKind.HTML, each) for each in tags if not _KNOWN_TAG.match(each)]
+    tags = (token.content for token in inline if token.type == "html_inline")
+    losses += [Loss(LossKind.HTML, tag) for tag in tags if not _KNOWN_TAG.match(tag)]
     return ManuscriptSource(
         markdown=text,
-        title=facts.title.strip("'"),
-        subtitle=facts.subtitle.strip("'"),
-        losses=[*losses, *album.losses],
-        pictures=[*album.new.values()],
+        title=metadata.title.strip("'"),
+        subtitle=metadata.subtitle.strip("'"),
+        losses=[*losses, *images.losses],
+        pictures=[*images.new.values()],
     )
 
 
@@ -155,7 +158,11 @@ def _link_targets(text: str) -> dict[str, dict[str, Any]]:
     env: dict[str, Any] = {}
     markdown_parser().parse(text, env)
     references = env.get("references", {}).items()
-    return {k: e for k, e in references if k[0] != "^" and _ADDRESS.search(e["href"])}
+    return {
+        k: link
+        for k, link in references
+        if k[0] != "^" and _ADDRESS.search(link["href"])
+    }
 
 
 def _address(image: re.Match[str], links: Mapping[str, dict[str, Any]]) -> str:
@@ -183,29 +190,36 @@ def split_chapters(
     title, headings, losses = source.title, text.headings(), [*source.losses]
     if not title and _is_title(headings, text.lines):
         title = text.take_title(headings.pop(0))
-    top = min((each.level for each in headings), default=0)
-    starts = [each for each in headings if each.level == top]
+    top = min((heading.level for heading in headings), default=0)
+    starts = [heading for heading in headings if heading.level == top]
     if len(starts) > MAX_CHAPTERS:
         raise import_error(_TOO_MANY.format(len(starts), MAX_CHAPTERS))
     if not starts:
         starts = [_Heading(0, 0, 0, markdown_inline(title or name))]
     text.demote(
-        [each for each in headings if each.level > top], by=_SUBHEADING - top - 1
+        [heading for heading in headings if heading.level > top],
+        by=_SUBHEADING - top - 1,
     )
     chapters = list[Chapter]()
-    ends = [*(each.start for each in starts[1:]), None]
+    ends = [*(heading.start for heading in starts[1:]), None]
     for heading, end in zip(starts, ends, strict=True):
         body = text.between(heading.end, end)
-        chapter_title = _chapter_title(heading, [e.title for e in chapters], losses)
+        chapter_title = _chapter_title(
+            heading, [chapter.title for chapter in chapters], losses
+        )
         if names.same_as(
-            chapter_title, ((e, e) for e in _CONTENTS)
+            chapter_title, ((word, word) for word in _CONTENTS)
         ) and _is_table_of_contents(body):
             losses.append(Loss(LossKind.CONTENTS, chapter_title))
             continue
         body = text.with_definitions("\n\n".join([*_heading_extras(heading), body]))
         chapters.append(Chapter(title=chapter_title, body=body, line=heading.start))
     preamble = text.with_definitions(text.between(0, starts[0].start))
-    if not any(each.body for each in chapters) and len(chapters) <= 1 and not preamble:
+    if (
+        not any(chapter.body for chapter in chapters)
+        and len(chapters) <= 1
+        and not preamble
+    ):
         raise import_error(_NO_TEXT)
     if chapters and (uncited := text.uncited()):
         chapters[-1] = replace(chapters[-1], body=f"{chapters[-1].body}\n\n{uncited}")
@@ -272,14 +286,19 @@ class _SourceLines:
         for label in labels:  # a note may cite another
             labels += {*_CITED.findall(self.notes.get(label, ""))} - {*labels}
         self.cited.update(labels)
-        parts = [body.strip("\n"), *(self.notes[e] for e in labels if e in self.notes)]
-        used = dict.fromkeys(e.upper() for e in _BRACKETS.findall("\n".join(parts)))
-        parts += [self.links[each] for each in used if each in self.links]
+        parts = [
+            body.strip("\n"),
+            *(self.notes[label] for label in labels if label in self.notes),
+        ]
+        used = dict.fromkeys(
+            label.upper() for label in _BRACKETS.findall("\n".join(parts))
+        )
+        parts += [self.links[label] for label in used if label in self.links]
         return "\n\n".join(filter(None, parts))
 
     def uncited(self) -> str:
         return "\n\n".join(
-            e for label, e in self.notes.items() if label not in self.cited
+            note for label, note in self.notes.items() if label not in self.cited
         )
 
 
@@ -290,14 +309,14 @@ def _is_title(headings: Sequence[_Heading], lines: Sequence[str]) -> bool:
     first, second, *_ = headings
     is_bare = not any(lines[first.end : second.start]) and second.level == first.level
     has_text = any(lines[second.end : headings[2].start if headings[2:] else None])
-    is_alone = all(each.level > first.level for each in headings[1:])
+    is_alone = all(heading.level > first.level for heading in headings[1:])
     return is_alone or (is_bare and has_text)
 
 
 def _is_table_of_contents(body: str) -> bool:
     """Whether a text consists only of links and lines ending in a page number."""
     lines = filter(None, map(str.strip, body.split("\n")))
-    return all("](#" in each or each[-1].isdigit() for each in lines)
+    return all("](#" in line or line[-1].isdigit() for line in lines)
 
 
 def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) -> str:
@@ -307,9 +326,11 @@ def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) 
         title = title[numbered.end() :]
     title = _truncate_title(title, losses)
     others = (f"{title} ({number})" for number in range(2, MAX_CHAPTERS + 2))
-    existing = [(each, each) for each in taken]
+    existing = [(name, name) for name in taken]
     return next(
-        e for e in (title, *others) if e not in taken and not names.same_as(e, existing)
+        name
+        for name in (title, *others)
+        if name not in taken and not names.same_as(name, existing)
     )
 
 
@@ -329,15 +350,17 @@ def _plain(markdown: str) -> str:
     text = _ATTRIBUTES.sub("", _CITED.sub("", markdown).rstrip())
     words = {"text", "code_inline"}
     parts = (
-        e.content if e.type in words else " " * ("break" in e.type)
-        for e in _inline(text)
+        token.content if token.type in words else " " * ("break" in token.type)
+        for token in _inline(text)
     )
     return normalise_line("".join(parts))
 
 
 def _heading_extras(heading: _Heading) -> Iterator[str]:
     """Yield the parts of a heading that a title cannot hold: images, links, notes."""
-    yield from (each[0] for each in _IMAGE.finditer(heading.markdown))
-    addresses = (str(each.attrGet("href") or "") for each in _inline(heading.markdown))
-    yield from (f"<{each}>" for each in addresses if ":" in each)
-    yield from (each[0] for each in _CITED.finditer(heading.markdown))
+    yield from (match[0] for match in _IMAGE.finditer(heading.markdown))
+    addresses = (
+        str(token.attrGet("href") or "") for token in _inline(heading.markdown)
+    )
+    yield from (f"<{address}>" for address in addresses if ":" in address)
+    yield from (match[0] for match in _CITED.finditer(heading.markdown))

@@ -31,7 +31,7 @@ TextFilter = Callable[[str], str]
 class NodeBuilder:
     """Converts an HTML tree into nodes.
 
-    ``printed`` is applied to all text. ``breaks`` adds break opportunities to long
+    ``text_filter`` is applied to all text. ``breaks`` adds break opportunities to long
     words.
     """
 
@@ -39,8 +39,10 @@ class NodeBuilder:
         self, root: HtmlElement, *, printed: TextFilter = str, breaks: bool = False
     ) -> None:
         self.root, self.printed, self.breaks = root, printed, breaks
-        frames = (each for each in root.find("div") if each.kind == "footnote")
-        self.notes = {e.anchor: e for f in frames for e in f.find("li") if e.anchor}
+        frames = (div for div in root.find("div") if div.kind == "footnote")
+        self.notes = {
+            note.anchor: note for f in frames for note in f.find("li") if note.anchor
+        }
         self.placed: set[str] = set()
         self.references: list[list[Any]] = []
         self.cited: set[str] = set()
@@ -51,8 +53,10 @@ class NodeBuilder:
     def cover(self, html: str) -> tuple[list[Node], list[list[Node]]]:
         """Return the title page's title and the lines below it."""
         header = parse_html(html)
-        title = next((self.inline(each.children) for each in header.find("h1")), [])
-        lines = [self.inline(each.children) for each in header.find("p")]
+        title = next(
+            (self.inline(heading.children) for heading in header.find("h1")), []
+        )
+        lines = [self.inline(line.children) for line in header.find("p")]
         return title, [line for line in lines if line]
 
     def body(self) -> list[Node]:
@@ -69,8 +73,10 @@ class NodeBuilder:
         nodes: list[Node] = []
         for is_inline, group in groupby(element.children, key=_is_inline):
             if not is_inline:
-                for each in (e for e in group if isinstance(e, HtmlElement)):
-                    nodes += _BLOCKS.get(each.tag, NodeBuilder.blocks)(self, each)
+                for child in (
+                    child for child in group if isinstance(child, HtmlElement)
+                ):
+                    nodes += _BLOCKS.get(child.tag, NodeBuilder.blocks)(self, child)
             elif words := self.inline(group):
                 nodes.append(["par", words])
         return nodes
@@ -142,9 +148,9 @@ class NodeBuilder:
         return [["note", anchor, self._said([self.notes[anchor]])]]
 
     def _said(self, notes: Sequence[HtmlElement]) -> list[Node]:
-        self.cited.update(each.anchor for each in notes)
+        self.cited.update(note.anchor for note in notes)
         self.within_note = True
-        nodes = [node for each in notes for node in self.blocks(each)]
+        nodes = [node for note in notes for node in self.blocks(note)]
         self.within_note = False
         return nodes
 
@@ -157,9 +163,9 @@ class NodeBuilder:
     def paragraph(self, element: HtmlElement) -> list[Node]:
         """Return a paragraph, with any images as separate blocks."""
         words = [*self._anchor(element), *self.inline(element.children)]
-        pictures = [each for each in words if each[0] == "picture"]
+        pictures = [node for node in words if node[0] == "picture"]
         if pictures:
-            rest = [each for each in words if each[0] != "picture"]
+            rest = [node for node in words if node[0] != "picture"]
             return [*([["par", rest]] if _trimmed(rest) else []), *pictures]
         return [["par", words]] if words else []
 
@@ -167,8 +173,8 @@ class NodeBuilder:
         """Return a list, or only its items if it is nested too deeply."""
         if self.depth >= _MAX_DEPTH:
             return [node for item in element.elements() for node in self.blocks(item)]
-        elements = (each for each in element.elements() if each.tag == "li")
-        items = [[*self._anchor(each), *self._deeper(each)] for each in elements]
+        elements = (child for child in element.elements() if child.tag == "li")
+        items = [[*self._anchor(item), *self._deeper(item)] for item in elements]
         start = _number(element.attributes.get("start", "1"))
         result: Node = (
             ["list", items] if element.tag == "ul" else ["enum", start, items]
@@ -194,8 +200,8 @@ class NodeBuilder:
         """Return a div's content; for the footnote list, only the uncited notes."""
         if element.kind != "footnote":
             return self.blocks(element)
-        notes = (each for each in element.find("li") if each.anchor)
-        return self._said([each for each in notes if each.anchor not in self.cited])
+        notes = (item for item in element.find("li") if item.anchor)
+        return self._said([note for note in notes if note.anchor not in self.cited])
 
     def table(self, element: HtmlElement) -> list[Node]:
         """Return a table with its header row and column widths."""
@@ -208,7 +214,7 @@ class NodeBuilder:
         # The header repeats on every page, so it has no footnotes or formatting.
         header = [[self._plain(cell.text()).strip()] for cell in head]
         cells = [self.inline(cell.children) for row in body for cell in row]
-        size = next(size for most, size in _SIZES if count <= most)
+        size = next(size for limit, size in _SIZES if count <= limit)
         return [
             [
                 "table",
@@ -223,7 +229,9 @@ class NodeBuilder:
 
 _BLOCKS: dict[str, Callable[[NodeBuilder, HtmlElement], list[Node]]] = {
     "p": NodeBuilder.paragraph,
-    "pre": lambda setter, e: [["listing", setter.printed(e.text().rstrip("\n"))]],
+    "pre": lambda builder, element: [
+        ["listing", builder.printed(element.text().rstrip("\n"))]
+    ],
     "blockquote": NodeBuilder.box,
     "ul": NodeBuilder.items,
     "ol": NodeBuilder.items,
@@ -236,8 +244,8 @@ _BLOCKS: dict[str, Callable[[NodeBuilder, HtmlElement], list[Node]]] = {
 
 
 def _note_of(superscript: HtmlElement) -> str:
-    links = (each for each in superscript.elements() if each.kind == "footnote-ref")
-    return next((each.attributes.get("href", "")[1:] for each in links), "")
+    links = (child for child in superscript.elements() if child.kind == "footnote-ref")
+    return next((link.attributes.get("href", "")[1:] for link in links), "")
 
 
 def _is_inline(child: HtmlElement | str) -> bool:

@@ -66,7 +66,7 @@ def read_front_matter(markdown: str) -> tuple[FrontMatter, str]:
     if match is None:
         return FrontMatter(), markdown
     values, as_of = {}, None
-    for line in match["facts"].splitlines():
+    for line in match["yaml"].splitlines():
         name, _, value = line.partition(":")
         with suppress(ValueError):
             value = str(json.loads(value))
@@ -75,7 +75,9 @@ def read_front_matter(markdown: str) -> tuple[FrontMatter, str]:
         as_of = date.fromisoformat(values.get("date", ""))
     values["language"] = language_tag(values.get("language", ""))
     texts = {
-        e.name: values.get(e.name, "") for e in fields(FrontMatter) if e.name != "as_of"
+        field.name: values.get(field.name, "")
+        for field in fields(FrontMatter)
+        if field.name != "as_of"
     }
     return FrontMatter(as_of=as_of, **texts), markdown[match.end() :]
 
@@ -131,10 +133,10 @@ class HtmlElement:
 
 def parse_html(html: str) -> HtmlElement:
     """Parse sanitised HTML into a tree; unclosed elements run to the end."""
-    reader = _TreeBuilder()
-    reader.feed(html)
-    reader.close()
-    return reader.root
+    parser = _TreeBuilder()
+    parser.feed(html)
+    parser.close()
+    return parser.root
 
 
 class _TreeBuilder(HTMLParser):
@@ -184,9 +186,9 @@ class PageContent(NamedTuple):
     """The page's sanitised HTML and table of contents.
 
     Images are referenced by name, not embedded, and only those that were supplied.
-    ``edged`` is ``main`` plus the prompts for editors, with an empty paragraph on each
-    side of hand-written text: ``own:KEY`` and ``own.end:KEY``. ``depth`` is the number
-    of levels in a printed table of contents, or 0 for none.
+    ``editable`` is ``main`` plus the prompts for editors, with an empty paragraph on
+    each side of hand-written text: ``own:KEY`` and ``own.end:KEY``. ``depth`` is the
+    number of levels in a printed table of contents, or 0 for none.
     """
 
     facts: FrontMatter
@@ -202,7 +204,10 @@ def render_html(
 ) -> str:
     """Return a self-contained page with inline styles and images, and no scripts."""
     content = render_content(markdown, pictures)
-    layout, by_name = content.facts.layout, {escape(e.name): e for e in pictures}
+    layout, by_name = (
+        content.facts.layout,
+        {escape(picture.name): picture for picture in pictures},
+    )
     embedded = partial(_SOURCE.sub, lambda name: data_url(by_name[name[0]]))
     return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),
@@ -229,15 +234,17 @@ def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> PageConte
 def _content(markdown: str, pictures: tuple[Picture, ...]) -> PageContent:
     from templates.whitepaper.documents import sanitised_html  # noqa: PLC0415 - not at the start
 
-    facts, text = read_front_matter(markdown)
-    is_report = facts.layout == PublicationKind.REPORT
-    names = {each.name for each in pictures}
+    front_matter, text = read_front_matter(markdown)
+    is_report = front_matter.layout == PublicationKind.REPORT
+    names = {picture.name for picture in pictures}
     page = sanitised_html.render(text, names, hides_prompts=is_report)
     header, main = _split_title_page(page.html, pictures)
-    _, edged = _split_title_page(page.editable, pictures)
-    depth = _depth(facts.layout, [each.level for each in page.headings], len(text))
+    _, editable = _split_title_page(page.editable, pictures)
+    depth = _depth(
+        front_matter.layout, [heading.level for heading in page.headings], len(text)
+    )
     contents = sanitised_html.table_of_contents(page.headings) if depth else ""
-    return PageContent(facts, header, main, edged, contents, depth)
+    return PageContent(front_matter, header, main, editable, contents, depth)
 
 
 def _split_title_page(html: str, pictures: Sequence[Picture]) -> tuple[str, str]:
@@ -249,14 +256,16 @@ def _split_title_page(html: str, pictures: Sequence[Picture]) -> tuple[str, str]
 
 def _depth(layout: str, levels: Sequence[int], characters: int) -> int:
     """Return how many levels of headings the table of contents shows."""
-    lines = [sum(e <= depth + 1 for e in levels) for depth in range(_LEVELS + 1)]
+    lines = [
+        sum(level <= depth + 1 for level in levels) for depth in range(_LEVELS + 1)
+    ]
     if layout == PublicationKind.POSITION or not levels:
         return 0
     if layout != PublicationKind.REPORT:
         return _LEVELS if lines[_LEVELS] <= _FORMER_LINES else _LEVELS - 1
     if characters < _SHORT_PAPER:
         return 0
-    return max(1, sum(each <= _CONTENTS_LINES for each in lines[1:]))
+    return max(1, sum(count <= _CONTENTS_LINES for count in lines[1:]))
 
 
 @cache
@@ -275,13 +284,13 @@ def _image_or_alt(image: str, pictures: Sequence[Picture]) -> str:
     return f"<em>{escape(alt)}</em>" if alt else ""
 
 
-def _meta_tags(facts: FrontMatter) -> str:
+def _meta_tags(front_matter: FrontMatter) -> str:
     """Return the meta tags for catalogues: author, description, date and licence."""
     metadata = {
-        "author": facts.group,
-        "description": facts.subtitle,
-        "dcterms.date": facts.as_of.isoformat() if facts.as_of else "",
-        "dcterms.license": facts.licence,
+        "author": front_matter.group,
+        "description": front_matter.subtitle,
+        "dcterms.date": front_matter.as_of.isoformat() if front_matter.as_of else "",
+        "dcterms.license": front_matter.licence,
     }
     lines = [
         f'<meta name="{name}" content="{escape(normalise_line(value))}">'

@@ -47,8 +47,8 @@ from templates.common.text import (
     markdown_inline,
     markdown_link,
     safe_url,
+    yaml_string,
 )
-from templates.common.text import yaml_string as quoted
 from templates.whitepaper.documents import figures, labels, layout, summaries, words
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
@@ -109,35 +109,35 @@ def markdown_writer(
         if key not in stamped
     }
 
-    composed = summaries.default_texts(document)
+    defaults = summaries.default_texts(document)
 
-    def write(printed: Stamp) -> str:
+    def write(stamp: Stamp) -> str:
         parts = {
-            key: _render_template(names[key], custom, paper=document, stamp=printed)
+            key: _render_template(names[key], custom, paper=document, stamp=stamp)
             for key in stamped
         }
-        body = layout.sections(document, rendered | parts, composed)
-        head = front_matter(document, printed, layout=PublicationKind.REPORT)
+        body = layout.sections(document, rendered | parts, defaults)
+        head = front_matter(document, stamp, layout=PublicationKind.REPORT)
         return "\n\n".join([head, *body]) + "\n"
 
     return write
 
 
-def front_matter(document: Document, printed: Stamp, **more: str) -> str:
+def front_matter(document: Document, stamp: Stamp, **extra: str) -> str:
     """Return the YAML front matter."""
-    facts = {
+    metadata = {
         "title": document.title,
         "subtitle": words.subtitle(document),
         "group": document.group_name,
-        "version": printed.version,
-        "snapshot": printed.snapshot,
-        "date": printed.as_of.isoformat(),
+        "version": stamp.version,
+        "snapshot": stamp.snapshot,
+        "date": stamp.as_of.isoformat(),
         "status": document.status,
         "language": document.language,
         "licence": document.licence,
-        **more,
+        **extra,
     }
-    lines = [f"{name}: {quoted(value)}" for name, value in facts.items()]
+    lines = [f"{name}: {yaml_string(value)}" for name, value in metadata.items()]
     return "\n".join(["---", *lines, "---"])
 
 
@@ -227,9 +227,9 @@ def _row(*cells: object) -> Markdown:
 def _titles(items: Iterable[CaseBox | Recommendation]) -> Markdown:
     """List records by title, each followed by its linked reference."""
     titles = (
-        f"{markdown_inline((e.content if isinstance(e, CaseBox) else e).title)} "
-        f"({_link(e.ref)})"
-        for e in items
+        markdown_inline((item.content if isinstance(item, CaseBox) else item).title)
+        + f" ({_link(item.ref)})"
+        for item in items
     )
     return Markdown("; ".join(titles))
 
@@ -238,8 +238,8 @@ def _addresses(text: str) -> Markdown:
     """Return a line of text with its URLs turned into links."""
     parts = _ADDRESS.split(text)
     parts[::2], parts[1::2] = (
-        [markdown_inline(each) for each in parts[::2]],
-        [markdown_link(each) for each in parts[1::2]],
+        [markdown_inline(part) for part in parts[::2]],
+        [markdown_link(part) for part in parts[1::2]],
     )
     return Markdown(" ".join(filter(None, parts)))
 
@@ -249,14 +249,15 @@ def _links(
 ) -> Markdown:
     """Return links to practices (by number or box) and recommendations."""
     refs = (
-        label(RecordKind.PRACTICE, e) if isinstance(e, int) else e.ref for e in items
+        label(RecordKind.PRACTICE, item) if isinstance(item, int) else item.ref
+        for item in items
     )
     return Markdown(", ".join(map(_link, refs)))
 
 
 def _is_named_in(item: Recommendation, sections: Iterable[Section]) -> bool:
     """Whether the summary names a recommendation, or is composed and so covers it."""
-    text = "".join(each.body or "" for each in sections if each.key == SUMMARY)
+    text = "".join(section.body or "" for section in sections if section.key == SUMMARY)
     is_named = re.search(rf"\b{item.ref}\b", text) or item.title in text
     return bool(is_named) or not text.strip()
 
@@ -273,7 +274,10 @@ def _picture(document: Document, name: str) -> Markdown:
 
 def _cited(numbers: Iterable[int | str]) -> Markdown:
     """Return links to references by number, or to records by name."""
-    links = (_link(e) if isinstance(e, str) else f"[{e}](#ref-{e})" for e in numbers)
+    links = (
+        _link(number) if isinstance(number, str) else f"[{number}](#ref-{number})"
+        for number in numbers
+    )
     return Markdown(", ".join(links))
 
 
@@ -287,7 +291,7 @@ def template_errors(custom: CustomTemplates) -> Iterator[None]:
     try:
         yield
     except _TEMPLATE_ERRORS as error:
-        names_by_path = {custom.path_of(each): each for each in custom.names}
+        names_by_path = {custom.path_of(name): name for name in custom.names}
         # Jinja rewrites tracebacks to show template files and lines.
         frames = traceback.walk_tb(error.__traceback__)
         locations = [(frame.f_code.co_filename, line) for frame, line in frames]

@@ -59,12 +59,12 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
     timestamp = datetime.combine(content.facts.as_of or _NO_DATE, time(), UTC)
     program, unprintable = _PROGRAM.read_text(encoding="utf-8"), set[str]()
     for _ in range(_MAX_ATTEMPTS):
-        printer = GlyphReplacer(without=unprintable)
-        data = json.dumps(_typst_data(content, printer, pictures), ensure_ascii=False)
+        replacer = GlyphReplacer(without=unprintable)
+        data = json.dumps(_typst_data(content, replacer, pictures), ensure_ascii=False)
         files = {"main.typ": program, "paper.json": data}
         result = typeset(files, timestamp=int(timestamp.timestamp()))
         if isinstance(result, bytes):
-            return ExportedFile(content=result, replaced=printer.replaced())
+            return ExportedFile(content=result, replaced=replacer.replaced())
         if not (characters := _unprintable_characters(result.message)):
             # Truncate the message: it can quote the paper, which must not be logged.
             logger.error("Typst could not compile the paper: %.40s", result.message)
@@ -80,8 +80,8 @@ def _unprintable_characters(message: str) -> set[str]:
         return set()
     text = _ESCAPED.sub(_unescaped, match["text"])
     # If an accent cannot be combined with its letter, print the letter alone.
-    marks = {each for each in text if unicodedata.category(each).startswith("M")}
-    return marks or {each for each in text if not each.isascii()}
+    marks = {char for char in text if unicodedata.category(char).startswith("M")}
+    return marks or {char for char in text if not char.isascii()}
 
 
 def _unescaped(match: re.Match[str]) -> str:
@@ -89,27 +89,27 @@ def _unescaped(match: re.Match[str]) -> str:
 
 
 def _typst_data(
-    content: PageContent, printed: GlyphReplacer, pictures: Sequence[Picture]
+    content: PageContent, replacer: GlyphReplacer, pictures: Sequence[Picture]
 ) -> dict[str, Any]:
     """Return the data for ``paper.typ``."""
-    facts, main = content.facts, parse_html(content.main)
-    setter, day = NodeBuilder(main, printed=printed, breaks=True), facts.as_of
-    title, lines = setter.cover(content.header)
-    plain_title = printed(facts.title) or UNTITLED
+    front_matter, main = content.facts, parse_html(content.main)
+    builder, day = NodeBuilder(main, printed=replacer, breaks=True), front_matter.as_of
+    title, lines = builder.cover(content.header)
+    plain_title = replacer(front_matter.title) or UNTITLED
     return {
         "title": plain_title,
         "short_title": truncate(plain_title, _SHORT_TITLE),
-        "author": [printed(facts.group)] if facts.group else [],
-        "description": printed(facts.subtitle) or None,
-        "keywords": [printed(facts.licence)] if facts.licence else [],
+        "author": [replacer(front_matter.group)] if front_matter.group else [],
+        "description": replacer(front_matter.subtitle) or None,
+        "keywords": [replacer(front_matter.licence)] if front_matter.licence else [],
         "date": {"year": day.year, "month": day.month, "day": day.day} if day else None,
-        "language": _language(facts.language),
-        "foot": printed(facts.foot),
+        "language": _language(front_matter.language),
+        "foot": replacer(front_matter.foot),
         "cover": {"title": title or [plain_title], "lines": lines},
-        "layout": facts.layout,
+        "layout": front_matter.layout,
         "depth": content.depth,
-        "pictures": {each.name: _encode_image(each) for each in pictures},
-        "body": setter.body(),
+        "pictures": {picture.name: _encode_image(picture) for picture in pictures},
+        "body": builder.body(),
     }
 
 
@@ -131,5 +131,5 @@ def _encode_image(picture: Picture) -> dict[str, Any]:
 def _language(tag: str) -> tuple[str, str | None]:
     """Split a language tag into its language and optional region."""
     language, *rest = tag.split("-")
-    region = next((each for each in rest if re.fullmatch("[A-Za-z]{2}", each)), None)
+    region = next((part for part in rest if re.fullmatch("[A-Za-z]{2}", part)), None)
     return language.lower(), region.upper() if region else None

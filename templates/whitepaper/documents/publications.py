@@ -46,8 +46,8 @@ from templates.whitepaper.documents.sanitised_html import (
     sanitise,
 )
 
-# Up to _FEW practices are listed with their results. A booklet page holds _PAGE
-# characters, or _BELOW_PICTURE with an image.
+# Up to _MAX_WITH_RESULTS practices are listed with their results. A booklet page holds
+# _PAGE_CHARS characters, or _PAGE_CHARS_WITH_PICTURE with an image.
 _FEW = 12
 _PAGE, _BELOW_PICTURE = 2000, 1100
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
@@ -64,7 +64,10 @@ def formats() -> Sequence[ExportFormat]:
         ExportFormat.PDF: pdf.is_available(),
         ExportFormat.DOCX: word.is_available(),
     }
-    return [*(form for form, is_there in extras.items() if is_there), ExportFormat.HTML]
+    return [
+        *(form for form, is_installed in extras.items() if is_installed),
+        ExportFormat.HTML,
+    ]
 
 
 def files(
@@ -90,21 +93,23 @@ def files(
         raise NotFoundError(_NOTHING)
     if kind is PublicationKind.SLIDES:
         slides = _slides(paper, pictures, numbers)
-        name += "".join(f"p-{each}-" for each in [*numbers][:5])
+        name += "".join(f"p-{number}-" for number in [*numbers][:5])
         return {file_name(draft.version, "pptx", name): slides}
     text = draft.markdown
     if kind is not PublicationKind.REPORT:
         text = markdown(draft, kind, pictures)
     edition = replace(draft.edition, markdown=text)
-    images = [each for each in (*draft.pictures, *pictures) if each.name in text]
+    images = [
+        picture for picture in (*draft.pictures, *pictures) if picture.name in text
+    ]
     by_name = {}
     for form in forms:
-        written = export(edition, form, pictures=images)
-        by_name[file_name(draft.version, form, name)] = written.content
+        exported = export(edition, form, pictures=images)
+        by_name[file_name(draft.version, form, name)] = exported.content
     if any(
-        each.endswith(".md") for each in by_name
+        name.endswith(".md") for name in by_name
     ):  # Markdown only links to its images
-        by_name |= {each.name: each.content for each in images}
+        by_name |= {image.name: image.content for image in images}
     return by_name
 
 
@@ -113,7 +118,10 @@ def markdown(
 ) -> str:
     """Return the position paper or booklet as Markdown, without empty sections."""
     paper, stamp = draft.document, Stamp(version=draft.version, as_of=draft.as_of)
-    images = {e.name: f"![{markdown_inline(e.alt)}]({e.name})" for e in pictures}
+    images = {
+        picture.name: f"![{markdown_inline(picture.alt)}]({picture.name})"
+        for picture in pictures
+    }
     title = paper.title
     if paper.has_default_title:
         title = default_title(paper.group_name, kind.word)
@@ -137,13 +145,13 @@ def markdown(
         ),
         "public_links": public_links,
     }
-    cover, body, about = (
+    cover, body, back_page = (
         environment().get_template(f"publications/{name}.md").render(values).strip()
         for name in ("cover", kind, "about")
     )
     opening = _opening(paper) if kind is PublicationKind.POSITION else []
     head = front_matter(paper, stamp, layout=kind, title=title)
-    return "\n\n".join(filter(None, [head, cover, *opening, body, about])) + "\n"
+    return "\n\n".join(filter(None, [head, cover, *opening, body, back_page])) + "\n"
 
 
 def _opening(paper: Document) -> list[str]:
@@ -159,40 +167,43 @@ def _gist(box: CaseBox, paper: Document) -> str:
     ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
     results = strongest(ranked, language=paper.language, most=1)
     first = lead_sentence(box)
-    parts = [first, *(e.quote for e in results if not is_covered(e.quote, first))]
+    parts = [
+        first,
+        *(result.quote for result in results if not is_covered(result.quote, first)),
+    ]
     return " ".join(words.full_stop(part) for part in parts if part)
 
 
-def main_texts(box: CaseBox, room: int, beside: str = "") -> Mapping[str, str]:
-    """Return a practice's main texts by heading, cut to ``room`` characters in all.
+def main_texts(box: CaseBox, limit: int, summary: str = "") -> Mapping[str, str]:
+    """Return a practice's main texts by heading, cut to ``limit`` characters in all.
 
-    A result that only repeats the description or the text ``beside`` it is omitted.
+    A result that only repeats the description or the ``summary`` is omitted.
     """
     texts = {
         name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
     }
-    for place, name in enumerate(sorted(texts, key=lambda each: len(texts[each]))):
-        texts[name] = _truncate(texts[name], room // (len(texts) - place))
-        room -= len(texts[name])
-    if is_covered(texts["evidence"], texts["description"], beside):
+    for index, name in enumerate(sorted(texts, key=lambda name: len(texts[name]))):
+        texts[name] = _truncate(texts[name], limit // (len(texts) - index))
+        limit -= len(texts[name])
+    if is_covered(texts["evidence"], texts["description"], summary):
         del texts["evidence"]
     return {FIELDS[name].label.heading: text for name, text in texts.items() if text}
 
 
-def _truncate(text: str, room: int) -> str:
+def _truncate(text: str, limit: int) -> str:
     """Return the whole sentences that fit, or cut mid-sentence if they are too few."""
-    sentences = _SENTENCES.match(text[: room + 2]) if len(text) > room else None
+    sentences = _SENTENCES.match(text[: limit + 2]) if len(text) > limit else None
     return (
         sentences[0]
-        if sentences and sentences.end() > room / 2
-        else shortened(text, room)
+        if sentences and sentences.end() > limit / 2
+        else shortened(text, limit)
     )
 
 
 def public_links(box: CaseBox) -> Sequence[str]:
     """Return the links that readers outside the group can open."""
-    urls = (safe_url(each) for each in box.content.links if not is_slack_message(each))
-    return [each for each in urls if each]
+    urls = (safe_url(link) for link in box.content.links if not is_slack_message(link))
+    return [url for url in urls if url]
 
 
 def practice_html(box: CaseBox) -> str:
@@ -228,10 +239,12 @@ def _slides(
     """
     if find_spec("pptx") is None:
         raise NotInstalledError("Slides are", extra="pptx")
-    by_name = {each.name: each for each in pictures}
+    by_name = {picture.name: picture for picture in pictures}
     body = [] if numbers else [*_messages(paper)]
-    every = [box.number for box in paper.register]
-    body = body or [_practice(paper, each, by_name) for each in numbers or every]
+    all_numbers = [box.number for box in paper.register]
+    body = body or [
+        _practice(paper, number, by_name) for number in numbers or all_numbers
+    ]
     deck: Any = import_module("pptx").Presentation()
     deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
     properties = deck.core_properties
@@ -239,8 +252,8 @@ def _slides(
     properties.author = properties.last_modified_by = paper.group_name
     first, other, *_ = deck.slide_layouts
     _fill_title_slide(deck.slides.add_slide(first), paper, by_name.get(LOGO))
-    for each in body:
-        _fill_slide(deck.slides.add_slide(other), each, by_name.get(each.picture))
+    for slide in body:
+        _fill_slide(deck.slides.add_slide(other), slide, by_name.get(slide.picture))
     output = BytesIO()
     deck.save(output)
     return output.getvalue()
@@ -250,9 +263,9 @@ def _messages(paper: Document) -> Iterator[_Slide]:
     for section in key_message_sections(paper):
         tree = parse_html(render_handwritten(section.body or "", section.key).html)
         texts = (
-            each.text()
+            element.text()
             for block in tree.elements()
-            for each in (block.elements() if block.tag in {"ul", "ol"} else [block])
+            for element in (block.elements() if block.tag in {"ul", "ol"} else [block])
         )
         yield from _paginate("Key messages", texts)
     for item in sorted_recommendations(paper):
@@ -273,8 +286,8 @@ def _messages(paper: Document) -> Iterator[_Slide]:
 def _paginate(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
     """Yield as many slides as the texts need."""
     lines: list[str] = []
-    for piece in (each for text in texts for each in wrap(text, _ROOM)):
-        if lines and sum(max(len(each), _LINE) for each in (*lines, piece)) > _ROOM:
+    for piece in (piece for text in texts for piece in wrap(text, _ROOM)):
+        if lines and sum(max(len(line), _LINE) for line in (*lines, piece)) > _ROOM:
             yield _Slide(title, lines)
             lines = []
         lines.append(piece)
@@ -283,7 +296,7 @@ def _paginate(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
 
 
 def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
-    box = next((each for each in paper.register if each.number == number), None)
+    box = next((box for box in paper.register if box.number == number), None)
     if box is None:
         reason = (
             "Slides can only show practices that have been accepted and whose authors "
@@ -302,38 +315,38 @@ def _fill_title_slide(slide: Any, paper: Document, logo: Picture | None) -> None
     slide.background.fill.fore_color.rgb = _colour(ACCENT)
     title, below = slide.placeholders
     width, day = _WIDTH - 2 * _EDGE, common_words.long_date(paper.as_of)
-    _set_text(title, [paper.title], _WHITE, size=40, place=(_EDGE, 5.5, width, 5))
+    _set_text(title, [paper.title], _WHITE, size=40, bounds=(_EDGE, 5.5, width, 5))
     _set_text(
-        below, [paper.group_name, day], _WHITE, size=20, place=(_EDGE, 11, width, 4)
+        below, [paper.group_name, day], _WHITE, size=20, bounds=(_EDGE, 11, width, 4)
     )
     if logo:
-        _add_image(slide, logo, top=_EDGE, room=_LOGO)
+        _add_image(slide, logo, top=_EDGE, size=_LOGO)
 
 
 def _fill_slide(slide: Any, content: _Slide, picture: Picture | None) -> None:
     title, body = slide.placeholders
     width, height = _WIDTH - 2 * _EDGE, _HEIGHT - _TOP - 1
     _set_text(
-        title, [content.title], ACCENT, size=28, place=(_EDGE, 0.8, width, _TOP - 1)
+        title, [content.title], ACCENT, size=28, bounds=(_EDGE, 0.8, width, _TOP - 1)
     )
     width -= _PICTURE + 1 if picture else 0
     size = 24 if sum(map(len, content.lines)) < _ROOM / 2 and not picture else 18
-    _set_text(body, content.lines, _INK, size=size, place=(_EDGE, _TOP, width, height))
+    _set_text(body, content.lines, _INK, size=size, bounds=(_EDGE, _TOP, width, height))
     if picture:
-        _add_image(slide, picture, top=_TOP, room=_PICTURE)
+        _add_image(slide, picture, top=_TOP, size=_PICTURE)
 
 
-def _add_image(slide: Any, picture: Picture, *, top: float, room: float) -> None:
+def _add_image(slide: Any, picture: Picture, *, top: float, size: float) -> None:
     width, height = size_of(picture)
-    place = (_WIDTH - _EDGE - room, top, room * width / max(width, height))
-    added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(place))
+    bounds = (_WIDTH - _EDGE - size, top, size * width / max(width, height))
+    added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(bounds))
     added.element.nvPicPr.cNvPr.set("descr", picture.alt)
 
 
 def _set_text(
-    shape: Any, lines: Sequence[str], colour: str, *, size: int, place: Sequence[float]
+    shape: Any, lines: Sequence[str], colour: str, *, size: int, bounds: Sequence[float]
 ) -> None:
-    shape.left, shape.top, shape.width, shape.height = _to_emu(place)
+    shape.left, shape.top, shape.width, shape.height = _to_emu(bounds)
     shape.text = "\n".join(map(normalise_line, filter(None, lines)))
     for paragraph in shape.text_frame.paragraphs:
         paragraph.alignment = import_module("pptx.enum.text").PP_ALIGN.LEFT
@@ -343,7 +356,7 @@ def _set_text(
 
 
 def _to_emu(centimetres: Iterable[float]) -> list[int]:
-    return [round(each * _CM) for each in centimetres]
+    return [round(length * _CM) for length in centimetres]
 
 
 def _colour(code: str) -> object:

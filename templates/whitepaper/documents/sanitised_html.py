@@ -111,7 +111,9 @@ def render(
         editable.append(parts[-1].html)
         if prompt:
             editable.append(sanitise(render_generated(prompt).html))
-    headings = [each for part in parts for each in part.headings if each.level > 1]
+    headings = [
+        heading for part in parts for heading in part.headings if heading.level > 1
+    ]
     return RenderedPaper(
         "\n".join(part.html for part in parts), "\n".join(editable), headings
     )
@@ -154,7 +156,7 @@ def render_generated(text: str) -> RenderedHtml:
         md = _parser()
         md.treeprocessors.register(_BoxWrapper(md), "boxes", 4)
         parts.append(RenderedHtml(md.convert(piece), [*_headings(md)]))
-    headings = [each for part in parts for each in part.headings]
+    headings = [heading for part in parts for heading in part.headings]
     return RenderedHtml("".join(part.html for part in parts), headings)
 
 
@@ -215,9 +217,11 @@ class _FastInlineProcessor(InlineProcessor):
     def run(self, tree: ET.Element, ancestors: list[str] | None = None) -> ET.Element:
         patterns = self.md.inlinePatterns
         triggers = {
-            patterns[name]: sign for name, sign in _TRIGGERS.items() if name in patterns
+            patterns[name]: trigger
+            for name, trigger in _TRIGGERS.items()
+            if name in patterns
         }
-        self.signed = [(each, triggers.get(each, "")) for each in patterns]
+        self.signed = [(pattern, triggers.get(pattern, "")) for pattern in patterns]
         return super().run(tree, ancestors)
 
     def _InlineProcessor__handleInline(  # noqa: N802 - the name of the step
@@ -279,7 +283,7 @@ class _TableWrapper(Treeprocessor):
     """Wraps each table so that a wide one scrolls, including by keyboard."""
 
     def run(self, root: ET.Element) -> None:
-        names = {each.anchor: each.text for each in _headings(self.md)}
+        names = {heading.anchor: heading.text for heading in _headings(self.md)}
         label = ""
         for parent in list(root.iter()):
             for position, child in enumerate(list(parent)):

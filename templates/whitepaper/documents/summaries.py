@@ -37,12 +37,12 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
         return ""
     results = highlights.strongest(ranked, language=paper.language, most=_RESULTS)
     text = ""
-    for shown in range(len(results), -1, -1):
+    for count in range(len(results), -1, -1):
         parts = [
             introduction(paper),
             "" if results else _examples(paper.register),
             *_key_messages(paper),
-            *_results(results[:shown]),
+            *_results(results[:count]),
             markdown_inline(_difficulties(paper.register)),
         ]
         text = "\n\n".join(filter(None, parts))
@@ -107,15 +107,17 @@ def _contributors(paper: Document) -> str:
 
 
 def _key_messages(paper: Document) -> Iterator[str]:
-    items = [each.recommendation for each in sorted_recommendations(paper)]
+    items = [item.recommendation for item in sorted_recommendations(paper)]
     if not items:
         return
     yield "### Key messages" if items[1:] else "### Key message"
     # If there are too many to list, select those with the most evidence.
-    ranked = sorted(sorted_recommendations(paper), key=lambda each: -len(each.evidence))
-    chosen = {each.ref for each in ranked[:_MESSAGES]}
+    ranked = sorted(sorted_recommendations(paper), key=lambda item: -len(item.evidence))
+    chosen = {item.ref for item in ranked[:_MESSAGES]}
     lines = (
-        f"{_message(e, paper.language)} ({e.ref})." for e in items if e.ref in chosen
+        f"{_message(item, paper.language)} ({item.ref})."
+        for item in items
+        if item.ref in chosen
     )
     yield "\n".join(f"- {markdown_inline(line)}" for line in lines)
     if more := len(items) - len(chosen):
@@ -158,13 +160,13 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
     topics = highlights.recurring_difficulties(boxes)[:_TOPICS]
     if not topics:
         return ""
-    (first, most), *others = topics
+    (first, first_count), *others = topics
     rest = [f"{topic} in {common_words.number(number)}" for topic, number in others]
-    listed = common_words.series(
-        [f"{first} in {common_words.spelled(most, 'practice')}", *rest]
+    mentions = common_words.series(
+        [f"{first} in {common_words.spelled(first_count, 'practice')}", *rest]
     )
     opening = "Several difficulties recur" if others else "One difficulty recurs"
-    return f"{opening}: contributors mention {listed}."
+    return f"{opening}: contributors mention {mentions}."
 
 
 def _theme_introduction(
@@ -179,14 +181,14 @@ def _theme_introduction(
         )
         parts = [words.full_stop(f"The practice presented under this theme{origin}")]
     else:
-        counted = common_words.sentence_case(
+        amount = common_words.sentence_case(
             common_words.spelled(len(boxes), "practice")
         )
         origin = _origin(boxes)
-        parts = [f"{counted}{origin}{',' * origin.startswith(',')} address this theme."]
+        parts = [f"{amount}{origin}{',' * origin.startswith(',')} address this theme."]
         numbers = {box.number for box in boxes}
-        own = [each for each in ranked if each.box.number in numbers]
-        best = highlights.strongest(own, language=language, most=1)
+        results = [result for result in ranked if result.box.number in numbers]
+        best = highlights.strongest(results, language=language, most=1)
         parts += (
             (
                 f"In {_title_and_ref(box)}, the contributor reports: "
@@ -197,7 +199,9 @@ def _theme_introduction(
         parts.append(_difficulties(boxes))
     supported = {item.number: item for box in boxes for item in box.carries}
     if supported:
-        names = [f"“{e.title}” ({e.ref})" for _, e in sorted(supported.items())]
+        names = [
+            f"“{item.title}” ({item.ref})" for _, item in sorted(supported.items())
+        ]
         noun = "recommendations" if names[1:] else "recommendation"
         subject = "It provides" if is_one else "This work provides"
         parts.append(

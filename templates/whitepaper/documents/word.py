@@ -52,7 +52,7 @@ def snapshot_of(data: bytes) -> str:
 
 def require_readable(file: zipfile.ZipFile) -> None:
     """Reject an archive that is too large when uncompressed."""
-    if sum(each.file_size for each in file.infolist()) > _MAX_UNCOMPRESSED_BYTES:
+    if sum(info.file_size for info in file.infolist()) > _MAX_UNCOMPRESSED_BYTES:
         raise import_error(
             f"It's larger than {_MAX_UNCOMPRESSED_BYTES // 1_000_000} MB when "
             "uncompressed."

@@ -60,10 +60,11 @@ class WordComment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordBlock:
-    """A block of Markdown; ``words`` holds only its letters and digits.
+    """A block of Markdown; ``letters`` holds only its letters and digits.
 
-    Footnotes are inlined in ``text`` where they are cited (`NOTE`). ``level`` is the
-    heading level. ``role`` is "title" or "subtitle" for paragraphs in those styles.
+    Footnotes are inlined in ``text`` where they are cited (``INLINE_FOOTNOTE``).
+    ``level`` is the heading level. ``role`` is "title" or "subtitle" for paragraphs in
+    those styles.
     """
 
     text: str
@@ -80,7 +81,7 @@ class WordBlock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordText:
-    """A file's blocks; ``own`` holds the index ranges of hand-written regions."""
+    """A file's blocks; ``regions`` holds the index ranges of hand-written text."""
 
     pieces: tuple[WordBlock, ...]
     own: tuple[tuple[int, int], ...]
@@ -106,7 +107,7 @@ class _ListItem(NamedTuple):
 
 @dataclass(slots=True)
 class WordHtmlReader:
-    """Converts a file's HTML to blocks; ``remarks`` are its comments by id."""
+    """Converts a file's HTML to blocks; ``comments`` are by id."""
 
     root: HtmlElement
     remarks: Mapping[str, WordComment]
@@ -121,17 +122,19 @@ class WordHtmlReader:
             self.notes[note.anchor] = " ".join(self._lines(note)).replace("\\\n", " ")
             if note.anchor.startswith("endnote"):
                 self.losses.append(Loss(LossKind.ENDNOTE, _plain_text(note)))
-        pieces: list[WordBlock] = []
-        start, own = 0, []
-        for blocks in _grouped(self.root):
-            for edge in filter(None, map(_edge, _links(blocks))):
-                if edge == OWN:
-                    start = len(pieces)
+        blocks: list[WordBlock] = []
+        start, regions = 0, []
+        for elements in _grouped(self.root):
+            for boundary in filter(None, map(_edge, _links(elements))):
+                if boundary == OWN:
+                    start = len(blocks)
                 else:
-                    own.append((start, len(pieces)))
-            if piece := self._piece(blocks):
-                pieces.append(piece)
-        return WordText(pieces=tuple(pieces), own=tuple(own), losses=tuple(self.losses))
+                    regions.append((start, len(blocks)))
+            if block := self._piece(elements):
+                blocks.append(block)
+        return WordText(
+            pieces=tuple(blocks), own=tuple(regions), losses=tuple(self.losses)
+        )
 
     def _piece(self, blocks: Sequence[HtmlElement]) -> WordBlock | None:
         first = blocks[0]
@@ -145,18 +148,18 @@ class WordHtmlReader:
             text = _to_markdown(tuple(rich_blocks))
         if not text:
             return None
-        struck = (each.text() for block in blocks for each in block.find("s"))
+        struck = (element.text() for block in blocks for element in block.find("s"))
         if "~~" not in text and (words := " ".join(struck).strip()):
             self.losses.append(Loss(LossKind.STRUCK, words))
         text = INLINE_FOOTNOTE.sub(self._note, text).translate(_HTML)
         text = _SHOWN_AT.sub(lambda match: self.pictures[int(match[1])], text)
-        names = [_comment(each) for each in _links(blocks)]
+        names = [_comment(link) for link in _links(blocks)]
         return WordBlock(
             text=_REFERENCE.sub(_record_link, text).translate(_LEFT),
             words=letters("".join(chain.from_iterable(map(_words, blocks)))),
             level=level,
             role=first.kind,
-            remarks=tuple(self.remarks[each] for each in names if each in self.remarks),
+            remarks=tuple(self.remarks[name] for name in names if name in self.remarks),
         )
 
     def _note(self, match: re.Match[str]) -> str:
@@ -165,8 +168,8 @@ class WordHtmlReader:
 
     def _blocks(self, block: HtmlElement) -> Iterator[RichBlock]:
         if block.tag == "blockquote":
-            for each in block.elements():
-                yield RichBlock(kind=BlockKind.QUOTE, spans=tuple(self._spans(each)))
+            for child in block.elements():
+                yield RichBlock(kind=BlockKind.QUOTE, spans=tuple(self._spans(child)))
         elif block.tag == "pre":
             yield RichBlock(
                 kind=BlockKind.CODE, spans=(TextSpan(block.text().strip()),)
@@ -186,7 +189,7 @@ class WordHtmlReader:
             level = sum(at < item.level for at in last)
             before = last.get(item.level)
             is_counted = item.number and before in {None, item.number - 1}
-            if not "".join(each.text for each in spans).strip():
+            if not "".join(span.text for span in spans).strip():
                 continue
             if is_counted or not item.label:
                 last[item.level] = number = item.number
@@ -206,16 +209,21 @@ class WordHtmlReader:
         grid = _grid(table)
         columns = sorted({column for row in grid for column in row})
         cells = [cell for row in grid for cell in row.values()]
-        if merged := [each for each in cells if each.attributes and _plain_text(each)]:
+        if merged := [cell for cell in cells if cell.attributes and _plain_text(cell)]:
             self.losses.append(Loss(LossKind.MERGED, _plain_text(merged[0])))
         # A header row is printed as plain text and repeats on every page.
         first = [*grid[0].values()] if grid else []
-        if any(e.tag in _NOT_PLAIN or _is_link(e) for c in first for e in c.walk()):
+        if any(
+            element.tag in _NOT_PLAIN or _is_link(element)
+            for c in first
+            for element in c.walk()
+        ):
             grid.insert(0, {})
-        lines = [
-            f"| {' | '.join(self._cell(row.get(e), is_head=not at) for e in columns)} |"
+        rows = (
+            [self._cell(row.get(column), is_head=not at) for column in columns]
             for at, row in enumerate(grid)
-        ]
+        )
+        lines = [f"| {' | '.join(texts)} |" for texts in rows]
         lines.insert(1, "|" + "---|" * len(columns))
         return "\n".join(lines) if columns else ""
 
@@ -231,7 +239,7 @@ class WordHtmlReader:
                 for row in _grid(block):
                     cells = (row.get(at) for at in range(max(row, default=-1) + 1))
                     yield "; ".join(
-                        " ".join(self._lines(e)) if e else "" for e in cells
+                        " ".join(self._lines(cell)) if cell else "" for cell in cells
                     )
             elif block.tag == "blockquote":
                 yield from self._lines(block)
@@ -265,14 +273,14 @@ class WordHtmlReader:
         return note
 
     def _picture(self, image: HtmlElement) -> str:
-        name, alt = (image.attributes.get(each) for each in ("src", "alt"))
+        name, alt = (image.attributes.get(key) for key in ("src", "alt"))
         if not name:
             return ""
         self.pictures.append(f"![{markdown_inline(alt or 'Picture')}]({name})")
         return f"{_SHOWN}{len(self.pictures) - 1}{_SHOWN}"
 
     def _styled(self, child: HtmlElement, styles: dict[str, Any]) -> Iterator[TextSpan]:
-        more: dict[str, Any] = (
+        extra: dict[str, Any] = (
             {_STYLES[child.tag]: True} if child.tag in _STYLES else {}
         )
         address = child.attributes.get("href", "")
@@ -280,11 +288,11 @@ class WordHtmlReader:
             # Some editors add a trailing slash to URLs.
             link_text = child.text()
             is_same = address.removesuffix("/") == link_text.removesuffix("/")
-            more["url"] = link_text if is_same else address.replace(" ", "%20")
+            extra["url"] = link_text if is_same else address.replace(" ", "%20")
         markers = _RECORD if address[:1] == "#" else ""
         markers = {"sup": _SUP, "sub": _SUB}.get(child.tag, markers)
-        spans = [*self._spans(child, **styles | more)]
-        if not INLINE_FOOTNOTE.sub("", "".join(each.text for each in spans)).strip():
+        spans = [*self._spans(child, **styles | extra)]
+        if not INLINE_FOOTNOTE.sub("", "".join(span.text for span in spans)).strip():
             markers = ""  # a footnote mark is superscript anyway
         yield from (TextSpan(markers[:1]), *spans, TextSpan(markers[1:]))
 
@@ -326,7 +334,7 @@ def _item(block: HtmlElement) -> _ListItem | None:
 def _grid(table: HtmlElement) -> list[dict[int, HtmlElement]]:
     """Return each row's cells by their starting column."""
     grid, covered_until = list[dict[int, HtmlElement]](), dict[int, int]()
-    for at, row in enumerate(each for each in table.elements() if each.tag == "tr"):
+    for at, row in enumerate(child for child in table.elements() if child.tag == "tr"):
         grid.append({})
         column = 0
         for cell in row.elements():
@@ -334,7 +342,7 @@ def _grid(table: HtmlElement) -> list[dict[int, HtmlElement]]:
                 column += 1
             grid[-1][column] = cell
             rowspan, colspan = (
-                int(cell.attributes.get(e, 1)) for e in ("rowspan", "colspan")
+                int(cell.attributes.get(name, 1)) for name in ("rowspan", "colspan")
             )
             covered_until |= dict.fromkeys(
                 range(column, column + colspan), at + rowspan
@@ -344,7 +352,7 @@ def _grid(table: HtmlElement) -> list[dict[int, HtmlElement]]:
 
 
 def _links(blocks: Iterable[HtmlElement]) -> Iterator[HtmlElement]:
-    return chain.from_iterable(each.find("a") for each in blocks)
+    return chain.from_iterable(block.find("a") for block in blocks)
 
 
 def _edge(anchor: HtmlElement) -> str:
@@ -378,7 +386,7 @@ def _record_link(match: re.Match[str]) -> str:
 
 def _unbold(spans: Iterable[TextSpan]) -> Iterator[TextSpan]:
     """Remove bold, which is implicit in headings and table headers."""
-    return (replace(each, bold=False) for each in spans)
+    return (replace(span, bold=False) for span in spans)
 
 
 def _inline(spans: Iterable[TextSpan]) -> str:
@@ -392,7 +400,7 @@ def _to_markdown(blocks: tuple[RichBlock, ...]) -> str:
 
 
 def _plain_text(element: HtmlElement) -> str:
-    texts = ("".join(_words(each)) for each in element.find("p", "pre"))
+    texts = ("".join(_words(block)) for block in element.find("p", "pre"))
     return " ".join(" ".join(texts).split())
 
 

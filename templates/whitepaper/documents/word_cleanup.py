@@ -69,35 +69,37 @@ def simplify(package: WordPackage, *, accept: bool) -> list[Loss]:
 
 def _choose_alternatives(story: Xml) -> None:
     """Keep one of the alternatives that Word stores for old and new readers."""
-    for each in reversed([*story.iter(f"{_MC}AlternateContent")]):
-        new, old = each.find(f"{_MC}Choice"), each.find(f"{_MC}Fallback")
+    for element in reversed([*story.iter(f"{_MC}AlternateContent")]):
+        new, old = element.find(f"{_MC}Choice"), element.find(f"{_MC}Fallback")
         has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
         chosen = new if has_content or old is None else old
-        replace_element(each, *(() if chosen is None else chosen))
+        replace_element(element, *(() if chosen is None else chosen))
 
 
 def _resolve_changes(story: Xml, *, accept: bool) -> None:
     dropped, cell = (DELETED, "cellDel") if accept else (INSERTED, "cellIns")
-    for each in [*story.iter(f"{W}rPrChange", f"{W}pPrChange")]:
-        current = each.getparent()
+    for element in [*story.iter(f"{W}rPrChange", f"{W}pPrChange")]:
+        current = element.getparent()
         marks = [*current.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
-        before = [old for properties in each for old in properties]
+        before = [old for properties in element for old in properties]
         current[:] = (
-            [e for e in current if e is not each] if accept else [*before, *marks]
+            [node for node in current if node is not element]
+            if accept
+            else [*before, *marks]
         )
-    for each in [*story.iter(*INSERTED, *DELETED, W + cell)]:
-        parent = each.getparent()
-        if each.tag not in {*dropped, W + cell}:
-            replace_element(each, *each)
+    for element in [*story.iter(*INSERTED, *DELETED, W + cell)]:
+        parent = element.getparent()
+        if element.tag not in {*dropped, W + cell}:
+            replace_element(element, *element)
         elif parent.tag in {f"{W}trPr", f"{W}tcPr"}:
             replace_element(parent.getparent())
         else:
-            replace_element(each)
+            replace_element(element)
             if parent.tag == f"{W}rPr" and parent.getparent().tag == f"{W}pPr":
                 _join_next(parent.getparent().getparent())
     for old, new in (("delText", "t"), ("delInstrText", "instrText")):
-        for each in [*story.iter(W + old)]:
-            each.tag = W + new
+        for element in [*story.iter(W + old)]:
+            element.tag = W + new
 
 
 def _join_next(paragraph: Xml) -> None:
@@ -106,7 +108,9 @@ def _join_next(paragraph: Xml) -> None:
     following = next(blocks, None)
     if following is not None and following.tag == f"{W}p":
         at = int(child(following, "pPr") is not None)
-        following[at:at] = [each for each in paragraph if each.tag != f"{W}pPr"]
+        following[at:at] = [
+            element for element in paragraph if element.tag != f"{W}pPr"
+        ]
         replace_element(paragraph)
 
 
@@ -119,8 +123,8 @@ def _property(
         *package.styles(value(run, "rPr", "rStyle")),
         *package.styles(style),
     )
-    candidates = (child(each, "rPr", name) for each in sources)
-    return next((each for each in candidates if each is not None), None)
+    candidates = (child(source, "rPr", name) for source in sources)
+    return next((element for element in candidates if element is not None), None)
 
 
 def _remove_hidden(story: Xml, package: WordPackage) -> Iterator[Loss]:
@@ -129,17 +133,19 @@ def _remove_hidden(story: Xml, package: WordPackage) -> Iterator[Loss]:
         return is_on(_property(run, "vanish", package, style))
 
     parts = (story, *package.parts("styles"))
-    if all(next(each.iter(f"{W}vanish"), None) is None for each in parts):
+    if all(next(part.iter(f"{W}vanish"), None) is None for part in parts):
         return
     runs = [
         (run.getparent(), is_hidden(run), run) for run in story.iter(f"{W}r", f"{M}r")
     ]
-    for (_, hidden), group in groupby(runs, lambda each: each[:2]):
+    for (_, hidden), group in groupby(runs, lambda entry: entry[:2]):
         if hidden:
             removed = story.makeelement(f"{W}p")
             for *_, run in group:
                 # A field that is only partly hidden still has to begin and end.
-                removed.extend([e for e in run if e.tag != f"{W}fldChar"])
+                removed.extend(
+                    [element for element in run if element.tag != f"{W}fldChar"]
+                )
             kinds = (f"{W}drawing", f"{W}footnoteReference", f"{W}endnoteReference")
             if text_of(removed) or next(removed.iter(*kinds), None) is not None:
                 yield Loss(LossKind.HIDDEN, text_of(removed))
@@ -153,7 +159,7 @@ def _flatten_drawings(story: Xml, package: WordPackage) -> Iterator[Loss]:
             replace_element(drawing)
             yield Loss(LossKind.HIDDEN, text_of(drawing) or _name(drawing))
             continue
-        blocks = [e for box in drawing.iter(f"{W}txbxContent") for e in box]
+        blocks = [block for box in drawing.iter(f"{W}txbxContent") for block in box]
         for chart in drawing.iter(*_CHARTS):
             part = package.part(chart.get(f"{R}id") or chart.get(f"{R}dm") or "none")
             lines = [] if part is None else [*map(text_of, part.iter(f"{A}p"))]
@@ -165,14 +171,24 @@ def _flatten_drawings(story: Xml, package: WordPackage) -> Iterator[Loss]:
         for block in reversed(blocks):
             paragraph.addnext(block)
         _ungroup_pictures(drawing)
-        if any(_is_cropped(each) for each in drawing.iter(f"{A}srcRect")):
+        if any(_is_cropped(margins) for margins in drawing.iter(f"{A}srcRect")):
             yield Loss(LossKind.CROPPED, _name(drawing))
-        shown = (f"{A}blip", "{*}imagedata", *_CHARTS)
-        for empty in [e for e in drawing.iter("{*}imagedata") if not e.get(f"{R}id")]:
+        visible_tags = (f"{A}blip", "{*}imagedata", *_CHARTS)
+        for empty in [
+            image for image in drawing.iter("{*}imagedata") if not image.get(f"{R}id")
+        ]:
             replace_element(empty)
-        is_rule = any(name.endswith("}hr") for e in drawing.iter() for name in e.attrib)
-        if not blocks and not is_rule and next(drawing.iter(*shown), None) is None:
-            art = (each.get("string", "") for each in drawing.iter("{*}textpath"))
+        is_rule = any(
+            name.endswith("}hr")
+            for element in drawing.iter()
+            for name in element.attrib
+        )
+        if (
+            not blocks
+            and not is_rule
+            and next(drawing.iter(*visible_tags), None) is None
+        ):
+            art = (path.get("string", "") for path in drawing.iter("{*}textpath"))
             yield Loss(LossKind.SHAPE, " ".join(art) or _name(drawing))
         elif drawing.tag == f"{W}object":
             yield Loss(LossKind.OBJECT, _name(drawing))
@@ -180,12 +196,12 @@ def _flatten_drawings(story: Xml, package: WordPackage) -> Iterator[Loss]:
 
 
 def _is_cropped(margins: Xml) -> bool:
-    return any(number(each) > _CROPPED for each in margins.attrib.values())
+    return any(number(margin) > _CROPPED for margin in margins.attrib.values())
 
 
-def _paragraph(beside: Xml, text: str) -> Xml:
-    paragraph = beside.makeelement(f"{W}p")
-    paragraph.append(run_of(beside, text))
+def _paragraph(sibling: Xml, text: str) -> Xml:
+    paragraph = sibling.makeelement(f"{W}p")
+    paragraph.append(run_of(sibling, text))
     return paragraph
 
 
@@ -193,7 +209,8 @@ def _name(drawing: Xml) -> str:
     elements = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
     keys = ("title", "descr", "name", "ProgID")
     return next(
-        (each.get(key) for each in elements for key in keys if each.get(key)), ""
+        (element.get(key) for element in elements for key in keys if element.get(key)),
+        "",
     )
 
 
@@ -205,10 +222,12 @@ def _ungroup_pictures(drawing: Xml) -> None:
 
 def _write_equations(story: Xml) -> Iterator[Loss]:
     for tag in ("oMathPara", "oMath"):
-        for each in [*story.iter(M + tag)]:
-            text = equation_text(each)
-            is_inline = next(each.iterancestors(f"{W}p"), None) is not None
-            replace_element(each, (run_of if is_inline else _paragraph)(story, text))
+        for equation in [*story.iter(M + tag)]:
+            text = equation_text(equation)
+            is_inline = next(equation.iterancestors(f"{W}p"), None) is not None
+            replace_element(
+                equation, (run_of if is_inline else _paragraph)(story, text)
+            )
             yield Loss(LossKind.EQUATION, text)
 
 
@@ -222,17 +241,19 @@ def _rewrite_fields(story: Xml) -> Iterator[Loss]:
         add(end, "fldChar").set(f"{W}fldCharType", "end")
         replace_element(simple, begin, *simple, end)
     marks = story.iter(f"{W}fldChar", f"{W}instrText")
-    for is_mark, group in groupby([*marks], lambda each: each.tag == f"{W}fldChar"):
+    for is_mark, group in groupby(
+        [*marks], lambda element: element.tag == f"{W}fldChar"
+    ):
         first, *rest = group
-        instruction = "".join(each.text or "" for each in (first, *rest))
+        instruction = "".join(element.text or "" for element in (first, *rest))
         if _SHOWS_INSTRUCTION.match(instruction):
             yield Loss(LossKind.UNREAD, instruction.strip())
         elif not is_mark and (link := _hyperlink(instruction)):
             first.text = link
-            for each in rest:
-                replace_element(each)
+            for element in rest:
+                replace_element(element)
     for choice in [*story.iter(f"{W}ddList")]:
-        entries = [each.get(VAL) for each in choice.iterchildren(f"{W}listEntry")]
+        entries = [entry.get(VAL) for entry in choice.iterchildren(f"{W}listEntry")]
         chosen = entries[number(value(choice, "result")) :][:1]
         for run in choice.iterancestors(f"{W}r"):
             add(run, "t").text = "".join(filter(None, chosen))
@@ -257,18 +278,23 @@ def _hyperlink(instruction: str) -> str:
 
 
 def _rewrite_runs(story: Xml, package: WordPackage) -> None:
-    for each in [*story.iter(f"{W}dir", f"{W}bdo")]:
-        replace_element(each, *each)
+    for element in [*story.iter(f"{W}dir", f"{W}bdo")]:
+        replace_element(element, *element)
     for ruby in [*story.iter(f"{W}ruby")]:
         base, above = (ruby.findall(W + name) for name in ("rubyBase", "rt"))
-        text = "".join(map(text_of, base)) + "".join(f"({text_of(e)})" for e in above)
+        text = "".join(map(text_of, base)) + "".join(
+            f"({text_of(part)})" for part in above
+        )
         replace_element(ruby, *run_of(story, text))
-    for each in [*story.iter(f"{W}cr", f"{W}ptab", f"{W}br")]:
+    for element in [*story.iter(f"{W}cr", f"{W}ptab", f"{W}br")]:
         # Without a space, the words on both sides of a page break would be joined.
-        is_space = each.tag == f"{W}ptab" or each.get(f"{W}type") in {"page", "column"}
-        each.tag = f"{W}tab" if is_space else f"{W}br"
-    for each in filter(is_on, [*story.iter(f"{W}dstrike")]):
-        each.getparent().insert(0, each.makeelement(f"{W}strike"))
+        is_space = element.tag == f"{W}ptab" or element.get(f"{W}type") in {
+            "page",
+            "column",
+        }
+        element.tag = f"{W}tab" if is_space else f"{W}br"
+    for element in filter(is_on, [*story.iter(f"{W}dstrike")]):
+        element.getparent().insert(0, element.makeelement(f"{W}strike"))
     for style in [*story.iter(f"{W}rStyle")]:
         _apply_style(style.getparent(), package)
     for fonts in [*story.iter(f"{W}rFonts")]:
@@ -315,25 +341,30 @@ def _normalise_tables(story: Xml) -> None:
     for table in reversed([*story.iter(f"{W}tbl")]):
         rows = _unwrapped_children(table, "tr")
         grid = table.findall(f"{W}tblGrid/{W}gridCol")
-        widths = [number(each.get(f"{W}w"), _SLIVER_TWIPS) for each in grid]
+        widths = [number(column.get(f"{W}w"), _SLIVER_TWIPS) for column in grid]
         table[:] = [*table.findall(f"{W}tblPr"), *rows]
         above = set[tuple[int, int]]()
         for row in rows:
             above = _normalise_row(row, widths, above)
         cells = [cell for row in rows for cell in row.iterchildren(f"{W}tc")]
         if len(cells) <= 1:
-            inside = (e for cell in cells for e in cell if e.tag != f"{W}tcPr")
+            inside = (
+                element
+                for cell in cells
+                for element in cell
+                if element.tag != f"{W}tcPr"
+            )
             replace_element(table, *inside)
 
 
 def _unwrapped_children(parent: Xml, name: str) -> list[Xml]:
     """Return a table's rows or a row's cells, unwrapping content controls."""
     children = list[Xml]()
-    for each in parent:
-        if each.tag == W + name:
-            children.append(each)
-        elif each.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
-            children += _unwrapped_children(each, name)
+    for element in parent:
+        if element.tag == W + name:
+            children.append(element)
+        elif element.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
+            children += _unwrapped_children(element, name)
     return children
 
 
@@ -348,16 +379,16 @@ def _normalise_row(
     at = min(number(value(row, "trPr", "gridBefore")), _MOST_COLUMNS)
     cells = _unwrapped_children(row, "tc")
     row[:] = [row.makeelement(f"{W}tc") for _ in range(columns(0, at))] + cells
-    places = set[tuple[int, int]]()
+    extents = set[tuple[int, int]]()
     for cell in cells:
         merged = child(cell, "tcPr", "gridSpan")
         span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MOST_COLUMNS)
         if merged is not None:
             merged.set(VAL, str(max(columns(at, span), 1)))
-        place, at = (at, at + span), at + span
-        places.add(place)
+        extent, at = (at, at + span), at + span
+        extents.add(extent)
         # mammoth drops a cell that continues the one above, whether or not it can.
-        down = child(cell, "tcPr", "vMerge")
-        if down is not None and (text_of(cell) or place not in above):
-            down.set(VAL, "restart")
-    return places
+        vertical_merge = child(cell, "tcPr", "vMerge")
+        if vertical_merge is not None and (text_of(cell) or extent not in above):
+            vertical_merge.set(VAL, "restart")
+    return extents

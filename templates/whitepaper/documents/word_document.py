@@ -70,34 +70,38 @@ _NOTES = (
 class WordDocumentBuilder:
     """Builds the paper as a Word document."""
 
-    def __init__(self, facts: FrontMatter, pictures: Sequence[Picture]) -> None:
+    def __init__(self, front_matter: FrontMatter, pictures: Sequence[Picture]) -> None:
         self.document: Any = Document()
-        self.facts = facts
-        self.pictures = {each.name: each for each in pictures}
+        self.facts = front_matter
+        self.pictures = {picture.name: picture for picture in pictures}
         self._picture_ids = count(1)
-        self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
+        self.writer = WordWriter(self._draw, snapshot=front_matter.snapshot)
 
     def write(self, content: PageContent) -> None:
         """Write the cover, table of contents, body and footnotes."""
-        facts, setter = self.facts, NodeBuilder(parse_html(content.edged))
-        title, lines = setter.cover(content.header)
-        text = self.writer.blocks(setter.body())
-        first = [_styled("Title", self.writer.line(title or [facts.title or UNTITLED]))]
+        front_matter, builder = self.facts, NodeBuilder(parse_html(content.edged))
+        title, lines = builder.cover(content.header)
+        text = self.writer.blocks(builder.body())
+        first = [
+            _styled(
+                "Title", self.writer.line(title or [front_matter.title or UNTITLED])
+            )
+        ]
         first += [
             _styled("CoverLine" if at else "Subtitle", self.writer.line(line))
             for at, line in enumerate(lines)
         ]
-        is_booklet = facts.layout == PublicationKind.BOOKLET
+        is_booklet = front_matter.layout == PublicationKind.BOOKLET
         if content.depth:
             first += [_PAGE_BREAK, _contents(self.writer.headings, content.depth)]
-        if facts.layout != PublicationKind.POSITION and not is_booklet:
+        if front_matter.layout != PublicationKind.POSITION and not is_booklet:
             first.append(_PAGE_BREAK)
         self._fill("".join([*first, text]))
         if is_booklet:
             self.document.styles["Heading 1"].paragraph_format.page_break_before = True
         self._add_notes()
         _number_lists(self.document, self.writer.numberings)
-        _apply_layout(self.document, facts.language)
+        _apply_layout(self.document, front_matter.language)
         self._head_and_foot()
         self._describe()
 
@@ -158,12 +162,21 @@ class WordDocumentBuilder:
         line.add_run(f" · {self.facts.foot}" if self.facts.foot else "")
 
     def _describe(self) -> None:
-        facts, properties = self.facts, self.document.core_properties
-        properties.title, properties.subject = facts.title or UNTITLED, facts.subtitle
-        properties.author, properties.last_modified_by = facts.group, facts.group
-        properties.keywords, properties.language = facts.licence, facts.language
-        properties.comments, properties.version = "", facts.version
-        day = facts.as_of or _NO_DATE
+        front_matter, properties = self.facts, self.document.core_properties
+        properties.title, properties.subject = (
+            front_matter.title or UNTITLED,
+            front_matter.subtitle,
+        )
+        properties.author, properties.last_modified_by = (
+            front_matter.group,
+            front_matter.group,
+        )
+        properties.keywords, properties.language = (
+            front_matter.licence,
+            front_matter.language,
+        )
+        properties.comments, properties.version = "", front_matter.version
+        day = front_matter.as_of or _NO_DATE
         properties.created = properties.modified = datetime.combine(day, time())
 
 
@@ -260,8 +273,8 @@ def _custom_styles() -> list[str]:
         _paragraph("TableText", "Table Text", small, _SMALL),
         _paragraph("FootnoteText", "footnote text", small, _SMALL, custom=0),
         *(
-            _paragraph(f"TOC{each}", f"toc {each}", contents.format(indent), custom=0)
-            for each, indent in ((1, 0), (2, 280), (3, 560))
+            _paragraph(f"TOC{level}", f"toc {level}", contents.format(indent), custom=0)
+            for level, indent in ((1, 0), (2, 280), (3, 560))
         ),
         _character("Hyperlink", "Hyperlink", link),
         _character("FootnoteReference", "footnote reference", _SUPERSCRIPT),
@@ -269,26 +282,28 @@ def _custom_styles() -> list[str]:
 
 
 def _paragraph(
-    identity: str, name: str, shape: str, text: str = "", custom: int = 1
+    element_id: str, name: str, shape: str, text: str = "", custom: int = 1
 ) -> str:
     return (
         f'<w:style {{}} w:type="paragraph" w:customStyle="{custom}" '
-        f'w:styleId="{identity}"><w:name w:val="{name}"/><w:basedOn w:val="Normal"/>'
+        f'w:styleId="{element_id}"><w:name w:val="{name}"/><w:basedOn w:val="Normal"/>'
         f"<w:qFormat/><w:pPr>{shape}</w:pPr><w:rPr>{text}</w:rPr></w:style>"
     )
 
 
-def _character(identity: str, name: str, text: str) -> str:
+def _character(element_id: str, name: str, text: str) -> str:
     return (
-        f'<w:style {{}} w:type="character" w:styleId="{identity}">'
+        f'<w:style {{}} w:type="character" w:styleId="{element_id}">'
         f'<w:name w:val="{name}"/><w:rPr>{text}</w:rPr></w:style>'
     )
 
 
-def _abstract(identity: int) -> str:
-    levels = "".join(_level(at, is_bullets=identity == _BULLETS_ID) for at in range(9))
+def _abstract(element_id: int) -> str:
+    levels = "".join(
+        _level(at, is_bullets=element_id == _BULLETS_ID) for at in range(9)
+    )
     return (
-        f'<w:abstractNum {{}} w:abstractNumId="{identity}">'
+        f'<w:abstractNum {{}} w:abstractNumId="{element_id}">'
         f'<w:multiLevelType w:val="multilevel"/>{levels}</w:abstractNum>'
     )
 

@@ -74,13 +74,15 @@ class WordWriter:
         self._blocks: dict[str, Callable[..., str]] = {
             "par": self._paragraph,
             "heading": self._heading,
-            "list": lambda place, items: self._list(place, BULLETS, items),
+            "list": lambda context, items: self._list(context, BULLETS, items),
             "enum": self._numbered,
             "quote": lambda _, body: self.blocks(body, ParagraphContext("Quote")),
             "listing": self._listing,
             "rule": lambda _: _RULE,
             "box": self._box,
-            "picture": lambda place, name, alt: _paragraph_xml(draw(name, alt), place),
+            "picture": lambda context, name, alt: _paragraph_xml(
+                draw(name, alt), context
+            ),
             "table": self._table,
         }
         self._words: dict[str, Callable[..., str]] = {
@@ -103,19 +105,19 @@ class WordWriter:
         }
 
     def blocks(
-        self, nodes: Sequence[Node], place: ParagraphContext | None = None
+        self, nodes: Sequence[Node], context: ParagraphContext | None = None
     ) -> str:
         """Render block nodes."""
-        place = place or ParagraphContext()
+        context = context or ParagraphContext()
         parts, was_table = [], False
         for node in nodes:
             is_table = node[0] == "table"
             # Word merges two tables that have no paragraph between them.
             if is_table and was_table:
                 parts.append("<w:p/>")
-            parts.append(self._blocks[node[0]](place, *node[1:]))
+            parts.append(self._blocks[node[0]](context, *node[1:]))
             was_table = is_table
-            place = replace(place, is_first=False) if place.is_first else place
+            context = replace(context, is_first=False) if context.is_first else context
         return "".join(parts)
 
     def line(self, nodes: Sequence[Node], marks: Marks = _NONE) -> str:
@@ -130,8 +132,8 @@ class WordWriter:
     def name_of(self, anchor: str) -> str:
         """Return the bookmark name for an id; Word allows 40 letters and digits."""
         number = len(self.names) + 1
-        edge = _EDGES.get(anchor.partition(":")[0])
-        name = f"{edge}_{self.snapshot}_{number}" if edge else f"place{number}"
+        boundary = _EDGES.get(anchor.partition(":")[0])
+        name = f"{boundary}_{self.snapshot}_{number}" if boundary else f"place{number}"
         return self.names.setdefault(anchor, name)
 
     def bookmark(self, anchor: str) -> str:
@@ -143,18 +145,18 @@ class WordWriter:
             f'<w:bookmarkEnd w:id="{number}"/>'
         )
 
-    def _paragraph(self, place: ParagraphContext, words: list[Node]) -> str:
+    def _paragraph(self, context: ParagraphContext, words: list[Node]) -> str:
         first = words[0] if words else ""
         if first[:1] == ["anchor"] and first[1].partition(":")[0] in _EDGES:
             return self.bookmark(first[1])  # between two paragraphs
-        return _paragraph_xml(self.line(words), place)
+        return _paragraph_xml(self.line(words), context)
 
     def _heading(
-        self, place: ParagraphContext, level: int, anchor: str, words: list[str]
+        self, context: ParagraphContext, level: int, anchor: str, words: list[str]
     ) -> str:
         anchor = anchor or f"heading-{len(self.headings)}"
         self.headings.append((level, self.name_of(anchor), "".join(words)))
-        shape = BOX_SHAPE if place.style == BOX else ""
+        shape = BOX_SHAPE if context.style == BOX else ""
         marked = self.bookmark(anchor) + self.line(words)
         return _paragraph_xml(marked, ParagraphContext(f"Heading{level}"), shape)
 
@@ -168,42 +170,44 @@ class WordWriter:
         )
 
     def _numbered(
-        self, place: ParagraphContext, start: int, items: list[list[Node]]
+        self, context: ParagraphContext, start: int, items: list[list[Node]]
     ) -> str:
         self.numberings.append(start)
-        return self._list(place, BULLETS + len(self.numberings), items)
+        return self._list(context, BULLETS + len(self.numberings), items)
 
     def _list(
-        self, place: ParagraphContext, list_id: int, items: list[list[Node]]
+        self, context: ParagraphContext, list_id: int, items: list[list[Node]]
     ) -> str:
-        level = min(place.level + 1, _DEEPEST_LIST)
+        level = min(context.level + 1, _DEEPEST_LIST)
         inside = ParagraphContext("ListParagraph", list_id, level, is_first=True)
         return "".join(self._item(item, inside) for item in items)
 
-    def _item(self, item: list[Node], place: ParagraphContext) -> str:
+    def _item(self, item: list[Node], context: ParagraphContext) -> str:
         anchors = [node for node in item if node[0] == "anchor"]
         blocks = [node for node in item if node[0] != "anchor"] or [["par", []]]
         if blocks[0][0] != "par":
             blocks.insert(0, ["par", []])
         first = ["par", [*anchors, *blocks[0][1]]]
-        return self.blocks([first, *blocks[1:]], place)
+        return self.blocks([first, *blocks[1:]], context)
 
     def _listing(self, _: ParagraphContext, text: str) -> str:
         lines = [_run(line, _NONE) for line in text.split("\n")]
         return _paragraph_xml(_LINE_BREAK.join(lines), ParagraphContext("Listing"))
 
     def _table(self, _: ParagraphContext, *rest: Any) -> str:
-        widths, sides, _size, head, cells = rest
+        widths, alignments, _size, head, cells = rest
         shares, count = [_share(width) for width in widths], len(head)
         percent = [round(5000 * share / sum(shares)) for share in shares]
-        grid = "".join(f'<w:gridCol w:w="{round(each * 1.85)}"/>' for each in percent)
+        grid = "".join(f'<w:gridCol w:w="{round(width * 1.85)}"/>' for width in percent)
 
         def row(nodes: list[list[Node]], marks: Marks = _NONE, kind: str = "") -> str:
             inside = "".join(
                 f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/></w:tcPr>'
-                f'<w:p><w:pPr><w:pStyle w:val="TableText"/><w:jc w:val="{side}"/>'
+                f'<w:p><w:pPr><w:pStyle w:val="TableText"/><w:jc w:val="{alignment}"/>'
                 f"</w:pPr>{self.line(words, marks)}</w:p></w:tc>"
-                for words, width, side in zip(nodes, percent, sides, strict=True)
+                for words, width, alignment in zip(
+                    nodes, percent, alignments, strict=True
+                )
             )
             return f"<w:tr><w:trPr><w:cantSplit/>{kind}</w:trPr>{inside}</w:tr>"
 
@@ -224,17 +228,17 @@ class WordWriter:
         return f'<w:hyperlink w:anchor="{name}" w:history="1">{inside}</w:hyperlink>'
 
     def _note(self, _: Marks, anchor: str, blocks: list[Node]) -> str:
-        identity = len(self.notes) + _FIRST_NOTE
+        note_id = len(self.notes) + _FIRST_NOTE
         self.note_numbers[anchor] = len(self.notes) + 1
         self._links = self.note_links
         body = self.blocks(blocks or [["par", []]], ParagraphContext("FootnoteText"))
         self._links = self.links
         # The footnote number goes at the start of the first paragraph.
         body = body.replace("</w:pPr>", f"</w:pPr>{_NOTE_NUMBER}", 1)
-        self.notes.append(f'<w:footnote w:id="{identity}">{body}</w:footnote>')
+        self.notes.append(f'<w:footnote w:id="{note_id}">{body}</w:footnote>')
         return (
             f"<w:r>{_NOTE_STYLE}"
-            f'<w:footnoteReference w:id="{identity}"/></w:r>{self.bookmark(anchor)}'
+            f'<w:footnoteReference w:id="{note_id}"/></w:r>{self.bookmark(anchor)}'
         )
 
     def _again(self, _: Marks, anchor: str) -> str:
@@ -268,16 +272,16 @@ def _run(text: str, marks: Marks) -> str:
     return f'<w:r>{properties}<w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r>'
 
 
-def _paragraph_xml(words: str, place: ParagraphContext, shape: str = "") -> str:
-    properties = f'<w:pStyle w:val="{place.style}"/>' if place.style else ""
+def _paragraph_xml(words: str, context: ParagraphContext, shape: str = "") -> str:
+    properties = f'<w:pStyle w:val="{context.style}"/>' if context.style else ""
     properties += shape
-    if place.list_id and place.is_first:
+    if context.list_id and context.is_first:
         properties += (
-            f'<w:numPr><w:ilvl w:val="{place.level}"/>'
-            f'<w:numId w:val="{place.list_id}"/></w:numPr>'
+            f'<w:numPr><w:ilvl w:val="{context.level}"/>'
+            f'<w:numId w:val="{context.list_id}"/></w:numPr>'
         )
-    elif place.list_id:
-        properties += f'<w:ind w:left="{(place.level + 1) * 360}"/>'
+    elif context.list_id:
+        properties += f'<w:ind w:left="{(context.level + 1) * 360}"/>'
     return f"<w:p><w:pPr>{properties}</w:pPr>{words}</w:p>"
 
 

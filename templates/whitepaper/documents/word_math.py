@@ -37,8 +37,8 @@ def _text(element: Xml) -> str:
         return " over ".join(filter(None, map(_text, element)))
     if kind in _SHAPES:
         sign = _math_property(element, "chr", "∫") if kind == "nary" else ""
-        parts = ((e, element.find(M + name)) for e, name in _SHAPES[kind])
-        return sign + "".join(_argument(*each) for each in parts) + _END
+        parts = ((prefix, element.find(M + name)) for prefix, name in _SHAPES[kind])
+        return sign + "".join(_argument(*part) for part in parts) + _END
     inside = [*filter(None, map(_text, element))]
     if kind == "d":
         between = _math_property(element, "sepChr", "|").join(inside)
@@ -55,7 +55,9 @@ def _argument(sign: str, element: Xml | None) -> str:
     text = "" if element is None else equation_text(element)
     if element is None or not text:
         return ""
-    is_bracketed = [e.tag for e in element if e.tag != f"{M}ctrlPr"] == [f"{M}d"]
+    is_bracketed = [child.tag for child in element if child.tag != f"{M}ctrlPr"] == [
+        f"{M}d"
+    ]
     is_one = is_bracketed or _SIMPLE.fullmatch(text)
     return sign + (text if is_one else f"({text})")
 

@@ -66,13 +66,13 @@ def write_labels(package: WordPackage) -> Iterator[Loss]:
 def _heading_level(paragraph: Xml, package: WordPackage) -> int:
     """Return a paragraph's level in Word's navigation pane; 0 for body text."""
     styles = package.styles(value(paragraph, "pPr", "pStyle"))
-    for each in (paragraph, *styles):
-        name = value(each, "name") or ""
+    for source in (paragraph, *styles):
+        name = value(source, "name") or ""
         if name.lower().startswith(("toc", "title", "subtitle")):
             return 0
-        if named := _HEADING.fullmatch(name):
-            return min(int(named[1]), _DEEPEST_HEADING)
-        if (outline := value(each, "pPr", "outlineLvl")) is not None:
+        if match := _HEADING.fullmatch(name):
+            return min(int(match[1]), _DEEPEST_HEADING)
+        if (outline := value(source, "pPr", "outlineLvl")) is not None:
             level = number(outline, _BODY_LEVEL)
             return min(level + 1, _DEEPEST_HEADING) if level < _BODY_LEVEL else 0
     return 0
@@ -83,12 +83,18 @@ class _ListCounter:
 
     def __init__(self, package: WordPackage) -> None:
         self._package = package
-        definitions = [each for part in package.parts("numbering") for each in part]
-        self._lists = {e.get(f"{W}numId"): e for e in definitions if e.tag == f"{W}num"}
+        definitions = [
+            element for part in package.parts("numbering") for element in part
+        ]
+        self._lists = {
+            element.get(f"{W}numId"): element
+            for element in definitions
+            if element.tag == f"{W}num"
+        }
         self._abstract = {
-            e.get(f"{W}abstractNumId"): e
-            for e in definitions
-            if e.tag == f"{W}abstractNum"
+            element.get(f"{W}abstractNumId"): element
+            for element in definitions
+            if element.tag == f"{W}abstractNum"
         }
         # Lists with one abstract definition share their counters.
         self._counters: dict[Xml, dict[int, int]] = {}
@@ -96,21 +102,21 @@ class _ListCounter:
 
     def count(self, paragraph: Xml) -> tuple[int, str, str] | None:
         """Count a paragraph; return its level, label and number format, if any."""
-        identity, level = self._place(paragraph)
-        if (definition := self._level(identity, level)) is None:
+        list_id, level = self._place(paragraph)
+        if (definition := self._level(list_id, level)) is None:
             return None
-        counters = self._counters.setdefault(self._definition(identity), {})
-        override = value(self._override(identity, level), "startOverride")
+        counters = self._counters.setdefault(self._definition(list_id), {})
+        override = value(self._override(list_id, level), "startOverride")
         start = number(override or value(definition, "start"), 1)
-        restarts = override is not None and (identity, level) not in self._begun
-        self._begun.add((identity, level))
+        restarts = override is not None and (list_id, level) not in self._begun
+        self._begun.add((list_id, level))
         counters[level] = start if restarts else counters.get(level, start - 1) + 1
-        for deeper in [each for each in counters if each > level]:
-            if value(self._level(identity, deeper), "lvlRestart") != "0":
+        for deeper in [at for at in counters if at > level]:
+            if value(self._level(list_id, deeper), "lvlRestart") != "0":
                 del counters[deeper]
 
-        def counted(match: re.Match[str]) -> str:
-            other = self._level(identity, at := int(match[1]) - 1)
+        def format_counter(match: re.Match[str]) -> str:
+            other = self._level(list_id, at := int(match[1]) - 1)
             count = counters.setdefault(at, number(value(other, "start"), 1))
             is_legal = child(definition, "isLgl") is not None
             return _formatted(count, "decimal" if is_legal else _format(other))
@@ -119,38 +125,46 @@ class _ListCounter:
             _format(definition),
             (value(definition, "lvlText") or f"%{level + 1}.")[:50],
         )
-        label = "" if form == "bullet" else _PLACEHOLDER.sub(counted, text)
+        label = "" if form == "bullet" else _PLACEHOLDER.sub(format_counter, text)
         return level, label.strip() if label.strip(" .") else "", form
 
     def _place(self, paragraph: Xml) -> tuple[str | None, int]:
         """Return the list and the level that a paragraph or its style names."""
         style = value(paragraph, "pPr", "pStyle")
-        places = (paragraph, *self._package.styles(style))
-        identity, level = (
-            next(filter(None, (value(e, "pPr", "numPr", name) for e in places)), None)
+        sources = (paragraph, *self._package.styles(style))
+        list_id, level = (
+            next(
+                filter(
+                    None, (value(source, "pPr", "numPr", name) for source in sources)
+                ),
+                None,
+            )
             for name in ("numId", "ilvl")
         )
-        return identity, min(number(level), _LEVELS - 1)
+        return list_id, min(number(level), _LEVELS - 1)
 
-    def _definition(self, identity: str | None) -> Xml | None:
-        abstract = self._abstract.get(value(self._lists.get(identity), "abstractNumId"))
+    def _definition(self, list_id: str | None) -> Xml | None:
+        abstract = self._abstract.get(value(self._lists.get(list_id), "abstractNumId"))
         for style in self._package.styles(value(abstract, "numStyleLink"))[:1]:
             linked = self._lists.get(value(style, "pPr", "numPr", "numId"))
             abstract = self._abstract.get(value(linked, "abstractNumId"))
         return abstract
 
-    def _override(self, identity: str | None, level: int) -> Xml | None:
-        return _at_level(self._lists.get(identity), "lvlOverride", level)
+    def _override(self, list_id: str | None, level: int) -> Xml | None:
+        return _at_level(self._lists.get(list_id), "lvlOverride", level)
 
-    def _level(self, identity: str | None, level: int) -> Xml | None:
-        override = child(self._override(identity, level), "lvl")
-        default = _at_level(self._definition(identity), "lvl", level)
+    def _level(self, list_id: str | None, level: int) -> Xml | None:
+        override = child(self._override(list_id, level), "lvl")
+        default = _at_level(self._definition(list_id), "lvl", level)
         return default if override is None else override
 
 
 def _at_level(parent: Xml | None, name: str, level: int) -> Xml | None:
     children = () if parent is None else parent.iterchildren(W + name)
-    return next((e for e in children if number(e.get(f"{W}ilvl")) == level), None)
+    return next(
+        (element for element in children if number(element.get(f"{W}ilvl")) == level),
+        None,
+    )
 
 
 def _format(level: Xml | None) -> str:

@@ -34,7 +34,7 @@ _NOT_WORD = (
 
 
 class WordPackage:
-    """An open Word file. Changes to its XML trees are in ``packed()``."""
+    """An open Word file; ``to_bytes`` includes any changes to its XML trees."""
 
     def __init__(self, data: bytes) -> None:
         with zipfile.ZipFile(BytesIO(data)) as file:
@@ -44,8 +44,8 @@ class WordPackage:
         self.main = next(self._targets("", "officeDocument"), MAIN)
         if self.main not in self._files or self.document.tag != f"{W}document":
             raise import_error(_NOT_WORD)
-        styles = (each for part in self.parts("styles") for each in part)
-        self._styles = {each.get(f"{W}styleId"): each for each in styles}
+        styles = (style for part in self.parts("styles") for style in part)
+        self._styles = {style.get(f"{W}styleId"): style for style in styles}
         self._styles.pop(None, None)
         self._chains: dict[str | None, list[Xml]] = {}
 
@@ -62,22 +62,24 @@ class WordPackage:
     def parts(self, kind: str) -> list[Xml]:
         """Return the parts of one relationship type, such as "header"."""
         names = [*self._targets(self.main, kind)] or [f"word/{kind}.xml"]
-        return [self._tree(e) for e in dict.fromkeys(names) if e in self._files]
+        return [
+            self._tree(name) for name in dict.fromkeys(names) if name in self._files
+        ]
 
     def part(self, relationship: str) -> Xml | None:
         """Return the part that the main text refers to by this id."""
-        name = next(self._targets(self.main, identity=relationship), None)
+        name = next(self._targets(self.main, rel_id=relationship), None)
         return self._tree(name) if name else None
 
-    def styles(self, identity: str | None) -> list[Xml]:
+    def styles(self, style_id: str | None) -> list[Xml]:
         """Return a style and those it is based on, the most specific first."""
-        if identity not in self._chains:
-            chain, name = dict[str | None, Xml](), identity
+        if style_id not in self._chains:
+            chain, name = dict[str | None, Xml](), style_id
             while name in self._styles and name not in chain:
                 chain[name] = self._styles[name]
                 name = value(chain[name], "basedOn")
-            self._chains[identity] = [*chain.values()]
-        return self._chains[identity]
+            self._chains[style_id] = [*chain.values()]
+        return self._chains[style_id]
 
     def packed(self) -> bytes:
         """Return the file's bytes, including any changes."""
@@ -99,13 +101,13 @@ class WordPackage:
             self._trees[name] = etree.fromstring(content, parser)
         return self._trees[name]
 
-    def _targets(self, part: str, kind: str = "", identity: str = "") -> Iterator[str]:
+    def _targets(self, part: str, kind: str = "", rel_id: str = "") -> Iterator[str]:
         folder, name = posixpath.split(part)
-        listed = posixpath.join(folder, "_rels", f"{name}.rels")
-        for each in self._tree(listed) if listed in self._files else ():
-            is_kind = kind and each.get("Type", "").endswith(f"/{kind}")
-            if is_kind or each.get("Id") == identity:
-                path = posixpath.join(folder, each.get("Target", ""))
+        rels = posixpath.join(folder, "_rels", f"{name}.rels")
+        for relationship in self._tree(rels) if rels in self._files else ():
+            is_kind = kind and relationship.get("Type", "").endswith(f"/{kind}")
+            if is_kind or relationship.get("Id") == rel_id:
+                path = posixpath.join(folder, relationship.get("Target", ""))
                 if (target := posixpath.normpath(path).lstrip("/")) in self._files:
                     yield target
 
@@ -142,9 +144,9 @@ def add(parent: Xml, name: str, val: str | None = None) -> Xml:
     return element
 
 
-def run_of(beside: Xml, text: str) -> Xml:
-    """Return a new run of plain text for the document that ``beside`` is in."""
-    run = beside.makeelement(f"{W}r")
+def run_of(sibling: Xml, text: str) -> Xml:
+    """Return a new run of plain text for the document that ``sibling`` is in."""
+    run = sibling.makeelement(f"{W}r")
     add(run, "t").text = text
     return run
 
@@ -152,8 +154,8 @@ def run_of(beside: Xml, text: str) -> Xml:
 def replace_element(element: Xml, *others: Xml) -> None:
     """Replace an element with others, or remove it if none are given."""
     if (parent := element.getparent()) is not None:
-        for each in others:
-            element.addprevious(each)
+        for other in others:
+            element.addprevious(other)
         parent.remove(element)
 
 
@@ -161,5 +163,5 @@ def text_of(element: Xml) -> str:
     """Return all text in an element, with a space between paragraphs."""
     breaks = (f"{W}p", f"{A}p", f"{W}tab", f"{W}br")
     nodes = element.iter(f"{W}t", f"{W}delText", f"{M}t", f"{A}t", *breaks)
-    texts = (" " if each.tag in breaks else each.text or "" for each in nodes)
+    texts = (" " if node.tag in breaks else node.text or "" for node in nodes)
     return " ".join("".join(texts).split())

@@ -79,8 +79,7 @@ _MAX_NEW_IMAGES = 30
 class WordFile:
     """An edited file, with its tracked changes rejected and accepted.
 
-    ``tracked`` holds the author and letters of each change; ``remarks`` are the
-    comments.
+    ``tracked`` holds the author and letters of each change.
     """
 
     plain: WordText
@@ -98,7 +97,7 @@ class WordFile:
 class ImageCollector:
     """Names the images in a file that was exported from ``markdown``.
 
-    Charts are recognised by their alt text (``drawn``), other images by their content.
+    Charts are recognised by their alt text, other images by their content.
     """
 
     markdown: str = ""
@@ -111,7 +110,10 @@ class ImageCollector:
         """Return a placeholder for each of the edition's images, to re-export it."""
         names = (*CHART_FILES, *PASTED.findall(self.markdown))
         self.seen |= {_PLACEHOLDER_PNG + name.encode(): name for name in names}
-        return [Picture(name=n, alt="", content=dot) for dot, n in self.seen.items()]
+        return [
+            Picture(name=name, alt="", content=content)
+            for content, name in self.seen.items()
+        ]
 
     def __call__(self, image: Any) -> Mapping[str, str]:
         """Give mammoth an image's name, which is empty if it cannot be printed."""
@@ -145,8 +147,8 @@ class ImageCollector:
         return name
 
 
-def read_word(data: bytes, album: ImageCollector | None = None) -> WordFile:
-    """Parse an edited Word file, collecting its images in ``album``.
+def read_word(data: bytes, images: ImageCollector | None = None) -> WordFile:
+    """Parse an edited Word file, collecting its ``images``.
 
     Raises:
         ImportRejectedError: It cannot be opened, or is too large.
@@ -155,25 +157,30 @@ def read_word(data: bytes, album: ImageCollector | None = None) -> WordFile:
     require_available()
     if data.startswith(OLE_SIGNATURE):
         raise import_error(_LOCKED)
-    album = album or ImageCollector()
+    images = images or ImageCollector()
     try:
         package = WordPackage(data)
-        remarks = {
-            each.get(f"{W}id", ""): _comment(each)
+        comments = {
+            comment.get(f"{W}id", ""): _comment(comment)
             for part in package.parts("comments")
-            for each in part
+            for comment in part
         }
         changes = (
-            e for each in package.stories for e in each.iter(*INSERTED, *DELETED)
+            change
+            for story in package.stories
+            for change in story.iter(*INSERTED, *DELETED)
         )
-        tracked = [(e.get(f"{W}author", ""), letters(text_of(e))) for e in changes]
-        accepted = plain = _text(package, remarks, album, accept=True)
+        tracked = [
+            (change.get(f"{W}author", ""), letters(text_of(change)))
+            for change in changes
+        ]
+        accepted = rejected = _text(package, comments, images, accept=True)
         if tracked:
-            plain = _text(WordPackage(data), remarks, album, accept=False)
+            rejected = _text(WordPackage(data), comments, images, accept=False)
     except MALFORMED_FILE_ERRORS:
         raise import_error(_BROKEN) from None
     return WordFile(
-        plain=plain, accepted=accepted, tracked=tracked, remarks=[*remarks.values()]
+        plain=rejected, accepted=accepted, tracked=tracked, remarks=[*comments.values()]
     )
 
 
@@ -184,26 +191,26 @@ def _comment(comment: Xml) -> WordComment:
 
 def _text(
     package: WordPackage,
-    remarks: Mapping[str, WordComment],
-    album: ImageCollector,
+    comments: Mapping[str, WordComment],
+    images: ImageCollector,
     *,
     accept: bool,
 ) -> WordText:
     losses = [*simplify(package, accept=accept), *_remove_toc_and_margins(package)]
-    for each in (e for story in package.stories for e in story.iter(f"{W}t")):
-        if RESERVED.search(each.text or ""):
-            each.text = RESERVED.sub("\ufffd", each.text)
+    for node in (node for story in package.stories for node in story.iter(f"{W}t")):
+        if RESERVED.search(node.text or ""):
+            node.text = RESERVED.sub("\ufffd", node.text)
     losses += write_labels(package)
     mammoth = import_module("mammoth")
     converted = mammoth.convert_to_html(
         BytesIO(package.packed()),
         style_map=_STYLES,
         transform_document=mammoth.transforms.run(_with_code),
-        convert_image=mammoth.images.img_element(album),
+        convert_image=mammoth.images.img_element(images),
         include_embedded_style_map=False,
     )
-    text = WordHtmlReader(parse_html(converted.value), remarks).text()
-    losses += [*text.losses, *album.losses, *_losses_from_warnings(converted.messages)]
+    text = WordHtmlReader(parse_html(converted.value), comments).text()
+    losses += [*text.losses, *images.losses, *_losses_from_warnings(converted.messages)]
     losses += islice(_missing_text(package, text), _MAX_MISSING_TEXTS)
     return replace(text, losses=tuple(losses))
 
@@ -215,18 +222,18 @@ def _with_code(run: Any) -> Any:
 def _remove_toc_and_margins(package: WordPackage) -> Iterator[Loss]:
     """Remove the table of contents, and report it and any headers and footers."""
     for style in [*package.document.iter(f"{W}pStyle")]:
-        names = (value(each, "name") for each in package.styles(value(style))[:1])
+        names = (value(source, "name") for source in package.styles(value(style))[:1])
         if _CONTENTS.match(next(names, None) or ""):
             paragraph = style.getparent().getparent()
             yield Loss(LossKind.CONTENTS, text_of(paragraph))
-            for each in [*paragraph.iter(f"{W}t")]:
-                replace_element(each)
+            for node in [*paragraph.iter(f"{W}t")]:
+                replace_element(node)
     for part in (*package.parts("header"), *package.parts("footer")):
         yield Loss(LossKind.MARGIN, text_of(part))
 
 
 def _losses_from_warnings(messages: Sequence[Any]) -> Iterator[Loss]:
-    for text in (each.message for each in messages):
+    for text in (message.message for message in messages):
         if "image" in text.casefold() and not _HARMLESS.search(text):
             yield Loss(LossKind.PICTURE, "a linked or missing image")
         elif not _HARMLESS.search(text):
@@ -235,20 +242,23 @@ def _losses_from_warnings(messages: Sequence[Any]) -> Iterator[Loss]:
 
 def _missing_text(package: WordPackage, text: WordText) -> Iterator[Loss]:
     """Report visible text that is missing from the parsed result."""
-    parsed, at = letters(clean("\n".join(each.text for each in text.pieces))), 0
+    parsed, at = letters(clean("\n".join(block.text for block in text.pieces))), 0
     cited = {
-        (each.tag.removesuffix("Reference"), each.get(f"{W}id"))
+        (reference.tag.removesuffix("Reference"), reference.get(f"{W}id"))
         for story in package.stories
-        for each in story.iter(f"{W}footnoteReference", f"{W}endnoteReference")
+        for reference in story.iter(f"{W}footnoteReference", f"{W}endnoteReference")
     }
-    notes = (e for part in package.stories[1:] for e in part)
-    parts = [package.document, *(e for e in notes if (e.tag, e.get(f"{W}id")) in cited)]
-    texts = (each for part in parts for each in part.iter(f"{W}t"))
+    notes = (note for part in package.stories[1:] for note in part)
+    parts = [
+        package.document,
+        *(note for note in notes if (note.tag, note.get(f"{W}id")) in cited),
+    ]
+    texts = (node for part in parts for node in part.iter(f"{W}t"))
     for _, group in groupby(
-        texts, lambda each: next(each.iterancestors(f"{W}p"), None)
+        texts, lambda node: next(node.iterancestors(f"{W}p"), None)
     ):
         missing = list[str]()
-        for run in (ITEM.sub("", each.text or "") for each in group):
+        for run in (ITEM.sub("", node.text or "") for node in group):
             needle = letters(clean(run))
             index = parsed.find(needle, at)  # nearly always comes next
             index = parsed.find(needle) if index < 0 else index

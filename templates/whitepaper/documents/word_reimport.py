@@ -77,16 +77,16 @@ class BlockEdits:
         )
 
     def texts(
-        self, start: int, end: int, pieces: Sequence[WordBlock] = ()
+        self, start: int, end: int, blocks: Sequence[WordBlock] = ()
     ) -> list[str]:
-        """Return the new texts in a range; with ``pieces``, unchanged ones too."""
-        found = list[WordBlock]()
+        """Return the new texts in a range; with ``blocks``, unchanged ones too."""
+        result = list[WordBlock]()
         for at in range(start, end):
-            found += [
+            result += [
                 *self.added.get(at, ()),
-                *self.changed.get(at, pieces[at : at + 1]),
+                *self.changed.get(at, blocks[at : at + 1]),
             ]
-        return [each.text for each in (*found, *self.added.get(end, ()))]
+        return [block.text for block in (*result, *self.added.get(end, ()))]
 
 
 def apply_word_edits(
@@ -94,14 +94,14 @@ def apply_word_edits(
 ) -> WordReimport:
     """Apply a Word file's edits to the edition it was exported from.
 
-    ``sent`` is the parsed original edition, if the caller already has it.
+    ``original`` is the parsed original edition, if the caller already has it.
 
     Raises:
         ImportRejectedError: The file cannot be read.
     """
-    base, drawn = sent or parse_original(markdown)
-    album = ImageCollector(markdown, dict(drawn))
-    file, old = read_word(data, album), base.pieces
+    base, charts = sent or parse_original(markdown)
+    images = ImageCollector(markdown, dict(charts))
+    file, old = read_word(data, images), base.pieces
     spans, edits = [*_spans(old, file.plain.pieces)], BlockEdits()
     for span in spans:
         new = file.plain.pieces[span.new_start : span.new_end]
@@ -109,92 +109,100 @@ def apply_word_edits(
             edits.added.setdefault(span.start, []).extend(new)
         else:
             edits.changed[span.start] = new
-    places, bodies = _locations(markdown, old), {}
+    locations, bodies = _locations(markdown, old), {}
     regions = [part for part in split(markdown) if isinstance(part, Region)]
     for region, (start, end) in zip(regions, base.own, strict=True):
-        places[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
+        locations[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
         if start == end and start and is_prompt(prompt := old[start - 1].text):
-            typed = "\n\n".join(edits.take(start - 1, end).texts(0, 1))
-            text = label_footnotes(without_prompt(typed, prompt))
+            answer = "\n\n".join(edits.take(start - 1, end).texts(0, 1))
+            text = label_footnotes(without_prompt(answer, prompt))
         else:
             text = _apply_edits(region.body, old[start:end], edits.take(start, end))
         bodies[region.key] = text if text or start < end else region.body
     notes = [
         replace(
-            places[at], before=_as_comment_text([old[at]]), after=_as_comment_text(new)
+            locations[at],
+            before=_as_comment_text([old[at]]),
+            after=_as_comment_text(new),
         )
         for at, new in sorted(edits.changed.items())
     ]
     # Text added outside the editable regions is kept as unplaced text.
     rest = [_as_comment_text(new) for _, new in sorted(edits.added.items())]
-    moved = [
-        places[_original_index(spans, at)] for at in range(len(file.plain.pieces) + 1)
+    new_locations = [
+        locations[_original_index(spans, at)]
+        for at in range(len(file.plain.pieces) + 1)
     ]
     return WordReimport(
         markdown="\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n",
-        notes=(*notes, *suggestions(file, moved)),
+        notes=(*notes, *suggestions(file, new_locations)),
         losses=tuple(_new_losses(file, base)),
-        pictures=tuple(album.new.values()),
+        pictures=tuple(images.new.values()),
     )
 
 
 @lru_cache(maxsize=1)
 def parse_original(markdown: str) -> OriginalEdition:
     """Parse the original edition; cached, as several people often edit the same one."""
-    album = ImageCollector(markdown)
-    written = render_docx(markdown, pictures=album.dots())
-    return read_word(written.content, album).plain, album.drawn
+    images = ImageCollector(markdown)
+    exported = render_docx(markdown, pictures=images.dots())
+    return read_word(exported.content, images).plain, images.drawn
 
 
-def _locations(markdown: str, pieces: Sequence[WordBlock]) -> list[GeneratedEdit]:
+def _locations(markdown: str, blocks: Sequence[WordBlock]) -> list[GeneratedEdit]:
     """Return the location of each block, and of anything after the last one."""
     anchors = {
-        letters(each["words"]): each["anchor"] for each in _HEADING.finditer(markdown)
+        letters(match["words"]): match["anchor"]
+        for match in _HEADING.finditer(markdown)
     }
-    locations, place = [], GeneratedEdit()
-    for piece in pieces:
-        if piece.level and piece.words in anchors:
-            place = place.below([anchors[piece.words]])
-        locations.append(place)
-    return [*locations, place]
+    locations, location = [], GeneratedEdit()
+    for block in blocks:
+        if block.level and block.words in anchors:
+            location = location.below([anchors[block.words]])
+        locations.append(location)
+    return [*locations, location]
 
 
-def _as_comment_text(pieces: Iterable[WordBlock]) -> str:
+def _as_comment_text(blocks: Iterable[WordBlock]) -> str:
     """Return blocks as text for a comment, with footnotes in brackets."""
-    return "\n\n".join(INLINE_FOOTNOTE.sub(" (\\1)", each.text) for each in pieces)
+    return "\n\n".join(INLINE_FOOTNOTE.sub(" (\\1)", block.text) for block in blocks)
 
 
 def suggestions(
-    file: WordFile, places: Sequence[GeneratedEdit]
+    file: WordFile, locations: Sequence[GeneratedEdit]
 ) -> Iterator[GeneratedEdit]:
     """Yield tracked changes and comments with their authors.
 
-    ``places`` holds the location of each block, and of anything after the last one.
+    ``locations`` holds the location of each block, and of anything after the last one.
     """
-    plain, accepted = file.plain.pieces, file.accepted.pieces
-    spans = [*_spans(plain, accepted)] if file.tracked else []
+    rejected, accepted = file.plain.pieces, file.accepted.pieces
+    spans = [*_spans(rejected, accepted)] if file.tracked else []
     deleted = {
-        _as_comment_text(plain[e.start : e.end]): e
-        for e in spans
-        if e.new_start == e.new_end
+        _as_comment_text(rejected[span.start : span.end]): span
+        for span in spans
+        if span.new_start == span.new_end
     }
     inserted = {
-        _as_comment_text(accepted[e.new_start : e.new_end])
-        for e in spans
-        if e.start == e.end
+        _as_comment_text(accepted[span.new_start : span.new_end])
+        for span in spans
+        if span.start == span.end
     }
     for start, end, new_start, new_end in spans:
-        old, new = plain[start:end], accepted[new_start:new_end]
-        words = letters("".join(each.text for each in (*old, *new)))
-        people = {by for by, theirs in file.tracked if theirs and theirs in words}
-        people = people or {by for by, _ in file.tracked}
+        old, new = rejected[start:end], accepted[new_start:new_end]
+        words = letters("".join(block.text for block in (*old, *new)))
+        authors = {
+            by
+            for by, changed_text in file.tracked
+            if changed_text and changed_text in words
+        }
+        authors = authors or {by for by, _ in file.tracked}
         by, before, after = (
-            ", ".join(sorted(people)),
+            ", ".join(sorted(authors)),
             _as_comment_text(old),
             _as_comment_text(new),
         )
         note = replace(
-            places[start], before=before, after=after, by=by or _UNKNOWN_AUTHOR
+            locations[start], before=before, after=after, by=by or _UNKNOWN_AUTHOR
         )
         if not old and after in deleted:
             where = f"to after: {_excerpt(accepted[new_start - 1])}"
@@ -203,21 +211,26 @@ def suggestions(
         elif new or before not in inserted:
             yield note
     commented = {
-        e: (at, [piece]) for at, piece in enumerate(plain) for e in piece.remarks
+        comment: (at, [block])
+        for at, block in enumerate(rejected)
+        for comment in block.remarks
     }
     for start, _, new_start, new_end in spans:
-        for piece in accepted[new_start:new_end]:
-            commented = dict.fromkeys(piece.remarks, (start, [piece])) | commented
-    for remark in file.remarks:
-        (at, pieces), by = commented.get(remark, (0, [])), remark.by or _UNKNOWN_AUTHOR
-        if remark.text:
+        for block in accepted[new_start:new_end]:
+            commented = dict.fromkeys(block.remarks, (start, [block])) | commented
+    for comment in file.remarks:
+        (at, blocks), by = (
+            commented.get(comment, (0, [])),
+            comment.by or _UNKNOWN_AUTHOR,
+        )
+        if comment.text:
             yield replace(
-                places[at], before=_as_comment_text(pieces), said=remark.text, by=by
+                locations[at], before=_as_comment_text(blocks), said=comment.text, by=by
             )
 
 
-def _excerpt(piece: WordBlock) -> str:
-    return shortened(" ".join(_as_comment_text([piece]).lstrip("#").split()), _EXCERPT)
+def _excerpt(block: WordBlock) -> str:
+    return shortened(" ".join(_as_comment_text([block]).lstrip("#").split()), _EXCERPT)
 
 
 def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
@@ -226,59 +239,69 @@ def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
     def words(text: str) -> str:
         return _DIGITS.sub("", letters(text))  # ignore page numbers
 
-    headings = (e.words for e in (*base.pieces, *file.plain.pieces) if e.level)
-    ours = {*map(words, (*headings, *(e.text for e in base.losses), "", "Contents"))}
+    headings = (
+        block.words for block in (*base.pieces, *file.plain.pieces) if block.level
+    )
+    boilerplate = {
+        *map(words, (*headings, *(loss.text for loss in base.losses), "", "Contents"))
+    }
     for loss in file.losses:
         is_boilerplate = loss.kind in {LossKind.CONTENTS, LossKind.MARGIN}
-        if words(loss.text) not in ours if is_boilerplate else loss not in base.losses:
+        if (
+            words(loss.text) not in boilerplate
+            if is_boilerplate
+            else loss not in base.losses
+        ):
             yield loss
 
 
 def _original_index(spans: Sequence[DiffRange], at: int) -> int:
     """Return the original index of a block in the edited file."""
-    moved = 0
+    shift = 0
     for span in spans:
         if at < span.new_start:
             break
         if at < span.new_end:
             return span.start
-        moved = span.end - span.new_end
-    return at + moved
+        shift = span.end - span.new_end
+    return at + shift
 
 
 def _spans(old: Sequence[WordBlock], new: Sequence[WordBlock]) -> Iterator[DiffRange]:
     """Yield the smallest ranges of old blocks and the new ones that replace them."""
-    words = [each.words for each in old], [each.words for each in new]
+    words = [block.words for block in old], [block.words for block in new]
     return pair_paragraphs(
-        [each.key for each in old], [each.key for each in new], words
+        [block.key for block in old], [block.key for block in new], words
     )
 
 
 # --- Applying edits to one hand-written section ---
 
 
-def _apply_edits(body: str, pieces: Sequence[WordBlock], edits: BlockEdits) -> str:
-    """Return the text with its edits applied; ``pieces`` are its original blocks.
+def _apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> str:
+    """Return the text with its edits applied; ``blocks`` are its original ones.
 
     Blocks are located in the Markdown by their letters. Unedited ones are kept
     character for character, and edited ones are rewritten.
     """
     if not edits.changed and not edits.added:
         return body
-    body = _without_pictures(body, [pieces[at] for at in edits.changed])
-    blocks = _locate_blocks(body, pieces)
-    if blocks is None:
-        return label_footnotes("\n\n".join(edits.texts(0, len(pieces), pieces)))
+    body = _without_pictures(body, [blocks[at] for at in edits.changed])
+    spans = _locate_blocks(body, blocks)
+    if spans is None:
+        return label_footnotes("\n\n".join(edits.texts(0, len(blocks), blocks)))
     lines, output, at, seen = body.split("\n"), list[str](), 0, 0
-    for start, end, first, last in blocks:
+    for start, end, first, last in spans:
         output += lines[at:start]
         for text in edits.texts(seen, first):
             output += [text, ""]
         # Additions at the block's boundaries go before or after it.
-        added = {e: new for e, new in edits.added.items() if first < e < last}
+        added = {
+            index: new for index, new in edits.added.items() if first < index < last
+        }
         if added or not edits.changed.keys().isdisjoint(range(first, last)):
             text = "\n\n".join(
-                BlockEdits(edits.changed, added).texts(first, last, pieces)
+                BlockEdits(edits.changed, added).texts(first, last, blocks)
             )
             output += _keep_alignment(lines[start:end], text) if text else []
             # Delete the blank line after a deleted paragraph too.
@@ -287,14 +310,16 @@ def _apply_edits(body: str, pieces: Sequence[WordBlock], edits: BlockEdits) -> s
             output += lines[start:end]
             at = end
         seen = last
-    for text in edits.texts(seen, len(pieces)):
+    for text in edits.texts(seen, len(blocks)):
         output += ["", text]
-    return label_footnotes("\n".join(output + lines[at:]), body, pieces)
+    return label_footnotes("\n".join(output + lines[at:]), body, blocks)
 
 
 def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
     """Remove changed standalone images, which have no letters to be located by."""
-    for name in _PICTURE.findall("".join(e.text for e in changed if not e.words)):
+    for name in _PICTURE.findall(
+        "".join(block.text for block in changed if not block.words)
+    ):
         body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
     return body
 
@@ -311,18 +336,18 @@ def _keep_alignment(before: Sequence[str], text: str) -> list[str]:
 # --- Locating blocks in the Markdown ---
 
 
-def _locate_blocks(body: str, pieces: Sequence[WordBlock]) -> list[DiffRange] | None:
+def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | None:
     """Map line ranges to Word blocks, or return None if they cannot be matched."""
     normalised = as_markdown(body)
     if normalised.count("\n") != body.count("\n"):
         return None
     spans, at, lines = list[DiffRange](), 0, body.split("\n")
     for start, end, words in _blocks(normalised):
-        while words and at < len(pieces) and not pieces[at].words:
+        while words and at < len(blocks) and not blocks[at].words:
             at += 1  # an image
         first, remaining = at, words
-        while remaining and at < len(pieces) and remaining.startswith(pieces[at].words):
-            remaining = remaining.removeprefix(pieces[at].words)
+        while remaining and at < len(blocks) and remaining.startswith(blocks[at].words):
+            remaining = remaining.removeprefix(blocks[at].words)
             at += 1
         if remaining:
             return None
@@ -334,7 +359,7 @@ def _locate_blocks(body: str, pieces: Sequence[WordBlock]) -> list[DiffRange] | 
     notes = {
         letters(match["text"] or "") for match in FOOTNOTE_DEFINITION.finditer(body)
     }
-    return spans if all(each.words in {"", *notes} for each in pieces[at:]) else None
+    return spans if all(block.words in {"", *notes} for block in blocks[at:]) else None
 
 
 def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
@@ -363,35 +388,41 @@ def _token_texts(token: Token) -> Iterator[str]:
 # --- Footnotes: inline in Word, defined below the text in Markdown ---
 
 
-def label_footnotes(text: str, body: str = "", pieces: Sequence[WordBlock] = ()) -> str:
+def label_footnotes(text: str, body: str = "", blocks: Sequence[WordBlock] = ()) -> str:
     """Label inline footnotes, and drop those that are no longer cited.
 
-    ``body`` is the text before editing, and ``pieces`` are its original Word blocks.
+    ``body`` is the text before editing, and ``blocks`` are its original Word blocks.
     """
     definitions = {
         match["label"]: match for match in FOOTNOTE_DEFINITION.finditer(body)
     }
     by_words = {
-        _note_words(e["text"]): label for label, e in definitions.items() if label
+        _note_words(match["text"]): label
+        for label, match in definitions.items()
+        if label
     }
     inline_notes = (
-        words for each in pieces for words in INLINE_FOOTNOTE.findall(each.text)
+        words for block in blocks for words in INLINE_FOOTNOTE.findall(block.text)
     )
     labels = {
-        e: by_words[key] for e in inline_notes if (key := _note_words(e)) in by_words
+        note: by_words[key]
+        for note in inline_notes
+        if (key := _note_words(note)) in by_words
     }
     free = (
-        e for number in count(1) if (e := f"{_NEW_NOTE}{number}") not in definitions
+        name
+        for number in count(1)
+        if (name := f"{_NEW_NOTE}{number}") not in definitions
     )
     new = dict[str, str]()
 
-    def cited(match: re.Match[str]) -> str:
+    def to_reference(match: re.Match[str]) -> str:
         if match[1] not in labels:
             labels[match[1]] = next(free)
             new[labels[match[1]]] = match[1]
         return f"[^{labels[match[1]]}]"
 
-    text = INLINE_FOOTNOTE.sub(cited, text)
+    text = INLINE_FOOTNOTE.sub(to_reference, text)
     before = {match["label"] for match in _CITED.finditer(body)}
     uncited = before - {match["label"] for match in _CITED.finditer(text)}
     text = FOOTNOTE_DEFINITION.sub(

@@ -73,7 +73,7 @@ RELATIONS: Mapping[str, str] = {
     "member_of": "Member",
     "liaison": "Liaison",
 }
-WITHHELD: Mapping[str, str] = {each: each.word for each in ExclusionReason}
+WITHHELD: Mapping[str, str] = {reason: reason.word for reason in ExclusionReason}
 LICENCES: Mapping[str, tuple[str, str]] = {
     "CC-BY-4.0": (
         "Creative Commons Attribution 4.0 International",
@@ -88,7 +88,7 @@ LICENCES: Mapping[str, tuple[str, str]] = {
         "https://creativecommons.org/publicdomain/zero/1.0/",
     ),
 }
-CREDIT_ROLES = {each: each.word for each in CreditRole}
+CREDIT_ROLES = {role: role.word for role in CreditRole}
 # ISO 639-1 codes of the European languages that members are likely to use.
 _LANGUAGES: Mapping[str, str] = dict(
     re.findall(
@@ -118,7 +118,9 @@ def countries(codes: Iterable[str], *, most: int) -> str:
     names = sorted({country(code) for code in codes})
     if len(names) > most:
         return spelled(len(names), "country", "countries")
-    return series([f"the {e}" if e.startswith(_WITH_ARTICLE) else e for e in names])
+    return series(
+        [f"the {name}" if name.startswith(_WITH_ARTICLE) else name for name in names]
+    )
 
 
 def amount(money: int, currency: str | None) -> str:
@@ -226,8 +228,8 @@ def cluster_countries(clusters: tuple[Cluster, ...]) -> str:
 
 def group(paper: Document) -> str:
     """Return the name of the group for the start of a sentence."""
-    named = with_article(paper.group_name)
-    return sentence_case(named) if named else paper.group_name
+    name = with_article(paper.group_name)
+    return sentence_case(name) if name else paper.group_name
 
 
 def subtitle(paper: Document) -> str:

@@ -31,11 +31,11 @@ def files(
     """Return the site's files by name; ``published`` is the public edition, if any."""
     from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
-    paper, images = draft.document, {each.name: each for each in pictures}
+    paper, images = draft.document, {picture.name: picture for picture in pictures}
     forms = publications.formats()
     papers = {
-        kind.word: publications.files(each, kind, pictures, forms=forms)
-        for kind, each in _public(draft, published)
+        kind.word: publications.files(source, kind, pictures, forms=forms)
+        for kind, source in _public(draft, published)
     }
     texts = {box.number: publications.practice_html(box) for box in paper.register}
     values = {
@@ -67,8 +67,10 @@ def files(
             **values,
         )
     encoded = {name: text.encode() for name, text in pages.items()}
-    encoded |= {name: data for each in papers.values() for name, data in each.items()}
-    return encoded | {name: each.content for name, each in images.items()}
+    encoded |= {
+        name: data for by_name in papers.values() for name, data in by_name.items()
+    }
+    return encoded | {name: image.content for name, image in images.items()}
 
 
 def render(name: str, **values: Any) -> str:
@@ -95,10 +97,10 @@ def _public(
     if draft.document.register:
         yield PublicationKind.BOOKLET, draft
     if published:
-        edition, drawn = published
+        edition, pictures = published
         if draft.document.register and edition.fingerprint == draft.fingerprint:
             yield PublicationKind.POSITION, draft
         yield (
             PublicationKind.REPORT,
-            replace(draft, edition=edition, pictures=(*drawn,)),
+            replace(draft, edition=edition, pictures=(*pictures,)),
         )

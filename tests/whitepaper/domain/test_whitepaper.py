@@ -34,11 +34,11 @@ from support.factories_paper import (
 )
 
 
-def assembled(**changes):
+def assemble_with(**changes):
     return assemble(a_snapshot(**changes), as_of=AS_OF)
 
 
-def printed(document):
+def printed_practices(document):
     return [box.number for group in document.themes for box in group.boxes]
 
 
@@ -46,7 +46,7 @@ def gaps(document, kind):
     return [gap for gap in document.missing if gap.kind is kind]
 
 
-# --- the corpus ---------------------------------------------------------------------
+# --- The sample group ---
 
 
 @pytest.fixture
@@ -59,14 +59,14 @@ def expected():
     return load("corpus.json")["expected"]
 
 
-def test_the_corpus_prints_the_expected_practices_and_no_other(corpus, expected):
+def test_corpus_prints_expected_practices(corpus, expected):
     numbers = [number(key) for key in expected["in_white_paper"]]
 
-    assert sorted(printed(corpus)) == numbers
+    assert sorted(printed_practices(corpus)) == numbers
     assert [box.number for box in corpus.register] == numbers
 
 
-def test_the_corpus_counts_what_the_oracle_counts(corpus, expected):
+def test_corpus_counts_match_expected_values(corpus, expected):
     counts = corpus.counts
 
     assert counts.practices == expected["accepted_public"]
@@ -82,7 +82,7 @@ def test_the_corpus_counts_what_the_oracle_counts(corpus, expected):
     assert counts.recommendations == expected["recommendations_by_status"]["adopted"]
 
 
-def test_the_overview_counts_themes_and_countries_and_shows_the_gap(corpus, expected):
+def test_overview_counts_themes_and_reports_empty_ones(corpus, expected):
     rows = {row.theme.slug: row.total for row in corpus.overview.rows}
     empty = [group.theme.slug for group in corpus.themes if group.is_gap]
 
@@ -94,9 +94,7 @@ def test_the_overview_counts_themes_and_countries_and_shows_the_gap(corpus, expe
     ]
 
 
-def test_recommendations_stand_once_and_are_named_under_every_addressee(
-    corpus, expected
-):
+def test_recommendation_is_printed_once_and_listed_per_addressee(corpus, expected):
     grouped = {
         group.addressee: sorted(
             f"R-{item.recommendation.number:02}"
@@ -104,77 +102,77 @@ def test_recommendations_stand_once_and_are_named_under_every_addressee(
         )
         for group in corpus.addressees
     }
-    once = [
+    printed_numbers = [
         item.recommendation.number
         for group in corpus.addressees
         for item in group.advice
     ]
 
     assert grouped == expected["recommendations_by_addressee"]
-    assert sorted(once) == list(range(1, 11))
+    assert sorted(printed_numbers) == list(range(1, 11))
     assert list(grouped) == ["eu", "national", "regional", "care_provider", "cluster"]
 
 
-def test_an_anonymous_practice_names_nobody(corpus):
+def test_anonymous_practice_has_no_attribution(corpus):
     (box,) = (box for box in corpus.register if box.number == 17)
-    thanked = {
-        nr for entry in corpus.contributors.organisations for nr in entry.practices
+    credited = {
+        ref for entry in corpus.contributors.organisations for ref in entry.practices
     }
-    traced = {nr for profile in corpus.clusters for nr in profile.practices}
+    attributed = {ref for profile in corpus.clusters for ref in profile.practices}
 
     assert box.submitted_by == ()
     assert box.content.submitter_role == ""
-    assert 17 not in thanked | traced
+    assert 17 not in credited | attributed
     assert corpus.contributors.anonymous == 1
 
 
-def test_only_the_contributor_who_agreed_is_named(corpus):
-    named = {
+def test_only_consenting_contributor_is_named(corpus):
+    names = {
         entry.practices: entry.names
         for entry in corpus.contributors.organisations
         if entry.names
     }
 
-    assert named == {(14,): ("biobank services manager (external)",)}
+    assert names == {(14,): ("biobank services manager (external)",)}
 
 
-def test_a_written_procedure_is_listed_without_a_meeting():
-    written = replace(
+def test_written_procedure_is_listed_without_meeting():
+    procedure = replace(
         a_decision(9, kind="written_procedure"), decided_on=date(2021, 3, 1)
     )
     late = replace(a_decision(10), decided_on=date(2021, 12, 1))
-    open_one = a_decision(11, status=DecisionStatus.PROPOSED)
+    proposed = a_decision(11, status=DecisionStatus.PROPOSED)
     snapshot = a_snapshot(
         meetings=(a_meeting(1, decisions=(a_decision(1, supersedes=None),)),),
-        decisions=(written, late, open_one),
+        decisions=(procedure, late, proposed),
     )
 
     paper = assemble(snapshot, as_of=AS_OF)
 
-    entries = [(each.decision.number, each.meeting) for each in paper.decisions]
+    entries = [(entry.decision.number, entry.meeting) for entry in paper.decisions]
     assert entries == [(1, 1), (9, None)]
     assert paper.counts.decisions == 2
     assert paper.counts.decisions_unprinted == 1
 
 
-def test_a_superseded_decision_names_the_later_one(corpus):
-    later = {
+def test_superseded_decision_references_successor(corpus):
+    successors = {
         entry.decision.number: entry.superseded_by
         for entry in corpus.decisions
         if entry.superseded_by
     }
 
-    assert later == {11: 15}
+    assert successors == {11: 15}
 
 
-def test_decisions_about_what_is_not_printed_are_only_counted(corpus):
+def test_decisions_on_unprinted_records_are_only_counted(corpus):
     numbers = {entry.decision.number for entry in corpus.decisions}
 
     assert numbers == set(range(1, 21)) - {12, 16, 17, 19}
     assert corpus.counts.decisions_unprinted == 4
 
 
-def test_a_claim_that_contradicts_the_counts_is_reported_and_kept(corpus):
+def test_wrong_count_is_reported_and_text_is_unchanged(corpus):
     (gap,) = gaps(corpus, GapKind.CONTRADICTION)
     (section,) = (s for s in corpus.sections if s.key == "executive_summary")
 
@@ -186,7 +184,7 @@ def test_a_claim_that_contradicts_the_counts_is_reported_and_kept(corpus):
     assert "met eleven times" in section.body
 
 
-def test_a_link_cited_twice_has_one_number(corpus):
+def test_repeated_link_has_one_reference_number(corpus):
     addresses = [item.url for item in corpus.references if item.url]
     numbers = [item.number for item in corpus.references]
 
@@ -194,7 +192,7 @@ def test_a_link_cited_twice_has_one_number(corpus):
     assert numbers == list(range(1, len(numbers) + 1))
 
 
-# --- what may be printed ------------------------------------------------------------
+# --- Selection and attribution ---
 
 _WITHDRAWN = replace(a_consent(), withdrawn_on=date(2021, 5, 1))
 
@@ -216,10 +214,10 @@ _WITHDRAWN = replace(a_consent(), withdrawn_on=date(2021, 5, 1))
         (a_practice(consent=_WITHDRAWN), ExclusionReason.NO_CONSENT),
     ],
 )
-def test_what_may_not_be_printed_is_counted_with_its_reason(practice, reason):
-    document = assembled(practices=(practice,))
+def test_unprintable_practice_is_counted_by_reason(practice, reason):
+    document = assemble_with(practices=(practice,))
 
-    assert printed(document) == []
+    assert printed_practices(document) == []
     assert document.register == ()
     assert document.counts.withheld == ((reason, 1),)
     assert [(gap.detail, gap.count) for gap in gaps(document, GapKind.WITHHELD)] == [
@@ -227,33 +225,33 @@ def test_what_may_not_be_printed_is_counted_with_its_reason(practice, reason):
     ]
 
 
-def test_a_practice_without_a_number_does_not_exist_for_the_paper():
+def test_unnumbered_draft_is_not_counted():
     draft = a_practice(None, status=PracticeStatus.DRAFT)
 
-    assert assembled(practices=(draft,)).counts.practices_submitted == 0
+    assert assemble_with(practices=(draft,)).counts.practices_submitted == 0
 
 
 @pytest.mark.parametrize("chosen", Attribution)
-@pytest.mark.parametrize("agreed", Attribution)
-def test_the_more_careful_attribution_wins(chosen, agreed):
+@pytest.mark.parametrize("consented", Attribution)
+def test_stricter_attribution_wins(chosen, consented):
     practice = a_practice(
         attribution=chosen,
-        consent=a_consent(attribution=agreed),
+        consent=a_consent(attribution=consented),
         submitter_role="cluster manager",
     )
-    document = assembled(practices=(practice,))
+    document = assemble_with(practices=(practice,))
 
-    both = {chosen, agreed}
-    if Attribution.ANONYMOUS in both:
+    choices = {chosen, consented}
+    if Attribution.ANONYMOUS in choices:
         names = ()
-    elif Attribution.ORGANISATION in both:
+    elif Attribution.ORGANISATION in choices:
         names = ("An organisation",)
     else:
         names = ("cluster manager", "An organisation")
     assert document.register[0].submitted_by == names
 
 
-def test_a_person_is_named_by_name_where_one_is_known():
+def test_author_name_is_preferred_to_role():
     name = Attribution.NAME_AND_ORGANISATION
     practice = a_practice(
         attribution=name,
@@ -261,7 +259,7 @@ def test_a_person_is_named_by_name_where_one_is_known():
         author_name="The Author",
         submitter_role="cluster manager",
     )
-    document = assembled(practices=(practice,))
+    document = assemble_with(practices=(practice,))
 
     assert document.register[0].submitted_by == ("The Author", "An organisation")
 
@@ -296,18 +294,18 @@ _practices = st.lists(
     max_size=8,
 ).map(
     lambda items: tuple(
-        replace(item, number=place) for place, item in enumerate(items, start=1)
+        replace(item, number=position) for position, item in enumerate(items, start=1)
     )
 )
 
 
 @given(_practices)
-def test_every_printable_practice_stands_exactly_once(practices):
-    document = assembled(practices=practices)
+def test_printable_practices_appear_exactly_once(practices):
+    document = assemble_with(practices=practices)
     printable = [item.number for item in practices if item.is_printable]
     counts = document.counts
 
-    assert sorted(printed(document)) == printable
+    assert sorted(printed_practices(document)) == printable
     assert counts.practices + counts.practices_withheld == counts.practices_submitted
     assert [item.number for item in document.references] == list(
         range(1, len(document.references) + 1)
@@ -315,16 +313,18 @@ def test_every_printable_practice_stands_exactly_once(practices):
 
 
 @given(_practices, st.randoms())
-def test_the_order_of_the_rows_does_not_matter(practices, chance):
-    mixed = list(practices)
-    chance.shuffle(mixed)
+def test_practice_order_does_not_affect_document(practices, chance):
+    shuffled = list(practices)
+    chance.shuffle(shuffled)
 
-    assert assembled(practices=tuple(mixed)) == assembled(practices=practices)
+    assert assemble_with(practices=tuple(shuffled)) == assemble_with(
+        practices=practices
+    )
 
 
-def test_a_theme_names_the_practices_printed_under_another_one():
-    both = a_practice(1, themes=("two", "one"))
-    document = assembled(practices=(both, a_practice(2, themes=("one",))))
+def test_secondary_theme_cross_references_practice():
+    two_themes = a_practice(1, themes=("two", "one"))
+    document = assemble_with(practices=(two_themes, a_practice(2, themes=("one",))))
     one, two = document.themes
 
     assert [box.number for box in one.boxes] == [2]
@@ -333,25 +333,25 @@ def test_a_theme_names_the_practices_printed_under_another_one():
     assert not gaps(document, GapKind.THEME_EMPTY)
 
 
-def test_a_practice_of_no_known_theme_comes_last():
-    document = assembled(practices=(a_practice(1, themes=("lost",)), a_practice(2)))
+def test_practice_with_unknown_theme_comes_last():
+    document = assemble_with(practices=(a_practice(1, themes=("lost",)), a_practice(2)))
 
-    assert printed(document) == [2, 1]
+    assert printed_practices(document) == [2, 1]
     assert document.themes[-1].theme is None
 
 
-# --- the group ----------------------------------------------------------------------
+# --- Group records ---
 
 
-def test_sources_and_links_are_numbered_in_the_order_of_the_paper():
+def test_references_are_numbered_in_citation_order():
     claim = Provenance(claim="a fact", status="seed", source="S1")
     unknown = Provenance(claim="a fact", status="seed", source="S9")
     first = a_practice(2, themes=("one",), links=("https://a.example",))
     second = a_practice(1, themes=("two",), provenance=(claim, unknown))
-    advice = a_recommendation(provenance=(claim,))
-    document = assembled(
+    recommendation = a_recommendation(provenance=(claim,))
+    document = assemble_with(
         practices=(second, first),
-        recommendations=(advice,),
+        recommendations=(recommendation,),
         sources=(FactSource(key="S1", status="seed", where="A report"),),
     )
 
@@ -361,7 +361,7 @@ def test_sources_and_links_are_numbered_in_the_order_of_the_paper():
     ]
 
 
-def test_clusters_stand_by_country_with_their_networks_and_practices():
+def test_clusters_are_sorted_by_country_with_their_records():
     network = Network(
         slug="net", name="The network", kind="network", relation="liaison"
     )
@@ -370,7 +370,9 @@ def test_clusters_stand_by_country_with_their_networks_and_practices():
         Cluster(id=4, key="a", name="A", country="DK"),
     )
     practices = (a_practice(1, cluster_key="b"), a_practice(2, cluster_id=4))
-    document = assembled(clusters=clusters, networks=(network,), practices=practices)
+    document = assemble_with(
+        clusters=clusters, networks=(network,), practices=practices
+    )
 
     assert [
         (profile.cluster.key, profile.networks, profile.practices)
@@ -379,13 +381,13 @@ def test_clusters_stand_by_country_with_their_networks_and_practices():
     assert [cluster.key for cluster in document.networks[0].clusters] == ["b"]
 
 
-def test_the_meeting_log_holds_numbers_and_no_people():
+def test_meeting_log_has_attendance_counts_only():
     attendance = Attendance(present=("a", "b"), external_present=("ext",))
     meetings = (
         a_meeting(2, status=MeetingStatus.CANCELLED),
         a_meeting(1, attendance=attendance, decisions=(a_decision(1),)),
     )
-    document = assembled(meetings=meetings)
+    document = assemble_with(meetings=meetings)
 
     assert [
         (item.meeting.number, item.clusters_present, item.externals_present)
@@ -398,7 +400,7 @@ def test_the_meeting_log_holds_numbers_and_no_people():
 @pytest.mark.parametrize("status", [DecisionStatus.PROPOSED, DecisionStatus.REJECTED])
 def test_only_adopted_decisions_are_listed(status):
     meeting = a_meeting(decisions=(a_decision(1), a_decision(2, status=status)))
-    document = assembled(meetings=(meeting,))
+    document = assemble_with(meetings=(meeting,))
 
     assert [entry.decision.number for entry in document.decisions] == [1]
     assert document.counts.decisions_unprinted == 1
@@ -415,25 +417,25 @@ HIDDEN = [
 
 
 @pytest.mark.parametrize("text", HIDDEN)
-def test_what_is_not_printed_is_not_named_in_the_log_either(text):
+def test_meeting_log_hides_unprinted_records(text):
     meeting = a_meeting(title=text, decisions=(a_decision(1, text=text),))
 
-    document = assembled(meetings=(meeting,))
+    document = assemble_with(meetings=(meeting,))
 
     assert document.decisions == ()
-    assert [each.meeting.title for each in document.meetings] == ["Group meeting"]
+    assert [entry.meeting.title for entry in document.meetings] == ["Group meeting"]
 
 
-def test_a_consent_for_another_licence_is_none_for_this_paper():
+def test_consent_for_other_licence_excludes_practice():
     other = a_practice(2, consent=a_consent(licence="CC0-1.0"))
 
-    document = assembled(practices=(a_practice(1), other))
+    document = assemble_with(practices=(a_practice(1), other))
 
-    assert printed(document) == [1]
+    assert printed_practices(document) == [1]
     assert document.counts.withheld == ((ExclusionReason.NO_CONSENT, 1),)
 
 
-def test_a_meeting_after_the_day_the_paper_speaks_of_was_not_held_yet():
+def test_meeting_after_paper_date_is_omitted():
     snapshot = a_snapshot(meetings=(a_meeting(1), a_meeting(2)))
 
     document = assemble(snapshot, as_of=date(2021, 1, 31))
@@ -442,20 +444,20 @@ def test_a_meeting_after_the_day_the_paper_speaks_of_was_not_held_yet():
     assert [entry.meeting.number for entry in document.meetings] == [1]
 
 
-# --- recommendations and what is missing --------------------------------------------
+# --- Recommendations and gaps ---
 
 
 @pytest.mark.parametrize("status", sorted(set(RecommendationStatus) - {"adopted"}))
 def test_only_adopted_recommendations_are_printed(status):
-    document = assembled(recommendations=(a_recommendation(status=status),))
+    document = assemble_with(recommendations=(a_recommendation(status=status),))
 
     assert document.addressees == ()
 
 
-def test_a_recommendation_names_only_printed_practices_as_evidence():
+def test_evidence_lists_only_printed_practices():
     practices = (a_practice(1), a_practice(2, status=PracticeStatus.REJECTED))
-    advice = a_recommendation(evidence=(1, 2))
-    document = assembled(practices=practices, recommendations=(advice,))
+    recommendation = a_recommendation(evidence=(1, 2))
+    document = assemble_with(practices=practices, recommendations=(recommendation,))
     (group,) = document.addressees
 
     assert group.advice[0].evidence == (1,)
@@ -464,12 +466,12 @@ def test_a_recommendation_names_only_printed_practices_as_evidence():
 
 def test_weak_evidence_is_reported():
     practices = (a_practice(1, country="EE"), a_practice(2, country="EE"))
-    advice = (
+    recommendations = (
         a_recommendation(1, evidence=(1, 2)),
         a_recommendation(2),
         a_recommendation(3, addressees=(), evidence=(1,)),
     )
-    document = assembled(practices=practices, recommendations=advice)
+    document = assemble_with(practices=practices, recommendations=recommendations)
 
     assert [(gap.kind, gap.names) for gap in document.missing[-4:]] == [
         (GapKind.NO_EVIDENCE, ("R-2",)),
@@ -479,13 +481,13 @@ def test_weak_evidence_is_reported():
     ]
 
 
-def test_a_section_that_nobody_took_is_told_first():
+def test_unowned_section_is_first_gap():
     sections = (
         a_section("introduction", owner="chair", due_on=date(2021, 3, 1), position=1),
         a_section("analysis", position=2),
         a_section("practices", mode="generated", position=3),
     )
-    document = assembled(paper=Paper(title="T", sections=sections))
+    document = assemble_with(paper=Paper(title="T", sections=sections))
 
     assert [(gap.kind, gap.subject, gap.detail) for gap in document.missing[:3]] == [
         (GapKind.NO_OWNER, "Analysis", ""),
@@ -495,15 +497,17 @@ def test_a_section_that_nobody_took_is_told_first():
     assert document.missing[1].due_on == date(2021, 3, 1)
 
 
-def test_an_owner_is_shown_by_recorded_name_role_or_cluster():
+def test_owner_is_shown_by_name_role_or_cluster():
     cluster = Cluster(key="cl-dk", name="The Danish cluster", country="DK")
     sections = tuple(
-        a_section(f"s{place}", position=place, owner=owner, owner_name=name)
-        for place, (owner, name) in enumerate(
+        a_section(f"s{position}", position=position, owner=owner, owner_name=name)
+        for position, (owner, name) in enumerate(
             [("x", "An editor"), ("secretariat", None), ("cl-dk", None), ("x", None)]
         )
     )
-    document = assembled(paper=Paper(title="T", sections=sections), clusters=(cluster,))
+    document = assemble_with(
+        paper=Paper(title="T", sections=sections), clusters=(cluster,)
+    )
 
     assert [section.owner_name for section in document.sections] == [
         "An editor",
@@ -513,8 +517,8 @@ def test_an_owner_is_shown_by_recorded_name_role_or_cluster():
     ]
 
 
-def test_a_group_without_a_paper_gets_the_default_outline():
-    bare = assembled(paper=Paper(title="T"))
+def test_paper_without_sections_gets_default_outline():
+    bare = assemble_with(paper=Paper(title="T"))
 
     assert [section.key for section in bare.sections][:5] == [
         *("title_page", "executive_summary", "introduction"),

@@ -1,4 +1,4 @@
-"""The editor's check, and how short texts are judged."""
+"""The editor's check, and the heuristics for short texts."""
 
 from dataclasses import replace
 
@@ -12,10 +12,10 @@ from support.young_group import short_practice, young_group
 
 
 def problems(snapshot):
-    return [each.problem for each in check(assemble(snapshot, as_of=AS_OF))]
+    return [finding.problem for finding in check(assemble(snapshot, as_of=AS_OF))]
 
 
-def finished(body="All is said.", **changes):
+def finished_snapshot(body="All is said.", **changes):
     sections = (
         a_section("executive_summary", "mixed", body=body),
         *(a_section(key, "generated") for key in ("practices", "about")),
@@ -24,15 +24,15 @@ def finished(body="All is said.", **changes):
     return replace(young_group(paper=paper), **changes)
 
 
-def test_a_first_draft_asks_for_its_title_and_its_summary():
+def test_first_draft_lacks_title_and_summary():
     assert problems(young_group()) == [
         PaperProblem.DEFAULT_TITLE,
         PaperProblem.NO_SUMMARY,
     ]
 
 
-def test_a_finished_paper_has_no_finding():
-    assert problems(finished()) == []
+def test_finished_paper_has_no_findings():
+    assert problems(finished_snapshot()) == []
 
 
 @pytest.mark.parametrize(
@@ -51,8 +51,8 @@ def test_a_finished_paper_has_no_finding():
         ({"description": "A long text. " * 500}, PaperProblem.TOO_LONG),
     ],
 )
-def test_what_is_wrong_with_a_practice_is_found(changes, problem):
-    group = finished()
+def test_practice_problems_are_found(changes, problem):
+    group = finished_snapshot()
     practices = (short_practice(1, **changes), *group.practices[1:])
 
     assert problems(replace(group, practices=practices)) == [problem]
@@ -71,21 +71,26 @@ def test_what_is_wrong_with_a_practice_is_found(changes, problem):
         ),
     ],
 )
-def test_what_is_wrong_with_a_hand_written_text_is_found(body, problem):
-    assert problems(finished(body)) == [problem]
+def test_section_text_problems_are_found(body, problem):
+    assert problems(finished_snapshot(body)) == [problem]
 
 
-def test_the_most_important_comes_first():
+def test_findings_are_sorted_by_importance():
     practices = (short_practice(1), short_practice(2, title="www.example.org"))
-    advice = (a_recommendation(1, evidence=(1,), rationale=""), a_recommendation(2))
+    recommendations = (
+        a_recommendation(1, evidence=(1,), rationale=""),
+        a_recommendation(2),
+    )
 
-    assert problems(finished("", practices=practices, recommendations=advice)) == [
+    assert problems(
+        finished_snapshot("", practices=practices, recommendations=recommendations)
+    ) == [
         *(PaperProblem.TITLE_IS_LINK, PaperProblem.NO_EVIDENCE),
         *(PaperProblem.NO_SUMMARY, PaperProblem.NO_REASON),
     ]
 
 
-def test_the_practices_of_the_sample_raise_no_false_alarm():
+def test_sample_practices_raise_no_false_alarms():
     alarms = {
         PaperProblem.TITLE_CUT_OFF,
         PaperProblem.TITLE_IS_LINK,
@@ -99,12 +104,12 @@ def test_the_practices_of_the_sample_raise_no_false_alarm():
     "text",
     ["n/a", "N.A.", "No idea!", "-", "???", "I don\u2019t know yet", "tbd", "k.A."],
 )
-def test_a_non_answer_is_recognised(text):
+def test_non_answer_is_recognised(text):
     assert not prose.is_answer(text)
 
 
 @pytest.mark.parametrize("text", ["No extra staff.", "0", "Two nurses", "None failed."])
-def test_a_short_answer_is_an_answer(text):
+def test_short_answer_is_accepted(text):
     assert prose.is_answer(text)
 
 

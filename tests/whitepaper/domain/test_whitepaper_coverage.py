@@ -28,38 +28,38 @@ ONE = Cluster(id=1, key="cl-1", name="Cluster one", country="EE", acronym="C1")
 TWO = Cluster(id=2, key="cl-2", name="Cluster two", country="DK")
 
 
-def assembled(**changes):
+def assemble_with(**changes):
     return assemble(a_snapshot(**changes), as_of=AS_OF)
 
 
-def names(document, kind):
+def gap_names(document, kind):
     (gap,) = (gap for gap in document.missing if gap.kind is kind)
     return gap.names
 
 
-def kinds(document):
+def gap_kinds(document):
     return {gap.kind for gap in document.missing}
 
 
-# --- what rests on little -----------------------------------------------------------
+# --- Weak evidence ---
 
 
-def test_the_sample_is_warned_of_what_it_should_be():
+def test_sample_has_expected_gaps():
     document = assemble(corpus_snapshot(), as_of=AS_OF)
 
-    assert names(document, GapKind.THEME_EMPTY) == (
+    assert gap_names(document, GapKind.THEME_EMPTY) == (
         "Artificial intelligence in health",
     )
-    assert names(document, GapKind.FEW_PRACTICES) == ("R-3", "R-7", "R-8")
-    assert names(document, GapKind.FEW_COUNTRIES) == ("R-4",)
-    assert names(document, GapKind.OLD_FACTS) == ("P-15", "P-18", "P-19", "P-23")
-    assert names(document, GapKind.NEVER_CITED) == (
+    assert gap_names(document, GapKind.FEW_PRACTICES) == ("R-3", "R-7", "R-8")
+    assert gap_names(document, GapKind.FEW_COUNTRIES) == ("R-4",)
+    assert gap_names(document, GapKind.OLD_FACTS) == ("P-15", "P-18", "P-19", "P-23")
+    assert gap_names(document, GapKind.NEVER_CITED) == (
         *("P-3", "P-7", "P-17", "P-19", "P-20", "P-23"),
     )
-    assert GapKind.NO_EVIDENCE not in kinds(document)
+    assert GapKind.NO_EVIDENCE not in gap_kinds(document)
 
 
-def test_the_sample_warns_of_the_one_number_that_is_wrong():
+def test_sample_has_one_wrong_count():
     document = assemble(corpus_snapshot(), as_of=AS_OF)
 
     (gap,) = (gap for gap in document.missing if gap.kind is GapKind.CONTRADICTION)
@@ -68,42 +68,44 @@ def test_the_sample_warns_of_the_one_number_that_is_wrong():
     assert load("corpus.json")["expected"]["meetings_by_status"]["held"] == 10
 
 
-def test_a_recommendation_with_enough_behind_it_draws_no_warning():
+def test_well_supported_recommendation_has_no_gap():
     practices = (a_practice(1, country="EE"), a_practice(2, country="DK"))
-    document = assembled(
+    document = assemble_with(
         practices=practices, recommendations=(a_recommendation(evidence=(1, 2)),)
     )
 
     assert (MIN_PRACTICES, MIN_COUNTRIES) == (2, 2)
-    assert not kinds(document) & {
+    assert not gap_kinds(document) & {
         *(GapKind.FEW_PRACTICES, GapKind.FEW_COUNTRIES, GapKind.NO_EVIDENCE),
         *(GapKind.NEVER_CITED, GapKind.OLD_FACTS),
     }
 
 
-def test_a_practice_that_is_not_printed_is_no_evidence():
+def test_unprinted_practice_is_not_evidence():
     practices = (a_practice(1), a_practice(2, status=PracticeStatus.WITHDRAWN))
-    document = assembled(
+    document = assemble_with(
         practices=practices, recommendations=(a_recommendation(evidence=(1, 2)),)
     )
 
-    assert names(document, GapKind.FEW_PRACTICES) == ("R-1",)
+    assert gap_names(document, GapKind.FEW_PRACTICES) == ("R-1",)
 
 
-def test_a_practice_named_twice_counts_once():
-    document = assembled(
+def test_duplicate_evidence_counts_once():
+    document = assemble_with(
         practices=(a_practice(1),), recommendations=(a_recommendation(evidence=(1, 1)),)
     )
 
-    assert names(document, GapKind.FEW_PRACTICES) == ("R-1",)
+    assert gap_names(document, GapKind.FEW_PRACTICES) == ("R-1",)
 
 
-def test_before_the_first_recommendation_no_practice_is_said_to_be_never_cited():
-    assert GapKind.NEVER_CITED not in kinds(assembled(practices=(a_practice(1),)))
+def test_never_cited_gap_needs_recommendations():
+    assert GapKind.NEVER_CITED not in gap_kinds(
+        assemble_with(practices=(a_practice(1),))
+    )
 
 
 @pytest.mark.parametrize(
-    ("said", "is_old"),
+    ("valid_as_of", "is_old"),
     [
         ("2019-11-14", True),
         ("2019-11-15", False),
@@ -117,35 +119,35 @@ def test_before_the_first_recommendation_no_practice_is_said_to_be_never_cited()
         (None, False),
     ],
 )
-def test_facts_are_old_after_two_years_and_a_doubt_counts_for_them(said, is_old):
-    document = assembled(practices=(a_practice(1, valid_as_of=said),))
+def test_facts_are_old_after_two_years_unless_uncertain(valid_as_of, is_old):
+    document = assemble_with(practices=(a_practice(1, valid_as_of=valid_as_of),))
 
-    assert (GapKind.OLD_FACTS in kinds(document)) is is_old
+    assert (GapKind.OLD_FACTS in gap_kinds(document)) is is_old
 
 
-def test_the_29th_of_february_has_a_day_two_years_earlier():
+def test_age_limit_handles_leap_day():
     snapshot = a_snapshot(practices=(a_practice(1, valid_as_of="2022-02-27"),))
 
     document = assemble(snapshot, as_of=date(2024, 2, 29))
 
-    assert GapKind.OLD_FACTS in kinds(document)
+    assert GapKind.OLD_FACTS in gap_kinds(document)
 
 
-# --- numbers that people wrote ------------------------------------------------------
+# --- Counts in hand-written text ---
 
 
-def claims(body):
+def wrong_claims(body):
     section = a_section("intro", body=body, owner="chair")
-    document = assembled(
+    document = assemble_with(
         paper=Paper(title="T", sections=(section,)),
-        practices=tuple(a_practice(n) for n in range(1, 22)),
-        meetings=tuple(a_meeting(n) for n in range(1, 11)),
+        practices=tuple(a_practice(number) for number in range(1, 22)),
+        meetings=tuple(a_meeting(number) for number in range(1, 11)),
     )
     return [gap.detail for gap in document.missing if gap.kind is GapKind.CONTRADICTION]
 
 
 @pytest.mark.parametrize(
-    ("body", "found"),
+    ("body", "expected"),
     [
         ("The group met eleven times.", ["eleven times"]),
         ("The group met\neleven times.", ["eleven times"]),
@@ -161,23 +163,23 @@ def claims(body):
         ("Eleventimes meetingsplace", []),
     ],
 )
-def test_numbers_are_compared_with_the_counts(body, found):
-    assert claims(body) == found
+def test_claimed_numbers_are_compared_with_counts(body, expected):
+    assert wrong_claims(body) == expected
 
 
-# --- what each cluster brought ------------------------------------------------------
+# --- Contributions by cluster ---
 
 
-def brought(**changes):
-    document = assembled(**{"clusters": (ONE, TWO)} | changes)
+def contribution_counts(**changes):
+    document = assemble_with(**{"clusters": (ONE, TWO)} | changes)
     return {
-        each.key: (each.practices, each.meetings, each.recommendations)
-        for each in document.contributions
+        entry.key: (entry.practices, entry.meetings, entry.recommendations)
+        for entry in document.contributions
     }
 
 
-def test_a_cluster_is_counted_with_practices_meetings_and_recommendations():
-    found = brought(
+def test_contributions_count_practices_meetings_and_recommendations():
+    counts = contribution_counts(
         practices=(
             a_practice(1, cluster_key="cl-1"),
             a_practice(2, cluster_key="cl-1"),
@@ -197,12 +199,12 @@ def test_a_cluster_is_counted_with_practices_meetings_and_recommendations():
         ),
     )
 
-    assert found == {"cl-1": (2, 2, 1), "cl-2": (0, 1, 0)}
+    assert counts == {"cl-1": (2, 2, 1), "cl-2": (0, 1, 0)}
 
 
-def test_an_anonymous_practice_is_not_counted_for_its_cluster():
+def test_anonymous_practice_is_not_counted_for_cluster():
     anonymous = Attribution.ANONYMOUS
-    found = brought(
+    counts = contribution_counts(
         practices=(
             a_practice(
                 1,
@@ -214,10 +216,10 @@ def test_an_anonymous_practice_is_not_counted_for_its_cluster():
         recommendations=(a_recommendation(1, evidence=(1,)),),
     )
 
-    assert found["cl-1"] == (0, 0, 0)
+    assert counts["cl-1"] == (0, 0, 0)
 
 
-def test_two_clusters_that_became_one_were_at_a_meeting_once():
+def test_merged_clusters_count_once_per_meeting():
     new = Cluster(id=3, key="cl-3", name="Cluster three", country="EE")
     merger = Succession(
         kind=SuccessionKind.MERGER,
@@ -233,26 +235,30 @@ def test_two_clusters_that_became_one_were_at_a_meeting_once():
             for old in (ONE, TWO)
         ),
     )
-    found = brought(
+    counts = contribution_counts(
         clusters=(ONE, TWO, new),
         successions=(merger,),
         meetings=(a_meeting(1, attendance=Attendance(present=("cl-1", "cl-2"))),),
     )
 
-    assert found == {"cl-3": (0, 1, 0)}
+    assert counts == {"cl-3": (0, 1, 0)}
 
 
-def test_the_sample_counts_as_the_oracle_does():
+def test_sample_contributions_match_expected_values():
     document = assemble(corpus_snapshot(), as_of=AS_OF)
     rates = load("corpus.json")["expected"]["attendance_rate_by_cluster"]
 
-    held = document.counts.meetings_held
-    assert {each.key: each.meetings / held for each in document.contributions} == rates
-    # The anonymous one is in the paper and counts for no cluster.
-    assert sum(each.practices for each in document.contributions) == 20
+    meetings = document.counts.meetings_held
+    assert {
+        entry.key: entry.meetings / meetings for entry in document.contributions
+    } == rates
+    # The anonymous practice is printed but counts for no cluster.
+    assert sum(entry.practices for entry in document.contributions) == 20
 
 
-def test_a_theme_of_many_empty_ones_is_told_in_one_line():
-    document = assembled()
+def test_empty_themes_are_combined_into_one_gap():
+    document = assemble_with()
 
-    assert names(document, GapKind.THEME_EMPTY) == tuple(t.label for t in THEMES)
+    assert gap_names(document, GapKind.THEME_EMPTY) == tuple(
+        theme.label for theme in THEMES
+    )

@@ -17,23 +17,23 @@ TWO = Cluster(id=2, key="cl-2", name="Cluster two", country="DK")
 PRACTICE = [CreditRole.CONCEPTUALIZATION, CreditRole.INVESTIGATION]
 
 
-def a_contributor(person_id=1, **changes):
+def make_contributor(person_id=1, **changes):
     return Contributor(person_id=person_id, **{"role": Role.MEMBER} | changes)
 
 
-def credited(**changes):
+def roles_by_organisation(**changes):
     document = assemble(a_snapshot(**{"clusters": (ONE, TWO)} | changes), as_of=AS_OF)
-    return {each.organisation: list(each.roles) for each in document.credits}
+    return {entry.organisation: list(entry.roles) for entry in document.credits}
 
 
-def test_there_are_the_fourteen_roles_of_the_standard_each_with_its_words():
+def test_fourteen_roles_have_distinct_labels():
     assert len(CreditRole) == 14
     assert list(CREDIT_ROLES) == list(CreditRole)
     assert len(set(CREDIT_ROLES.values())) == 14
 
 
 @pytest.mark.parametrize(
-    ("did", "roles"),
+    ("activity", "roles"),
     [
         ({"has_drafted": True}, [CreditRole.WRITING_DRAFT]),
         ({"has_edited": True}, [CreditRole.WRITING_EDITING]),
@@ -47,63 +47,65 @@ def test_there_are_the_fourteen_roles_of_the_standard_each_with_its_words():
         ({}, []),
     ],
 )
-def test_roles_follow_from_what_somebody_did(did, roles):
-    assert list(sort_roles(a_contributor(**did).counted({3}))) == roles
+def test_roles_are_derived_from_activity(activity, roles):
+    assert list(sort_roles(make_contributor(**activity).counted({3}))) == roles
 
 
-def test_what_was_corrected_counts_instead():
-    who = a_contributor(has_drafted=True, corrected=frozenset({CreditRole.SOFTWARE}))
+def test_override_replaces_derived_roles():
+    contributor = make_contributor(
+        has_drafted=True, corrected=frozenset({CreditRole.SOFTWARE})
+    )
 
-    assert who.roles(()) == {CreditRole.SOFTWARE}
-    assert a_contributor(has_drafted=True, corrected=frozenset()).roles(()) == set()
+    assert contributor.roles(()) == {CreditRole.SOFTWARE}
+    assert make_contributor(has_drafted=True, corrected=frozenset()).roles(()) == set()
 
 
-def test_roles_are_told_by_cluster_and_those_of_nobody_under_the_group():
-    found = credited(
+def test_roles_are_grouped_by_organisation():
+    roles = roles_by_organisation(
         contributors=(
-            a_contributor(1, cluster="cl-1", has_drafted=True),
-            a_contributor(2, cluster="cl-1", has_reviewed=True),
-            a_contributor(3, role=Role.CHAIR),
-            a_contributor(4, role=Role.EXTERNAL, cluster="cl-2", has_edited=True),
-            a_contributor(5, cluster="cl-2"),
+            make_contributor(1, cluster="cl-1", has_drafted=True),
+            make_contributor(2, cluster="cl-1", has_reviewed=True),
+            make_contributor(3, role=Role.CHAIR),
+            make_contributor(4, role=Role.EXTERNAL, cluster="cl-2", has_edited=True),
+            make_contributor(5, cluster="cl-2"),
         )
     )
 
-    assert found == {
+    assert roles == {
         "Cluster one": [CreditRole.VALIDATION, CreditRole.WRITING_DRAFT],
         "A group": [CreditRole.SUPERVISION],
         "External stakeholders": [CreditRole.WRITING_EDITING],
     }
 
 
-def test_a_practice_of_somebody_who_left_is_credited_to_its_cluster():
+def test_former_members_practice_is_credited_to_cluster():
     practices = (a_practice(1, cluster_key="cl-2"),)
 
-    assert credited(practices=practices) == {"Cluster two": PRACTICE}
+    assert roles_by_organisation(practices=practices) == {"Cluster two": PRACTICE}
 
 
 @pytest.mark.parametrize("is_anonymous", [True, False])
-def test_what_is_anonymous_or_not_printed_credits_nobody(is_anonymous):
-    kept = Attribution.ANONYMOUS if is_anonymous else Attribution.ORGANISATION
+def test_anonymous_or_unprinted_practice_gives_no_credit(is_anonymous):
+    attribution = Attribution.ANONYMOUS if is_anonymous else Attribution.ORGANISATION
     status = PracticeStatus.ACCEPTED if is_anonymous else PracticeStatus.REJECTED
     practice = a_practice(
         1,
         cluster_key="cl-1",
-        attribution=kept,
-        consent=a_consent(attribution=kept),
+        attribution=attribution,
+        consent=a_consent(attribution=attribution),
         status=status,
     )
-    author = a_contributor(1, cluster="cl-1", practices=frozenset({1}))
+    author = make_contributor(1, cluster="cl-1", practices=frozenset({1}))
 
-    assert credited(practices=(practice,), contributors=(author,)) == {}
+    assert roles_by_organisation(practices=(practice,), contributors=(author,)) == {}
 
 
-def test_the_annex_names_organisations_and_the_standard():
+def test_annex_names_organisations_and_standard():
     snapshot = a_snapshot(
         paper=long_paper(),
         practices=(a_practice(1),),
         clusters=(ONE,),
-        contributors=(a_contributor(1, cluster="cl-1", has_edited=True),),
+        contributors=(make_contributor(1, cluster="cl-1", has_edited=True),),
     )
 
     markdown = documents.build_draft(snapshot, as_of=AS_OF).markdown

@@ -7,7 +7,7 @@ from bot.domain.whitepaper.editions import ExportFormat, parse_export_request
 
 
 @pytest.mark.parametrize(
-    ("typed", "form", "version"),
+    ("text", "form", "version"),
     [
         ("pdf", ExportFormat.PDF, ""),
         ("  PDF  0.3 ", ExportFormat.PDF, "0.3"),
@@ -18,14 +18,14 @@ from bot.domain.whitepaper.editions import ExportFormat, parse_export_request
         ("the newest version as canvas", ExportFormat.CANVAS, ""),
     ],
 )
-def test_people_say_it_as_they_like(typed, form, version):
-    assert parse_export_request(typed) == (form, version)
+def test_export_request_accepts_variants(text, form, version):
+    assert parse_export_request(text) == (form, version)
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     ["", "0.3", "rtf", "pdf docx", "pdf 0.3 0.4", "x" * 5000, f"pdf {'9' * 5000}"],
 )
-def test_what_names_no_format_is_answered_with_all_of_them(typed):
+def test_invalid_request_lists_formats(text):
     with pytest.raises(InvalidInputError, match="md, html, pdf, docx, canvas"):
-        parse_export_request(typed)
+        parse_export_request(text)

@@ -33,7 +33,7 @@ SECTIONS = (
 )
 
 
-def drafted(sections=SECTIONS, **values):
+def make_edition(sections=SECTIONS, **values):
     snapshot = a_snapshot(
         paper=Paper(title="Paper", sections=sections),
         practices=(a_practice(7),),
@@ -42,27 +42,27 @@ def drafted(sections=SECTIONS, **values):
     return documents.build_draft(snapshot, as_of=AS_OF).edition
 
 
-EDITION = drafted()
+EDITION = make_edition()
 DRAFT = EDITION.markdown
 
 
-def planned(markdown, sections=SECTIONS, edition=EDITION):
+def plan_for(markdown, sections=SECTIONS, edition=EDITION):
     return plan_import(read(markdown.encode()), edition, sections)
 
 
-def now(key, body, **changes):
-    """Return today's sections, of which one was changed since the draft."""
+def sections_with(key, body, **changes):
+    """Return the sections with one of them edited since the draft."""
     return tuple(
-        replace(each, body=body, revision=each.revision + 1, **changes)
-        if each.key == key
-        else each
-        for each in SECTIONS
+        replace(section, body=body, revision=section.revision + 1, **changes)
+        if section.key == key
+        else section
+        for section in SECTIONS
     )
 
 
-def refused(markdown):
+def rejection_reasons(markdown):
     with pytest.raises(ImportRejectedError) as error:
-        planned(markdown)
+        plan_for(markdown)
     return error.value.problems
 
 
@@ -70,154 +70,160 @@ def line_of(markdown, words):
     return markdown[: markdown.index(words)].count("\n") + 1
 
 
-# --- what changes -------------------------------------------------------------------
+# --- Edits inside regions ---
 
 
-def test_a_draft_that_nobody_edited_changes_nothing():
-    result = planned(DRAFT)
+def test_unedited_draft_changes_nothing():
+    result = plan_for(DRAFT)
 
     assert result.changes_nothing
     assert not result.generated
 
 
-def test_an_edited_section_is_taken_as_it_was_written():
-    (edit,) = planned(DRAFT.replace("Last paragraph.", "Last **words**.")).bodies
+def test_edited_section_is_imported_verbatim():
+    (edit,) = plan_for(DRAFT.replace("Last paragraph.", "Last **words**.")).bodies
 
     assert (edit.key, edit.fate) == ("executive_summary", MergeOutcome.CHANGED)
     assert edit.result == SUMMARY.replace("Last paragraph.", "Last **words**.")
 
 
-def test_two_drafts_from_one_base_are_brought_together():
+def test_concurrent_edits_are_merged():
     edited = DRAFT.replace("Last paragraph.", "Last words.")
 
-    (edit,) = planned(
-        edited, now("executive_summary", SUMMARY.replace("First", "1st"))
+    (edit,) = plan_for(
+        edited, sections_with("executive_summary", SUMMARY.replace("First", "1st"))
     ).bodies
 
     assert edit.fate is MergeOutcome.MERGED
     assert edit.result == "1st line.  \nSecond line.\n\nLast words."
 
 
-def test_two_edits_of_one_sentence_are_a_conflict_and_both_texts_are_kept():
+def test_edits_to_same_sentence_conflict_and_keep_both():
     edited = DRAFT.replace("Last paragraph.", "Last words.")
     stored = SUMMARY.replace("Last paragraph.", "The end.")
 
-    (edit,) = planned(edited, now("executive_summary", stored)).bodies
+    (edit,) = plan_for(edited, sections_with("executive_summary", stored)).bodies
 
     assert edit.fate is MergeOutcome.CONFLICT
     assert (edit.result, edit.current) == (stored, stored)
     assert edit.edited.endswith("Last words.")
 
 
-def test_a_locked_section_is_not_changed_and_the_edit_is_kept():
+def test_locked_section_is_unchanged():
     edited = DRAFT.replace("Last paragraph.", "Last words.")
 
-    (edit,) = planned(edited, now("executive_summary", SUMMARY, locked=True)).bodies
+    (edit,) = plan_for(
+        edited, sections_with("executive_summary", SUMMARY, locked=True)
+    ).bodies
 
     assert edit.fate is MergeOutcome.LOCKED
     assert edit.result == SUMMARY
 
 
-def test_an_edit_of_a_section_that_was_removed_is_kept():
+def test_edit_to_removed_section_is_kept():
     edited = DRAFT.replace("The next edition follows.", "It follows soon.")
 
-    (edit,) = planned(
-        edited, [each for each in SECTIONS if each.key != "outlook"]
+    (edit,) = plan_for(
+        edited, [section for section in SECTIONS if section.key != "outlook"]
     ).bodies
 
     assert (edit.key, edit.fate) == ("outlook", MergeOutcome.GONE)
     assert edit.edited == "It follows soon."
 
 
-def test_an_edit_that_somebody_else_made_already_changes_nothing():
+def test_already_applied_edit_changes_nothing():
     edited = DRAFT.replace("Last paragraph.", "Last words.")
     stored = SUMMARY.replace("Last paragraph.", "Last words.")
 
-    assert planned(edited, now("executive_summary", stored)).changes_nothing
+    assert plan_for(edited, sections_with("executive_summary", stored)).changes_nothing
 
 
-def test_an_empty_section_that_is_written_for_the_first_time():
+def test_empty_section_gets_first_text():
     begin = re.search(r"<!-- sig:begin colophon .*-->\n", DRAFT)[0]
 
-    (edit,) = planned(DRAFT.replace(begin, f"{begin}Hello.")).bodies
+    (edit,) = plan_for(DRAFT.replace(begin, f"{begin}Hello.")).bodies
 
     assert (edit.key, edit.result) == ("colophon", "Hello.")
 
 
-def test_a_section_that_is_emptied_is_empty():
-    (edit,) = planned(DRAFT.replace("The next edition follows.", "")).bodies
+def test_section_can_be_emptied():
+    (edit,) = plan_for(DRAFT.replace("The next edition follows.", "")).bodies
 
     assert (edit.key, edit.result) == ("outlook", "")
 
 
 @given(st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\r\0")))
-def test_any_edit_inside_a_region_survives(body):
+def test_any_edit_inside_region_survives(body):
     if contains_marker(body) or re.search(r"<!--\s*sig\s*:", body):
         return
     markdown = DRAFT.replace("The next edition follows.", body)
 
-    edits = planned(markdown).bodies
+    edits = plan_for(markdown).bodies
 
     assert [edit.result for edit in edits] == [body]
 
 
-def composed():
-    """Return a draft whose summary nobody has written, its sections, and that text."""
-    sections = now("executive_summary", None)
-    edition = drafted(sections)
+def draft_with_default_summary():
+    """Return a draft with a default summary, its sections and the summary's text."""
+    sections = sections_with("executive_summary", None)
+    edition = make_edition(sections)
     (region,) = (
-        e for e in read(edition.markdown.encode()).bodies if "summary" in e.key
+        region
+        for region in read(edition.markdown.encode()).bodies
+        if "summary" in region.key
     )
     assert region.is_composed
     return edition, sections, region.body
 
 
-def test_composed_text_that_is_edited_becomes_the_sections_own():
-    edition, sections, text = composed()
+def test_edited_default_text_is_imported():
+    edition, sections, text = draft_with_default_summary()
 
-    found = planned(edition.markdown.replace(text, f"{text} So!", 1), sections, edition)
+    result = plan_for(
+        edition.markdown.replace(text, f"{text} So!", 1), sections, edition
+    )
 
-    assert [(e.fate, e.result) for e in found.bodies] == [
+    assert [(edit.fate, edit.result) for edit in result.bodies] == [
         (MergeOutcome.CHANGED, f"{text} So!")
     ]
 
 
-def test_composed_text_that_is_deleted_is_said_to_stay():
-    edition, sections, text = composed()
+def test_deleted_default_text_is_reported_as_loss():
+    edition, sections, text = draft_with_default_summary()
 
-    found = planned(edition.markdown.replace(text, "", 1), sections, edition)
+    result = plan_for(edition.markdown.replace(text, "", 1), sections, edition)
 
-    assert found.changes_nothing
-    assert [each.kind for each in found.losses] == [LossKind.COMPOSED]
+    assert result.changes_nothing
+    assert [loss.kind for loss in result.losses] == [LossKind.COMPOSED]
 
 
-def test_every_region_of_the_sample_paper_comes_back_byte_for_byte():
+def test_sample_regions_round_trip_exactly():
     edition = documents.build_draft(corpus_snapshot(), as_of=AS_OF).edition
     sections = corpus_snapshot().paper.sections
 
     incoming = read(edition.markdown.encode())
 
-    written = [each for each in incoming.bodies if not each.is_composed]
-    assert {body.key: body.body for body in written} == {
-        each.key: each.body or "" for each in sections if each.is_protected
+    regions = [region for region in incoming.bodies if not region.is_composed]
+    assert {body.key: body.body for body in regions} == {
+        section.key: section.body or "" for section in sections if section.is_protected
     }
     assert plan_import(incoming, edition, sections).changes_nothing
 
 
-# --- what programs do to files ------------------------------------------------------
+# --- Side effects of text editors ---
 
 
 KEEP_WORDS = {"break_on_hyphens": False, "break_long_words": False}
 
 
-def wrapped(text):
-    """Break the lines of paragraphs elsewhere, as an editor at 40 columns does."""
+def rewrap(text):
+    """Rewrap paragraphs at 40 columns, as a text editor might."""
     paragraph = re.compile(r"(?m)(?:^[A-Za-z*].*\n)+")
-    return paragraph.sub(lambda found: fill(found[0], 40, **KEEP_WORDS) + "\n", text)
+    return paragraph.sub(lambda match: fill(match[0], 40, **KEEP_WORDS) + "\n", text)
 
 
 @pytest.mark.parametrize(
-    "habit",
+    "quirk",
     [
         lambda text: text.replace("\n", "\r\n"),
         lambda text: "\ufeff" + text,
@@ -225,33 +231,33 @@ def wrapped(text):
         lambda text: text.rstrip("\n"),
         lambda text: text + "\n\n",
         lambda text: text.replace(" rev=", "\n  rev="),
-        wrapped,
+        rewrap,
     ],
     ids=["crlf", "bom", "strip", "no-end", "long-end", "broken-marker", "wrap"],
 )
-def test_what_programs_do_to_lines_is_no_edit(habit):
-    result = planned(habit(DRAFT))
+def test_editor_side_effects_are_not_edits(quirk):
+    result = plan_for(quirk(DRAFT))
 
     assert result.changes_nothing
     assert not result.generated
 
 
-def test_spaces_that_a_program_stripped_come_back_with_an_edit_beside_them():
+def test_stripped_trailing_spaces_are_restored():
     stripped = re.sub(r" +\n", "\n", DRAFT)
 
-    (edit,) = planned(stripped.replace("Last paragraph.", "Last words.")).bodies
+    (edit,) = plan_for(stripped.replace("Last paragraph.", "Last words.")).bodies
 
     assert edit.result == SUMMARY.replace("Last paragraph.", "Last words.")
 
 
-# --- edits elsewhere ----------------------------------------------------------------
+# --- Edits outside regions ---
 
 
-def test_an_edit_in_an_assembled_part_is_told_with_its_record_and_line():
+def test_generated_edit_is_reported_with_anchor_and_line():
     title = a_practice(7).content.title
     edited = DRAFT.replace(f"{title} (P-7) {{", "A better title (P-7) {")
 
-    result = planned(edited)
+    result = plan_for(edited)
 
     (edit,) = result.generated
     assert result.changes_nothing
@@ -261,34 +267,34 @@ def test_an_edit_in_an_assembled_part_is_told_with_its_record_and_line():
     assert title in edit.before
 
 
-def test_what_was_deleted_from_an_assembled_part_is_told():
+def test_deleted_generated_text_is_reported():
     begin = DRAFT.index(f"# {a_practice(7).content.title}")
 
-    (edit, *_) = planned(DRAFT[: DRAFT.rindex("\n", 0, begin)]).generated
+    (edit, *_) = plan_for(DRAFT[: DRAFT.rindex("\n", 0, begin)]).generated
 
     assert edit.after == ""
     assert edit.anchor == "p-7"
     assert a_practice(7).content.description in edit.before
 
 
-def test_a_paragraph_outside_of_all_regions_is_kept_as_unplaced():
+def test_paragraph_outside_regions_becomes_unplaced():
     edited = DRAFT.replace("## Outlook", "A new thought.\n\nAnd another.\n\n## Outlook")
 
-    result = planned(edited)
+    result = plan_for(edited)
 
     assert result.unplaced == "A new thought.\n\nAnd another."
     assert not result.generated
 
 
-def test_what_is_unplaced_already_is_not_added_again():
+def test_unplaced_text_is_not_added_twice():
     edited = DRAFT.replace("## Outlook", "A new thought.\n\nAnd another.\n\n## Outlook")
     sections = (*SECTIONS, a_section(UNPLACED, body="A new thought."))
 
-    assert planned(edited, sections).unplaced == "And another."
+    assert plan_for(edited, sections).unplaced == "And another."
 
 
 @given(st.data())
-def test_any_edit_outside_of_the_regions_is_told(data):
+def test_any_edit_outside_regions_is_reported(data):
     lines = DRAFT.split("\n")
     inside, free = False, []
     for index, line in enumerate(lines):
@@ -300,13 +306,13 @@ def test_any_edit_outside_of_the_regions_is_told(data):
     lines[index] = data.draw(st.sampled_from([f"{lines[index]} {word}", word]))
     markdown = "\n".join(lines)
 
-    result = planned(markdown)
+    result = plan_for(markdown)
 
-    told = " ".join([result.unplaced, *(edit.after for edit in result.generated)])
-    assert word in told or markdown == DRAFT
+    reported = " ".join([result.unplaced, *(edit.after for edit in result.generated)])
+    assert word in reported or markdown == DRAFT
 
 
-# --- what is refused ----------------------------------------------------------------
+# --- Rejected files ---
 
 
 def begin_of(key):
@@ -314,7 +320,7 @@ def begin_of(key):
 
 
 @pytest.mark.parametrize(
-    ("edit", "told"),
+    ("edit", "message"),
     [
         (
             lambda text: text.replace(begin_of("outlook") + "\n", ""),
@@ -363,28 +369,28 @@ def begin_of(key):
         ),
     ],
 )
-def test_a_file_with_other_markers_is_refused_with_the_line(edit, told):
-    problems = refused(edit(DRAFT))
+def test_broken_markers_are_rejected_with_line_number(edit, message):
+    problems = rejection_reasons(edit(DRAFT))
 
-    assert any(told in problem for problem in problems)
+    assert any(message in problem for problem in problems)
     assert re.match(r"Line \d+: ", problems[0])
 
 
-def test_sections_in_another_order_are_refused():
+def test_reordered_sections_are_rejected():
     outlook = DRAFT[DRAFT.index("## Outlook") : DRAFT.index("## Practices")]
     start = DRAFT.index("## Colophon")
     rest = DRAFT.replace(outlook, "")
 
     assert (
         "The sections have been reordered."
-        in refused(rest[:start] + outlook + rest[start:])[0]
+        in rejection_reasons(rest[:start] + outlook + rest[start:])[0]
     )
 
 
-def test_a_section_that_is_missing_whole_is_told_with_its_place():
+def test_missing_section_is_reported_with_position():
     outlook = DRAFT[DRAFT.index("## Outlook") : DRAFT.index("## Practices")]
 
-    (problem,) = refused(DRAFT.replace(outlook, ""))
+    (problem,) = rejection_reasons(DRAFT.replace(outlook, ""))
 
     assert problem == (
         "The section outlook is missing. It should be after the section "
@@ -393,7 +399,7 @@ def test_a_section_that_is_missing_whole_is_told_with_its_place():
 
 
 @pytest.mark.parametrize(
-    ("data", "told"),
+    ("data", "message"),
     [
         (b"", "It has no section markers (<!-- sig:begin ...)."),
         (b"# A letter\n", "It has no section markers (<!-- sig:begin ...)."),
@@ -404,13 +410,13 @@ def test_a_section_that_is_missing_whole_is_told_with_its_place():
     ],
     ids=["empty", "letter", "binary", "nul", "large", "many-opened"],
 )
-def test_other_files_are_refused(data, told):
+def test_non_draft_files_are_rejected(data, message):
     with pytest.raises(ImportRejectedError) as error:
         read(data)
 
-    assert told in error.value.problems[0]
+    assert message in error.value.problems[0]
 
 
-def test_a_draft_is_known_by_its_markers():
+def test_draft_is_recognised_by_markers():
     assert looks_like_a_draft(DRAFT.encode())
     assert not looks_like_a_draft(b"# A form\n")

@@ -17,11 +17,13 @@ from bot.domain.whitepaper.outline import (
 )
 from bot.domain.whitepaper.sections import StoredSection, find_section, state_after
 
-KEPT = tuple(StoredSection(section=each) for each in TEMPLATES[OutlineTemplate.LONG])
+STORED = tuple(
+    StoredSection(section=section) for section in TEMPLATES[OutlineTemplate.LONG]
+)
 
 
 @pytest.mark.parametrize(
-    ("typed", "key"),
+    ("name", "key"),
     [
         ("analysis", "analysis"),
         ("Cross-cutting analysis", "analysis"),
@@ -31,41 +33,43 @@ KEPT = tuple(StoredSection(section=each) for each in TEMPLATES[OutlineTemplate.L
         ("Executive", "executive_summary"),
     ],
 )
-def test_a_section_is_found_by_key_place_or_title(typed, key):
-    assert find_section(typed, KEPT).section.key == key
+def test_section_is_found_by_key_position_or_title(name, key):
+    assert find_section(name, STORED).section.key == key
 
 
-def test_near_misses_are_offered_and_doubts_named():
+def test_lookup_errors_give_hints():
     with pytest.raises(NotFoundError, match="Did you mean Introduction"):
-        find_section("introdction", KEPT)
+        find_section("introdction", STORED)
     with pytest.raises(InvalidInputError, match="That matches several sections"):
-        find_section("annex", KEPT)
+        find_section("annex", STORED)
     with pytest.raises(InvalidInputError, match="Which section"):
-        find_section(" ", KEPT)
+        find_section(" ", STORED)
 
 
-@given(typed=st.text(max_size=200))
-def test_whatever_is_typed_there_is_a_section_or_a_sentence(typed):
+@given(name=st.text(max_size=200))
+def test_any_input_finds_section_or_raises_user_error(name):
     with suppress(NotFoundError, InvalidInputError):
-        assert find_section(typed, KEPT) in KEPT
+        assert find_section(name, STORED) in STORED
 
 
 @pytest.mark.parametrize("state", list(SectionState))
-def test_a_section_without_words_is_empty_and_with_words_never_agreed(state):
+def test_saving_sets_empty_state_or_revokes_agreement(state):
     assert state_after(state, " \n") is SectionState.EMPTY
     assert state_after(state, "a") not in {SectionState.EMPTY, SectionState.AGREED}
 
 
-def test_both_outlines_have_what_the_papers_have():
-    keys = {name: [each.key for each in TEMPLATES[name]] for name in OutlineTemplate}
+def test_templates_have_expected_sections():
+    keys = {
+        name: [section.key for section in TEMPLATES[name]] for name in OutlineTemplate
+    }
 
     assert {"foreword", "analysis", "annex_instruments"} <= set(
         keys[OutlineTemplate.LONG]
     )
     assert [
-        each
-        for each in keys[OutlineTemplate.SHORT]
-        if each not in keys[OutlineTemplate.LONG]
+        key
+        for key in keys[OutlineTemplate.SHORT]
+        if key not in keys[OutlineTemplate.LONG]
     ] == ["key_issues"]
 
 
@@ -81,43 +85,47 @@ SECTIONS = st.lists(
         locked=st.booleans(),
         is_removed=st.booleans(),
     ),
-    unique_by=(lambda each: each.key, lambda each: each.id),
+    unique_by=(lambda section: section.key, lambda section: section.id),
 )
 
 
 @given(template=st.sampled_from(list(OutlineTemplate)), sections=SECTIONS)
-def test_an_outline_takes_no_words_out_of_the_paper(template, sections):
-    wanted, gone = apply_template(template, sections)
+def test_applying_template_loses_no_text(template, sections):
+    outline, dropped = apply_template(template, sections)
 
-    held = {each.id: each for each in sections}
-    assert [each.position for each in wanted] == list(range(1, len(wanted) + 1))
-    assert not any((each.body or "").strip() for each in gone)
-    for each in wanted:
-        if each.id:
-            assert each.body == held[each.id].body
+    by_id = {section.id: section for section in sections}
+    assert [section.position for section in outline] == list(range(1, len(outline) + 1))
+    assert not any((section.body or "").strip() for section in dropped)
+    for section in outline:
+        if section.id:
+            assert section.body == by_id[section.id].body
             assert (
-                not each.body
-                or not each.body.strip()
-                or each.is_protected
-                or (held[each.id].mode is SectionMode.GENERATED)
+                not section.body
+                or not section.body.strip()
+                or section.is_protected
+                or (by_id[section.id].mode is SectionMode.GENERATED)
             )
-    kept = {each.id for each in (*wanted, *gone)}
-    assert all(each.id in kept or each.is_removed for each in sections)
-    assert apply_template(template, wanted) == (wanted, ())
+    ids = {section.id for section in (*outline, *dropped)}
+    assert all(section.id in ids or section.is_removed for section in sections)
+    assert apply_template(template, outline) == (outline, ())
 
 
 @given(st.permutations(range(5)), st.integers(0, 4), st.sampled_from([-1, 1]))
-def test_moving_keeps_every_section_and_can_be_taken_back(order, one, step):
-    changed = moved(order, one, step)
+def test_move_keeps_sections_and_is_reversible(order, one, step):
+    result = moved(order, one, step)
 
-    assert sorted(changed) == sorted(order)
-    assert list(moved(changed, one, -step)) == list(order) or changed == tuple(order)
+    assert sorted(result) == sorted(order)
+    assert list(moved(result, one, -step)) == list(order) or result == tuple(order)
 
 
 @given(before=st.text(max_size=60), after=st.text(max_size=60))
-def test_a_comparison_holds_both_texts_byte_for_byte(before, after):
-    pieces = diff_texts(before, after)
+def test_diff_reproduces_both_texts(before, after):
+    segments = diff_texts(before, after)
 
-    old = "".join(each.text for each in pieces if each.change is not DiffKind.ADDED)
-    new = "".join(each.text for each in pieces if each.change is not DiffKind.REMOVED)
+    old = "".join(
+        segment.text for segment in segments if segment.change is not DiffKind.ADDED
+    )
+    new = "".join(
+        segment.text for segment in segments if segment.change is not DiffKind.REMOVED
+    )
     assert (old, new) == (before, after)

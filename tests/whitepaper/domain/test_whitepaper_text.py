@@ -1,4 +1,4 @@
-"""Editions, protected regions and messages about hand-written text."""
+"""Edition numbers, section markers and warnings about hand-written text."""
 
 from datetime import date
 
@@ -24,29 +24,29 @@ from support.factories_paper import AS_OF, a_section, a_snapshot
 MARCH, MAY = date(2021, 3, 1), date(2021, 5, 1)
 
 
-def an_edition(version, fingerprint, as_of=MARCH):
+def make_edition(version, fingerprint, as_of=MARCH):
     return Edition(version=version, as_of=as_of, sha256="", fingerprint=fingerprint)
 
 
-# --- editions -----------------------------------------------------------------------
+# --- Editions ---
 
 
-def test_the_first_draft_has_the_papers_own_number():
+def test_first_draft_uses_papers_version():
     assert stamp((), "f", first="0.1", as_of=MAY) == Stamp(
         version="0.1", as_of=MAY, snapshot="f"
     )
 
 
-def test_drafting_again_without_a_change_is_the_same_edition():
-    old, newest = an_edition("0.1", "a"), an_edition("0.2", "b")
+def test_unchanged_draft_reuses_edition():
+    old, newest = make_edition("0.1", "a"), make_edition("0.2", "b")
 
     assert stamp((old, newest), "b", first="0.1", as_of=MAY) == Stamp(
         version="0.2", as_of=MARCH, history=(old,), snapshot="b"
     )
 
 
-def test_a_change_is_a_new_edition_also_when_it_goes_back_to_an_older_text():
-    editions = (an_edition("0.1", "a"), an_edition("0.2", "b"))
+def test_reverted_content_gets_new_edition():
+    editions = (make_edition("0.1", "a"), make_edition("0.2", "b"))
 
     assert stamp(editions, "a", first="0.1", as_of=MAY) == Stamp(
         version="0.3", as_of=MAY, history=editions, snapshot="a"
@@ -54,23 +54,23 @@ def test_a_change_is_a_new_edition_also_when_it_goes_back_to_an_older_text():
 
 
 @pytest.mark.parametrize(
-    ("version", "following"),
+    ("version", "expected"),
     [("0.1", "0.2"), ("0.9", "0.10"), ("1.0", "1.1"), ("2021 draft", "2021 draft.1")],
 )
-def test_versions_count_up_in_their_second_part(version, following):
-    assert next_version(version) == following
+def test_next_version_increments_minor_part(version, expected):
+    assert next_version(version) == expected
 
 
-# --- protected regions --------------------------------------------------------------
+# --- Markers ---
 
 bodies = st.text(st.sampled_from("ab \n\r#`<!->|é")) | st.text()
 
 
 @given(st.lists(bodies, max_size=4))
-def test_bodies_come_back_from_the_file_byte_for_byte(texts):
+def test_bodies_round_trip_through_markers(texts):
     sections = [
-        a_section(f"key_{place}", body=body, revision=place + 1)
-        for place, body in enumerate(texts)
+        a_section(f"key_{index}", body=body, revision=index + 1)
+        for index, body in enumerate(texts)
     ]
     file = "\n\n".join(["Before.", *map(with_section_markers, sections), "After."])
     parts = split(file)
@@ -88,7 +88,7 @@ def test_bodies_come_back_from_the_file_byte_for_byte(texts):
     assert parts[-1].endswith("After.")
 
 
-def test_the_marker_shows_key_revision_and_checksum():
+def test_marker_has_key_revision_and_checksum():
     section = a_section("introduction", body="Text", revision=7)
 
     assert with_section_markers(section).split("\n")[0] == (
@@ -96,7 +96,7 @@ def test_the_marker_shows_key_revision_and_checksum():
     )
 
 
-def test_a_body_with_a_marker_in_it_is_recognised():
+def test_marker_inside_body_is_detected():
     pasted = with_section_markers(a_section("introduction", body="Text"))
 
     assert contains_marker(pasted)
@@ -104,17 +104,17 @@ def test_a_body_with_a_marker_in_it_is_recognised():
 
 
 @pytest.mark.parametrize(
-    ("key", "good"),
+    ("key", "is_valid"),
     [("annex_a", True), ("a-1", True), ("", False), ("a b", False), ("-->", False)],
 )
-def test_a_section_key_must_fit_into_its_marker(key, good):
-    assert is_section_key(key) is good
+def test_section_key_must_be_valid_in_marker(key, is_valid):
+    assert is_section_key(key) is is_valid
 
 
-# --- remarks on hand-written text ---------------------------------------------------
+# --- Warnings ---
 
 
-def remarks(body):
+def warnings_for(body):
     section = a_section("intro", body=body, owner="chair")
     snapshot = a_snapshot(paper=Paper(title="T", sections=(section,)))
     kinds = {
@@ -137,13 +137,13 @@ def remarks(body):
         "![Where practices come from](coverage.png)",
     ],
 )
-def test_ordinary_text_draws_no_remark(body):
-    assert remarks(body) == []
+def test_ordinary_text_has_no_warning(body):
+    assert warnings_for(body) == []
 
 
 @pytest.mark.parametrize("body", ["# Big", "## Same", "Big\n===", "Same\n---"])
-def test_a_heading_as_high_as_the_section_is_remarked(body):
-    assert [gap.kind for gap in remarks(body)] == [GapKind.HEADING_TOO_HIGH]
+def test_top_level_heading_is_warned_about(body):
+    assert [gap.kind for gap in warnings_for(body)] == [GapKind.HEADING_TOO_HIGH]
 
 
 @pytest.mark.parametrize(
@@ -156,13 +156,13 @@ def test_a_heading_as_high_as_the_section_is_remarked(body):
         ("text", None),
     ],
 )
-def test_an_open_code_block_is_found(body, fence):
-    assert bool(remarks(body)) is bool(fence)
+def test_unclosed_code_fence_is_warned_about(body, fence):
+    assert bool(warnings_for(body)) is bool(fence)
 
 
-def test_a_picture_that_only_becomes_a_link_is_remarked():
+def test_linked_picture_is_warned_about():
     body = "![Our map](https://example.org/a.png)\n![](media/b.png) ![Logo][logo]"
-    (gap,) = remarks(body)
+    (gap,) = warnings_for(body)
 
     assert gap.kind is GapKind.PICTURE_LINKED
     assert gap.names == ("Our map", "media/b.png", "Logo")
@@ -177,8 +177,8 @@ def test_a_picture_that_only_becomes_a_link_is_remarked():
         ("Our twenty adopted recommendations.", "twenty adopted recommendations"),
     ],
 )
-def test_a_number_that_differs_from_the_count_is_remarked(body, words):
-    (gap,) = remarks(body)
+def test_wrong_count_is_warned_about(body, words):
+    (gap,) = warnings_for(body)
 
     assert (gap.kind, gap.detail, gap.count) == (GapKind.CONTRADICTION, words, 0)
 
@@ -193,7 +193,7 @@ def test_a_number_that_differs_from_the_count_is_remarked(body, words):
         (("spring",), "0.1", "0.1"),
     ],
 )
-def test_the_next_number_is_above_every_earlier_one(stored, first, expected):
-    editions = tuple(an_edition(version, fingerprint=version) for version in stored)
+def test_next_version_exceeds_all_earlier_ones(stored, first, expected):
+    editions = tuple(make_edition(version, fingerprint=version) for version in stored)
 
     assert stamp(editions, "new", first=first, as_of=MAY).version == expected

@@ -1,4 +1,4 @@
-"""Paper coverage through Slack: an immediate summary, then charts in private."""
+"""Paper coverage and contributor roles through Slack."""
 
 from datetime import date
 from itertools import product
@@ -21,7 +21,7 @@ from support.scenarios_papers import CHANNEL, draft, files
 PNG = b"\x89PNG\r\n\x1a\n"
 
 
-def accepted(slack, member, chair):
+def accept_practice(slack, member, chair):
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
@@ -33,75 +33,75 @@ def chair_of(convenor):
     return members.find(convenor.deps.db, origin)
 
 
-def with_long_outline(convenor):
+def use_long_outline(convenor):
     outline.apply_template(
         *convenor.deps.given, chair_of(convenor), template=OutlineTemplate.LONG
     )
 
 
-def with_enough_for_charts(convenor):
-    """Charts are in the long outline, once there are enough practices to show."""
-    given = (*convenor.deps.given, chair_of(convenor))
-    places = product(("EE", "DK", "PT", "FR"), ("telehealth", "ai", "prevention"))
-    for country, theme in places:
+def seed_chart_data(convenor):
+    """Add enough practices for charts, and switch to the outline that has them."""
+    args = (*convenor.deps.given, chair_of(convenor))
+    pairs = product(("EE", "DK", "PT", "FR"), ("telehealth", "ai", "prevention"))
+    for country, theme in pairs:
         content = a_content(
             title=f"{theme} {country}", country=country, themes=(theme,)
         )
         practice = practices.submit(
-            *given,
+            *args,
             nonce=content.title,
             change=lambda _, content=content: content,
             declaration=DECLARED,
         )
-        practices.accept(*given, practice_id=practice.id)
-    with_long_outline(convenor)
+        practices.accept(*args, practice_id=practice.id)
+    use_long_outline(convenor)
 
 
-def drafted_with_charts(slack, convenor, chair):
-    with_enough_for_charts(convenor)
+def draft_with_charts(slack, convenor, chair):
+    seed_chart_data(convenor)
     draft(slack, chair)
-    slack.wait_until(lambda: any(e.name.endswith(".html") for e in files(chair)))
-    return {each.name: chair.download(each) for each in files(chair)}
+    slack.wait_until(lambda: any(file.name.endswith(".html") for file in files(chair)))
+    return {file.name: chair.download(file) for file in files(chair)}
 
 
-def ask(slack, person):
+def request_coverage(slack, person):
     person.command("/whitepaper", "coverage", channel=CHANNEL)
     slack.wait_until(lambda: seen(person, CHANNEL, "Current coverage"))
     return seen(person, CHANNEL, "Current coverage")[-1]
 
 
-def test_words_come_at_once_and_pictures_with_their_words_in_private(slack, convenor):
+def test_coverage_replies_with_summary_and_sends_charts_by_dm(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
+    accept_practice(slack, member, chair)
 
-    told = ask(slack, member)
-    place = slack.workspace.direct_channel(member.id).id
-    slack.wait_until(lambda: seen(member, place, "Here are the coverage charts"))
-    sent = files(member, place)
+    reply = request_coverage(slack, member)
+    channel = slack.workspace.direct_channel(member.id).id
+    slack.wait_until(lambda: seen(member, channel, "Here are the coverage charts"))
+    uploads = files(member, channel)
 
-    assert told.ephemeral
-    assert "1 practice from 1 country" in told.text
-    assert "none yet" in told.text
-    assert "coverage.png" in {each.name for each in sent}
-    assert all(member.download(each).startswith(PNG) for each in sent)
+    assert reply.ephemeral
+    assert "1 practice from 1 country" in reply.text
+    assert "none yet" in reply.text
+    assert "coverage.png" in {file.name for file in uploads}
+    assert all(member.download(file).startswith(PNG) for file in uploads)
     assert files(member, CHANNEL) == []
     assert slack.complaints == []
 
 
-def test_the_drafts_files_have_the_pictures_that_the_paper_names(slack, convenor):
-    sent = drafted_with_charts(slack, convenor, slack.person("UCHAIR"))
+def test_draft_includes_referenced_charts(slack, convenor):
+    uploads = draft_with_charts(slack, convenor, slack.person("UCHAIR"))
 
-    assert b"](coverage.png)" in sent["white-paper-0.1.md"]
-    assert "coverage.png" in sent
-    assert b'src="data:image/png;base64,' in sent["white-paper-0.1.html"]
+    assert b"](coverage.png)" in uploads["white-paper-0.1.md"]
+    assert "coverage.png" in uploads
+    assert b'src="data:image/png;base64,' in uploads["white-paper-0.1.html"]
 
 
-def test_the_command_line_writes_the_same_pictures_and_the_edition_keeps_them(
+def test_cli_and_stored_edition_have_same_charts_as_slack(
     slack, convenor, settings, tmp_path
 ):
-    sent = drafted_with_charts(slack, convenor, slack.person("UCHAIR"))
+    uploads = draft_with_charts(slack, convenor, slack.person("UCHAIR"))
 
-    written = whitepaper.write(
+    paths = whitepaper.write(
         settings.database_url,
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
@@ -114,33 +114,33 @@ def test_the_command_line_writes_the_same_pictures_and_the_edition_keeps_them(
     )
     with convenor.deps.db.read() as session:
         edition = editions.find(session, 1, "")
-        kept = editions.pictures(session, edition.id)
+        pictures = editions.pictures(session, edition.id)
 
-    assert {path.name: path.read_bytes() for path in written} == sent
-    assert {each.name: each.content for each in kept} == {
-        name: data for name, data in sent.items() if name.endswith(".png")
+    assert {path.name: path.read_bytes() for path in paths} == uploads
+    assert {picture.name: picture.content for picture in pictures} == {
+        name: data for name, data in uploads.items() if name.endswith(".png")
     }
-    assert kept
+    assert pictures
 
 
-def test_a_group_without_practices_hears_what_to_do(slack, convenor):
+def test_coverage_without_practices_has_no_charts(slack, convenor):
     member = slack.person("UMEMBER")
 
-    told = ask(slack, member)
+    reply = request_coverage(slack, member)
 
-    assert "0 practices from 0 countries" in told.text
-    assert "There's nothing to chart yet" in told.text
+    assert "0 practices from 0 countries" in reply.text
+    assert "There's nothing to chart yet" in reply.text
 
 
-def test_without_uploads_the_words_are_said_to_be_the_same(slack, convenor, caplog):
+def test_refused_chart_upload_is_reported(slack, convenor, caplog):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
+    accept_practice(slack, member, chair)
     slack.installation.scopes.discard("files:write")
 
-    ask(slack, member)
-    place = slack.workspace.direct_channel(member.id).id
+    request_coverage(slack, member)
+    channel = slack.workspace.direct_channel(member.id).id
 
-    slack.wait_until(lambda: seen(member, place, "not allowed to upload files here"))
+    slack.wait_until(lambda: seen(member, channel, "not allowed to upload files here"))
     assert "Files cannot be uploaded here" in caplog.text
 
 
@@ -149,30 +149,28 @@ def open_roles(slack, person, text="credit"):
     slack.wait_until(lambda: person.view is not None)
 
 
-def test_somebody_corrects_their_own_roles_and_the_next_draft_says_so(slack, convenor):
+def test_own_role_override_appears_in_next_draft(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
-    with_long_outline(convenor)
+    accept_practice(slack, member, chair)
+    use_long_outline(convenor)
     before = draft(slack, chair)["md"]
 
     open_roles(slack, member)
     member.fill({"roles": ["software", "data_curation"]})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "You will be credited"))
-    (told,) = seen(member, CHANNEL, "You will be credited")
+    (reply,) = seen(member, CHANNEL, "You will be credited")
     after = draft(slack, chair)["md"]
 
-    assert told.ephemeral
-    assert "Data curation and Software" in told.text
+    assert reply.ephemeral
+    assert "Data curation and Software" in reply.text
     assert "Data curation; Software" not in before
     assert "Data curation; Software" in after
     assert "Supervision" in after
     assert slack.complaints == []
 
 
-def test_editors_correct_what_others_are_credited_with_and_members_do_not(
-    slack, convenor
-):
+def test_only_editors_edit_others_roles(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     member.command("/whitepaper", "credit <@UCHAIR|chair>", channel=CHANNEL)

@@ -10,9 +10,7 @@ from support.scenarios_forms import seen
 from support.scenarios_papers import CHANNEL
 
 
-def test_roles_that_somebody_else_changed_meanwhile_come_back_with_ones_own(
-    slack, convenor
-):
+def test_concurrent_role_change_reopens_modal_with_selection(slack, convenor):
     deps, member = convenor.deps, slack.person("UMEMBER")
     seat(deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     member.command("/whitepaper", "credit", channel=CHANNEL)
@@ -21,13 +19,15 @@ def test_roles_that_somebody_else_changed_meanwhile_come_back_with_ones_own(
     chair = members.find(
         deps.db, Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     )
-    found = credit.roles_form_data(deps.db, deps.clock, caller=chair, text="<@UMEMBER>")
+    current = credit.roles_form_data(
+        deps.db, deps.clock, caller=chair, text="<@UMEMBER>"
+    )
     credit.save_roles(
         deps.db,
         deps.clock,
         caller=chair,
-        person_id=found.person_id,
-        version=found.version,
+        person_id=current.person_id,
+        version=current.version,
         chosen=["resources"],
     )
 

@@ -4,7 +4,7 @@ from support.scenarios_forms import seen, share
 from support.scenarios_papers import CHANNEL, draft, files
 
 
-def accepted(slack, member, chair):
+def accept_practice(slack, member, chair):
     """Let a member submit a practice and the chair accept it."""
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
@@ -12,41 +12,41 @@ def accepted(slack, member, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
 
 
-def ask(slack, person, text, answer):
+def run_command(slack, person, text, expected):
     person.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, answer))
-    return seen(person, CHANNEL, answer)[-1]
+    slack.wait_until(lambda: seen(person, CHANNEL, expected))
+    return seen(person, CHANNEL, expected)[-1]
 
 
-def test_what_changed_is_told_with_the_draft_in_private_and_as_a_page(slack, convenor):
+def test_changes_appear_in_draft_diff_and_history(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     draft(slack, chair)
-    accepted(slack, member, chair)
+    accept_practice(slack, member, chair)
     draft(slack, chair)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*What changed:* New: P-1."))
 
-    told = ask(slack, member, "diff", "Changes from edition 0.1 to 0.2")
-    place = slack.workspace.direct_channel(member.id).id
-    slack.wait_until(lambda: files(member, place))
-    (page,) = files(member, place)
-    listed = ask(slack, member, "history", "White paper history")
+    reply = run_command(slack, member, "diff", "Changes from edition 0.1 to 0.2")
+    channel = slack.workspace.direct_channel(member.id).id
+    slack.wait_until(lambda: files(member, channel))
+    (page,) = files(member, channel)
+    history = run_command(slack, member, "history", "White paper history")
 
-    assert told.ephemeral
-    assert listed.ephemeral
-    assert "2 editions" in listed.text
+    assert reply.ephemeral
+    assert history.ephemeral
+    assert "2 editions" in history.text
     assert page.name == "changes-0.1-0.2.html"
     assert b"<ins>" in member.download(page)
     assert slack.complaints == []
 
 
-def test_the_paper_is_published_with_its_citation_and_withdrawn(slack, convenor):
+def test_publish_with_citation_then_withdraw(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
+    accept_practice(slack, member, chair)
 
-    question = ask(slack, chair, "publish", "*Publish edition 1.0?*")
+    question = run_command(slack, chair, "publish", "*Publish edition 1.0?*")
     chair.press(question, "Publish anyway")
     slack.wait_until(lambda: seen(member, CHANNEL, "has been published:*"))
-    slack.wait_until(lambda: "CITATION.cff" in {each.name for each in files(member)})
+    slack.wait_until(lambda: "CITATION.cff" in {file.name for file in files(member)})
     chair.command("/whitepaper", "withdraw", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"reason": "A wrong figure."})
@@ -57,10 +57,10 @@ def test_the_paper_is_published_with_its_citation_and_withdrawn(slack, convenor)
     assert slack.complaints == []
 
 
-def test_the_status_tells_everybody_what_is_missing_and_what_is_next(slack, convenor):
+def test_status_shows_what_is_missing(slack, convenor):
     member = slack.person("UMEMBER")
 
-    post = ask(slack, member, "status", "There are no editions yet")
+    post = run_command(slack, member, "status", "There are no editions yet")
 
     text = str(post.blocks)
     assert post.ephemeral
@@ -68,7 +68,7 @@ def test_the_status_tells_everybody_what_is_missing_and_what_is_next(slack, conv
     assert "no accepted practices yet" in text
 
 
-def test_a_member_cannot_publish(slack, convenor):
+def test_member_cannot_publish(slack, convenor):
     member = slack.person("UMEMBER")
 
-    ask(slack, member, "publish", "can publish and withdraw the white paper")
+    run_command(slack, member, "publish", "can publish and withdraw the white paper")

@@ -23,42 +23,42 @@ def member(slack, convenor):
     return slack.person("UMEMBER")
 
 
-def ask(slack, person, text, words):
-    """Type a command and return the answer that has these words."""
-    known = len(seen(person, CHANNEL, words))
+def run_command(slack, person, text, words):
+    """Run a command and return the reply that contains ``words``."""
+    before = len(seen(person, CHANNEL, words))
     person.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > known)
+    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
     return seen(person, CHANNEL, words)[-1]
 
 
-def press(slack, person, message, button, words, **which):
-    """Press a button and return what stands there then, with these words."""
-    person.press(message, button, **which)
+def press(slack, person, message, button, words, **options):
+    """Press a button and return the message that contains ``words``."""
+    person.press(message, button, **options)
     slack.wait_until(lambda: seen(person, CHANNEL, words))
     return seen(person, CHANNEL, words)[-1]
 
 
-def shown(slack, person, words):
-    """Return the card of a section, or what took its place, with these words."""
+def wait_for_card(slack, person, words):
+    """Wait for a section card, or its replacement, that contains ``words``."""
 
-    def found():
+    def matches():
         return [
-            each
-            for each in seen(person, CHANNEL, words)
-            if "White paper outline" not in str(each.blocks)
+            message
+            for message in seen(person, CHANNEL, words)
+            if "White paper outline" not in str(message.blocks)
         ]
 
-    slack.wait_until(found)
-    return found()[-1]
+    slack.wait_until(matches)
+    return matches()[-1]
 
 
-def open_form(slack, person, act):
-    act()
+def open_form(slack, person, action):
+    action()
     slack.wait_until(lambda: person.view is not None)
 
 
 def edit(slack, person, key):
-    """Open the form of a section."""
+    """Open a section's edit modal."""
     open_form(
         slack,
         person,
@@ -66,11 +66,11 @@ def edit(slack, person, key):
     )
 
 
-def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
+def test_concurrent_section_edits_are_combined_and_restored(
     slack, convenor, chair, member
 ):
-    ask(slack, chair, "outline", "White paper outline")
-    history = ask(slack, chair, "section introduction", "Introduction")
+    run_command(slack, chair, "outline", "White paper outline")
+    history = run_command(slack, chair, "section introduction", "Introduction")
     assert "This section hasn't been written yet" in str(history.blocks)
 
     edit(slack, chair, "introduction")
@@ -90,7 +90,7 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     other.submit()
     slack.wait_until(lambda: seen(other, CHANNEL, "has been saved as revision 3"))
     press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "Show changes", "Added")
-    history = ask(slack, other, "section introduction", "revision 3")
+    history = run_command(slack, other, "section introduction", "revision 3")
     assert "First attempt" in str(history.blocks)
     press(
         slack, other, history, "Restore", "revision 2 has been restored as revision 4"
@@ -98,20 +98,20 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     assert slack.complaints == []
 
 
-def test_a_chair_arranges_the_outline(slack, chair, member):
-    outline = ask(slack, chair, "outline", "White paper outline")
+def test_chair_rearranges_outline(slack, chair, member):
+    outline = run_command(slack, chair, "outline", "White paper outline")
     first = outline.blocks[1]["accessory"]["value"]
     chair.press(outline, "View", value=first)
-    card = shown(slack, chair, "*1. Title page*")
+    card = wait_for_card(slack, chair, "*1. Title page*")
 
     open_form(slack, chair, lambda: chair.press(card, "Settings"))
     chair.fill({"title": "Cover", "due": "2026-12-24"})
     assert chair.submit().errors == {}
-    shown(slack, chair, "*1. Cover*")
+    wait_for_card(slack, chair, "*1. Cover*")
     open_form(slack, chair, lambda: chair.press(outline, "Add section"))
     chair.fill({"title": "Ethics"})
     assert chair.submit().errors == {}
-    card = shown(slack, chair, "*12. Ethics*")
+    card = wait_for_card(slack, chair, "*12. Ethics*")
     for button, words in (
         ("Move up", "*11. Ethics*"),
         ("Lock", ":lock:"),
@@ -120,19 +120,17 @@ def test_a_chair_arranges_the_outline(slack, chair, member):
         ("Restore section", "have been restored"),
     ):
         chair.press(card, button)
-        card = shown(slack, chair, words)
+        card = wait_for_card(slack, chair, words)
     press(slack, chair, outline, "Use short outline", "*3. Key issues*")
 
     assert "Add section" not in str(
-        ask(slack, member, "outline", "White paper outline").blocks
+        run_command(slack, member, "outline", "White paper outline").blocks
     )
     assert slack.complaints == []
 
 
-def test_the_group_comments_and_the_author_hears_the_answer(
-    slack, convenor, chair, member
-):
-    comments = ask(slack, chair, "comments", "Comments on the white paper")
+def test_comment_position_and_reply_flow(slack, convenor, chair, member):
+    comments = run_command(slack, chair, "comments", "Comments on the white paper")
     open_form(slack, chair, lambda: chair.press(comments, "Request comments"))
     chair.fill({"until": "2099-01-01", "sections": ["analysis"]})
     assert chair.submit().errors == {}
@@ -156,32 +154,38 @@ def test_the_group_comments_and_the_author_hears_the_answer(
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "The position of Cluster EE"))
 
-    board = ask(slack, chair, "comments analysis", "Comments on Cross-cutting")
-    assert "included in the cluster's position" in str(board.blocks)
-    open_form(slack, chair, lambda: chair.press(board, "Reply", value="1"))
+    listing = run_command(
+        slack, chair, "comments analysis", "Comments on Cross-cutting"
+    )
+    assert "included in the cluster's position" in str(listing.blocks)
+    open_form(slack, chair, lambda: chair.press(listing, "Reply", value="1"))
     chair.fill({"state": "accepted", "answer": "It is in."})
     assert chair.submit().errors == {}
     slack.wait_until(
-        lambda: [m for m in member.direct_messages() if "It is in." in m.text]
+        lambda: [
+            message
+            for message in member.direct_messages()
+            if "It is in." in message.text
+        ]
     )
     assert slack.complaints == []
 
 
-def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
+def test_long_section_is_sent_as_file(slack, convenor, chair):
     edit(slack, chair, "introduction")
     chair.fill({"body": "Words. " * 400})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been saved as revision 2"))
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        kept = next(
-            each
-            for each in sections.list_sections(session, sig.id)
-            if each.section.key == "introduction"
+        stored = next(
+            stored
+            for stored in sections.list_sections(session, sig.id)
+            if stored.section.key == "introduction"
         )
         sections.write(
             session,
-            kept.id,
+            stored.id,
             "Words. " * 600,
             author_id=None,
             reason="",
@@ -189,12 +193,14 @@ def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
             now=convenor.deps.clock(),
         )
 
-    ask(slack, chair, "edit introduction", "Slack forms only allow 3000")
+    run_command(slack, chair, "edit introduction", "Slack forms only allow 3000")
     slack.wait_until(
         lambda: [
-            m for m in chair.direct_messages() if "between the two markers" in m.text
+            message
+            for message in chair.direct_messages()
+            if "between the two markers" in message.text
         ]
     )
 
-    ask(slack, chair, "edit introdction", "Did you mean Introduction")
+    run_command(slack, chair, "edit introdction", "Did you mean Introduction")
     assert slack.complaints == []

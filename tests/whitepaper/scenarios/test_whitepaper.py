@@ -15,7 +15,7 @@ CHANNEL = "CSIG"
 MAIN = ["pdf", "docx", "md"]
 
 
-def test_the_paper_says_what_was_typed(slack, convenor):
+def test_draft_contains_submitted_text(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
@@ -24,17 +24,17 @@ def test_the_paper_says_what_was_typed(slack, convenor):
 
     paper = draft(slack, chair)
 
-    visible = re.sub(r"&#(\d+);", lambda m: chr(int(m[1])), paper["md"])
-    for typed in (STEP_1 | STEP_2).values():
-        if isinstance(typed, str) and " " in typed:
-            assert all(line in visible for line in typed.splitlines())
+    visible = re.sub(r"&#(\d+);", lambda match: chr(int(match[1])), paper["md"])
+    for value in (STEP_1 | STEP_2).values():
+        if isinstance(value, str) and " " in value:
+            assert all(line in visible for line in value.splitlines())
     assert "*Edition 0.1*" in seen(chair, CHANNEL, "*Edition")[0].text
     assert "1 practice from 1 country" in seen(chair, CHANNEL, "*Edition")[0].text
     assert paper["html"].startswith("<!DOCTYPE html>")
     assert slack.complaints == []
 
 
-def test_drafting_again_without_a_change_is_the_same_edition(slack, convenor):
+def test_unchanged_draft_reuses_edition(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     first = draft(slack, chair)
     second = draft(slack, chair)
@@ -51,7 +51,7 @@ def test_drafting_again_without_a_change_is_the_same_edition(slack, convenor):
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.2*"))
 
 
-def test_only_those_who_may_draft_hear_more_than_a_polite_no(slack, convenor):
+def test_member_is_refused_privately(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "draft", channel=CHANNEL)
@@ -61,24 +61,22 @@ def test_only_those_who_may_draft_hear_more_than_a_polite_no(slack, convenor):
     assert files(member) == []
 
 
-def test_the_command_line_writes_the_same_bytes(slack, convenor, settings, tmp_path):
+def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
     chair = slack.person("UCHAIR")
     paper = draft(slack, chair)
 
-    written = whitepaper.write(
+    paths = whitepaper.write(
         settings.database_url,
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
         formats=[ExportFormat.MARKDOWN, ExportFormat.HTML],
     )
 
-    assert {path.suffix[1:]: path.read_text("utf-8") for path in written} == paper
+    assert {path.suffix[1:]: path.read_text("utf-8") for path in paths} == paper
 
 
 @pytest.mark.parametrize("private", [True, False])
-def test_where_the_bot_is_not_the_paper_goes_to_the_groups_channel(
-    slack, convenor, private
-):
+def test_draft_from_other_channel_goes_to_group_channel(slack, convenor, private):
     chair = slack.person("UCHAIR")
     slack.workspace.add_channel(
         id="CPRIVATE",
@@ -96,7 +94,7 @@ def test_where_the_bot_is_not_the_paper_goes_to_the_groups_channel(
     assert files(chair, "CPRIVATE") == []
 
 
-def test_without_file_uploads_the_edition_is_kept_and_said(slack, convenor, caplog):
+def test_refused_upload_is_reported(slack, convenor, caplog):
     slack.installation.scopes.discard("files:write")
     chair = slack.person("UCHAIR")
 
@@ -107,19 +105,19 @@ def test_without_file_uploads_the_edition_is_kept_and_said(slack, convenor, capl
 
 
 @pytest.mark.parametrize("method", ["chat.update", "files.completeUploadExternal"])
-def test_a_lost_answer_does_not_leave_the_work_undone(slack, convenor, method):
+def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
     chair = slack.person("UCHAIR")
     slack.faults.lose_answer(method=method)
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
 
-    assert [each.name.rpartition(".")[2] for each in files(chair)][:3] == MAIN
+    assert [file.name.rpartition(".")[2] for file in files(chair)][:3] == MAIN
     unconfirmed = bool(seen(chair, CHANNEL, "Slack didn't confirm the upload"))
     assert unconfirmed is (method != "chat.update")
 
 
-def test_without_changing_messages_the_files_still_come(slack, convenor):
+def test_files_are_uploaded_without_chat_update(slack, convenor):
     slack.installation.methods_off.add("chat.update")
     chair = slack.person("UCHAIR")
 
@@ -128,9 +126,7 @@ def test_without_changing_messages_the_files_still_come(slack, convenor):
     slack.wait_until(lambda: len(files(chair)) == 4)
 
 
-def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
-    slack, convenor
-):
+def test_failure_replaces_progress_message(slack, convenor):
     chair = slack.person("UCHAIR")
     with convenor.deps.db.begin() as session:
         session.connection().exec_driver_sql("DROP TABLE edition")

@@ -25,53 +25,57 @@ FILES = [ExportFormat.MARKDOWN, ExportFormat.HTML, ExportFormat.PDF, ExportForma
 
 @pytest.fixture
 def edition(convenor):
-    """Edition 0.1, as it was kept; the group has changed since."""
+    """Store edition 0.1, whose content differs from the group's current data."""
     snapshot = a_snapshot(practices=(a_practice(1, title="Häälisõnum 🚀"),))
-    made = documents.build_draft(snapshot, as_of=date(2026, 3, 1)).edition
+    edition = documents.build_draft(snapshot, as_of=date(2026, 3, 1)).edition
     with convenor.deps.db.begin() as session:
         (sig,) = sigs.all_sigs(session)
-        return editions.add(session, sig.id, made)
+        return editions.add(session, sig.id, edition)
 
 
-def sent(person):
+def received_files(person):
     return [file for message in person.direct_messages() for file in message.files]
 
 
-def direct(person, words):
-    return [each for each in person.direct_messages() if words in each.text]
+def dms_with(person, words):
+    return [message for message in person.direct_messages() if words in message.text]
 
 
 def export(slack, person, text, channel=CHANNEL):
-    """Ask for an edition, and return the file that comes."""
-    before = len(sent(person))
+    """Request an export and return the file."""
+    before = len(received_files(person))
     assert person.command("/whitepaper", f"export {text}", channel=channel).ok
-    slack.wait_until(lambda: len(sent(person)) == before + 1)
-    slack.wait_until(lambda: any(DONE.match(m.text) for m in direct(person, "")))
-    return sent(person)[-1]
+    slack.wait_until(lambda: len(received_files(person)) == before + 1)
+    slack.wait_until(
+        lambda: any(DONE.match(message.text) for message in dms_with(person, ""))
+    )
+    return received_files(person)[-1]
 
 
-def test_a_member_gets_every_format_privately(slack, convenor, edition):
+def test_member_gets_every_format_by_dm(slack, convenor, edition):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
 
-    found = {}
+    contents = {}
     for form in FILES:
         file = export(slack, member, f"{form}")
         assert file.name == f"white-paper-0.1.{form}"
-        found[form] = member.download(file)
+        contents[form] = member.download(file)
 
-    assert found[ExportFormat.MARKDOWN].decode() == edition.markdown
-    assert found[ExportFormat.HTML].startswith(b"<!DOCTYPE html>")
-    assert found[ExportFormat.PDF].startswith(b"%PDF-1.7")
-    assert zipfile.ZipFile(BytesIO(found[ExportFormat.DOCX])).testzip() is None
-    assert direct(member, "so I wrote 🚀 as [rocket]")
-    # One message for each, changed as the work went on, beside the files.
-    assert len([each for each in member.direct_messages() if not each.files]) == 4
-    assert sent(other) == []
-    assert all(each.ephemeral for each in member.messages(CHANNEL))
+    assert contents[ExportFormat.MARKDOWN].decode() == edition.markdown
+    assert contents[ExportFormat.HTML].startswith(b"<!DOCTYPE html>")
+    assert contents[ExportFormat.PDF].startswith(b"%PDF-1.7")
+    assert zipfile.ZipFile(BytesIO(contents[ExportFormat.DOCX])).testzip() is None
+    assert dms_with(member, "so I wrote 🚀 as [rocket]")
+    # One progress message per export, updated in place.
+    assert (
+        len([message for message in member.direct_messages() if not message.files]) == 4
+    )
+    assert received_files(other) == []
+    assert all(message.ephemeral for message in member.messages(CHANNEL))
     assert slack.complaints == []
 
 
-def test_the_command_line_writes_the_same_bytes(slack, convenor, settings, tmp_path):
+def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
@@ -79,14 +83,14 @@ def test_the_command_line_writes_the_same_bytes(slack, convenor, settings, tmp_p
         form: chair.download(export(slack, chair, f"{form} 0.1")) for form in FILES
     }
 
-    written = whitepaper.write(
+    paths = whitepaper.write(
         settings.database_url, tmp_path, as_of=date(2001, 1, 1), formats=FILES
     )
 
-    assert [path.read_bytes() for path in written] == list(from_slack.values())
+    assert [path.read_bytes() for path in paths] == list(from_slack.values())
 
 
-def test_before_the_first_draft_somebody_hears_what_to_do(slack, convenor):
+def test_export_without_editions_suggests_drafting(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export pdf", channel=CHANNEL)
@@ -97,7 +101,7 @@ def test_before_the_first_draft_somebody_hears_what_to_do(slack, convenor):
 
 
 @pytest.mark.parametrize(
-    ("typed", "answer"),
+    ("text", "expected"),
     [
         ("", "md, html, pdf, docx, canvas"),
         ("rtf", "md, html, pdf, docx, canvas"),
@@ -105,51 +109,51 @@ def test_before_the_first_draft_somebody_hears_what_to_do(slack, convenor):
         ("pdf <!channel>", "There's no edition"),
     ],
 )
-def test_what_is_not_understood_is_answered_privately(
-    slack, convenor, edition, typed, answer
+def test_invalid_request_is_answered_privately(
+    slack, convenor, edition, text, expected
 ):
     member = slack.person("UMEMBER")
 
-    member.command("/whitepaper", f"export {typed}", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, answer))
+    member.command("/whitepaper", f"export {text}", channel=CHANNEL)
+    slack.wait_until(lambda: seen(member, CHANNEL, expected))
 
-    assert sent(member) == []
-    assert all(each.ephemeral for each in member.messages(CHANNEL))
+    assert received_files(member) == []
+    assert all(message.ephemeral for message in member.messages(CHANNEL))
 
 
-def test_guests_of_the_channel_get_nothing(slack, convenor, edition):
+def test_guest_cannot_export(slack, convenor, edition):
     guest = slack.person("UGUEST")
 
     guest.command("/whitepaper", "export pdf", channel=CHANNEL)
     slack.wait_until(lambda: guest.messages(CHANNEL) or guest.direct_messages())
 
-    assert sent(guest) == []
+    assert received_files(guest) == []
 
 
-def test_a_canvas_where_there_are_canvases(slack, convenor, edition):
+def test_canvas_export_creates_private_canvas(slack, convenor, edition):
     slack.installation.scopes |= {"canvases:write"}
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export canvas", channel=CHANNEL)
-    slack.wait_until(lambda: direct(member, "as a canvas is ready"))
+    slack.wait_until(lambda: dms_with(member, "as a canvas is ready"))
 
     (canvas,) = slack.workspace.canvases.values()
     assert canvas["access"] == {"UMEMBER": "read"}
     assert "P-1" in canvas["markdown"]
-    assert sent(member) == []
+    assert received_files(member) == []
     assert slack.complaints == []
 
 
-def test_a_free_workspace_has_the_canvas_of_the_channel(slack, convenor, edition):
+def test_free_workspace_uses_channel_canvas(slack, convenor, edition):
     slack.installation.scopes |= {"canvases:write"}
     member = slack.person("UMEMBER")
     slack.workspace.is_free = True
     for _ in range(2):
-        before = len(direct(member, "It's the canvas of the group's channel"))
+        before = len(dms_with(member, "It's the canvas of the group's channel"))
         member.command("/whitepaper", "export canvas", channel=CHANNEL)
         slack.wait_until(
-            lambda known=before: (
-                len(direct(member, "It's the canvas of the group's channel")) > known
+            lambda count=before: (
+                len(dms_with(member, "It's the canvas of the group's channel")) > count
             )
         )
         (canvas,) = slack.workspace.canvases.values()
@@ -157,11 +161,11 @@ def test_a_free_workspace_has_the_canvas_of_the_channel(slack, convenor, edition
 
     assert canvas["markdown"].count("What somebody wrote there.") == 2
     assert canvas["markdown"].startswith("# ")
-    assert [seen["id"] for seen in slack.person("UCHAIR").canvases()] == [canvas["id"]]
+    assert [item["id"] for item in slack.person("UCHAIR").canvases()] == [canvas["id"]]
     assert slack.complaints == []
 
 
-def test_without_canvases_the_page_comes_instead(slack, convenor, edition):
+def test_canvas_falls_back_to_html(slack, convenor, edition):
     slack.installation.scopes -= {"canvases:write"}
     member = slack.person("UMEMBER")
 
@@ -171,38 +175,34 @@ def test_without_canvases_the_page_comes_instead(slack, convenor, edition):
 
 
 @pytest.mark.parametrize("form", ["pdf", "docx"])
-def test_without_the_extra_somebody_hears_how_to_add_it(
-    slack, edition, monkeypatch, form
-):
+def test_missing_extra_is_reported_with_hint(slack, edition, monkeypatch, form):
     for module in (pdf, word):
         monkeypatch.setattr(module, "find_spec", lambda _: None)
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", f"export {form}", channel=CHANNEL)
-    slack.wait_until(lambda: direct(member, "couldn't be created"))
+    slack.wait_until(lambda: dms_with(member, "couldn't be created"))
 
-    assert direct(member, "convenor doctor shows how")
-    assert direct(member, "Edition 0.1 itself isn't affected.")
-    assert sent(member) == []
+    assert dms_with(member, "convenor doctor shows how")
+    assert dms_with(member, "Edition 0.1 itself isn't affected.")
+    assert received_files(member) == []
 
 
-def test_without_file_uploads_the_edition_is_kept_and_said(
-    slack, convenor, edition, caplog
-):
+def test_refused_upload_suggests_cli(slack, convenor, edition, caplog):
     slack.installation.scopes.discard("files:write")
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
-    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here"))
+    slack.wait_until(lambda: dms_with(member, "I'm not allowed to upload files here"))
 
-    assert direct(member, "`convenor whitepaper draft --format md`")
+    assert dms_with(member, "`convenor whitepaper draft --format md`")
 
 
-def test_somebody_who_cannot_be_written_to_hears_it(slack, convenor, edition, caplog):
+def test_disabled_dms_are_reported(slack, convenor, edition, caplog):
     slack.faults.refuse(method="chat.postMessage", error="messages_tab_disabled")
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
 
     slack.wait_until(lambda: seen(member, CHANNEL, "I can't send you a direct message"))
-    assert sent(member) == []
+    assert received_files(member) == []

@@ -17,14 +17,14 @@ from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.paper_group import INTRODUCTION, OUTLOOK, a_desk
 from support.review_board import DECLARED
 
-COUNTED = {
-    # Number and day of the edition, what is cited as, and the list of editions.
+DERIVED_PARTS = {
+    # The edition's number, date, citation and history.
     "title-page",
     "sec-colophon",
     "sec-revision_history",
-    # The summary that is composed while nobody has written one.
+    # The default summary.
     "body-executive_summary",
-    # Practices counted, by theme and country, by cluster, and in the register.
+    # Practice counts by theme, country and cluster, and the register.
     "sec-methodology",
     "sec-state_of_play",
     "overview",
@@ -36,125 +36,129 @@ COUNTED = {
 
 
 @pytest.fixture
-def desk(database):
+def paper(database):
     return a_desk(database)
 
 
-def content(word, **changes):
-    """Return a practice of which no line is that of another one."""
+def unique_content(word, **changes):
+    """Return practice content in which every line is unique."""
     names = ("title", "summary", "problem", "description", "evidence", "transfer")
     values = {name: f"The {name} of {word}." for name in (*names, "organisation")}
     return a_content(themes=(), **values | changes)
 
 
-def a_practice(desk, nonce):
-    change = {"nonce": nonce, "change": lambda _: content(nonce)}
-    desk.do(practices.save_draft, desk.chair, **change)
-    found = desk.do(practices.submit, desk.chair, **change, declaration=DECLARED)
-    return desk.do(practices.accept, desk.chair, practice_id=found.id)
+def accept_practice(paper, nonce):
+    change = {"nonce": nonce, "change": lambda _: unique_content(nonce)}
+    paper.do(practices.save_draft, paper.chair, **change)
+    submitted = paper.do(practices.submit, paper.chair, **change, declaration=DECLARED)
+    return paper.do(practices.accept, paper.chair, practice_id=submitted.id)
 
 
-def edit(desk, practice, changed):
-    """Change a practice that was accepted, and accept the change."""
-    desk.do(
+def edit(paper, practice, new_content):
+    """Edit an accepted practice and accept the change."""
+    paper.do(
         practices.edit,
-        desk.chair,
+        paper.chair,
         practice_id=practice.id,
         revision=practice.revision,
-        change=lambda _: changed,
+        change=lambda _: new_content,
     )
-    desk.do(practices.accept, desk.chair, practice_id=practice.id)
+    paper.do(practices.accept, paper.chair, practice_id=practice.id)
 
 
-def places(markdown):
-    """Return for each line below which heading, or in which region, it stands."""
-    found, heading, region = [], "title-page", None
+def part_ids(markdown):
+    """Return the heading or region id of each line."""
+    ids, heading, region = [], "title-page", None
     for line in markdown.split("\n"):
         if line.startswith("<!-- sig:begin "):
             region = "body-" + line.split()[2]
         elif line.startswith("#") and "{#" in line and region is None:
             heading = line.rpartition("{#")[2].rstrip("}")
-        found.append(region or heading)
+        ids.append(region or heading)
         if line.startswith("<!-- sig:end "):
             region = None
-    return found
+    return ids
 
 
-def changed_places(before, after):
-    """Return where a comparison as `git diff` makes it has lines."""
-    sides = ((" -", iter(places(before))), (" +", iter(places(after))))
-    whole = max(before.count("\n"), after.count("\n"))
-    lines = unified_diff(before.split("\n"), after.split("\n"), n=whole + 1)
-    found = set()
+def changed_parts(before, after):
+    """Return the ids of the headings and regions with changed lines."""
+    sides = ((" -", iter(part_ids(before))), (" +", iter(part_ids(after))))
+    length = max(before.count("\n"), after.count("\n"))
+    lines = unified_diff(before.split("\n"), after.split("\n"), n=length + 1)
+    ids = set()
     for line in list(lines)[3:]:
         old, new = (line[0] in side and next(at) for side, at in sides)
         if line[0] != " " and line[1:].strip():
-            found.add(old or new)
-    return found
+            ids.add(old or new)
+    return ids
 
 
-def test_only_what_was_touched_and_what_counts_it_reads_differently(desk):
-    first, second, third = (a_practice(desk, each) for each in ("one", "two", "three"))
-    before = desk.draft()
+def test_only_edited_and_derived_parts_change(paper):
+    first, second, third = (
+        accept_practice(paper, nonce) for nonce in ("one", "two", "three")
+    )
+    before = paper.draft()
 
-    desk.bring(before.replace("Our method.", "Our method, in *five* steps:  \nask."))
-    edit(desk, first, content("one", summary="It does one thing well."))
-    fourth = a_practice(desk, "four")
-    desk.do(practices.withdraw, desk.chair, practice_id=second.id)
-    after = desk.draft()
+    paper.bring(before.replace("Our method.", "Our method, in *five* steps:  \nask."))
+    edit(paper, first, unique_content("one", summary="It does one thing well."))
+    fourth = accept_practice(paper, "four")
+    paper.do(practices.withdraw, paper.chair, practice_id=second.id)
+    after = paper.draft()
 
-    touched = {each.ref.lower() for each in (first, second, fourth)}
-    found = changed_places(before, after)
-    assert touched | {"body-introduction"} <= found
-    assert found - COUNTED == touched | {"body-introduction"}
-    assert third.ref.lower() not in found
+    touched = {practice.ref.lower() for practice in (first, second, fourth)}
+    ids = changed_parts(before, after)
+    assert touched | {"body-introduction"} <= ids
+    assert ids - DERIVED_PARTS == touched | {"body-introduction"}
+    assert third.ref.lower() not in ids
     assert parts(before)[third.ref.lower()] == parts(after)[third.ref.lower()]
     assert "Our method, in *five* steps:  \nask.\n\nOur thanks." in after
     assert f"{OUTLOOK}\n<!-- sig:end outlook -->" in after
 
 
-def test_assembled_again_without_a_change_it_is_the_same_to_the_byte(desk):
-    a_practice(desk, "one")
-    before = desk.draft()
-    desk.bring(before)
+def test_reimporting_unedited_draft_gives_same_bytes(paper):
+    accept_practice(paper, "one")
+    before = paper.draft()
+    paper.bring(before)
 
-    assert desk.draft() == before
+    assert paper.draft() == before
 
 
 def bodies(markdown):
-    return {each.key: each.body for each in split(markdown)[1::2]}
+    return {region.key: region.body for region in split(markdown)[1::2]}
 
 
-# A carriage return is a line ending of the file, and NUL makes it no text.
+# Imports normalise carriage returns and reject NUL.
 HOSTILE = [text for text in TEXTS + MORE_TEXTS if not {"\r", "\0"} & set(text)]
 
 
-def test_hostile_text_in_the_file_is_in_the_next_draft_or_the_file_is_refused(desk):
-    taken = 0
+def test_hostile_text_is_imported_verbatim_or_rejected(paper):
+    imported = 0
     for text in HOSTILE:
-        before = desk.draft()
-        edited = before.replace(desk.body("introduction"), f"Before\n\n{text}\n\nAfter")
+        before = paper.draft()
+        edited = before.replace(
+            paper.body("introduction"), f"Before\n\n{text}\n\nAfter"
+        )
         try:
-            desk.bring(edited)
+            paper.bring(edited)
         except ImportRejectedError:
             assert contains_marker(text) or not text.isprintable()
-            assert desk.draft() == before
+            assert paper.draft() == before
             continue
-        taken += 1
+        imported += 1
 
-        after = desk.draft()
+        after = paper.draft()
 
         expected = bodies(before) | {"introduction": f"Before\n\n{text}\n\nAfter"}
         assert bodies(after) == expected
-    assert taken > len(HOSTILE) * 0.9
-    assert desk.body("outlook") == OUTLOOK
+    assert imported > len(HOSTILE) * 0.9
+    assert paper.body("outlook") == OUTLOOK
 
 
-def test_nothing_hostile_in_a_section_is_active_in_the_page(desk):
+def test_hostile_text_is_inert_in_html(paper):
     everything = "\n\n".join(text for text in HOSTILE if not contains_marker(text))
-    desk.bring(desk.draft().replace(INTRODUCTION, everything))
+    paper.bring(paper.draft().replace(INTRODUCTION, everything))
 
-    snapshot, as_of = desk.do(whitepaper.load_snapshot)
+    snapshot, as_of = paper.do(whitepaper.load_snapshot)
     page = documents.build_draft(snapshot, as_of=as_of).html.lower()
 
     assert "<script" not in page

@@ -16,139 +16,141 @@ from storage.whitepaper import sections
 
 from support.paper_group import INTRODUCTION, a_desk
 
-# The method is said anew in both; the thanks are nobody else's.
+# The first two edit the same sentence; the third edits another.
 BY_FILE = ("Our method.", "As the file says it.")
 IN_SLACK = ("Our method.", "As Slack has it.")
 ELSEWHERE = ("Our thanks.", "Many thanks.")
 
 
 @pytest.fixture(params=["sqlite_url", "postgresql_url"])
-def desk(request):
-    """A paper on each kind, whichever is drawn for other use cases."""
+def paper(request):
+    """Return a paper on each database, regardless of the suite's default."""
     database = open_database(request.getfixturevalue(request.param))
     yield a_desk(database)
     database.close()
 
 
-def opened(desk):
-    """Return the revision with which somebody has the form of the section open."""
-    return desk.do(
-        section_service.section_for_editing, desk.chair, name="introduction"
+def open_modal(paper):
+    """Return the section as loaded into the edit modal."""
+    return paper.do(
+        section_service.section_for_editing, paper.chair, name="introduction"
     ).kept.section
 
 
-def send(desk, form, change, base_revision=None):
-    """Send the form, with one sentence said otherwise."""
-    return desk.do(
+def submit(paper, form, change, base_revision=None):
+    """Submit the edit modal with one sentence replaced."""
+    return paper.do(
         section_service.save,
-        desk.chair,
+        paper.chair,
         section_id=form.id,
         base_revision=base_revision or form.revision,
         body=form.body.replace(*change),
     )
 
 
-def take(desk, looked):
-    """Say yes to the preview, and to the next one if the paper has changed since."""
-    taken = desk.take(looked)
-    return taken if taken.is_taken else desk.take(taken)
+def confirm(paper, preview):
+    """Apply the import, confirming again if the preview is stale."""
+    result = paper.take(preview)
+    return result if result.is_taken else paper.take(result)
 
 
-def everywhere(desk):
-    """Return every text that is kept of the section, the newest of it first."""
-    kept = desk.kept("introduction")
-    with desk.group.database.read() as session:
-        texts = [each.body for each in sections.revisions(session, kept.id)]
-        unsaved = sections.unsaved(session, kept.id, desk.chair.person.id)
-    waiting = [each.edited for each in desk.do(whitepaper_imports.list_conflicts)]
-    return [*texts, *waiting, *([unsaved.body] if unsaved else [])]
+def all_texts(paper):
+    """Return the section's revisions, newest first, conflicts and unsaved text."""
+    stored = paper.kept("introduction")
+    with paper.group.database.read() as session:
+        texts = [revision.body for revision in sections.revisions(session, stored.id)]
+        unsaved = sections.unsaved(session, stored.id, paper.chair.person.id)
+    conflicts = [
+        conflict.edited for conflict in paper.do(whitepaper_imports.list_conflicts)
+    ]
+    return [*texts, *conflicts, *([unsaved.body] if unsaved else [])]
 
 
 @pytest.mark.parametrize("change", [IN_SLACK, ELSEWHERE])
-def test_the_file_comes_first_and_the_form_comes_back_with_both(desk, change):
-    looked = desk.look(desk.draft().replace(*BY_FILE))
-    form = opened(desk)
-    take(desk, looked)
+def test_import_before_save_returns_both_texts(paper, change):
+    preview = paper.look(paper.draft().replace(*BY_FILE))
+    form = open_modal(paper)
+    confirm(paper, preview)
 
-    refused = send(desk, form, change)
+    stale = submit(paper, form, change)
 
-    assert refused.refused.body == form.body.replace(*change)
-    assert refused.kept.body == desk.body("introduction")
-    assert desk.body("introduction") == INTRODUCTION.replace(*BY_FILE)
-    again = desk.do(
-        section_service.section_for_editing, desk.chair, name="introduction"
+    assert stale.refused.body == form.body.replace(*change)
+    assert stale.kept.body == paper.body("introduction")
+    assert paper.body("introduction") == INTRODUCTION.replace(*BY_FILE)
+    reopened = paper.do(
+        section_service.section_for_editing, paper.chair, name="introduction"
     )
-    assert again.unsaved.body == form.body.replace(*change)
-    newest = refused.kept.section.revision
-    assert send(desk, form, change, base_revision=newest).refused is None
-    assert everywhere(desk)[:2] == [
+    assert reopened.unsaved.body == form.body.replace(*change)
+    newest = stale.kept.section.revision
+    assert submit(paper, form, change, base_revision=newest).refused is None
+    assert all_texts(paper)[:2] == [
         form.body.replace(*change),
         INTRODUCTION.replace(*BY_FILE),
     ]
 
 
-def test_the_form_comes_first_and_the_file_waits_with_its_sentence(desk):
-    looked = desk.look(desk.draft().replace(*BY_FILE))
-    form = opened(desk)
-    assert send(desk, form, IN_SLACK).refused is None
+def test_save_before_import_creates_conflict(paper):
+    preview = paper.look(paper.draft().replace(*BY_FILE))
+    form = open_modal(paper)
+    assert submit(paper, form, IN_SLACK).refused is None
 
-    seen_again = desk.take(looked)
+    refreshed = paper.take(preview)
 
-    assert not seen_again.is_taken
-    assert [each.fate for each in seen_again.plan.bodies] == [MergeOutcome.CONFLICT]
-    assert take(desk, looked).is_taken
-    (conflict,) = desk.do(whitepaper_imports.list_conflicts)
-    assert IN_SLACK[1] in desk.body("introduction")
+    assert not refreshed.is_taken
+    assert [edit.fate for edit in refreshed.plan.bodies] == [MergeOutcome.CONFLICT]
+    assert confirm(paper, preview).is_taken
+    (conflict,) = paper.do(whitepaper_imports.list_conflicts)
+    assert IN_SLACK[1] in paper.body("introduction")
     assert IN_SLACK[1] in conflict.current
     assert BY_FILE[1] in conflict.edited
 
 
-def test_the_form_comes_first_and_another_sentence_of_the_file_is_added(desk):
-    looked = desk.look(desk.draft().replace(*BY_FILE))
-    form = opened(desk)
-    send(desk, form, ELSEWHERE)
+def test_save_before_import_merges_other_sentence(paper):
+    preview = paper.look(paper.draft().replace(*BY_FILE))
+    form = open_modal(paper)
+    submit(paper, form, ELSEWHERE)
 
-    take(desk, looked)
+    confirm(paper, preview)
 
-    assert desk.body("introduction") == INTRODUCTION.replace(*BY_FILE).replace(
+    assert paper.body("introduction") == INTRODUCTION.replace(*BY_FILE).replace(
         *ELSEWHERE
     )
-    assert desk.do(whitepaper_imports.list_conflicts) == ()
+    assert paper.do(whitepaper_imports.list_conflicts) == ()
 
 
-def test_a_form_that_was_opened_before_two_files_keeps_what_was_typed(desk):
-    base = desk.draft()
-    form = opened(desk)
+def test_stale_modal_text_survives_two_imports(paper):
+    base = paper.draft()
+    form = open_modal(paper)
     for change in (BY_FILE, ELSEWHERE):
-        desk.bring(base.replace(*change))
+        paper.bring(base.replace(*change))
 
-    send(desk, form, IN_SLACK)
+    submit(paper, form, IN_SLACK)
 
-    said = "\n".join(everywhere(desk))
+    combined = "\n".join(all_texts(paper))
     for _, words in (BY_FILE, ELSEWHERE, IN_SLACK):
-        assert words in said
+        assert words in combined
 
 
 @pytest.mark.parametrize("attempt", range(4))
 @pytest.mark.parametrize("change", [IN_SLACK, ELSEWHERE])
-def test_at_the_same_moment_both_are_kept(desk, change, attempt):
-    looked = desk.look(desk.draft().replace(*BY_FILE))
-    form = opened(desk)
+def test_simultaneous_import_and_save_keep_both(paper, change, attempt):
+    preview = paper.look(paper.draft().replace(*BY_FILE))
+    form = open_modal(paper)
 
     with ThreadPoolExecutor(2) as pool:
-        steps = [lambda: send(desk, form, change), lambda: take(desk, looked)]
-        running = [pool.submit(each) for each in steps[:: 1 if attempt % 2 else -1]]
-    for each in running:
-        each.result()
+        steps = [lambda: submit(paper, form, change), lambda: confirm(paper, preview)]
+        futures = [pool.submit(step) for step in steps[:: 1 if attempt % 2 else -1]]
+    for future in futures:
+        future.result()
 
-    texts = everywhere(desk)
-    assert any(change[1] in each for each in texts)
-    assert any(BY_FILE[1] in each for each in texts)
-    numbers = revisions(desk)
+    texts = all_texts(paper)
+    assert any(change[1] in text for text in texts)
+    assert any(BY_FILE[1] in text for text in texts)
+    numbers = revisions(paper)
     assert all(before == after + 1 for before, after in pairwise(numbers))
 
 
-def revisions(desk):
-    with desk.group.database.read() as session:
-        found = sections.revisions(session, desk.kept("introduction").id)
-    return [each.number for each in found]
+def revisions(paper):
+    with paper.group.database.read() as session:
+        rows = sections.revisions(session, paper.kept("introduction").id)
+    return [revision.number for revision in rows]

@@ -19,7 +19,7 @@ from bot.domain.whitepaper.manuscripts import looks_like_a_paper
 from bot.domain.whitepaper.outline import FORMER_SECTIONS
 from bot.services import whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
-from bot.uploads import whitepaper as whitepaper_rules
+from bot.uploads import whitepaper as uploads
 from storage import whitepaper as papers
 from templates.whitepaper import documents, import_previews
 from templates.whitepaper.documents.word import render_docx
@@ -32,7 +32,7 @@ from support.printed_paper import photo
 from support.word_editor import WordEditor
 
 _DATA = DATA
-OWN = """# Care at a distance
+MANUSCRIPT = """# Care at a distance
 
 ## 1. Executive summary
 
@@ -58,132 +58,134 @@ Money is short, as [the survey][s] shows.
 
 
 @pytest.fixture
-def new(sqlite_database):
-    """Return a group that has never looked at its paper."""
+def new_paper(sqlite_database):
+    """Return a group with no stored paper."""
     group = Group(sqlite_database)
     chair = group.add(Role.CHAIR, "UCHAIR")
     return Desk(group=group, chair=chair, editor=chair)
 
 
 @pytest.fixture
-def desk(sqlite_database):
+def paper(sqlite_database):
     return a_desk(sqlite_database)
 
 
-def look(desk, content, name="ours.docx"):
+def preview_upload(paper, content, name="ours.docx"):
     data = content.encode() if isinstance(content, str) else content
-    group = desk.group
-    data, notes = whitepaper_rules.parse_upload(
-        group.database, group.sig.id, data, name=name
-    )
-    return desk.do(
+    group = paper.group
+    data, notes = uploads.parse_upload(group.database, group.sig.id, data, name=name)
+    return paper.do(
         whitepaper_imports.preview_import, file_name=name, data=data, notes=notes
     )
 
 
-def bring(desk, content, name="ours.docx"):
-    taken = desk.take(look(desk, content, name))
-    assert taken.is_taken
-    return taken.plan
+def import_upload(paper, content, name="ours.docx"):
+    result = paper.take(preview_upload(paper, content, name))
+    assert result.is_taken
+    return result.plan
 
 
-def paper(desk):
-    with desk.group.database.read() as session:
-        return papers.paper(session, desk.group.sig.id)
+def load_paper(paper):
+    with paper.group.database.read() as session:
+        return papers.paper(session, paper.group.sig.id)
 
 
-def drafted(desk):
-    snapshot, as_of = desk.do(whitepaper.load_snapshot)
+def build_draft(paper):
+    snapshot, as_of = paper.do(whitepaper.load_snapshot)
     return documents.build_draft(snapshot, as_of=as_of)
 
 
-def test_a_new_group_continues_from_its_markdown(new):
-    bring(new, OWN, "ours.md")
+def test_new_group_imports_markdown_paper(new_paper):
+    import_upload(new_paper, MANUSCRIPT, "ours.md")
 
-    assert paper(new).title == "Care at a distance"
-    assert [*new.bodies()] == ["executive_summary", "barriers", "recommendations"]
-    assert new.body("executive_summary").endswith("\n\n[^why]: Because nobody had.")
-    page = drafted(new).html
+    assert load_paper(new_paper).title == "Care at a distance"
+    assert [*new_paper.bodies()] == ["executive_summary", "barriers", "recommendations"]
+    assert new_paper.body("executive_summary").endswith(
+        "\n\n[^why]: Because nobody had."
+    )
+    page = build_draft(new_paper).html
     assert '<a href="https://example.org/survey">the survey</a>' in page
     assert "<td>Money</td>" in page
     assert "Talk before you tender." in page
 
 
-def test_a_new_group_continues_from_its_word_file(new):
-    document, made = docx.Document(), BytesIO()
+def test_new_group_imports_word_paper(new_paper):
+    document, output = docx.Document(), BytesIO()
     document.add_heading("Care at a distance", 0)
     document.add_paragraph("By the clusters")
     document.add_heading("Our regions", 1)
     document.add_picture(BytesIO(photo()))
-    document.save(made)
-    word = w.WordBuilder(made.getvalue())
+    document.save(output)
+    word = w.WordBuilder(output.getvalue())
     data = word.saved(
         w.para("Four regions.", word.note("As of May."), w.tracked("ins", " Or five.")),
         w.heading("Costs"),
         w.table(w.row("Year", "Euro"), w.row("2026", "50")),
     )
 
-    plan = bring(new, data)
+    plan = import_upload(new_paper, data)
 
-    draft = drafted(new)
-    assert (paper(new).title, plan.unplaced) == (
+    draft = build_draft(new_paper)
+    assert (load_paper(new_paper).title, plan.unplaced) == (
         "Care at a distance",
         "By the clusters",
     )
     assert len(draft.pictures) == 1
-    assert all(each in draft.html for each in ("As of May.", "<td>50</td>", "<img"))
-    assert [(each.section, each.by) for each in plan.generated] == [
+    assert all(text in draft.html for text in ("As of May.", "<td>50</td>", "<img"))
+    assert [(note.section, note.by) for note in plan.generated] == [
         ("our_regions", "An editor")
     ]
     assert "Or five." not in draft.markdown
 
 
-def test_the_preview_changes_nothing_and_twice_is_once(desk):
-    before = paper(desk)
+def test_preview_is_read_only_and_import_is_idempotent(paper):
+    before = load_paper(paper)
 
-    looked = look(desk, OWN)
-    assert paper(desk) == before
-    desk.take(looked)
+    preview = preview_upload(paper, MANUSCRIPT)
+    assert load_paper(paper) == before
+    paper.take(preview)
 
-    assert look(desk, OWN).plan.changes_nothing
+    assert preview_upload(paper, MANUSCRIPT).plan.changes_nothing
 
 
-def test_a_chapter_is_added_below_other_text(desk):
+def test_chapter_is_appended_to_existing_text(paper):
     chapters = "# Introduction\n\nIt began in 2024.\n\n# Aims\n\nTo learn."
 
-    bring(desk, chapters)
+    import_upload(paper, chapters)
 
-    assert desk.body("introduction") == f"{INTRODUCTION}\nIt began in 2024."
-    assert look(desk, chapters).plan.changes_nothing
+    assert paper.body("introduction") == f"{INTRODUCTION}\nIt began in 2024."
+    assert preview_upload(paper, chapters).plan.changes_nothing
 
 
-def test_a_new_version_of_a_chapter_waits_for_a_choice(desk):
-    bring(desk, OWN)
-    before = desk.bodies()
+def test_revised_chapter_creates_one_conflict(paper):
+    import_upload(paper, MANUSCRIPT)
+    before = paper.bodies()
 
     for _ in range(2):
-        bring(desk, OWN.replace("is short", "is very short"))
+        import_upload(paper, MANUSCRIPT.replace("is short", "is very short"))
 
-    assert desk.bodies() == before
-    (conflict,) = desk.do(whitepaper_imports.list_conflicts)
+    assert paper.bodies() == before
+    (conflict,) = paper.do(whitepaper_imports.list_conflicts)
     assert "is very short" in conflict.edited
 
 
-def test_a_locked_section_stays_and_the_chapter_gets_its_own(desk):
-    desk.change("introduction", locked=True)
+def test_chapter_for_locked_section_gets_new_section(paper):
+    paper.change("introduction", locked=True)
 
-    bring(desk, "# Introduction\n\nIt began in 2024.\n\n# Aims\n\nTo learn.")
+    import_upload(paper, "# Introduction\n\nIt began in 2024.\n\n# Aims\n\nTo learn.")
 
-    assert desk.body("introduction") == INTRODUCTION
-    assert desk.body("introduction_imported") == "It began in 2024."
+    assert paper.body("introduction") == INTRODUCTION
+    assert paper.body("introduction_imported") == "It began in 2024."
 
 
-def test_a_chosen_title_stays_and_the_files_is_named(new):
-    bring(new, OWN)
+def test_existing_title_is_kept_and_loss_reported(new_paper):
+    import_upload(new_paper, MANUSCRIPT)
 
-    plan = bring(new, OWN.replace("Care at a distance", "Another title"))
+    plan = import_upload(
+        new_paper, MANUSCRIPT.replace("Care at a distance", "Another title")
+    )
 
-    assert paper(new).title == "Care at a distance"
+    assert load_paper(new_paper).title == "Care at a distance"
     assert (LossKind.TITLE, "Another title") in plan.losses
 
 
@@ -202,35 +204,33 @@ def test_a_chosen_title_stays_and_the_files_is_named(new):
         pytest.param("# Aims\n# Ways\n# Ends", ["Aims", "Ways", "Ends"], id="outline"),
     ],
 )
-def test_chapters_are_found(new, text, titles):
-    plan = bring(new, text, "ours.md")
+def test_chapters_are_detected(new_paper, text, titles):
+    plan = import_upload(new_paper, text, "ours.md")
 
-    assert [each.title for each in plan.bodies] == titles
+    assert [edit.title for edit in plan.bodies] == titles
 
 
 @pytest.mark.parametrize(
-    ("content", "told"),
+    ("content", "message"),
     [
         pytest.param("", "no text", id="empty"),
         pytest.param("# Aim\n\nA.\n\n" * 61, "61 chapters", id="too many"),
         pytest.param(b"%PDF-1.7\n\0\0", "Word (.docx) or Markdown", id="pdf"),
     ],
 )
-def test_what_is_no_paper_is_refused(new, content, told):
-    with pytest.raises(ImportRejectedError) as refused:
-        look(new, content)
+def test_invalid_paper_is_rejected(new_paper, content, message):
+    with pytest.raises(ImportRejectedError) as error:
+        preview_upload(new_paper, content)
 
-    assert told in refused.value.problems[0]
+    assert message in error.value.problems[0]
 
 
-def test_a_paper_is_told_from_a_projects_description():
+def test_paper_is_distinguished_from_project_description():
     assert looks_like_a_paper("# 1. Introduction\nA.\n# 2. Recommendations\nB.")
     assert not looks_like_a_paper("# Summary\nA.\n# Introduction\nB.\n# References\nC.")
 
 
-def test_the_command_line_takes_pictures_from_the_files_folder(
-    new, sqlite_url, tmp_path
-):
+def test_cli_imports_pictures_from_files_folder_only(new_paper, sqlite_url, tmp_path):
     folder = tmp_path / "ours"
     folder.mkdir()
     (folder / "a map.jpg").write_bytes(photo((40, 30)))
@@ -241,57 +241,64 @@ def test_the_command_line_takes_pictures_from_the_files_folder(
         f"![Inside][1]\n\n[1]: <data:image/jpeg;base64,{inline}>\n"
     )
 
-    words = ["whitepaper", "import", str(folder / "ours.md"), "--yes"]
-    said = CliRunner().invoke(app, [*words, "--database-url", sqlite_url]).output
+    args = ["whitepaper", "import", str(folder / "ours.md"), "--yes"]
+    output = CliRunner().invoke(app, [*args, "--database-url", sqlite_url]).output
 
-    assert f"{LossKind.PICTURE_LINKED}: “Outside”" in said
-    assert sorted(each.alt for each in drafted(new).pictures) == ["A map", "Inside"]
+    assert f"{LossKind.PICTURE_LINKED}: “Outside”" in output
+    assert sorted(picture.alt for picture in build_draft(new_paper).pictures) == [
+        "A map",
+        "Inside",
+    ]
 
 
 _TITLES = ("Summary", "Introduction", "Outlook", "Recommendations", "Aims", "Glossary")
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_what_is_saved_is_what_the_preview_showed(desk, seed):
-    """Also when somebody writes, locks or imports between the preview and the yes."""
-    chance = random.Random(seed)  # noqa: S311 - no secret
+def test_applied_import_matches_preview(paper, seed):
+    """This holds even if someone writes, locks or imports before the confirmation."""
+    rng = random.Random(seed)  # noqa: S311 - no secret
 
-    def a_file():
-        titles = chance.choices(_TITLES, k=chance.randint(2, 5))
-        texts = (
-            f"{chance.choice(['Our method.', ''])} n{chance.random()}" for _ in titles
-        )
+    def random_file():
+        titles = rng.choices(_TITLES, k=rng.randint(2, 5))
+        texts = (f"{rng.choice(['Our method.', ''])} n{rng.random()}" for _ in titles)
         return "".join(map("# {}\n\n{}\n\n".format, titles, texts))
 
     for _ in range(4):
-        looked = look(desk, a_file())
-        chance.choice(
+        preview = preview_upload(paper, random_file())
+        rng.choice(
             [
                 lambda: None,
-                lambda: bring(desk, a_file()),
-                lambda: desk.write("executive_summary", f"Ours {chance.random()}"),
-                lambda: desk.change("outlook", locked=chance.random() < 0.5),
+                lambda: import_upload(paper, random_file()),
+                lambda: paper.write("executive_summary", f"Ours {rng.random()}"),
+                lambda: paper.change("outlook", locked=rng.random() < 0.5),
             ]
         )()
-        before = paper(desk)
-        taken = desk.take(looked)
-        if not taken.is_taken:  # it changed nothing, and is the new preview
-            assert paper(desk) == before
-            looked, taken = taken, desk.take(taken)
+        before = load_paper(paper)
+        result = paper.take(preview)
+        if not result.is_taken:  # nothing was applied; this is the new preview
+            assert load_paper(paper) == before
+            preview, result = result, paper.take(result)
 
-        plan, after = looked.plan, paper(desk).sections
-        expected = {each.key: each.body for each in before.sections if each.body}
-        expected |= {each.key: each.result for each in plan.taken}
-        assert desk.bodies() == expected
-        keys = tuple(each.key for each in before.sections)
-        assert tuple(each.key for each in after) == (plan.order or keys)
-        shown = import_previews.plain_text("", plan)
-        assert all(f"“{e.title}”" in shown for e in after if e.key not in keys)
-        for old in filter(lambda each: each.body, before.sections):
+        plan, after = preview.plan, load_paper(paper).sections
+        expected = {
+            section.key: section.body for section in before.sections if section.body
+        }
+        expected |= {edit.key: edit.result for edit in plan.taken}
+        assert paper.bodies() == expected
+        keys = tuple(section.key for section in before.sections)
+        assert tuple(section.key for section in after) == (plan.order or keys)
+        summary = import_previews.plain_text("", plan)
+        assert all(
+            f"“{section.title}”" in summary
+            for section in after
+            if section.key not in keys
+        )
+        for old in filter(lambda section: section.body, before.sections):
             assert expected[old.key].startswith(old.body.rstrip())
 
 
-# --- Drafts that come back ---
+# --- Edited drafts ---
 
 
 def _without_markers(markdown):
@@ -304,41 +311,41 @@ def _without_bookmarks(markdown):
 
 
 @pytest.mark.parametrize("strip", [_without_markers, _without_bookmarks])
-def test_a_draft_without_its_marks_comes_back_by_its_headings(desk, strip):
-    first = desk.draft()
-    desk.write("outlook", "Written in Slack since.")
-    desk.draft()
-    assert look(desk, strip(first)).plan.changes_nothing
+def test_draft_without_markers_is_matched_by_headings(paper, strip):
+    first = paper.draft()
+    paper.write("outlook", "Written in Slack since.")
+    paper.draft()
+    assert preview_upload(paper, strip(first)).plan.changes_nothing
 
     edited = first.replace("Our method.", "Our way.\n\nAnd more.")
-    plan = bring(desk, strip(edited))
+    plan = import_upload(paper, strip(edited))
 
     assert (plan.version, plan.generated, plan.unplaced) == ("0.1", (), "")
-    assert "Our mandate.\n\nOur way.\n\nAnd more.\n\nOur thanks." in desk.body(
+    assert "Our mandate.\n\nOur way.\n\nAnd more.\n\nOur thanks." in paper.body(
         "introduction"
     )
-    assert [*desk.bodies()] == ["introduction", "outlook"]
-    assert desk.body("outlook") == "Written in Slack since."
+    assert [*paper.bodies()] == ["introduction", "outlook"]
+    assert paper.body("outlook") == "Written in Slack since."
 
 
-def test_the_groups_own_paper_is_not_taken_for_the_draft_that_contains_it(new):
-    bring(new, OWN)
-    new.draft()
+def test_manuscript_is_not_mistaken_for_draft_containing_it(new_paper):
+    import_upload(new_paper, MANUSCRIPT)
+    new_paper.draft()
 
-    plan = look(new, OWN + "\n## Next steps\n\nWe go on.").plan
+    plan = preview_upload(new_paper, MANUSCRIPT + "\n## Next steps\n\nWe go on.").plan
 
-    assert [(each.title, each.is_new) for each in plan.bodies] == [("Next steps", True)]
+    assert [(edit.title, edit.is_new) for edit in plan.bodies] == [("Next steps", True)]
 
 
 _PROMPT = re.compile(r"\*To be written: why[^\n]*\*")
 
 
-@pytest.mark.parametrize("typed", ["It matters.", r"\g<0>\n\nIt matters."])
-@pytest.mark.parametrize("saved", [str, _without_markers])
-def test_text_in_place_of_a_prompt_is_the_sections(new, typed, saved):
-    plan = bring(new, saved(_PROMPT.sub(typed, new.draft())))
+@pytest.mark.parametrize("text", ["It matters.", r"\g<0>\n\nIt matters."])
+@pytest.mark.parametrize("transform", [str, _without_markers])
+def test_text_replacing_prompt_fills_section(new_paper, text, transform):
+    plan = import_upload(new_paper, transform(_PROMPT.sub(text, new_paper.draft())))
 
-    assert new.bodies() == {"introduction": "It matters."}
+    assert new_paper.bodies() == {"introduction": "It matters."}
     assert plan.generated == ()
 
 
@@ -351,32 +358,34 @@ def test_text_in_place_of_a_prompt_is_the_sections(new, typed, saved):
     ],
     ids=["typed over", "typed behind", "deleted"],
 )
-def test_so_it_is_in_word(new, edit, expected):
-    word = WordEditor(render_docx(new.draft()).content)
+def test_text_replacing_prompt_in_word_fills_section(new_paper, edit, expected):
+    word = WordEditor(render_docx(new_paper.draft()).content)
     edit(word)
 
-    plan = bring(new, word.saved())
+    plan = import_upload(new_paper, word.saved())
 
-    assert new.body("introduction") == expected
+    assert new_paper.body("introduction") == expected
     assert (plan.generated, plan.unplaced) == ((), "")
 
 
-def test_a_markdown_draft_of_the_first_release_comes_back_without_its_edition(new):
+def test_first_release_draft_imports_without_edition(new_paper):
     body = (_DATA / "first_release_draft.md").read_text("utf-8")
-    written = re.search("Our mandate.*spring.", body, re.DOTALL)[0]
+    introduction = re.search("Our mandate.*spring.", body, re.DOTALL)[0]
     sections = tuple(
-        replace(each, body=written if each.key == "introduction" else None)
-        for each in FORMER_SECTIONS
+        replace(section, body=introduction if section.key == "introduction" else None)
+        for section in FORMER_SECTIONS
     )
-    with new.group.database.begin() as session:
-        papers.add_paper(session, new.group.sig.id, Paper(title="A", sections=sections))
-    begins = "<!-- sig:begin networks rev=1 sha=e3b0c442 -->\n"
-    edited = body.replace("Our method.", "Our way.").replace(begins, f"{begins}Two.")
+    with new_paper.group.database.begin() as session:
+        papers.add_paper(
+            session, new_paper.group.sig.id, Paper(title="A", sections=sections)
+        )
+    marker = "<!-- sig:begin networks rev=1 sha=e3b0c442 -->\n"
+    edited = body.replace("Our method.", "Our way.").replace(marker, f"{marker}Two.")
 
-    plan = bring(new, edited)
+    plan = import_upload(new_paper, edited)
 
-    assert new.bodies() == {
-        "introduction": written.replace("Our method.", "Our way."),
+    assert new_paper.bodies() == {
+        "introduction": introduction.replace("Our method.", "Our way."),
         "networks": "Two.",
     }
     assert (plan.generated, plan.losses) == ((), ((LossKind.NO_BASE, ""),))

@@ -14,7 +14,7 @@ from support.factories import NOW, a_content
 from support.paper_group import a_desk
 from support.review_board import DECLARED
 
-NEEDED = {
+PERMISSIONS = {
     "conflicts": Permission.IMPORT_WHITEPAPER,
     "draft": Permission.DRAFT_WHITEPAPER,
     "edit": Permission.WRITE_SECTION,
@@ -25,76 +25,78 @@ ROLES = [role for role in Role if role is not Role.EXTERNAL]
 
 
 @pytest.fixture
-def desk(database):
+def paper(database):
     return a_desk(database)
 
 
-def accept_a_practice(desk):
+def accept_practice(paper):
     change = {"nonce": "one", "change": lambda _: a_content(themes=())}
-    desk.do(practices.save_draft, desk.chair, **change)
-    made = desk.do(practices.submit, desk.chair, **change, declaration=DECLARED)
-    desk.do(practices.accept, desk.chair, practice_id=made.id)
+    paper.do(practices.save_draft, paper.chair, **change)
+    submitted = paper.do(practices.submit, paper.chair, **change, declaration=DECLARED)
+    paper.do(practices.accept, paper.chair, practice_id=submitted.id)
 
 
-def write_everything(desk):
-    for gap in desk.do(publishing.status).empty:
+def write_everything(paper):
+    for gap in paper.do(publishing.status).empty:
         key = next(
-            kept.section.key
-            for kept in desk.do(publishing.status).sections
-            if kept.section.title == gap.subject
+            stored.section.key
+            for stored in paper.do(publishing.status).sections
+            if stored.section.title == gap.subject
         )
-        desk.write(key, "Written.\n")
+        paper.write(key, "Written.\n")
 
 
-def collide(desk):
-    """Let two people change the same words."""
-    edited = desk.draft().replace("Our method.", "One way.")
-    desk.write("introduction", "Another way.")
-    desk.bring(edited)
+def make_conflict(paper):
+    """Create an import conflict."""
+    edited = paper.draft().replace("Our method.", "One way.")
+    paper.write("introduction", "Another way.")
+    paper.bring(edited)
 
 
-def told(desk, who):
+def status_text(paper, caller):
     """Return the status with its buttons' commands, and its last line of text."""
-    blocks = editions.status(desk.do(publishing.status, who)).blocks
+    blocks = editions.status(paper.do(publishing.status, caller)).blocks
     payloads = [block.to_dict() for block in blocks]
-    texts = [each["text"]["text"] for each in payloads if each["type"] != "actions"]
+    texts = [
+        payload["text"]["text"] for payload in payloads if payload["type"] != "actions"
+    ]
     commands = [
         f"`{json.loads(button['value'])['a']}`"
-        for each in payloads
-        for button in each.get("elements", ())
+        for payload in payloads
+        for button in payload.get("elements", ())
     ]
     return "\n".join(texts + commands), texts[-1]
 
 
-def forbidden(desk, who, text):
-    """Return the commands in a text that somebody may not use."""
+def forbidden(paper, caller, text):
+    """Return the commands in a text that the caller may not use."""
     words = re.findall(r"`/whitepaper (\w+)", text)
     return [
-        word for word in words if not may(who.actor, NEEDED[word], today=NOW.date())
+        word
+        for word in words
+        if not may(caller.actor, PERMISSIONS[word], today=NOW.date())
     ]
 
 
 @pytest.mark.parametrize("role", ROLES)
 @pytest.mark.parametrize("is_blocked", [True, False])
 @pytest.mark.parametrize("is_written", [True, False])
-def test_the_status_names_no_command_that_the_reader_may_not_use(
-    desk, role, is_written, is_blocked
-):
-    accept_a_practice(desk)
+def test_status_offers_only_permitted_commands(paper, role, is_written, is_blocked):
+    accept_practice(paper)
     if is_written:
-        write_everything(desk)
+        write_everything(paper)
     if is_blocked:
-        collide(desk)
-    who = desk.group.add(role, "UREADER", desk.group.latvia)
+        make_conflict(paper)
+    caller = paper.group.add(role, "UREADER", paper.group.latvia)
 
-    text, last = told(desk, who)
+    text, last = status_text(paper, caller)
 
-    assert forbidden(desk, who, text) == []
+    assert forbidden(paper, caller, text) == []
     assert last.startswith("Next: ")
 
 
 @pytest.mark.parametrize(
-    ("role", "said"),
+    ("role", "expected"),
     [
         (
             Role.CHAIR,
@@ -108,38 +110,40 @@ def test_the_status_names_no_command_that_the_reader_may_not_use(
         (Role.OBSERVER, "Next: the chair or secretariat can publish the paper."),
     ],
 )
-def test_when_all_is_written_who_may_publishes(desk, role, said):
-    accept_a_practice(desk)
-    write_everything(desk)
-    who = desk.group.add(role, "UREADER")
+def test_next_step_for_finished_paper_depends_on_role(paper, role, expected):
+    accept_practice(paper)
+    write_everything(paper)
+    caller = paper.group.add(role, "UREADER")
 
-    assert told(desk, who)[1] == said
+    assert status_text(paper, caller)[1] == expected
 
 
-def test_what_is_missing_is_named_to_whoever_may_write_it(desk):
-    accept_a_practice(desk)
-    owner = desk.group.add(Role.MEMBER, "UOWNER", desk.group.estonia)
-    other = desk.group.add(Role.MEMBER, "UOTHER", desk.group.latvia)
-    missing = desk.do(publishing.status).empty
+def test_missing_section_is_suggested_to_its_writers(paper):
+    accept_practice(paper)
+    owner = paper.group.add(Role.MEMBER, "UOWNER", paper.group.estonia)
+    other = paper.group.add(Role.MEMBER, "UOTHER", paper.group.latvia)
+    missing = paper.do(publishing.status).empty
     assert missing[0].subject == "Summary"
-    desk.change("executive_summary", owner_cluster_id=desk.group.estonia.id)
+    paper.change("executive_summary", owner_cluster_id=paper.group.estonia.id)
 
     example = "Next: write the missing sections, for example with `/whitepaper edit "
-    assert told(desk, owner)[1] == f"{example}executive_summary`."
-    assert told(desk, desk.editor)[1].startswith(example)
-    assert told(desk, other)[1] == (
+    assert status_text(paper, owner)[1] == f"{example}executive_summary`."
+    assert status_text(paper, paper.editor)[1].startswith(example)
+    assert status_text(paper, other)[1] == (
         "Next: the section owners and editors need to write the missing sections."
     )
-    desk.change("executive_summary", locked=True)
-    assert "`" not in told(desk, owner)[1]
+    paper.change("executive_summary", locked=True)
+    assert "`" not in status_text(paper, owner)[1]
 
 
-def test_without_a_practice_a_member_is_asked_for_one(desk):
-    member = desk.group.add(Role.MEMBER, "UMEMBER")
-    observer = desk.group.add(Role.OBSERVER, "UOBSERVER")
+def test_next_step_without_practices_depends_on_role(paper):
+    member = paper.group.add(Role.MEMBER, "UMEMBER")
+    observer = paper.group.add(Role.OBSERVER, "UOBSERVER")
 
-    assert told(desk, member)[1] == "Next: share a practice."
-    assert told(desk, observer)[1] == (
+    assert status_text(paper, member)[1] == "Next: share a practice."
+    assert status_text(paper, observer)[1] == (
         "Next: the chair, secretariat or editors can resolve the items marked above."
     )
-    assert told(desk, desk.editor)[1] == "Next: resolve the items marked above."
+    assert (
+        status_text(paper, paper.editor)[1] == "Next: resolve the items marked above."
+    )

@@ -47,15 +47,15 @@ def sig(database):
         person = members.add_person(
             session, Person(team_id="T1", user_id="U1", display_name="somebody")
         )
-        place = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
-        members.set_membership(session, place)
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
+        members.set_membership(session, membership)
         draft = practices.add_draft(session, Practice(sig_id=sig.id), "n1")
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         practices.submit(session, draft.submit(number, NOW), "n1")
     return sig
 
 
-def a_meeting(number=1, **changes):
+def make_meeting(number=1, **changes):
     values = {
         "number": number,
         "title": "Kick-off",
@@ -70,7 +70,7 @@ def a_meeting(number=1, **changes):
     return Meeting(**(values | changes))
 
 
-def a_decision(number, **changes):
+def make_decision(number, **changes):
     values = {
         "number": number,
         "text": "Yes.",
@@ -80,7 +80,7 @@ def a_decision(number, **changes):
     return Decision(**(values | changes))
 
 
-def stored(database, sig, function):
+def load(database, sig, function):
     with database.read() as session:
         return function(session, sig.id)
 
@@ -89,13 +89,13 @@ def without_ids(meeting):
     return replace(
         meeting,
         id=0,
-        agenda=tuple(replace(each, id=0) for each in meeting.agenda),
-        decisions=tuple(replace(each, id=0) for each in meeting.decisions),
+        agenda=tuple(replace(item, id=0) for item in meeting.agenda),
+        decisions=tuple(replace(decision, id=0) for decision in meeting.decisions),
     )
 
 
-def test_a_meeting_comes_back_with_everything_in_it(database, sig):
-    meeting = a_meeting(
+def test_meeting_round_trips(database, sig):
+    meeting = make_meeting(
         key="M-2021-01",
         agenda=(
             AgendaItem(position=1, kind="opening", title="Hello", minutes=5),
@@ -112,8 +112,8 @@ def test_a_meeting_comes_back_with_everything_in_it(database, sig):
             ),
         ),
         decisions=(
-            a_decision(1, votes=Votes(in_favour=5, against=0, abstain=1)),
-            a_decision(2, supersedes=1, key="D-2021-02"),
+            make_decision(1, votes=Votes(in_favour=5, against=0, abstain=1)),
+            make_decision(2, supersedes=1, key="D-2021-02"),
         ),
         attendance=Attendance(present=("cl-ee",), external_present=("T1.U1",)),
         note="Fine.",
@@ -122,28 +122,28 @@ def test_a_meeting_comes_back_with_everything_in_it(database, sig):
     with database.begin() as session:
         meetings.save(session, sig.id, [meeting])
 
-    (found,) = stored(database, sig, meetings.all_meetings)
-    assert without_ids(found) == meeting
+    (loaded,) = load(database, sig, meetings.all_meetings)
+    assert without_ids(loaded) == meeting
 
 
-def test_a_meeting_is_changed_by_number_and_keeps_its_decisions(database, sig):
+def test_meeting_is_updated_by_number(database, sig):
     with database.begin() as session:
-        meetings.save(session, sig.id, [a_meeting(decisions=(a_decision(1),))])
-        changed = a_meeting(title="New", decisions=(a_decision(1, text="No."),))
-        meetings.save(session, sig.id, [changed, a_meeting(2)])
+        meetings.save(session, sig.id, [make_meeting(decisions=(make_decision(1),))])
+        updated = make_meeting(title="New", decisions=(make_decision(1, text="No."),))
+        meetings.save(session, sig.id, [updated, make_meeting(2)])
 
-    first, second = stored(database, sig, meetings.all_meetings)
+    first, second = load(database, sig, meetings.all_meetings)
     assert (first.title, first.decisions[0].text) == ("New", "No.")
     assert second.number == 2
 
 
 @pytest.mark.parametrize(
-    "wrong",
+    "invalid",
     [
         pytest.param(
             {"attendance": Attendance(present=("cl-xx",))}, id="unknown cluster"
         ),
-        pytest.param({"decisions": (a_decision(1, supersedes=9),)}, id="decision"),
+        pytest.param({"decisions": (make_decision(1, supersedes=9),)}, id="decision"),
         pytest.param(
             {
                 "agenda": (
@@ -156,17 +156,17 @@ def test_a_meeting_is_changed_by_number_and_keeps_its_decisions(database, sig):
         ),
     ],
 )
-def test_a_meeting_that_names_something_unknown_is_refused(database, sig, wrong):
+def test_meeting_with_unknown_reference_is_rejected(database, sig, invalid):
     def save():
         with database.begin() as session:
-            meetings.save(session, sig.id, [a_meeting(**wrong)])
+            meetings.save(session, sig.id, [make_meeting(**invalid)])
 
     with pytest.raises(InvalidInputError):
         save()
-    assert stored(database, sig, meetings.all_meetings) == ()
+    assert load(database, sig, meetings.all_meetings) == ()
 
 
-def test_an_action_comes_back_with_owner_and_helpers(database, sig):
+def test_action_round_trips_with_owners(database, sig):
     action = ActionItem(
         number=1,
         key="A-2021-01",
@@ -181,34 +181,34 @@ def test_an_action_comes_back_with_owner_and_helpers(database, sig):
         note="late",
         evidence="mail",
     )
-    nobody = ActionItem(number=2, title="Nobody yet")
+    unassigned = ActionItem(number=2, title="Nobody yet")
     with database.begin() as session:
-        meetings.save(session, sig.id, [a_meeting()])
-        actions.save(session, sig.id, [action, nobody])
-        actions.save(session, sig.id, [replace(nobody, owner="cl-ee")])
+        meetings.save(session, sig.id, [make_meeting()])
+        actions.save(session, sig.id, [action, unassigned])
+        actions.save(session, sig.id, [replace(unassigned, owner="cl-ee")])
 
-    first, second = stored(database, sig, actions.all_actions)
+    first, second = load(database, sig, actions.all_actions)
     assert replace(first, id=0, version=1) == action
-    assert replace(second, id=0, version=1) == replace(nobody, owner="cl-ee")
+    assert replace(second, id=0, version=1) == replace(unassigned, owner="cl-ee")
 
 
-def test_a_role_can_be_named_as_owner(database, sig):
+def test_role_resolves_to_owner(database, sig):
     with database.begin() as session:
         actions.save(session, sig.id, [ActionItem(number=1, title="x", owner="chair")])
 
-    (found,) = stored(database, sig, actions.all_actions)
-    assert found.owner == "T1.U1"
+    (loaded,) = load(database, sig, actions.all_actions)
+    assert loaded.owner == "T1.U1"
 
 
-@pytest.mark.parametrize("wrong", [{"owner": "nobody"}, {"meeting": 9}])
-def test_an_action_that_names_something_unknown_is_refused(database, sig, wrong):
-    action = ActionItem(number=1, title="x", **wrong)
+@pytest.mark.parametrize("invalid", [{"owner": "nobody"}, {"meeting": 9}])
+def test_action_with_unknown_reference_is_rejected(database, sig, invalid):
+    action = ActionItem(number=1, title="x", **invalid)
 
     with database.begin() as session, pytest.raises(InvalidInputError):
         actions.save(session, sig.id, [action])
 
 
-def test_a_recommendation_comes_back_with_evidence_and_themes(database, sig):
+def test_recommendation_round_trips(database, sig):
     recommendation = Recommendation(
         number=1,
         key="R-01",
@@ -225,25 +225,25 @@ def test_a_recommendation_comes_back_with_evidence_and_themes(database, sig):
         provenance=(Provenance(claim="c", status="seed", source="S1"),),
     )
     with database.begin() as session:
-        meetings.save(session, sig.id, [a_meeting(decisions=(a_decision(1),))])
+        meetings.save(session, sig.id, [make_meeting(decisions=(make_decision(1),))])
         recommendations.save(session, sig.id, [recommendation])
         recommendations.save(session, sig.id, [recommendation])
 
-    found = stored(database, sig, recommendations.all_recommendations)
-    assert found == (recommendation,)
+    loaded = load(database, sig, recommendations.all_recommendations)
+    assert loaded == (recommendation,)
 
 
 @pytest.mark.parametrize(
-    "wrong", [{"evidence": (9,)}, {"themes": ("x",)}, {"decision": 9}]
+    "invalid", [{"evidence": (9,)}, {"themes": ("x",)}, {"decision": 9}]
 )
-def test_a_recommendation_that_names_something_unknown_is_refused(database, sig, wrong):
-    value = Recommendation(number=1, title="t", statement="s", rationale="r", **wrong)
+def test_recommendation_with_unknown_reference_is_rejected(database, sig, invalid):
+    value = Recommendation(number=1, title="t", statement="s", rationale="r", **invalid)
 
     with database.begin() as session, pytest.raises(InvalidInputError):
         recommendations.save(session, sig.id, [value])
 
 
-def a_paper():
+def make_paper():
     return Paper(
         key="WP-2026",
         title="Paper",
@@ -269,25 +269,25 @@ def a_paper():
     )
 
 
-def test_hand_written_text_is_kept_byte_for_byte(database, sig):
+def test_section_text_is_stored_verbatim(database, sig):
     with database.begin() as session:
-        added = whitepaper.add_paper(session, sig.id, a_paper())
+        added = whitepaper.add_paper(session, sig.id, make_paper())
 
-    found = stored(database, sig, whitepaper.paper)
-    assert found == added
-    assert found.sections[0].body == BODY
-    assert found.sections[1].body is None
+    loaded = load(database, sig, whitepaper.paper)
+    assert loaded == added
+    assert loaded.sections[0].body == BODY
+    assert loaded.sections[1].body is None
 
 
-def test_a_person_is_printed_by_role_and_a_cluster_by_name(database, sig):
+def test_owner_name_is_role_or_cluster_name(database, sig):
     with database.begin() as session:
-        added = whitepaper.add_paper(session, sig.id, a_paper())
+        added = whitepaper.add_paper(session, sig.id, make_paper())
 
     assert [section.owner for section in added.sections] == ["T1.U1", "cl-ee"]
     assert [section.owner_name for section in added.sections] == ["chair", "Estonia"]
 
 
-def test_the_usual_outline_can_be_stored_before_everybody_is_there(database, sig):
+def test_default_outline_tolerates_missing_owners(database, sig):
     with database.begin() as session:
         added = whitepaper.add_paper(session, sig.id, default_paper("A group", 2026))
 
@@ -296,16 +296,16 @@ def test_the_usual_outline_can_be_stored_before_everybody_is_there(database, sig
     assert owners["title_page"] is None
 
 
-def test_a_new_text_is_a_new_revision_and_the_old_one_stays(database, sig):
+def test_new_text_adds_revision(database, sig):
     with database.begin() as session:
-        paper = whitepaper.add_paper(session, sig.id, a_paper())
+        paper = whitepaper.add_paper(session, sig.id, make_paper())
         first, second = paper.sections
-        changed = replace(paper, sections=(replace(first, body="New."), second))
-        whitepaper.update_paper(session, sig.id, changed)
-        whitepaper.update_paper(session, sig.id, changed)
+        updated = replace(paper, sections=(replace(first, body="New."), second))
+        whitepaper.update_paper(session, sig.id, updated)
+        whitepaper.update_paper(session, sig.id, updated)
 
-    found = stored(database, sig, whitepaper.paper)
-    assert (found.sections[0].body, found.sections[0].revision) == ("New.", 2)
+    loaded = load(database, sig, whitepaper.paper)
+    assert (loaded.sections[0].body, loaded.sections[0].revision) == ("New.", 2)
     with database.read() as session:
         rows = session.connection().exec_driver_sql(
             "SELECT body FROM section_revision ORDER BY revision"
@@ -313,7 +313,7 @@ def test_a_new_text_is_a_new_revision_and_the_old_one_stays(database, sig):
         assert [row[0] for row in rows] == [BODY, "New."]
 
 
-def test_an_edition_is_kept_once_under_its_number(database, sig):
+def test_edition_version_is_unique(database, sig):
     edition = Edition(
         version="0.1",
         as_of=date(2026, 11, 21),
@@ -323,17 +323,15 @@ def test_an_edition_is_kept_once_under_its_number(database, sig):
         markdown="# Paper\r\n",
     )
     with database.begin() as session:
-        kept = editions.add(session, sig.id, edition)
+        saved = editions.add(session, sig.id, edition)
         with pytest.raises(StaleVersionError, match=r"just created edition 0\.1"):
             editions.add(session, sig.id, replace(edition, sha256="c"))
 
-    assert stored(database, sig, editions.all_editions) == (kept,)
-    assert replace(kept, id=0) == edition
+    assert load(database, sig, editions.all_editions) == (saved,)
+    assert replace(saved, id=0) == edition
 
 
-def test_a_snapshot_holds_the_whole_group_in_a_constant_number_of_queries(
-    database, sig
-):
+def test_snapshot_uses_constant_number_of_queries(database, sig):
     def count():
         seen = []
         with database.read() as session:
@@ -347,9 +345,11 @@ def test_a_snapshot_holds_the_whole_group_in_a_constant_number_of_queries(
 
     def fill(numbers):
         with database.begin() as session:
-            meetings.save(session, sig.id, map(a_meeting, numbers))
+            meetings.save(session, sig.id, map(make_meeting, numbers))
             actions.save(
-                session, sig.id, [ActionItem(number=n, title="x") for n in numbers]
+                session,
+                sig.id,
+                [ActionItem(number=number, title="x") for number in numbers],
             )
             for index in numbers[1:]:
                 practice = Practice(
@@ -360,7 +360,7 @@ def test_a_snapshot_holds_the_whole_group_in_a_constant_number_of_queries(
     fill([1])
     snapshot, few = count()
     with database.begin() as session:
-        whitepaper.add_paper(session, sig.id, a_paper())
+        whitepaper.add_paper(session, sig.id, make_paper())
     fill(range(1, 9))
     larger, many = count()
 
@@ -372,6 +372,6 @@ def test_a_snapshot_holds_the_whole_group_in_a_constant_number_of_queries(
     assert many < 50
 
 
-def test_a_group_that_does_not_exist_has_no_snapshot(database):
+def test_snapshot_of_unknown_group_is_not_found(database):
     with database.read() as session, pytest.raises(NotFoundError):
         whitepaper.snapshot(session, 7)

@@ -1,4 +1,4 @@
-"""A group's own templates: they replace or add, and mistakes are named with a line."""
+"""Custom templates replace or add sections; errors name the file and line."""
 
 from dataclasses import replace
 
@@ -28,31 +28,33 @@ def folder_with(tmp_path, **sources):
     return tmp_path
 
 
-def drafted(custom, **changes):
+def draft_markdown(custom, **changes):
     snapshot = a_snapshot(**changes)
     return documents.build_draft(snapshot, as_of=AS_OF, custom=custom).markdown
 
 
-def test_without_a_folder_nothing_changes(tmp_path):
+def test_no_templates_change_nothing(tmp_path):
     assert custom_templates.load(None) is NO_CUSTOM_TEMPLATES
-    assert drafted(custom_templates.load(tmp_path)) == drafted(NO_CUSTOM_TEMPLATES)
+    assert draft_markdown(custom_templates.load(tmp_path)) == draft_markdown(
+        NO_CUSTOM_TEMPLATES
+    )
 
 
-def test_a_template_replaces_a_section_and_escapes_every_value(tmp_path):
+def test_template_replaces_section_and_escapes_values(tmp_path):
     source = "{% for p in paper.register %}\n- {{ p.content.title }}\n{% endfor %}\r\n"
     custom = custom_templates.load(
         folder_with(tmp_path, practices=source, README="# Read")
     )
 
-    written = drafted(custom, practices=(a_practice(title=HOSTILE),))
+    markdown = draft_markdown(custom, practices=(a_practice(title=HOSTILE),))
 
-    part = written.partition("{#sec-practices}")[2].partition("\n## ")[0].strip()
+    part = markdown.partition("{#sec-practices}")[2].partition("\n## ")[0].strip()
     assert part.startswith("- &lt;script&gt;&#42;x&#42;")
-    assert "<script>" not in written
+    assert "<script>" not in markdown
     assert custom.names == ("practices",)
 
 
-def test_a_template_of_a_new_name_writes_a_section_that_asks_for_it(tmp_path):
+def test_new_template_renders_section_that_selects_it(tmp_path):
     source = "{{ paper.counts.practices }} practices, version {{ stamp.version }}."
     custom = custom_templates.load(folder_with(tmp_path, at_a_glance=source))
     snapshot = a_snapshot()
@@ -60,37 +62,37 @@ def test_a_template_of_a_new_name_writes_a_section_that_asks_for_it(tmp_path):
     sections = (*snapshot.paper.sections, extra)
     paper = replace(snapshot.paper, sections=sections)
 
-    assert "0 practices, version 0.1." in drafted(custom, paper=paper)
+    assert "0 practices, version 0.1." in draft_markdown(custom, paper=paper)
 
 
-def test_every_word_that_templates_read_by_name_is_there():
-    known = {"labels": labels, "words": words}
-    read = {
+def test_names_used_by_templates_exist():
+    modules = {"labels": labels, "words": words}
+    used = {
         (part.node.name, part.attr)
         for source in FOLDER.rglob("*.md")
         for part in Environment(autoescape=True)
         .parse(source.read_text("utf-8"))
         .find_all(Getattr)
-        if isinstance(part.node, Name) and part.node.name in known
+        if isinstance(part.node, Name) and part.node.name in modules
     }
-    assert ("labels", "EVIDENCE_LEVELS") in read
-    assert [name for name in read if not hasattr(known[name[0]], name[1])] == []
+    assert ("labels", "EVIDENCE_LEVELS") in used
+    assert [name for name in used if not hasattr(modules[name[0]], name[1])] == []
 
 
-def test_every_template_of_ours_passes_as_ones_own(tmp_path):
+def test_builtin_templates_work_as_custom_templates(tmp_path):
     for path in FOLDER.glob("*.md"):
         (tmp_path / path.name).write_bytes(path.read_bytes())
 
     custom = custom_templates.load(tmp_path)
 
     practices = (a_practice(),)
-    assert drafted(custom, practices=practices) == drafted(
+    assert draft_markdown(custom, practices=practices) == draft_markdown(
         NO_CUSTOM_TEMPLATES, practices=practices
     )
 
 
 @pytest.mark.parametrize(
-    ("source", "line", "said"),
+    ("source", "line", "message"),
     [
         pytest.param(
             "one\n{{ papper.title }}", 2, "“papper” is undefined", id="variable"
@@ -105,16 +107,16 @@ def test_every_template_of_ours_passes_as_ones_own(tmp_path):
         pytest.param("{{ paper.sections }}", 1, "tuple", id="no text"),
     ],
 )
-def test_a_mistake_is_told_with_file_and_line(tmp_path, source, line, said):
-    with pytest.raises(ConvenorError) as refused:
+def test_error_names_file_and_line(tmp_path, source, line, message):
+    with pytest.raises(ConvenorError) as error:
         custom_templates.load(folder_with(tmp_path, analysis=source))
 
     where = f"{tmp_path / 'analysis.md'}, line {line}: "
-    assert where in str(refused.value)
-    assert said in str(refused.value)
+    assert where in str(error.value)
+    assert message in str(error.value)
 
 
-def test_a_marker_text_that_is_no_text_and_a_missing_folder_are_refused(tmp_path):
+def test_marker_bad_encoding_and_missing_folder_are_rejected(tmp_path):
     marker = "<!-- sig:begin a rev=1 sha=00000000 -->"
     with pytest.raises(ConvenorError, match="section markers"):
         custom_templates.load(folder_with(tmp_path, analysis=marker))
@@ -125,33 +127,33 @@ def test_a_marker_text_that_is_no_text_and_a_missing_folder_are_refused(tmp_path
         custom_templates.load(tmp_path / "none")
 
 
-def test_what_fails_only_with_the_groups_data_is_told_too(tmp_path):
+def test_runtime_error_names_file_and_line(tmp_path):
     source = "x\n{{ 1 // (paper.counts.practices - 2) }}"
     custom = custom_templates.load(folder_with(tmp_path, practices=source))
     practices = (a_practice(1), a_practice(2))
 
     with pytest.raises(ConvenorError, match=r"practices\.md, line 2"):
-        drafted(custom, practices=practices)
+        draft_markdown(custom, practices=practices)
 
 
-def test_a_section_that_people_write_needs_no_template(tmp_path):
+def test_handwritten_section_ignores_template(tmp_path):
     custom = custom_templates.load(folder_with(tmp_path, analysis="Never printed."))
     section = a_section("analysis", SectionMode.HANDWRITTEN, body="Words.")
     paper = replace(a_snapshot().paper, sections=(section,))
 
-    assert "Never printed" not in drafted(custom, paper=paper)
+    assert "Never printed" not in draft_markdown(custom, paper=paper)
 
 
-def test_the_doctor_names_the_templates_or_what_is_wrong(tmp_path):
+def test_doctor_reports_templates_and_errors(tmp_path):
     folder = folder_with(tmp_path, at_a_glance="{{ paper.title }}")
     settings = load(None, slack_bot_token="xoxb-1", slack_app_token="xapp-1")
-    set_up = settings.model_copy(update={"convenor_templates": folder})
+    configured = settings.model_copy(update={"convenor_templates": folder})
 
-    (found,) = doctor._templates(set_up)
+    (valid,) = doctor._templates(configured)
     (folder / "at_a_glance.md").write_text("{{ title }}", "utf-8")
-    (broken,) = doctor._templates(set_up)
+    (broken,) = doctor._templates(configured)
 
-    assert (found.name, found.advice) == (
+    assert (valid.name, valid.advice) == (
         "White paper templates (at_a_glance)",
         None,
     )
@@ -159,7 +161,7 @@ def test_the_doctor_names_the_templates_or_what_is_wrong(tmp_path):
     assert list(doctor._templates(settings)) == []
 
 
-def test_a_bot_with_a_mistaken_template_does_not_start(tmp_path):
+def test_invalid_template_prevents_startup(tmp_path):
     folder = folder_with(tmp_path, practices="{{ papper }}")
     settings = load(
         None,

@@ -8,7 +8,7 @@ from support.factories import a_content
 
 
 @pytest.mark.parametrize(
-    ("region", "printed"),
+    ("region", "expected"),
     [
         ("Odense", "Odense, Denmark"),
         ("Odense, Denmark", "Odense, Denmark"),
@@ -17,7 +17,7 @@ from support.factories import a_content
         ("Region of Southern Denmark", "Region of Southern Denmark, Denmark"),
     ],
 )
-def test_the_country_is_not_repeated_after_a_place_that_ends_with_it(region, printed):
+def test_country_is_not_repeated_after_region(region, expected):
     content = a_content(country="DK", nuts=None, nuts_name=region)
 
-    assert words.place(content) == printed
+    assert words.place(content) == expected

@@ -1,4 +1,4 @@
-"""The paper's files: a small one compared whole, and the corpus."""
+"""The paper's Markdown and HTML: golden files, and the sample group."""
 
 import os
 import re
@@ -51,7 +51,7 @@ def corpus():
     return documents.build_draft(corpus_snapshot(), as_of=AS_OF)
 
 
-def a_full_practice():
+def full_practice():
     name = Attribution.NAME_AND_ORGANISATION
     return a_practice(
         7,
@@ -91,11 +91,11 @@ def a_full_practice():
     )
 
 
-def a_small_snapshot():
-    """Return a snapshot in which every template has something to say."""
+def small_snapshot():
+    """Return a snapshot that exercises every template."""
     sections = tuple(
-        a_section(key, mode, position=place, title=title, **changes)
-        for place, (key, mode, title, changes) in enumerate(
+        a_section(key, mode, position=position, title=title, **changes)
+        for position, (key, mode, title, changes) in enumerate(
             [
                 ("title_page", "generated", "Title page", {}),
                 (
@@ -178,7 +178,7 @@ def a_small_snapshot():
                 links=("https://example.org/test/both",),
                 consent=a_consent(attribution=Attribution.ANONYMOUS),
             ),
-            a_full_practice(),
+            full_practice(),
             a_practice(8, status=PracticeStatus.REJECTED, title="Never printed"),
         ),
         recommendations=(
@@ -240,23 +240,23 @@ def compare_with_golden(name, content):
     assert content == path.read_text(encoding="utf-8")
 
 
-# --- the whole file -----------------------------------------------------------------
+# --- Golden files ---
 
 
-def test_the_small_papers_markdown_is_as_it_was_approved():
-    draft = documents.build_draft(a_small_snapshot(), as_of=AS_OF)
+def test_markdown_matches_golden_file():
+    draft = documents.build_draft(small_snapshot(), as_of=AS_OF)
 
     compare_with_golden("paper.md", draft.markdown)
 
 
-def test_the_small_papers_page_is_as_it_was_approved():
-    draft = documents.build_draft(a_small_snapshot(), as_of=AS_OF)
+def test_html_matches_golden_file():
+    draft = documents.build_draft(small_snapshot(), as_of=AS_OF)
     without_style = re.sub(r"(?s)<style>.*</style>\n", "", draft.html)
 
     compare_with_golden("paper.html", without_style)
 
 
-def test_a_group_that_has_nothing_yet_is_prompted_to_write():
+def test_empty_paper_has_prompts_in_markdown_only():
     draft = documents.build_draft(a_snapshot(), as_of=AS_OF)
 
     assert "*To be written: why this subject matters" in draft.markdown
@@ -264,7 +264,7 @@ def test_a_group_that_has_nothing_yet_is_prompted_to_write():
     assert draft.counts.practices == 0
 
 
-def test_a_draft_is_ready_to_be_stored_and_to_be_sent(corpus):
+def test_draft_provides_edition_and_files(corpus):
     assert (corpus.version, corpus.as_of) == ("0.1", AS_OF)
     assert corpus.files() == {
         "white-paper-0.1.md": corpus.markdown.encode(),
@@ -274,10 +274,10 @@ def test_a_draft_is_ready_to_be_stored_and_to_be_sent(corpus):
     assert corpus.edition.fingerprint == corpus.fingerprint
 
 
-# --- the corpus ---------------------------------------------------------------------
+# --- The sample group ---
 
 
-def test_the_front_matter_holds_the_facts_of_the_title_page(corpus):
+def test_front_matter_has_title_page_details(corpus):
     front = yaml.safe_load(corpus.markdown.split("---\n")[1])
 
     assert front == {
@@ -297,7 +297,7 @@ def test_the_front_matter_holds_the_facts_of_the_title_page(corpus):
     }
 
 
-def test_every_printed_practice_has_one_box_and_the_others_are_not_named(corpus):
+def test_only_printed_practices_appear_each_once(corpus):
     heading = re.compile(r"^#### .* \((P-\d+)\) \{#(p-\d+)\}$", re.MULTILINE)
     boxes = heading.findall(corpus.markdown)
     titles = {item["id"]: item["title"] for item in load("corpus.json")["practices"]}
@@ -312,31 +312,31 @@ def test_every_printed_practice_has_one_box_and_the_others_are_not_named(corpus)
         assert titles[absent] not in corpus.markdown
 
 
-def test_rejected_recommendations_are_not_in_it(corpus):
+def test_rejected_recommendations_are_omitted(corpus):
     for absent in ("R-11", "R-12", "trial year", "Open the white paper's practice"):
         assert absent not in corpus.markdown
 
 
-def test_the_anonymous_practice_has_no_submitter(corpus):
+def test_anonymous_practice_has_no_submitter(corpus):
     box = re.search(r"(?s)\{#p-17\}.*?\n#### ", corpus.markdown)[0]
-    named = [e for e in corpus.document.register if len(e.submitted_by) > 1]
+    credited = [case for case in corpus.document.register if len(case.submitted_by) > 1]
 
     assert "Contributed by" not in box
-    assert corpus.markdown.count("**Contributed by:**") == len(named) > 0
+    assert corpus.markdown.count("**Contributed by:**") == len(credited) > 0
 
 
-def test_an_empty_theme_is_told_to_editors_and_not_printed(corpus):
+def test_empty_theme_is_reported_but_not_printed(corpus):
     assert "No practices on Artificial intelligence in health." in corpus.missing
     assert "Artificial intelligence in health" not in corpus.markdown
 
 
-def test_the_superseded_decision_is_shown_as_such(corpus):
+def test_superseded_decision_is_marked(corpus):
     row = re.search(r"^\| D-11 \|.*$", corpus.markdown, re.MULTILINE)[0]
 
     assert "(Superseded by D-15.)" in row
 
 
-def test_amounts_keep_their_currency_and_are_never_added(corpus):
+def test_amounts_keep_currency_and_are_not_summed(corpus):
     assert "DKK 21 000 000 in total" in corpus.markdown
     assert "EUR 1 200 000 in total" in corpus.markdown
     money = [
@@ -347,7 +347,7 @@ def test_amounts_keep_their_currency_and_are_never_added(corpus):
     assert f"{sum(money):,}".replace(",", " ") not in corpus.markdown
 
 
-def test_hand_written_bodies_are_in_the_file_byte_for_byte(corpus):
+def test_handwritten_bodies_are_verbatim(corpus):
     for section in load("corpus.json")["white_paper"]["sections"]:
         if section.get("body_md") is not None:
             begin = f"<!-- sig:begin {section['key']} rev=1 sha="
@@ -357,16 +357,16 @@ def test_hand_written_bodies_are_in_the_file_byte_for_byte(corpus):
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_every_reader_sees_the_same_headings_and_tables(corpus, name):
+def test_all_parsers_see_same_headings_and_tables(corpus, name):
     page = READERS[name](corpus.markdown)
-    ours = our_page(corpus.markdown)
+    reference = our_page(corpus.markdown)
 
-    assert page.outline == ours.outline
-    assert page.shapes == ours.shapes
+    assert page.outline == reference.outline
+    assert page.shapes == reference.shapes
     assert all(len(set(shape)) == 1 for shape in page.shapes)
 
 
-def test_every_link_within_the_paper_leads_somewhere(corpus):
+def test_internal_links_resolve(corpus):
     page = our_page(corpus.markdown)
     ids = re.findall(r' id="([^"]*)"', corpus.html)
 
@@ -374,7 +374,7 @@ def test_every_link_within_the_paper_leads_somewhere(corpus):
     assert len(ids) == len(set(ids))
 
 
-def test_the_table_of_contents_has_one_entry_for_each_heading(corpus):
+def test_contents_has_one_entry_per_heading(corpus):
     contents = re.search(r"(?s)<nav.*?</nav>", corpus.html)[0]
     headings = our_page(corpus.markdown).outline[1:]
 
@@ -382,7 +382,7 @@ def test_the_table_of_contents_has_one_entry_for_each_heading(corpus):
     assert contents.count("<ol>") == contents.count("</ol>")
 
 
-def test_the_file_is_clean_utf_8(corpus):
+def test_files_are_clean_utf_8(corpus):
     for text in (corpus.markdown, corpus.html):
         assert text.encode("utf-8").decode("utf-8") == text
         assert unicodedata.is_normalized("NFC", text)
@@ -393,10 +393,10 @@ def test_the_file_is_clean_utf_8(corpus):
         assert not text.endswith("\n\n")
 
 
-# --- editions -----------------------------------------------------------------------
+# --- Editions ---
 
 
-def test_the_same_data_give_the_same_bytes_in_another_process(corpus):
+def test_output_is_reproducible_across_processes(corpus):
     code = (
         "import sys\n"
         "from support.factories_paper import AS_OF, corpus_snapshot\n"
@@ -406,7 +406,7 @@ def test_the_same_data_give_the_same_bytes_in_another_process(corpus):
     )
     root = ROOT
     for seed in ("1", "2"):
-        found = subprocess.run(  # noqa: S603 - our own interpreter and code
+        process = subprocess.run(  # noqa: S603 - our own interpreter and code
             [sys.executable, "-c", code],
             env=os.environ
             | {"PYTHONPATH": f"{root}:{root / 'tests'}", "PYTHONHASHSEED": seed},
@@ -414,36 +414,36 @@ def test_the_same_data_give_the_same_bytes_in_another_process(corpus):
             check=True,
             cwd=root,
         )
-        assert found.stdout == b"".join(corpus.files().values())
+        assert process.stdout == b"".join(corpus.files().values())
 
 
-def test_drafting_later_without_a_change_prints_the_same_edition_again(corpus):
+def test_later_unchanged_draft_reuses_edition(corpus):
     snapshot = replace(corpus_snapshot(), editions=(corpus.edition,))
-    again = documents.build_draft(snapshot, as_of=LATER)
+    redraft = documents.build_draft(snapshot, as_of=LATER)
 
-    assert again.files() == corpus.files()
-    assert again.fingerprint == corpus.fingerprint
+    assert redraft.files() == corpus.files()
+    assert redraft.fingerprint == corpus.fingerprint
 
 
-def test_a_change_gives_the_next_edition_with_its_history(corpus):
+def test_change_creates_next_edition(corpus):
     snapshot = corpus_snapshot()
-    changed = replace(
+    updated = replace(
         snapshot,
         practices=snapshot.practices[1:],
         editions=(replace(corpus.edition, summary="Twenty-one practices."),),
     )
-    draft = documents.build_draft(changed, as_of=LATER)
-    again = documents.build_draft(
-        replace(changed, editions=(*changed.editions, draft.edition)), as_of=AS_OF
+    draft = documents.build_draft(updated, as_of=LATER)
+    redraft = documents.build_draft(
+        replace(updated, editions=(*updated.editions, draft.edition)), as_of=AS_OF
     )
 
     assert (draft.version, draft.as_of) == ("0.2", LATER)
     assert draft.edition.summary == "Removed: P-1. Updated: R-9."
     assert "Earlier editions" not in draft.markdown  # 0.1 was only a draft
-    assert again.files() == draft.files()
+    assert redraft.files() == draft.files()
 
 
-def test_only_the_changed_parts_differ_between_two_drafts(corpus):
+def test_only_changed_lines_differ_between_drafts(corpus):
     snapshot = corpus_snapshot()
     sections = tuple(
         replace(section, body=section.body + "One more line.\n", revision=2)
@@ -451,8 +451,8 @@ def test_only_the_changed_parts_differ_between_two_drafts(corpus):
         else section
         for section in snapshot.paper.sections
     )
-    changed = replace(snapshot, paper=replace(snapshot.paper, sections=sections))
-    draft = documents.build_draft(changed, as_of=AS_OF)
+    updated = replace(snapshot, paper=replace(snapshot.paper, sections=sections))
+    draft = documents.build_draft(updated, as_of=AS_OF)
     old, new = corpus.markdown.splitlines(), draft.markdown.splitlines()
 
     stamped = ("snapshot: ", "<!-- sig:begin introduction")
@@ -463,10 +463,10 @@ def test_only_the_changed_parts_differ_between_two_drafts(corpus):
     assert [line for line in new if line not in old][2:] == ["One more line."]
 
 
-# --- what is missing ----------------------------------------------------------------
+# --- Gaps ---
 
 
-def test_what_is_missing_is_told_in_plain_sentences(corpus):
+def test_gaps_are_described_in_sentences(corpus):
     assert corpus.missing == (
         "No practices on Artificial intelligence in health.",
         "Executive summary says “eleven times”, but the real count is 10.",
@@ -479,8 +479,8 @@ def test_what_is_missing_is_told_in_plain_sentences(corpus):
     )
 
 
-def test_sections_to_be_written_name_owner_and_date():
-    missing = documents.build_draft(a_small_snapshot(), as_of=AS_OF).missing
+def test_unwritten_section_gap_names_owner_and_date():
+    missing = documents.build_draft(small_snapshot(), as_of=AS_OF).missing
 
     assert missing[:2] == (
         "Summary hasn't been written yet (the secretariat).",

@@ -43,14 +43,14 @@ SENTINELS = (
     *("Editor sentinel one.", "Editor sentinel two."),
 )
 FORBIDDEN = {"pre", "code", "blockquote", "li", "table", "td"}
-OUTSIDERS = {
+UNSAFE_TAGS = {
     *("script", "style", "img", "svg", "iframe", "object", "embed", "form", "input"),
     *("abbr", "button", "link", "meta", "base", "video", "audio"),
 }
 
 
-def typed(entry):
-    """Return the inputs as (target, text after the entrance of its kind)."""
+def inputs_of(entry):
+    """Return each input's target and text, decoded as its source would be."""
     return [
         (
             item["target"],
@@ -63,60 +63,64 @@ def typed(entry):
 
 
 def contents(entry):
-    """Return the texts of the attacked practices, one for each input of a target."""
-    found = [{}]
-    for target, text in typed(entry):
+    """Return the fields of the hostile practices, one practice per repeated target."""
+    practices = [{}]
+    for target, text in inputs_of(entry):
         kind, _, name = target.partition(".")
         if kind == "practice":
-            if name in found[-1]:
-                found.append({})
-            found[-1][name] = text
-    return found
+            if name in practices[-1]:
+                practices.append({})
+            practices[-1][name] = text
+    return practices
 
 
-def refused(content):
+def over_limit(content):
     return {name for name in check_limits(content) if name in LIMITS}
 
 
-def attacked(entry):
-    """Return the paper's snapshot with the entry in the middle."""
+def hostile_snapshot(entry):
+    """Return a snapshot with the entry between two harmless neighbours."""
     practices = [a_practice(1, title="First", description="Neighbour before.")]
     for changes in contents(entry):
         practice = a_practice(len(practices) + 1, **changes)
         content = tidy(practice.content)
-        over = dict.fromkeys(refused(content), "Shortened by its author")
-        practices.append(replace(practice, content=replace(content, **over)))
+        shortened = dict.fromkeys(over_limit(content), "Shortened by its author")
+        practices.append(replace(practice, content=replace(content, **shortened)))
     last = len(practices) + 1
     practices.append(a_practice(last, title="Last", description="Neighbour after."))
-    advice = [a_recommendation(1, statement="Advice before.", evidence=(1, last))]
+    recommendations = [
+        a_recommendation(1, statement="Advice before.", evidence=(1, last))
+    ]
     title = "The paper"
-    for target, text in typed(entry):
+    for target, text in inputs_of(entry):
         if target == "recommendation.statement":
-            number = len(advice) + 1
-            advice.append(a_recommendation(number, statement=normalise(text)))
+            number = len(recommendations) + 1
+            recommendations.append(a_recommendation(number, statement=normalise(text)))
         if target == "white_paper.title":
             title = normalise_line(text)
-    advice.append(a_recommendation(len(advice) + 1, statement="Advice after."))
+    recommendations.append(
+        a_recommendation(len(recommendations) + 1, statement="Advice after.")
+    )
     keys = ("introduction", "practices", "analysis", "recommendations")
     keys += ("annex_contributors", "annex_register", "annex_references")
     sections = tuple(
         a_section(
             key,
             mode="handwritten" if key in HANDWRITTEN else "generated",
-            position=place,
+            position=position,
             body=HANDWRITTEN.get(key),
         )
-        for place, key in enumerate(keys)
+        for position, key in enumerate(keys)
     )
     return a_snapshot(
         paper=Paper(title=title, sections=sections),
         practices=tuple(practices),
-        recommendations=tuple(advice),
+        recommendations=tuple(recommendations),
     )
 
 
 def template_outline(snapshot):
-    """Return the headings that there must be: the template's, each with its title."""
+    """Return the expected headings."""
 
     def line(text):
         return folded(normalise_line(text))
@@ -124,7 +128,7 @@ def template_outline(snapshot):
     boxes = [
         (4, line(f"{item.content.title} ({item.ref})")) for item in snapshot.practices
     ]
-    advice = [
+    recommendations = [
         (3, line(f"{item.title} ({item.ref})")) for item in snapshot.recommendations
     ]
     return [
@@ -136,14 +140,16 @@ def template_outline(snapshot):
         (2, "Analysis"),
         (3, "By hand"),
         (2, "Recommendations"),
-        *advice,
+        *recommendations,
         (2, "Annex contributors"),
         (2, "Annex register"),
     ]
 
 
 def slack_texts(entry):
-    return [truncate(mrkdwn(normalise(text)), SLACK_LIMIT) for _, text in typed(entry)]
+    return [
+        truncate(mrkdwn(normalise(text)), SLACK_LIMIT) for _, text in inputs_of(entry)
+    ]
 
 
 @pytest.fixture(scope="module", params=ENTRIES, ids=lambda entry: entry["id"])
@@ -153,7 +159,7 @@ def entry(request):
 
 @pytest.fixture(scope="module")
 def snapshot(entry):
-    return attacked(entry)
+    return hostile_snapshot(entry)
 
 
 @pytest.fixture(scope="module")
@@ -161,20 +167,20 @@ def draft(snapshot):
     return documents.build_draft(snapshot, as_of=AS_OF)
 
 
-# --- the checks of each entry -------------------------------------------------------
+# --- Per-entry checks ---
 
 
-def test_everything_is_visible_that_should_be(entry, draft):
-    shown = our_page(draft.markdown).text
-    if any(target == "action.title" for target, _ in typed(entry)):
-        # Action items are not printed; they are seen in Slack.
-        shown += folded(html.unescape(" ".join(slack_texts(entry))))
+def test_expected_text_is_visible(entry, draft):
+    visible = our_page(draft.markdown).text
+    if any(target == "action.title" for target, _ in inputs_of(entry)):
+        # Action items appear only in Slack.
+        visible += folded(html.unescape(" ".join(slack_texts(entry))))
 
     for words in entry["checks"]["visible_all"]:
-        assert folded(words) in shown
+        assert folded(words) in visible
 
 
-def test_no_pattern_appears_that_must_not(entry, draft):
+def test_forbidden_patterns_are_absent(entry, draft):
     sinks = {
         "md": [draft.markdown],
         "html": [re.sub(r"(?s)<style>.*</style>", "", draft.html)],
@@ -186,18 +192,18 @@ def test_no_pattern_appears_that_must_not(entry, draft):
             assert not [text for text in texts if re.search(pattern, text)], pattern
 
 
-def test_the_flags_of_the_entry_hold(entry, draft):
+def test_entry_flags_hold(entry, draft):
     checks = entry["checks"]
     page = our_page(draft.markdown)
-    bare = documents.build_draft(attacked({"inputs": []}), as_of=AS_OF)
+    bare = documents.build_draft(hostile_snapshot({"inputs": []}), as_of=AS_OF)
 
     if "rejected_fields" in checks:
-        found = {
+        rejected = {
             f"practice.{name}"
             for changes in contents(entry)
-            for name in refused(tidy(a_practice(**changes).content))
+            for name in over_limit(tidy(a_practice(**changes).content))
         }
-        assert found == set(checks["rejected_fields"])
+        assert rejected == set(checks["rejected_fields"])
     if "slack_text_max" in checks:
         assert max(map(len, slack_texts(entry))) <= checks["slack_text_max"]
     if "table_count_unchanged" in checks:
@@ -212,8 +218,8 @@ def test_the_flags_of_the_entry_hold(entry, draft):
         assert len({normalise_line(title) for title in titles}) == 1
 
 
-def test_the_names_of_the_files_stay_inside_any_folder(entry, tmp_path):
-    for _, raw in typed(entry):
+def test_file_names_cannot_escape_folder(entry, tmp_path):
+    for _, raw in inputs_of(entry):
         text = normalise_line(raw)
         paper = Paper(key=text, title=text, subtitle=text, version=text[:20])
         files = documents.build_draft(a_snapshot(paper=paper), as_of=AS_OF).files()
@@ -226,24 +232,24 @@ def test_the_names_of_the_files_stay_inside_any_folder(entry, tmp_path):
             assert (tmp_path / name).resolve().parent == tmp_path.resolve()
 
 
-def test_no_check_of_an_entry_is_overlooked(entry):
-    known = {
+def test_every_check_kind_is_covered(entry):
+    covered = {
         *("visible_all", "md_must_not_match", "html_must_not_match"),
         *("slack_must_not_match", "rejected_fields", "slack_text_max"),
         *("table_count_unchanged", "editor_footnote", "neighbour_outside"),
         "duplicate_warning",
     }
-    # The tables and the files of the export have their own tests, with the same data.
-    of_the_export = {"csv_must_not_match", "files_inside_output"}
+    # The export's tests run these checks with the same data.
+    export_checks = {"csv_must_not_match", "files_inside_output"}
 
-    assert set(entry["checks"]) <= known | of_the_export
+    assert set(entry["checks"]) <= covered | export_checks
 
 
-# --- what holds for every entry (I1 to I12) -----------------------------------------
+# --- Invariants for all entries ---
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_headings_are_the_templates_alone(name, snapshot, draft):
+def test_input_adds_no_headings(name, snapshot, draft):
     assert READERS[name](draft.markdown).outline == template_outline(snapshot)
 
 
@@ -252,22 +258,22 @@ def test_neighbours_stay_ordinary_paragraphs(name, draft):
     page = READERS[name](draft.markdown)
 
     for sentinel in SENTINELS:
-        found = [path for text, path in page.paragraphs if sentinel in text]
-        assert len(found) == 1, sentinel
-        assert not FORBIDDEN & set(found[0])
+        paths = [path for text, path in page.paragraphs if sentinel in text]
+        assert len(paths) == 1, sentinel
+        assert not FORBIDDEN & set(paths[0])
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_no_element_or_handler_comes_from_an_input(name, draft):
+def test_input_adds_no_elements_or_handlers(name, draft):
     page = READERS[name](draft.markdown)
 
-    assert not (OUTSIDERS - {"style", "meta"}) & set(page.elements)
+    assert not (UNSAFE_TAGS - {"style", "meta"}) & set(page.elements)
     assert not [attribute for attribute in page.attributes if attribute[:2] == "on"]
     assert not [text for text in page.comments if not text.strip().startswith("sig:")]
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_links_go_to_the_paper_or_to_the_web(name, draft):
+def test_links_are_internal_or_http(name, draft):
     allowed = re.compile(
         r"#[\w:-]+|https?://example\.org/|https?://evil\.example/login$"
     )
@@ -277,7 +283,7 @@ def test_links_go_to_the_paper_or_to_the_web(name, draft):
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_rows_have_as_many_cells_as_their_header(name, draft):
+def test_table_rows_match_header_width(name, draft):
     page = READERS[name](draft.markdown)
 
     assert len(page.tables) == 2
@@ -285,14 +291,14 @@ def test_rows_have_as_many_cells_as_their_header(name, draft):
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_every_reader_sees_the_texts(name, entry, draft):
-    if not any(target == "action.title" for target, _ in typed(entry)):
-        shown = READERS[name](draft.markdown).text
+def test_all_parsers_show_text(name, entry, draft):
+    if not any(target == "action.title" for target, _ in inputs_of(entry)):
+        visible = READERS[name](draft.markdown).text
         for words in entry["checks"]["visible_all"]:
-            assert folded(words) in shown
+            assert folded(words) in visible
 
 
-def test_the_bytes_are_clean(draft):
+def test_files_have_no_control_characters(draft):
     for content in draft.files().values():
         text = content.decode("utf-8")
         assert unicodedata.is_normalized("NFC", text)
@@ -302,14 +308,14 @@ def test_the_bytes_are_clean(draft):
         assert not text.endswith("\n\n")
 
 
-def test_the_front_matter_holds_title_and_version(snapshot, draft):
+def test_front_matter_has_title_and_version(snapshot, draft):
     front = yaml.safe_load(draft.markdown.split("\n---\n")[0].removeprefix("---\n"))
 
     assert front["title"] == snapshot.paper.title
     assert front["version"] == "0.1"
 
 
-def test_ids_are_unique_and_the_headings_complete(draft):
+def test_ids_are_unique_and_cover_all_headings(draft):
     ids = re.findall(r'<[^>]* id="([^"]*)"', draft.html)
     headings = re.findall(r'<h[1-6] id="(?!contents)', draft.html)
 
@@ -317,11 +323,11 @@ def test_ids_are_unique_and_the_headings_complete(draft):
     assert len(headings) == len(our_page(draft.markdown).outline)
 
 
-def test_assembling_twice_gives_the_same_bytes(snapshot, draft):
+def test_output_is_reproducible(snapshot, draft):
     assert documents.build_draft(snapshot, as_of=AS_OF).files() == draft.files()
 
 
-def test_hand_written_sections_are_untouched(draft):
+def test_handwritten_sections_are_untouched(draft):
     for key, body in HANDWRITTEN.items():
         assert f"-->\n{body}\n<!-- sig:end {key} -->" in draft.markdown
 

@@ -12,7 +12,7 @@ from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.printed_paper import GREEK, SQUARE, paper
 
 
-def test_it_is_the_paper_without_marks_of_our_own():
+def test_canvas_has_content_without_internal_markup():
     text = canvas_text(paper(), pictures=[SQUARE])
 
     assert text.startswith("With a subtitle\n\nA group\n\n15 November 2021")
@@ -23,24 +23,24 @@ def test_it_is_the_paper_without_marks_of_our_own():
     assert "Two editors met. (1) They met again. (1) And wrote. (2)" in text
     assert "1. The first note, with [a link](<https://example.org/note>)." in text
     assert "*A red square*" in text
-    for ours in ("---\n", "<!--", "{#", "title:", "](#"):
-        assert ours not in text.replace("| --- |", "").replace("\n---\n", "")
+    for markup in ("---\n", "<!--", "{#", "title:", "](#"):
+        assert markup not in text.replace("| --- |", "").replace("\n---\n", "")
 
 
-def test_there_are_three_levels_of_headings_at_most():
+def test_headings_have_at_most_three_levels():
     text = canvas_text(paper(analysis="### a\n\n#### b\n\n##### c\n\n###### d"))
 
     assert not re.search(r"^####", text, re.MULTILINE)
 
 
-def test_a_list_in_a_quotation_becomes_a_line():
+def test_list_in_quotation_is_flattened():
     text = canvas_text(paper(analysis="> Said:\n>\n> - one\n> - two"))
 
     assert "> Said&#58; - one - two" in text or "> Said: - one - two" in text
 
 
 @pytest.mark.parametrize("rows", [99, 100, 250])
-def test_no_table_has_more_than_300_cells(rows):
+def test_tables_have_at_most_300_cells(rows):
     body = "| a | b | c |\n|---|---|---|\n" + "| 1 | 2 | 3 |\n" * rows
     text = canvas_text(paper(analysis=body))
 
@@ -52,7 +52,7 @@ def test_no_table_has_more_than_300_cells(rows):
 
 @settings(max_examples=25)
 @given(st.lists(st.sampled_from([*TEXTS, *MORE_TEXTS, "![](@U123)", "![](#C1)"])))
-def test_nobody_is_mentioned_by_what_people_wrote(texts):
+def test_user_text_cannot_mention_anyone(texts):
     text = canvas_text(paper(analysis="\n\n".join(texts)))
 
     assert "![" not in text

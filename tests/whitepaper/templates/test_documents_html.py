@@ -23,8 +23,8 @@ from support.printed_paper import SQUARE
 def markdown_with(*bodies):
     """Return a paper whose hand-written sections have these bodies."""
     sections = [
-        a_section(f"hand_{place}", body=body, position=place)
-        for place, body in enumerate(bodies)
+        a_section(f"hand_{position}", body=body, position=position)
+        for position, body in enumerate(bodies)
     ]
     sections.append(a_section("practices", "generated", position=9))
     snapshot = a_snapshot(
@@ -38,8 +38,8 @@ def html_of(*bodies):
     return documents.render_html(markdown_with(*bodies), title="T", language="en")
 
 
-# What means something to the parser, and what it puts in its place.
-SIGNS = st.sampled_from(
+# Markdown syntax, and the parser's internal placeholders.
+TOKENS = st.sampled_from(
     [
         *"\\`*_[]()!<>&:^ \n\"'",
         *("  \n", "![", "[^1]", "&amp;", "<https://a.b>", "[a](b)", "[a]: b"),
@@ -48,60 +48,60 @@ SIGNS = st.sampled_from(
 )
 
 
-@given(st.lists(SIGNS, max_size=30).map("".join))
+@given(st.lists(TOKENS, max_size=30).map("".join))
 @example('**a *b* `c` [d](e "f") ![g](h)** <i@j.k> &lt; \\*  \nl')
-def test_patterns_that_are_not_tried_would_match_nothing(text):
-    ours, theirs = sanitised_html._parser(), sanitised_html._parser()
-    for parser in (ours, theirs):
+def test_fast_inline_processor_matches_standard_one(text):
+    fast, standard = sanitised_html._parser(), sanitised_html._parser()
+    for parser in (fast, standard):
         parser.registerExtensions([FootnoteExtension()], {})
-    theirs.treeprocessors.register(InlineProcessor(theirs), "inline", 20)
+    standard.treeprocessors.register(InlineProcessor(standard), "inline", 20)
 
-    assert ours.convert(text) == theirs.convert(text)
-
-
-# --- the page -----------------------------------------------------------------------
+    assert fast.convert(text) == standard.convert(text)
 
 
-def test_the_page_needs_nothing_from_elsewhere():
+# --- The page ---
+
+
+def test_page_is_self_contained():
     page = html_of("Text")
 
     assert not re.search(r"<(?:script|link|img|iframe)|@import|url\(", page)
     assert "default-src 'none'" in page
 
 
-def test_the_page_has_landmarks_a_skip_link_and_its_language():
+def test_page_has_landmarks_skip_link_and_language():
     page = documents.render_html(
         "# T {#t}\n\nx\n\n## S {#s}\n", title="T", language="fr"
     )
-    found = Page(page)
+    parsed = Page(page)
 
     assert '<html lang="fr">' in page
-    assert {"header", "nav", "main"} <= set(found.elements)
-    assert found.links[0] == "#main"
-    assert found.headings[0] == [1, "T"]
+    assert {"header", "nav", "main"} <= set(parsed.elements)
+    assert parsed.links[0] == "#main"
+    assert parsed.headings[0] == [1, "T"]
 
 
 @pytest.mark.parametrize("language", ['"><script>', "", "english language"])
-def test_a_strange_language_becomes_english(language):
+def test_invalid_language_falls_back_to_english(language):
     page = documents.render_html("Text", title="T", language=language)
 
     assert '<html lang="en">' in page
 
 
-def test_the_title_of_the_window_is_escaped():
+def test_page_title_is_escaped():
     page = documents.render_html("Text", title="</title><script>", language="en")
 
     assert "<title>&lt;/title&gt;&lt;script&gt;</title>" in page
 
 
-def test_a_text_without_a_title_page_is_a_page_too():
+def test_text_without_title_page_renders():
     page = documents.render_html("Only text.", title="T", language="en")
 
     assert "<main id=" in page
     assert "<p>Only text.</p>" in page
 
 
-def test_wide_tables_scroll_inside_a_named_frame():
+def test_tables_are_wrapped_in_labelled_region():
     page = html_of("### Barriers\n\n| a | b |\n|---|--:|\n| c | d |")
 
     assert (
@@ -110,30 +110,30 @@ def test_wide_tables_scroll_inside_a_named_frame():
     assert '<td style="text-align:right">d</td>' in page
 
 
-def test_each_practice_is_an_article_named_by_its_title():
+def test_practice_is_article_labelled_by_title():
     page = html_of("Text")
 
     assert '<article aria-labelledby="p-1" class="case"><h4 id="p-1">' in page
 
 
-# --- hand-written sections ----------------------------------------------------------
+# --- Hand-written sections ---
 
 
-def test_two_sections_may_use_the_same_footnotes_and_link_labels():
+def test_sections_can_share_footnote_and_link_labels():
     page = html_of(
         "One.[^1] [Site][x]\n\n[^1]: First note.\n\n[x]: https://one.example",
         "Two.[^1] [Site][x]\n\n[^1]: Second note.\n\n[x]: https://two.example",
     )
-    found = Page(page)
+    parsed = Page(page)
 
-    assert {"https://one.example", "https://two.example"} <= set(found.links)
-    assert len(found.ids) == len(set(found.ids))
+    assert {"https://one.example", "https://two.example"} <= set(parsed.links)
+    assert len(parsed.ids) == len(set(parsed.ids))
     for key in ("hand_0", "hand_1"):
-        assert f"#sec-{key}--fn:1" in found.links
-        assert f"sec-{key}--fn:1" in found.ids
+        assert f"#sec-{key}--fn:1" in parsed.links
+        assert f"sec-{key}--fn:1" in parsed.ids
 
 
-def test_two_sections_may_use_the_same_headings_and_ids():
+def test_sections_can_share_heading_ids():
     page = Page(html_of("### Same {#x}\n\n[here](#x)\n\n### Same", "### Same {#x}"))
 
     assert [anchor for anchor in page.ids if "hand" in anchor and "--" in anchor] == [
@@ -144,11 +144,11 @@ def test_two_sections_may_use_the_same_headings_and_ids():
     assert "#sec-hand_0--x" in page.links
 
 
-def test_a_section_may_link_to_a_practice():
+def test_section_can_link_to_practice():
     assert "#p-1" in our_page(markdown_with("See [P-1](#p-1).")).links
 
 
-def test_no_explicit_id_can_take_a_practices_place():
+def test_explicit_id_cannot_shadow_practice():
     page = Page(html_of("### Mine {#p-1}\n\n### Again {#p-1}"))
 
     assert page.ids.count("p-1") == 1
@@ -168,7 +168,7 @@ def test_no_explicit_id_can_take_a_practices_place():
         "text\n```",
     ],
 )
-def test_what_is_left_open_ends_with_its_section(body):
+def test_unclosed_markup_ends_with_section(body):
     page = our_page(markdown_with(body, "Second section."))
 
     for words in ("Second section.", "Neighbour."):
@@ -190,7 +190,7 @@ def test_what_is_left_open_ends_with_its_section(body):
         ("One\n===\n\n###### Two", [3, 4]),
     ],
 )
-def test_headings_inside_a_section_stay_below_its_own(body, levels):
+def test_subheadings_stay_below_section_level(body, levels):
     page = our_page(markdown_with(body))
 
     assert [level for level, text in page.outline if text in {"One", "Two"}] == levels
@@ -208,27 +208,27 @@ def test_headings_inside_a_section_stay_below_its_own(body, levels):
         "| a |\n|---|\n| b {: onclick=x style=position:fixed} |",
     ],
 )
-def test_no_raw_html_handler_or_foreign_picture_reaches_the_page(body):
+def test_raw_html_handlers_and_remote_images_are_removed(body):
     page = html_of(body)
-    found = our_page(markdown_with(body))
+    parsed = our_page(markdown_with(body))
 
-    assert not {"script", "b", "img"} & set(found.elements)
-    assert not [name for name in found.attributes if name.startswith("on")]
-    assert "javascript" not in " ".join(found.links)
+    assert not {"script", "b", "img"} & set(parsed.elements)
+    assert not [name for name in parsed.attributes if name.startswith("on")]
+    assert "javascript" not in " ".join(parsed.links)
     assert not re.search(r"style=\"(?!text-align|\")", page)
 
 
-def test_a_remote_picture_becomes_a_link_with_its_words():
+def test_remote_picture_becomes_link():
     page = html_of("![A chart](https://a.example/chart.png)")
 
     assert '<a href="https://a.example/chart.png">A chart</a>' in page
 
 
-def test_raw_html_is_shown_as_it_was_typed():
+def test_raw_html_is_shown_as_text():
     assert "<b>not bold</b>" in our_page(markdown_with("<b>not bold</b>")).text
 
 
-def test_comments_of_editors_are_for_editors():
+def test_html_comments_are_hidden():
     body = "Before <!-- check\nthis --> after, but `<!-- code -->` stays."
 
     assert (
@@ -237,13 +237,13 @@ def test_comments_of_editors_are_for_editors():
     assert body in markdown_with(body)
 
 
-def test_the_markers_of_regions_are_not_shown():
+def test_region_markers_are_hidden():
     page = html_of("Text")
 
     assert "sig:" not in page
 
 
-def test_a_marker_left_over_by_hand_editing_is_not_shown():
+def test_stray_marker_is_hidden():
     broken = markdown_with("Text").replace("<!-- sig:end hand_0 -->", "")
 
     page = documents.render_html(broken, title="T", language="en")
@@ -251,21 +251,21 @@ def test_a_marker_left_over_by_hand_editing_is_not_shown():
     assert "Text" in page
 
 
-def test_signs_that_touch_lose_no_word():
+def test_adjacent_markup_loses_no_text():
     assert "a**bc" in our_page(markdown_with("*a**b*`c`")).text
 
 
-def test_markdown_of_all_kinds_works_in_a_section():
+def test_common_markdown_renders():
     body = (
         "*a* **b** `c`\n\n1. one\n2. two\n\n> quote\n\n```python\nx < 1\n```\n\n"
         "| h |\n|---|\n| d |\n\nhttps://a.example <https://b.example>\n\n---\n"
     )
-    found = our_page(markdown_with(body))
+    parsed = our_page(markdown_with(body))
 
     assert {"em", "strong", "code", "ol", "blockquote", "pre", "table", "hr"} <= set(
-        found.elements
+        parsed.elements
     )
-    assert "x < 1" in found.text
+    assert "x < 1" in parsed.text
 
 
 _BODY = st.text(
@@ -277,7 +277,7 @@ _BODY = st.text(
 @given(st.lists(_BODY, max_size=4).map("".join))
 @example("<!-- sig:begin hand_0 rev=1 sha=00000000 -->\n")
 @example("<!-- sig:end hand_0 -->")
-def test_any_body_leaves_the_rest_of_the_page_alone(body):
+def test_any_body_leaves_rest_of_page_intact(body):
     markdown = markdown_with(body, "Second section.")
     page = our_page(markdown)
     html = documents.render_html(markdown, title="T", language="en")
@@ -294,7 +294,7 @@ def test_any_body_leaves_the_rest_of_the_page_alone(body):
     assert len(ids) == len(set(ids))
 
 
-def test_hundreds_of_lists_in_lists_are_shown_as_typed():
+def test_deeply_nested_list_is_shown_as_text():
     body = "".join(f"{'    ' * depth}- level {depth}\n" for depth in range(300))
 
     html = render_handwritten(body, "analysis").html
@@ -303,10 +303,10 @@ def test_hundreds_of_lists_in_lists_are_shown_as_typed():
     assert "<ul>" not in html
 
 
-# --- pictures and formats -----------------------------------------------------------
+# --- Pictures and export ---
 
 
-def test_the_papers_own_pictures_are_part_of_the_page():
+def test_own_pictures_are_embedded():
     body = "![A red square](square.png) and ![else](other.png)"
     page = documents.render_html(
         markdown_with(body), title="T", language="en", pictures=[SQUARE]
@@ -317,7 +317,7 @@ def test_the_papers_own_pictures_are_part_of_the_page():
     assert '<a href="other.png">else</a>' in page
 
 
-def test_a_picture_that_is_missing_is_its_words():
+def test_missing_picture_shows_alt_text():
     page = documents.render_html(
         "## S {#s}\n\n![How themes are covered](coverage.png)\n",
         title="T",
@@ -328,7 +328,7 @@ def test_a_picture_that_is_missing_is_its_words():
     assert "<em>How themes are covered</em>" in page
 
 
-def test_an_exported_page_is_the_draft_s_page():
+def test_exported_html_equals_draft_html():
     draft = documents.build_draft(a_snapshot(practices=(a_practice(1),)), as_of=AS_OF)
 
     assert export(draft.edition, ExportFormat.HTML).content.decode() == draft.html

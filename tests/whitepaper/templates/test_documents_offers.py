@@ -1,4 +1,4 @@
-"""The annex of offers and requests: who is in it, in which order, escaped."""
+"""The annex of offers and requests: selection, order and escaping."""
 
 import os
 from dataclasses import replace
@@ -27,7 +27,7 @@ CLUSTERS = (
 )
 
 
-def printable(number, kind=OfferKind.OFFER, **changes):
+def printable_offer(number, kind=OfferKind.OFFER, **changes):
     values = {
         "may_print": True,
         "theme": "one",
@@ -38,58 +38,65 @@ def printable(number, kind=OfferKind.OFFER, **changes):
     return an_offer(number, kind, **values | changes)
 
 
-def a_group(*offers, **changes):
+def snapshot_with(*offers, **changes):
     values = {"clusters": CLUSTERS, "offers": offers, "practices": (a_practice(7),)}
     return a_snapshot(**values | changes)
 
 
-def listed(*offers, as_of=AS_OF, **changes):
+def offer_texts(*offers, as_of=AS_OF, **changes):
     return [
-        each.text for each in assemble(a_group(*offers, **changes), as_of=as_of).offers
+        entry.text
+        for entry in assemble(snapshot_with(*offers, **changes), as_of=as_of).offers
     ]
 
 
 HOSTILE = "A *test* bed | with <b>nurses</b>\n\n# [not](https://a.example) a heading"
 
 
-def the_annex():
+def render_annex():
     offers = (
-        printable(1, text=HOSTILE, cluster_id=2, practice_id=70, practice_number=7),
-        printable(
+        printable_offer(
+            1, text=HOSTILE, cluster_id=2, practice_id=70, practice_number=7
+        ),
+        printable_offer(
             2,
             OfferKind.NEED,
             text="Trainers for nurses",
             theme="two",
             theme_label="Theme two",
         ),
-        printable(3, OfferKind.NEED, text="A hospital for a pilot", practice_number=9),
-        printable(4, text="Not for print", may_print=False),
-        printable(5, OfferKind.NEED, text="Anything", theme=None, theme_label=""),
+        printable_offer(
+            3, OfferKind.NEED, text="A hospital for a pilot", practice_number=9
+        ),
+        printable_offer(4, text="Not for print", may_print=False),
+        printable_offer(5, OfferKind.NEED, text="Anything", theme=None, theme_label=""),
     )
-    markdown = documents.build_draft(a_group(*offers), as_of=AS_OF).markdown
+    markdown = documents.build_draft(snapshot_with(*offers), as_of=AS_OF).markdown
     return markdown[markdown.index("## Annex: offers") :]
 
 
-def test_the_annex_is_as_it_was_approved():
+def test_annex_matches_golden_file():
     path = GOLDEN / "annex_offers.md"
     if os.environ.get("UPDATE_GOLDEN"):
-        path.write_text(the_annex(), encoding="utf-8")
+        path.write_text(render_annex(), encoding="utf-8")
 
-    assert the_annex() == path.read_text(encoding="utf-8")
-
-
-def test_a_paper_without_any_is_byte_for_byte_the_same():
-    nothing = documents.build_draft(a_group(), as_of=AS_OF).markdown
-    unprinted = documents.build_draft(a_group(an_offer(1)), as_of=AS_OF).markdown
-
-    assert nothing == unprinted
-    assert "offers and requests" not in nothing
+    assert render_annex() == path.read_text(encoding="utf-8")
 
 
-def test_nothing_typed_becomes_markup():
-    page = documents.build_draft(a_group(printable(1, text=HOSTILE)), as_of=AS_OF).html
+def test_unprintable_offers_do_not_change_paper():
+    baseline = documents.build_draft(snapshot_with(), as_of=AS_OF).markdown
+    unprinted = documents.build_draft(snapshot_with(an_offer(1)), as_of=AS_OF).markdown
 
-    (table,) = [t for t in Page(page).tables if "Valid until" in t[0]]
+    assert baseline == unprinted
+    assert "offers and requests" not in baseline
+
+
+def test_offer_text_is_escaped():
+    page = documents.build_draft(
+        snapshot_with(printable_offer(1, text=HOSTILE)), as_of=AS_OF
+    ).html
+
+    (table,) = [rows for rows in Page(page).tables if "Valid until" in rows[0]]
     assert HOSTILE.split("\n", maxsplit=1)[0] in table[1][2]
     assert "b" not in Page(page).elements
 
@@ -104,19 +111,19 @@ def test_nothing_typed_becomes_markup():
         pytest.param({"cluster_id": 9}, id="no cluster"),
     ],
 )
-def test_what_may_not_be_listed_is_absent(change):
-    assert listed(printable(1, **change)) == []
-    assert listed(printable(1)) != []
+def test_unprintable_offer_is_omitted(change):
+    assert offer_texts(printable_offer(1, **change)) == []
+    assert offer_texts(printable_offer(1)) != []
 
 
-def test_on_its_first_and_last_day_it_is_listed():
-    offer = printable(1, text="x", stated_on=AS_OF, until=AS_OF)
+def test_offer_is_listed_on_first_and_last_day():
+    offer = printable_offer(1, text="x", stated_on=AS_OF, until=AS_OF)
 
-    assert listed(offer) == ["x"]
-    assert listed(offer, as_of=AS_OF + timedelta(days=1)) == []
+    assert offer_texts(offer) == ["x"]
+    assert offer_texts(offer, as_of=AS_OF + timedelta(days=1)) == []
 
 
-def test_a_cluster_that_ended_is_named_with_what_became_of_it():
+def test_merged_cluster_is_named_with_successor():
     merged = replace(CLUSTERS[0], status=OrganisationStatus.MERGED)
     succession = Succession(
         kind=SuccessionKind.MERGER,
@@ -131,8 +138,8 @@ def test_a_cluster_that_ended_is_named_with_what_became_of_it():
         ),
         made_at=NOW,
     )
-    group = a_group(
-        printable(1), clusters=(merged, CLUSTERS[1]), successions=(succession,)
+    group = snapshot_with(
+        printable_offer(1), clusters=(merged, CLUSTERS[1]), successions=(succession,)
     )
 
     (entry,) = assemble(group, as_of=AS_OF).offers
@@ -142,13 +149,13 @@ def test_a_cluster_that_ended_is_named_with_what_became_of_it():
     )
 
 
-def test_one_that_was_dissolved_is_not_listed():
-    gone = replace(CLUSTERS[0], status=OrganisationStatus.DISSOLVED)
+def test_dissolved_cluster_is_omitted():
+    dissolved = replace(CLUSTERS[0], status=OrganisationStatus.DISSOLVED)
 
-    assert listed(printable(1), clusters=(gone, CLUSTERS[1])) == []
+    assert offer_texts(printable_offer(1), clusters=(dissolved, CLUSTERS[1])) == []
 
 
-def test_an_outline_that_has_the_section_keeps_its_place_and_title():
+def test_existing_annex_keeps_position_and_title():
     paper = Paper(
         title="P",
         sections=(
@@ -156,27 +163,29 @@ def test_an_outline_that_has_the_section_keeps_its_place_and_title():
             a_section("outlook", position=2),
         ),
     )
-    document = assemble(a_group(printable(1), paper=paper), as_of=AS_OF)
+    document = assemble(snapshot_with(printable_offer(1), paper=paper), as_of=AS_OF)
 
     assert [section.title for section in document.sections] == [
         "Who needs what",
         "Outlook",
     ]
-    empty = documents.build_draft(a_group(paper=paper), as_of=AS_OF).markdown
+    empty = documents.build_draft(snapshot_with(paper=paper), as_of=AS_OF).markdown
     assert "Who needs what" not in empty
 
 
-def test_an_outline_without_annexes_gets_one_without_a_letter():
+def test_annex_has_no_letter_without_other_annexes():
     paper = Paper(title="P", sections=(a_section("outlook", position=4),))
 
-    *_, annex = assemble(a_group(printable(1), paper=paper), as_of=AS_OF).sections
+    *_, annex = assemble(
+        snapshot_with(printable_offer(1), paper=paper), as_of=AS_OF
+    ).sections
 
     assert (annex.title, annex.position) == ("Annex: offers and requests", 5)
 
 
-_some = st.lists(
+_offer_lists = st.lists(
     st.builds(
-        printable,
+        printable_offer,
         st.integers(1, 99),
         st.sampled_from(OfferKind),
         cluster_id=st.sampled_from([1, 2]),
@@ -189,11 +198,11 @@ _some = st.lists(
 )
 
 
-@given(_some, st.randoms())
-def test_the_order_does_not_depend_on_that_of_the_rows(offers, chance):
-    mixed = list(offers)
-    chance.shuffle(mixed)
+@given(_offer_lists, st.randoms())
+def test_order_is_independent_of_input_order(offers, chance):
+    shuffled = list(offers)
+    chance.shuffle(shuffled)
 
-    first = assemble(a_group(*offers), as_of=AS_OF).offers
-    assert assemble(a_group(*mixed), as_of=AS_OF).offers == first
+    first = assemble(snapshot_with(*offers), as_of=AS_OF).offers
+    assert assemble(snapshot_with(*shuffled), as_of=AS_OF).offers == first
     assert len(first) == len(offers)

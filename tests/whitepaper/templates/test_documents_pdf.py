@@ -24,7 +24,7 @@ from support.factories_paper import a_practice
 from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
 
-# What would be code if any of it were read as Typst.
+# Strings that would execute if they were interpreted as Typst.
 CODE = [
     '#panic("a")',
     '"); #panic("b") //',
@@ -40,36 +40,36 @@ LONG = ANALYSIS + ("\n" + "One more sentence. " * 50 + "\n") * 21
 
 
 @pytest.fixture(scope="module")
-def written():
+def exported():
     return render_pdf(paper(LONG), pictures=[SQUARE])
 
 
 @pytest.fixture(scope="module")
-def reader(written):
-    return PdfReader(BytesIO(written.content))
+def reader(exported):
+    return PdfReader(BytesIO(exported.content))
 
 
 @pytest.fixture(scope="module")
 def text(reader):
-    return folded(" ".join(page.extract_text() for page in reader.pages))
+    return collapse_spaces(" ".join(page.extract_text() for page in reader.pages))
 
 
-def folded(text):
-    """Return text without the marks where lines may break."""
+def collapse_spaces(text):
+    """Collapse white space and remove zero-width break points."""
     return " ".join(text.replace("\u200b", "").split())
 
 
 def objects(reader):
     """Yield every dictionary of the file's structure."""
-    seen = [reader.root_object["/StructTreeRoot"]]
-    while seen:
-        item = seen.pop().get_object()
+    pending = [reader.root_object["/StructTreeRoot"]]
+    while pending:
+        item = pending.pop().get_object()
         if isinstance(item, list):
-            seen += item
+            pending += item
         elif hasattr(item, "get"):
             yield item
             if "/K" in item:
-                seen.append(item.raw_get("/K"))
+                pending.append(item.raw_get("/K"))
 
 
 def tags(reader):
@@ -78,10 +78,10 @@ def tags(reader):
     ]
 
 
-def flat(outline):
+def outline_titles(outline):
     for item in outline:
         if isinstance(item, list):
-            yield from flat(item)
+            yield from outline_titles(item)
         else:
             yield item.title
 
@@ -90,64 +90,66 @@ def printed_text(nodes):
     """Return all texts in nodes, in order."""
     if isinstance(nodes, str):
         return nodes
-    return "".join(printed_text(each) for each in nodes if isinstance(each, list | str))
+    return "".join(printed_text(node) for node in nodes if isinstance(node, list | str))
 
 
-# --- what a reader finds in it --------------------------------------------------------
+# --- Content and accessibility ---
 
 
-def test_the_words_can_be_taken_out_again_in_all_our_alphabets(text):
+def test_text_is_extractable_in_all_alphabets(text):
     for words in (GREEK, CYRILLIC, LATIN, "Doctors on screens", "The end."):
         assert words in text
 
 
-def test_the_bookmarks_are_the_headings(reader):
-    titles = list(flat(reader.outline))
+def test_bookmarks_match_headings(reader):
+    titles = list(outline_titles(reader.outline))
 
     assert titles[:3] == ["Colophon", "Analysis", "What helps"]
     assert f"{GREEK} (P-1)" in titles
     assert "Recommendation 1 (R-1)" in titles
 
 
-def test_it_says_what_it_is(reader):
-    about = reader.metadata
+def test_metadata_is_set(reader):
+    metadata = reader.metadata
 
-    assert about.title == "The printed paper"
-    assert about.author == "A group"
-    assert about.subject == "With a subtitle"
-    assert about.creation_date == datetime(2021, 11, 15, tzinfo=UTC)
+    assert metadata.title == "The printed paper"
+    assert metadata.author == "A group"
+    assert metadata.subject == "With a subtitle"
+    assert metadata.creation_date == datetime(2021, 11, 15, tzinfo=UTC)
     assert reader.root_object["/Lang"] == "en-GB"
     assert reader.root_object["/ViewerPreferences"]["/DisplayDocTitle"]
 
 
-def test_it_follows_the_standards_for_access_and_for_archives(reader):
-    said = reader.root_object["/Metadata"].get_data().decode()
+def test_pdf_declares_ua_and_archive_conformance(reader):
+    xmp = reader.root_object["/Metadata"].get_data().decode()
 
-    assert "<pdfuaid:part>1</pdfuaid:part>" in said
-    assert "<pdfaid:part>2</pdfaid:part>" in said
-    assert "<pdfaid:conformance>A</pdfaid:conformance>" in said
+    assert "<pdfuaid:part>1</pdfuaid:part>" in xmp
+    assert "<pdfaid:part>2</pdfaid:part>" in xmp
+    assert "<pdfaid:conformance>A</pdfaid:conformance>" in xmp
     assert reader.root_object["/MarkInfo"]["/Marked"]
 
 
-def test_its_parts_are_tagged(reader):
-    found = tags(reader)
+def test_structure_is_tagged(reader):
+    names = tags(reader)
 
-    # One of the editors with three columns, and the register with five.
-    assert (found.count("Table"), found.count("TH")) == (2, 3 + 5)
-    assert {"L", "LI", "Figure", "Note", "Link", "BlockQuote", "TOC"} <= set(found)
-    levels = [int(tag[1]) for tag in found if re.fullmatch(r"H\d", tag)]
+    # The hand-written table has three columns and the register five.
+    assert (names.count("Table"), names.count("TH")) == (2, 3 + 5)
+    assert {"L", "LI", "Figure", "Note", "Link", "BlockQuote", "TOC"} <= set(names)
+    levels = [int(tag[1]) for tag in names if re.fullmatch(r"H\d", tag)]
     # The list of contents has a heading too.
-    assert len(levels) == len(list(flat(reader.outline))) + 1
+    assert len(levels) == len(list(outline_titles(reader.outline))) + 1
     assert min(levels) == 1
 
 
-def test_a_line_break_may_be_followed_by_formatting():
-    found = PdfReader(BytesIO(render_pdf(paper("First\\\n**second**")).content))
+def test_formatting_may_follow_line_break():
+    parsed = PdfReader(BytesIO(render_pdf(paper("First\\\n**second**")).content))
 
-    assert "First second" in folded(" ".join(e.extract_text() for e in found.pages))
+    assert "First second" in collapse_spaces(
+        " ".join(page.extract_text() for page in parsed.pages)
+    )
 
 
-def test_the_picture_has_words(reader):
+def test_picture_has_alt_text(reader):
     alts = [
         str(item["/Alt"]) for item in objects(reader) if item.get("/S") == "/Figure"
     ]
@@ -155,7 +157,7 @@ def test_the_picture_has_words(reader):
     assert alts == ["A red square"]
 
 
-def test_links_lead_out_and_around(reader):
+def test_external_and_internal_links_exist(reader):
     links = [
         annotation.get_object()
         for page in reader.pages
@@ -171,11 +173,11 @@ def test_links_lead_out_and_around(reader):
     assert len(inside) > 15
 
 
-def test_notes_stand_at_the_foot_of_their_page_once(reader, text):
+def test_footnotes_appear_once_on_their_page(reader, text):
     (page,) = (
-        found
+        page_text
         for page in reader.pages
-        if "The first note" in (found := page.extract_text())
+        if "The first note" in (page_text := page.extract_text())
     )
 
     assert "Two editors met." in page
@@ -184,8 +186,10 @@ def test_notes_stand_at_the_foot_of_their_page_once(reader, text):
     assert "↩" not in text
 
 
-def test_every_page_but_the_cover_has_head_and_number(reader):
-    first, contents, *rest = [folded(page.extract_text()) for page in reader.pages]
+def test_pages_after_cover_have_header_and_number(reader):
+    first, contents, *rest = [
+        collapse_spaces(page.extract_text()) for page in reader.pages
+    ]
 
     assert first.startswith("The printed paper With a subtitle A group 15 November")
     assert "Contents" in contents
@@ -194,38 +198,38 @@ def test_every_page_but_the_cover_has_head_and_number(reader):
         assert page.startswith("The printed paper ")
 
 
-def test_no_page_is_empty_when_it_is_drawn(written):
-    document = pypdfium2.PdfDocument(written.content)
+def test_no_page_renders_blank(exported):
+    document = pypdfium2.PdfDocument(exported.content)
 
     for page in document:
-        drawn = bytes(page.render(scale=0.3).buffer)
-        assert min(drawn) < max(drawn)
+        pixels = bytes(page.render(scale=0.3).buffer)
+        assert min(pixels) < max(pixels)
     document.close()
 
 
-def test_the_same_paper_gives_the_same_bytes(written):
-    assert render_pdf(paper(LONG), pictures=[SQUARE]) == written
+def test_output_is_reproducible(exported):
+    assert render_pdf(paper(LONG), pictures=[SQUARE]) == exported
 
 
-# --- what no font has -----------------------------------------------------------------
+# --- Missing glyphs ---
 
 
-def test_what_cannot_be_printed_is_written_in_words_and_reported():
-    written = render_pdf(
+def test_missing_glyphs_are_transliterated_and_reported():
+    exported = render_pdf(
         paper(analysis="A 🚀 rocket, 🚀🚀 and 北京, 👩\u200d⚕️, 🇪🇪, ✓.")
     )
-    found = PdfReader(BytesIO(written.content))
-    text = folded(" ".join(page.extract_text() for page in found.pages))
+    parsed = PdfReader(BytesIO(exported.content))
+    text = collapse_spaces(" ".join(page.extract_text() for page in parsed.pages))
 
     assert "A [rocket] rocket, [rocket][rocket] and BeiJing, [woman]" in text
     assert "EE, ✓." in text
-    said = {each.character: (each.words, each.count) for each in written.replaced}
-    assert said["🚀"] == ("[rocket]", 3)
-    assert said["北"] == ("Bei", 1)
-    assert "✓" not in said
+    replaced = {item.character: (item.words, item.count) for item in exported.replaced}
+    assert replaced["🚀"] == ("[rocket]", 3)
+    assert replaced["北"] == ("Bei", 1)
+    assert "✓" not in replaced
 
 
-def test_the_printer_knows_the_alphabets_of_europe():
+def test_european_alphabets_are_printable():
     ranges = [
         (0x20, 0x7F),
         (0xA1, 0x180),
@@ -243,8 +247,8 @@ def test_the_printer_knows_the_alphabets_of_europe():
     assert missing == []
 
 
-def test_the_compiler_has_every_sign_that_we_say_it_has():
-    signs = [chr(code) for code in range(0x20, 0x30000) if is_printable(chr(code))]
+def test_typst_has_every_glyph_declared_printable():
+    chars = [chr(code) for code in range(0x20, 0x30000) if is_printable(chr(code))]
     program = (
         '#set document(title: "T")\n#set text(font: ("Libertinus Serif", '
         '"DejaVu Sans Mono", "New Computer Modern"))\n#let signs = json("signs.json")\n'
@@ -252,15 +256,15 @@ def test_the_compiler_has_every_sign_that_we_say_it_has():
         "#strong(emph(all)) #text(weight: 600, all)\n"
     )
 
-    made = typesetter.typeset(
-        {"main.typ": program, "signs.json": json.dumps(signs)},
+    result = typesetter.typeset(
+        {"main.typ": program, "signs.json": json.dumps(chars)},
         timestamp=0,
     )
 
-    assert isinstance(made, bytes), made
+    assert isinstance(result, bytes), result
 
 
-def test_a_sign_that_the_compiler_refuses_all_the_same_is_replaced():
+def test_glyph_rejected_by_typst_is_replaced():
     message = 'PDF/UA-1 error: the text `"x\\u{301}\\"☇"` could not be displayed'
 
     assert pdf._unprintable_characters(message) == {"\u0301"}
@@ -268,35 +272,35 @@ def test_a_sign_that_the_compiler_refuses_all_the_same_is_replaced():
         'the text `"a☇"` could not be displayed with'
     ) == {"☇"}
     assert pdf._unprintable_characters("something else") == set()
-    printer = GlyphReplacer(without={"é"})
-    assert printer("café") == "cafe"
-    assert [each.words for each in printer.replaced()] == ["e"]
+    replacer = GlyphReplacer(without={"é"})
+    assert replacer("café") == "cafe"
+    assert [item.words for item in replacer.replaced()] == ["e"]
 
 
 @given(st.characters())
-def test_every_sign_has_words_that_can_be_printed(sign):
+def test_every_character_has_printable_transliteration(sign):
     assert all(map(is_printable, transliterate(sign)))
 
 
-# --- what people may not do -----------------------------------------------------------
+# --- Hostile input ---
 
 
-def test_no_text_is_ever_code():
+def test_text_is_never_executed_as_typst():
     practices = tuple(
         a_practice(number, title=code, summary=code, description=code)
         for number, code in enumerate(CODE, 1)
     )
     body = "\n\n".join(CODE)
 
-    written = render_pdf(paper(analysis=body, practices=practices))
+    exported = render_pdf(paper(analysis=body, practices=practices))
 
-    found = PdfReader(BytesIO(written.content))
-    text = folded(" ".join(page.extract_text() for page in found.pages))
+    parsed = PdfReader(BytesIO(exported.content))
+    text = collapse_spaces(" ".join(page.extract_text() for page in parsed.pages))
     for code in CODE:
-        assert folded(code).replace("\\", "") in text.replace("\\", "")
+        assert collapse_spaces(code).replace("\\", "") in text.replace("\\", "")
 
 
-def test_hostile_texts_everywhere_make_a_pdf_that_reads_on():
+def test_hostile_texts_give_readable_pdf():
     hostile = [*TEXTS, *MORE_TEXTS]
     practices = tuple(
         a_practice(number, title=text[:120], summary=text[:300], description=text)
@@ -305,10 +309,10 @@ def test_hostile_texts_everywhere_make_a_pdf_that_reads_on():
     body = "\n\n".join(f"{text}\n\nAn ordinary sentence {at}." for at, text in
                        enumerate(MORE_TEXTS))  # fmt: skip
 
-    written = render_pdf(paper(analysis=body, practices=practices))
+    exported = render_pdf(paper(analysis=body, practices=practices))
 
-    found = PdfReader(BytesIO(written.content))
-    text = folded(" ".join(page.extract_text() for page in found.pages))
+    parsed = PdfReader(BytesIO(exported.content))
+    text = collapse_spaces(" ".join(page.extract_text() for page in parsed.pages))
     assert "An ordinary sentence 0." in text
     assert f"(P-{len(hostile)})" in text
 
@@ -328,17 +332,17 @@ def test_hostile_texts_everywhere_make_a_pdf_that_reads_on():
     ],
     ids=["circle", "lists", "quotes", "wide", "long", "gap", "heading", "head", "none"],
 )
-def test_awkward_sections_are_printed(body):
+def test_awkward_sections_render(body):
     assert render_pdf(paper(analysis=body)).content.startswith(b"%PDF-1.7")
 
 
 @settings(max_examples=40)
 @given(st.lists(st.sampled_from([*TEXTS, *MORE_TEXTS, *CODE]) | st.text(max_size=30)))
-def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(texts):
+def test_any_input_yields_only_known_node_types(texts):
     content = render_content(paper(analysis="\n\n".join(texts)))
-    setter = NodeBuilder(parse_html(content.main), breaks=True)
+    builder = NodeBuilder(parse_html(content.main), breaks=True)
 
-    nodes = setter.body()
+    nodes = builder.body()
 
     names = {
         *("par", "strong", "em", "sup", "code", "break", "link", "ref", "anchor"),
@@ -349,27 +353,27 @@ def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(tex
     assert json.loads(json.dumps(nodes)) == nodes
 
 
-# --- what can go wrong ----------------------------------------------------------------
+# --- Failures ---
 
 
-def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):
+def test_missing_extra_is_reported_with_hint(monkeypatch):
     monkeypatch.setattr(pdf, "find_spec", lambda _: None)
 
     with pytest.raises(UnavailableError, match="convenor doctor shows how"):
         render_pdf(paper())
 
 
-def test_a_typesetter_that_hangs_is_ended():
-    refused = typesetter.typeset(
+def test_hanging_typst_times_out():
+    result = typesetter.typeset(
         {"main.typ": "#let n = 0\n#while true { n = n + 1; if n < 0 { break } }"},
         timestamp=0,
         seconds=0,
     )
 
-    assert refused == typesetter.TypstFailure("Timed out after 0 seconds.")
+    assert result == typesetter.TypstFailure("Timed out after 0 seconds.")
 
 
-def test_a_refused_paper_is_a_sentence_and_a_line_in_the_log(caplog):
+def test_compile_error_is_reported_and_logged(caplog):
     broken = SQUARE.__class__(name="square.png", alt="x", content=b"no picture")
 
     with pytest.raises(UnavailableError, match="the paper itself is safe"):

@@ -1,4 +1,4 @@
-"""The paper's images: content, text alternatives and when they are omitted."""
+"""The paper's charts: content, alt text and when they are omitted."""
 
 import re
 import struct
@@ -44,73 +44,77 @@ def snapshot():
 
 
 @pytest.fixture(scope="module")
-def drafted(snapshot):
+def sample_draft(snapshot):
     return documents.build_draft(snapshot, as_of=AS_OF, draw=figures.render_for_readers)
 
 
-def test_the_sample_has_its_heat_map_at_twice_its_size(drafted):
-    (picture,) = drafted.pictures
+def test_sample_has_high_resolution_heat_map(sample_draft):
+    (picture,) = sample_draft.pictures
 
     assert picture.name == figures.COVERAGE
     assert size(picture.content)[0] >= 1500
 
 
-def test_drawing_again_gives_the_same_bytes(drafted):
+def test_charts_are_reproducible(sample_draft):
     assert (
-        figures.render_for_readers(drafted.document, drafted.markdown)
-        == drafted.pictures
+        figures.render_for_readers(sample_draft.document, sample_draft.markdown)
+        == sample_draft.pictures
     )
 
 
-def test_a_picture_says_in_a_sentence_what_it_shows(drafted):
-    for alt in figures.alt_texts_by_name(drafted.document).values():
+def test_alt_text_describes_chart(sample_draft):
+    for alt in figures.alt_texts_by_name(sample_draft.document).values():
         assert re.fullmatch(r"(Heat map [^.]+\.|Bar charts) [^.]+ \(\d+\)\.", alt)
 
 
-def test_no_figures_are_both_a_picture_and_a_table(drafted):
-    coverage, rest = drafted.markdown.split("{#overview-themes}")[1].split("\n### ", 1)
+def test_data_appears_as_chart_or_table_not_both(sample_draft):
+    coverage, rest = sample_draft.markdown.split("{#overview-themes}")[1].split(
+        "\n### ", 1
+    )
     contributions = rest.split("\n### ")[0]
 
     assert ("![" in coverage, "\n| " in coverage) == (True, False)
     assert ("![" in contributions, "\n| " in contributions) == (False, True)
 
 
-def test_the_table_of_clusters_counts_what_each_contributed(drafted):
-    table = drafted.markdown.split("{#contributions-clusters}")[1].split("\n### ")[0]
+def test_cluster_table_matches_contributions(sample_draft):
+    table = sample_draft.markdown.split("{#contributions-clusters}")[1].split("\n### ")[
+        0
+    ]
     rows = re.findall(r"^\| .+ \| (\d+) \| (\S+) \|$", table, re.MULTILINE)
 
     assert len(rows) == load("corpus.json")["expected"]["clusters_total"]
     assert rows == [
-        (str(each.practices), str(each.recommendations or "\u2013"))
-        for each in drafted.document.contributions
+        (str(entry.practices), str(entry.recommendations or "\u2013"))
+        for entry in sample_draft.document.contributions
     ]
 
 
-def test_with_and_without_pictures_the_markdown_is_the_same(snapshot, drafted):
+def test_markdown_is_same_with_and_without_charts(snapshot, sample_draft):
     without = documents.build_draft(snapshot, as_of=AS_OF)
 
-    assert without.markdown == drafted.markdown
-    assert without.edition == drafted.edition
+    assert without.markdown == sample_draft.markdown
+    assert without.edition == sample_draft.edition
     assert without.pictures == ()
     assert "<img" not in without.html
-    assert drafted.html.count('<img src="data:image/png;base64,') == 1
-    assert "coverage.png" in drafted.files()
+    assert sample_draft.html.count('<img src="data:image/png;base64,') == 1
+    assert "coverage.png" in sample_draft.files()
 
 
-def test_without_the_extra_there_is_a_paper_and_a_sentence(monkeypatch, drafted):
+def test_missing_typst_omits_charts_or_raises(monkeypatch, sample_draft):
     monkeypatch.setitem(sys.modules, "typst", None)
 
-    assert figures.render_for_readers(drafted.document) == ()
+    assert figures.render_for_readers(sample_draft.document) == ()
     with pytest.raises(UnavailableError, match="Charts are not set up here"):
-        figures.render_charts(drafted.document)
+        figures.render_charts(sample_draft.document)
 
 
 @pytest.mark.parametrize("form", [ExportFormat.PDF, ExportFormat.DOCX])
-def test_the_pictures_are_in_the_other_formats_too(drafted, form):
-    without = export(drafted.edition, form)
-    written = export(drafted.edition, form, pictures=drafted.pictures)
+def test_charts_are_in_pdf_and_word(sample_draft, form):
+    without = export(sample_draft.edition, form)
+    exported = export(sample_draft.edition, form, pictures=sample_draft.pictures)
 
-    assert len(written.content) > len(without.content) + 50_000
+    assert len(exported.content) > len(without.content) + 50_000
 
 
 @pytest.mark.parametrize(
@@ -123,7 +127,7 @@ def test_the_pictures_are_in_the_other_formats_too(drafted, form):
         {"themes": (), "practices": (a_practice(1),)},
     ],
 )
-def test_a_group_with_nothing_to_show_has_no_picture(changes):
+def test_group_without_data_has_no_chart(changes):
     snapshot = a_snapshot(paper=long_paper(), **changes)
     draft = documents.build_draft(
         snapshot, as_of=AS_OF, draw=figures.render_for_readers
@@ -134,40 +138,46 @@ def test_a_group_with_nothing_to_show_has_no_picture(changes):
     assert len(draft.files()) == 2
 
 
-def crowded():
+def large_snapshot():
     themes = tuple(
-        Theme(slug=f"t{n}", label=f"{HOSTILE}{n}", position=n) for n in range(60)
+        Theme(slug=f"t{number}", label=f"{HOSTILE}{number}", position=number)
+        for number in range(60)
     )
     codes = [f"{a}{b}" for a in "ABCDEFGHI" for b in "KLMNOPQR"]
     return a_snapshot(
         paper=long_paper(),
         themes=themes,
         clusters=tuple(
-            Cluster(key=f"cl-{n}", name=f"{HOSTILE}{n}", country="EE")
-            for n in range(60)
+            Cluster(key=f"cl-{number}", name=f"{HOSTILE}{number}", country="EE")
+            for number in range(60)
         ),
         practices=tuple(
-            a_practice(n, country=code, themes=(f"t{n % 50}",), cluster_key=f"cl-{n}")
-            for n, code in enumerate(codes, start=1)
+            a_practice(
+                number,
+                country=code,
+                themes=(f"t{number % 50}",),
+                cluster_key=f"cl-{number}",
+            )
+            for number, code in enumerate(codes, start=1)
         ),
         meetings=(a_meeting(1, attendance=Attendance(present=("cl-1",))),),
     )
 
 
-def test_a_crowded_group_with_odd_names_is_drawn_and_its_words_stay_words():
+def test_large_group_with_hostile_names_renders():
     draft = documents.build_draft(
-        crowded(), as_of=AS_OF, draw=figures.render_for_readers
+        large_snapshot(), as_of=AS_OF, draw=figures.render_for_readers
     )
 
-    both = figures.render_charts(draft.document)
-    assert [max(size(each.content)) < 5000 for each in both] == [True, True]
+    charts = figures.render_charts(draft.document)
+    assert [max(size(picture.content)) < 5000 for picture in charts] == [True, True]
     assert len(re.findall(r"!\[[^\]\n]*\]\([a-z]+\.png\)", draft.markdown)) == 1
     assert draft.html.count("<img ") == 1
     assert 'alt="Heat map of practices across 50 themes' in draft.html
 
 
-def test_in_slack_everything_fits_and_nobody_is_called():
-    post = coverage_views.coverage(assemble(crowded(), as_of=AS_OF))
+def test_coverage_message_fits_limits_and_pings_nobody():
+    post = coverage_views.coverage(assemble(large_snapshot(), as_of=AS_OF))
     texts = [block.to_dict()["text"]["text"] for block in post.blocks]
 
     assert len(post.blocks) <= 50
@@ -176,16 +186,16 @@ def test_in_slack_everything_fits_and_nobody_is_called():
     assert "20 more" in "".join(texts)
 
 
-def test_files_for_slack_carry_the_words_for_who_does_not_see_them(drafted):
-    files = coverage_views.files(drafted.pictures)
+def test_uploaded_charts_have_alt_text(sample_draft):
+    files = coverage_views.files(sample_draft.pictures)
 
-    assert [each.description for each in files] == [
-        each.alt for each in drafted.pictures
+    assert [file.description for file in files] == [
+        picture.alt for picture in sample_draft.pictures
     ]
-    assert all(len(each.description) <= 1000 for each in files)
+    assert all(len(file.description) <= 1000 for file in files)
 
 
-def test_in_words_the_gaps_and_weak_spots_of_the_sample_are_there(snapshot):
+def test_coverage_message_lists_sample_gaps(snapshot):
     text = coverage_views.coverage(assemble(snapshot, as_of=AS_OF)).text
 
     assert "21 practices from 13 countries, covering 13 of 14 themes" in text
@@ -194,13 +204,15 @@ def test_in_words_the_gaps_and_weak_spots_of_the_sample_are_there(snapshot):
     assert "Supported by fewer than 2 practices: R-3, R-7 and R-8." in text
 
 
-def test_a_practice_without_a_country_is_said_to_be_so():
-    found = assemble(a_snapshot(practices=(a_practice(1, country=None),)), as_of=AS_OF)
+def test_missing_country_is_labelled():
+    document = assemble(
+        a_snapshot(practices=(a_practice(1, country=None),)), as_of=AS_OF
+    )
 
-    assert "Theme one: 1 (no country given)" in coverage_views.coverage(found).text
+    assert "Theme one: 1 (no country given)" in coverage_views.coverage(document).text
 
 
-def test_few_practices_are_drawn_on_request_but_not_printed():
+def test_few_practices_are_charted_only_on_request():
     (one, two) = THEMES
     snapshot = a_snapshot(
         paper=long_paper(),
@@ -213,7 +225,9 @@ def test_few_practices_are_drawn_on_request_but_not_printed():
     )
 
     assert draft.pictures == ()
-    assert [e.name for e in figures.render_charts(draft.document)] == [figures.COVERAGE]
+    assert [picture.name for picture in figures.render_charts(draft.document)] == [
+        figures.COVERAGE
+    ]
 
 
 def luminance(colour):
@@ -227,7 +241,7 @@ def luminance(colour):
 
 
 @pytest.mark.parametrize("highest", [1, 6, 7, 40, 5000])
-def test_more_is_darker_and_every_number_can_be_read_on_its_colour(highest):
+def test_shades_darken_and_keep_contrast(highest):
     shades = [shade(number, highest) for number in range(highest + 1)]
     lights = [luminance(cell) for cell, _ in shades]
     contrasts = [

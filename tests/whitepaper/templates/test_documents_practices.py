@@ -13,7 +13,7 @@ from support.paper_readers import our_page
 MESSAGE = "https://team.slack.com/archives/C012/p1700000000000100?thread_ts=1.2"
 
 
-def page(**changes):
+def draft_with(**changes):
     snapshot = a_snapshot(
         practices=(a_practice(7, **changes),),
         themes=(Theme(slug="one", label="Theme one", position=1),),
@@ -22,7 +22,7 @@ def page(**changes):
 
 
 @pytest.mark.parametrize(
-    ("label", "said"),
+    ("label", "expected"),
     [
         (PracticeLabel.GOOD, "Good practice · An organisation"),
         (PracticeLabel.PROMISING, "Promising practice · An organisation"),
@@ -30,19 +30,21 @@ def page(**changes):
         (None, "An organisation · Estonia"),
     ],
 )
-def test_a_practice_says_as_what_it_was_accepted(label, said):
-    shown = [text for text, _ in our_page(page(label=label).markdown).paragraphs]
+def test_box_shows_acceptance_label(label, expected):
+    paragraphs = [
+        text for text, _ in our_page(draft_with(label=label).markdown).paragraphs
+    ]
 
-    assert [text for text in shown if text.startswith(said)]
+    assert [text for text in paragraphs if text.startswith(expected)]
 
 
-def test_a_message_that_only_the_group_can_read_is_no_reference():
-    draft = page(links=(MESSAGE, "https://example.org/practice"))
+def test_slack_message_link_is_not_cited():
+    draft = draft_with(links=(MESSAGE, "https://example.org/practice"))
 
-    for written in (draft.markdown, draft.html):
-        assert "slack.com" not in written
-        assert "https://example.org/practice" in written
-    assert "slack.com" not in page(links=(MESSAGE,)).markdown
+    for output in (draft.markdown, draft.html):
+        assert "slack.com" not in output
+        assert "https://example.org/practice" in output
+    assert "slack.com" not in draft_with(links=(MESSAGE,)).markdown
 
 
 @pytest.mark.parametrize(
@@ -60,5 +62,5 @@ def test_a_message_that_only_the_group_can_read_is_no_reference():
         ("http://[", False),
     ],
 )
-def test_a_link_to_a_message_is_told_from_others(link, expected):
+def test_slack_message_link_is_recognised(link, expected):
     assert is_slack_message(link) is expected

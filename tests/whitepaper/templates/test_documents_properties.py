@@ -45,10 +45,10 @@ HOSTILE = [
     item["value"] for entry in load("adversarial.json")["entries"]
     for item in entry["inputs"]
 ]  # fmt: skip
-SIGNS = "\\`*_{}[]()|~^$<>&#+-=:%!@.1 \t\n\u00a0\u0301\u200d\ufe0fé"
+SPECIAL_CHARS = "\\`*_{}[]()|~^$<>&#+-=:%!@.1 \t\n\u00a0\u0301\u200d\ufe0fé"
 
 texts = st.one_of(
-    st.text(st.sampled_from(SIGNS), max_size=30),
+    st.text(st.sampled_from(SPECIAL_CHARS), max_size=30),
     st.sampled_from(HOSTILE),
     st.text(max_size=20),
     st.just(""),
@@ -57,16 +57,16 @@ texts = st.one_of(
 
 @st.composite
 def snapshots(draw):
-    """Return a group in which every text that people can type is anything."""
-    # A few texts in turn, because drawing one for each of 120 fields is slow.
-    some = partial(next, cycle(draw(st.lists(texts, min_size=1, max_size=7))))
+    """Return a snapshot with arbitrary text in every user-editable field."""
+    # Cycle through a few texts, because drawing one for each of 120 fields is slow.
+    pick = partial(next, cycle(draw(st.lists(texts, min_size=1, max_size=7))))
     name = Attribution.NAME_AND_ORGANISATION
-    licence = some()  # the paper's, and so the one that was consented to
+    licence = pick()  # consent must match the paper's licence
     practices = tuple(
         a_practice(
             number,
             **{
-                field: some()
+                field: pick()
                 for field in (
                     *("title", "title_original", "language", "summary", "problem"),
                     *("description", "stakeholders", "resources"),
@@ -74,74 +74,74 @@ def snapshots(draw):
                     *("start", "end", "valid_as_of", "country", "submitter_role"),
                 )
             },
-            organisation=f"Organisation {some()}",
-            themes=draw(st.sampled_from([("one",), ("two", "one"), (some(),)])),
-            target_groups=(some(), some()),
+            organisation=f"Organisation {pick()}",
+            themes=draw(st.sampled_from([("one",), ("two", "one"), (pick(),)])),
+            target_groups=(pick(), pick()),
             networks=("net",),
-            links=(some(), f"https://a.example/{some()}"),
-            funding=Funding(total=5, currency=some(), programme=some()),
+            links=(pick(), f"https://a.example/{pick()}"),
+            funding=Funding(total=5, currency=pick(), programme=pick()),
             attribution=name,
             consent=a_consent(attribution=name, licence=licence),
-            author_name=some(),
+            author_name=pick(),
             cluster_key="cl-1",
             provenance=(Provenance(claim="x", status="seed", source="S1"),),
         )
         for number in (1, 2, 3)
     )
     sections = (
-        a_section("introduction", title=some(), body=BODIES["introduction"]),
-        a_section("outlook", title=some(), owner_name=some(), body="Ahead."),
+        a_section("introduction", title=pick(), body=BODIES["introduction"]),
+        a_section("outlook", title=pick(), owner_name=pick(), body="Ahead."),
         *(
-            a_section(key, "generated", title=some())
+            a_section(key, "generated", title=pick())
             for key in (
                 *("colophon", "methodology", "state_of_play", "practices"),
                 *("recommendations", "networks", "annex_contributors"),
                 *("annex_register", "annex_meetings", "annex_references"),
             )
         ),
-        a_section("analysis", title=some(), body=BODIES["analysis"]),
+        a_section("analysis", title=pick(), body=BODIES["analysis"]),
     )
     return a_snapshot(
-        group_name=some(),
-        objectives=some(),
+        group_name=pick(),
+        objectives=pick(),
         paper=Paper(
-            title=some(), subtitle=some(), status=some(), licence=licence,
-            language=some(), version=some(), sections=sections,
+            title=pick(), subtitle=pick(), status=pick(), licence=licence,
+            language=pick(), version=pick(), sections=sections,
         ),
         themes=(
-            Theme(slug="one", label=some(), position=1),
-            Theme(slug="two", label=some(), position=2),
+            Theme(slug="one", label=pick(), position=1),
+            Theme(slug="two", label=pick(), position=2),
         ),
         clusters=(
             Cluster(
-                key="cl-1", name=some(), name_original=some(), language=some(),
-                country=some(), nuts=some(), nuts_name=some(), scope=some(),
-                s3_priorities=(some(),), networks=("net",),
+                key="cl-1", name=pick(), name_original=pick(), language=pick(),
+                country=pick(), nuts=pick(), nuts_name=pick(), scope=pick(),
+                s3_priorities=(pick(),), networks=("net",),
             ),
         ),
         externals=(
             ExternalStakeholder(
-                key="e", role=some(), kind=some(), country="EE", zone=None, sponsor="x"
+                key="e", role=pick(), kind=pick(), country="EE", zone=None, sponsor="x"
             ),
         ),
         networks=(
-            Network(slug="net", name=some(), kind=some(), relation=some()),
+            Network(slug="net", name=pick(), kind=pick(), relation=pick()),
         ),
         practices=practices,
         recommendations=(
             a_recommendation(
-                1, title=some(), statement=some(), rationale=some(), horizon=some(),
-                dissent=some(), evidence=(1, 2),
+                1, title=pick(), statement=pick(), rationale=pick(), horizon=pick(),
+                dissent=pick(), evidence=(1, 2),
                 addressees=draw(st.sampled_from([("eu",), ("other",), ()])),
             ),
         ),
         meetings=(
-            a_meeting(1, title=some(), decisions=(a_decision(1, kind=some()),)),
+            a_meeting(1, title=pick(), decisions=(a_decision(1, kind=pick()),)),
         ),
-        sources=(FactSource(key="S1", status="seed", where=some()),),
+        sources=(FactSource(key="S1", status="seed", where=pick()),),
         editions=(
-            Edition(version=some(), as_of=date(2021, 1, 1), sha256="", fingerprint="",
-                    summary=some()),
+            Edition(version=pick(), as_of=date(2021, 1, 1), sha256="", fingerprint="",
+                    summary=pick()),
         ),
     )  # fmt: skip
 
@@ -151,7 +151,7 @@ def title_of(text):
 
 
 def expected_outline(snapshot, document):
-    """Return the headings of the templates, read from the values alone."""
+    """Return the expected headings, computed from the data alone."""
     themed = any(group.theme and group.boxes for group in document.themes)
     other = "Further practices"
     inside = {
@@ -185,7 +185,7 @@ def expected_outline(snapshot, document):
 
 @settings(max_examples=40)
 @given(snapshots())
-def test_the_outline_is_the_templates_for_every_reader(snapshot):
+def test_all_parsers_see_expected_outline(snapshot):
     draft = documents.build_draft(snapshot, as_of=AS_OF)
     outlines = {name: read(draft.markdown).outline for name, read in READERS.items()}
 
@@ -196,12 +196,12 @@ def test_the_outline_is_the_templates_for_every_reader(snapshot):
 
 @settings(max_examples=40)
 @given(snapshots())
-def test_tables_elements_and_ids_keep_their_shape(snapshot):
+def test_tables_elements_and_ids_keep_structure(snapshot):
     draft = documents.build_draft(snapshot, as_of=AS_OF)
-    read_as = {name: read(draft.markdown) for name, read in READERS.items()}
+    parsed = {name: read(draft.markdown) for name, read in READERS.items()}
     ids = re.findall(r'<[^>]* id="([^"]*)"', draft.html)
 
-    for page in read_as.values():
+    for page in parsed.values():
         assert len(page.tables) == 7
         assert all(len(set(shape)) == 1 for shape in page.shapes)
         assert not {"script", "svg", "iframe", "abbr", "pre", "dl"} & set(page.elements)
@@ -212,31 +212,32 @@ def test_tables_elements_and_ids_keep_their_shape(snapshot):
 
 @settings(max_examples=40)
 @given(snapshots())
-def test_every_practice_stands_once_with_all_its_words(snapshot):
+def test_each_practice_appears_once_with_all_text(snapshot):
     draft = documents.build_draft(snapshot, as_of=AS_OF)
-    shown = our_page(draft.markdown).text
+    visible = our_page(draft.markdown).text
 
     for practice in snapshot.practices:
         anchor = f"{{#{practice.ref.lower()}}}"
         assert draft.markdown.count(anchor) == 1
         content = practice.content
-        assert folded(normalise(content.title)) in shown
+        assert folded(normalise(content.title)) in visible
         answers = [content.problem, content.evidence, content.transfer]
         if not any(
-            repeats(content.summary, e) for e in (content.description, content.title)
+            repeats(content.summary, other)
+            for other in (content.description, content.title)
         ):
             answers.append(content.summary)
         for text in filter(is_answer, answers):
-            assert folded(normalise(text)) in shown
+            assert folded(normalise(text)) in visible
 
 
 @settings(max_examples=40)
 @given(snapshots())
-def test_the_files_are_clean_and_the_same_twice(snapshot):
+def test_files_are_clean_and_reproducible(snapshot):
     draft = documents.build_draft(snapshot, as_of=AS_OF)
     front = yaml.safe_load(draft.markdown.split("\n---\n")[0].removeprefix("---\n"))
 
-    pages._content.cache_clear()  # so that everything is written again
+    pages._content.cache_clear()  # force a second rendering
     assert documents.build_draft(snapshot, as_of=AS_OF).files() == draft.files()
     assert front["title"] == normalise(snapshot.paper.title)
     for content in draft.files().values():

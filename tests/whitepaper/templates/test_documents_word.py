@@ -22,18 +22,18 @@ from support.printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
 
 
 @pytest.fixture(scope="module")
-def written():
+def exported():
     return render_docx(paper(), pictures=[SQUARE])
 
 
 @pytest.fixture(scope="module")
-def document(written):
-    return docx.Document(BytesIO(written.content))
+def document(exported):
+    return docx.Document(BytesIO(exported.content))
 
 
 @pytest.fixture(scope="module")
-def parts(written):
-    with zipfile.ZipFile(BytesIO(written.content)) as file:
+def parts(exported):
+    with zipfile.ZipFile(BytesIO(exported.content)) as file:
         return {
             name: file.read(name).decode("utf-8", "replace") for name in file.namelist()
         }
@@ -41,43 +41,43 @@ def parts(written):
 
 def styled(document, prefix):
     return [
-        (each.style.name, each.text)
-        for each in document.paragraphs
-        if each.style.name.startswith(prefix)
+        (paragraph.style.name, paragraph.text)
+        for paragraph in document.paragraphs
+        if paragraph.style.name.startswith(prefix)
     ]
 
 
-def test_the_headings_are_words_own(document):
-    found = styled(document, "Heading")
+def test_headings_use_word_styles(document):
+    headings = styled(document, "Heading")
 
-    assert found[:3] == [
+    assert headings[:3] == [
         ("Heading 1", "Colophon"),
         ("Heading 1", "Analysis"),
         ("Heading 2", "What helps"),
     ]
-    assert ("Heading 3", f"{GREEK} (P-1)") in found
-    levels = [int(name[-1]) for name, _ in found]
+    assert ("Heading 3", f"{GREEK} (P-1)") in headings
+    levels = [int(name[-1]) for name, _ in headings]
     assert all(after <= before + 1 for before, after in pairwise(levels))
 
 
-def test_the_cover_has_title_and_lines(document):
+def test_cover_has_title_and_lines(document):
     assert styled(document, "Title") == [("Title", "The printed paper")]
     assert styled(document, "Subtitle") == [("Subtitle", "With a subtitle")]
     assert styled(document, "Cover Line")[0] == ("Cover Line", "A group")
 
 
-def test_the_words_are_all_there(document):
-    text = "\n".join(each.text for each in document.paragraphs)
+def test_all_text_is_present(document):
+    text = "\n".join(paragraph.text for paragraph in document.paragraphs)
 
     for words in (GREEK, CYRILLIC, LATIN, "The end.", "A note that nobody cites."):
         assert words in text
 
 
-def test_a_short_paper_has_no_contents(document):
+def test_short_paper_has_no_contents(document):
     assert styled(document, "toc") == []
 
 
-def test_the_contents_are_words_own_and_filled_in():
+def test_contents_field_is_prefilled():
     document = docx.Document(
         BytesIO(render_docx(paper("A long text. " * 2000)).content)
     )
@@ -89,7 +89,7 @@ def test_the_contents_are_words_own_and_filled_in():
     ]
 
 
-def test_tables_have_heads_that_come_again_on_each_page(document):
+def test_table_headers_repeat_on_each_page(document):
     assert len(document.tables) == 2
     for table in document.tables:
         first, *rest = table.rows
@@ -99,10 +99,10 @@ def test_tables_have_heads_that_come_again_on_each_page(document):
     assert cells[2] == ["Money ends at the border", "region", "12"]
 
 
-def test_links_lead_out_and_around(document, parts):
+def test_external_and_internal_links_exist(document, parts):
     body = document.element.body
-    names = {each.get(qn("w:name")) for each in body.iter(qn("w:bookmarkStart"))}
-    inside = [each.get(qn("w:anchor")) for each in body.iter(qn("w:hyperlink"))]
+    names = {node.get(qn("w:name")) for node in body.iter(qn("w:bookmarkStart"))}
+    inside = [node.get(qn("w:anchor")) for node in body.iter(qn("w:hyperlink"))]
     addresses = {
         rel.target_ref for rel in document.part.rels.values() if rel.is_external
     }
@@ -112,41 +112,45 @@ def test_links_lead_out_and_around(document, parts):
     assert "https://example.org/note" in parts["word/_rels/footnotes.xml.rels"]
 
 
-def test_notes_are_words_own_footnotes(parts):
+def test_footnotes_are_native(parts):
     root = etree.fromstring(parts["word/footnotes.xml"].encode())
-    notes = ["".join(each.itertext()).strip() for each in root][2:]
+    notes = ["".join(note.itertext()).strip() for note in root][2:]
 
     assert notes == ["The first note, with a link.", "The second note."]
     assert parts["word/document.xml"].count("<w:footnoteReference") == 2
 
 
-def test_lists_are_numbered_by_word_each_from_its_beginning(document):
-    first = next(each for each in document.paragraphs if each.text == "First")
-    inside = next(each for each in document.paragraphs if each.text == "inside")
+def test_nested_lists_have_own_numbering(document):
+    first = next(
+        paragraph for paragraph in document.paragraphs if paragraph.text == "First"
+    )
+    inside = next(
+        paragraph for paragraph in document.paragraphs if paragraph.text == "inside"
+    )
 
     assert first._p.pPr.numPr.ilvl.val == 0
     assert inside._p.pPr.numPr.ilvl.val == 1
     assert first._p.pPr.numPr.numId.val != inside._p.pPr.numPr.numId.val
 
 
-def test_the_picture_has_words(document):
+def test_picture_has_alt_text(document):
     (picture,) = document.inline_shapes
 
     assert picture._inline.docPr.get("descr") == "A red square"
 
 
-def test_it_says_what_it_is_and_in_which_language(document, parts):
-    about = document.core_properties
+def test_properties_and_language_are_set(document, parts):
+    properties = document.core_properties
 
-    assert (about.title, about.author) == ("The printed paper", "A group")
-    assert about.language == "en-GB"
-    assert about.created.replace(tzinfo=None) == datetime(2021, 11, 15)  # noqa: DTZ001
+    assert (properties.title, properties.author) == ("The printed paper", "A group")
+    assert properties.language == "en-GB"
+    assert properties.created.replace(tzinfo=None) == datetime(2021, 11, 15)  # noqa: DTZ001
     assert '<w:lang w:val="en-GB"/>' in re.sub(
         r' xmlns:\w+="[^"]+"', "", parts["word/styles.xml"]
     )
 
 
-def test_head_and_foot_are_on_every_page_but_the_cover(document):
+def test_header_and_footer_skip_cover(document):
     section = document.sections[0]
 
     assert section.different_first_page_header_footer
@@ -157,11 +161,11 @@ def test_head_and_foot_are_on_every_page_but_the_cover(document):
     assert " PAGE " in section.footer.paragraphs[0]._p.xml
 
 
-def test_the_same_paper_gives_the_same_bytes(written):
-    assert render_docx(paper(), pictures=[SQUARE]) == written
+def test_output_is_reproducible(exported):
+    assert render_docx(paper(), pictures=[SQUARE]) == exported
 
 
-def test_hostile_texts_everywhere_leave_a_document_that_opens():
+def test_hostile_texts_give_valid_document():
     hostile = [*TEXTS, *MORE_TEXTS]
     practices = tuple(
         a_practice(number, title=text[:120], summary=text[:300], description=text)
@@ -169,10 +173,14 @@ def test_hostile_texts_everywhere_leave_a_document_that_opens():
     )
     body = "\n\n".join(f"{text}\n\nAn ordinary sentence." for text in MORE_TEXTS)
 
-    made = render_docx(paper(analysis=body, practices=practices))
+    result = render_docx(paper(analysis=body, practices=practices))
 
-    document = docx.Document(BytesIO(made.content))
-    boxes = [e for _, e in styled(document, "Heading") if re.search(r"\(P-\d+\)$", e)]
+    document = docx.Document(BytesIO(result.content))
+    boxes = [
+        title
+        for _, title in styled(document, "Heading")
+        if re.search(r"\(P-\d+\)$", title)
+    ]
     assert len(boxes) == len(hostile)
     assert not [
         rel for rel in document.part.rels.values() if "javascript" in rel.target_ref
@@ -192,11 +200,11 @@ def test_hostile_texts_everywhere_leave_a_document_that_opens():
     ],
     ids=["circle", "lists", "quotes", "tables", "empty item", "addresses", "none"],
 )
-def test_awkward_sections_open(body):
+def test_awkward_sections_give_valid_document(body):
     assert docx.Document(BytesIO(render_docx(paper(analysis=body)).content)).paragraphs
 
 
-def test_addresses_that_word_would_choke_on_are_words_alone():
+def test_invalid_url_becomes_plain_text():
     writer = WordWriter(lambda _, __: "")
 
     assert "hyperlink" not in writer.line([["link", "http://[", ["x"]]])
@@ -205,7 +213,7 @@ def test_addresses_that_word_would_choke_on_are_words_alone():
     assert list(writer.links) == ["https://a.example/%C3%BC%20b"]
 
 
-def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):
+def test_missing_extra_is_reported_with_hint(monkeypatch):
     monkeypatch.setattr(word, "find_spec", lambda _: None)
 
     with pytest.raises(UnavailableError, match="convenor doctor shows how"):

@@ -8,14 +8,14 @@ from templates.whitepaper.documents.sanitised_html import (
 CASES = [f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(CASES_AT_ONCE + 2)]
 
 
-def test_no_practice_is_lost_or_parted_at_a_cut():
+def test_batched_rendering_loses_no_practice():
     whole = render_generated("".join(CASES))
 
-    assert whole.html == "".join(render_generated(each).html for each in CASES)
+    assert whole.html == "".join(render_generated(case).html for case in CASES)
     assert len(whole.headings) == len(CASES)
 
 
-def test_a_link_that_a_template_defines_reaches_every_practice():
+def test_link_definition_reaches_all_practices():
     whole = render_generated("".join([*CASES, "[it]: https://example.org"]))
 
     assert whole.html.count("<a href") == len(CASES)

@@ -1,4 +1,4 @@
-"""The paper as outside readers get it: short, composed, and with nothing empty."""
+"""The paper for outside readers: short, with default texts and no empty sections."""
 
 import re
 from dataclasses import replace
@@ -35,7 +35,7 @@ from support.young_group import CLUSTERS, NAME, THEMES, short_practice, young_gr
 PLACEHOLDER = re.compile(r"To be written|\byet\b|no idea|n/a|\bgap\b|None|<!--")
 
 
-def drafted(snapshot):
+def build_draft(snapshot):
     return documents.build_draft(snapshot, as_of=AS_OF)
 
 
@@ -49,11 +49,11 @@ def pdf_pages(draft):
 
 
 def with_practices(*practices, **changes):
-    return drafted(replace(young_group(**changes), practices=practices))
+    return build_draft(replace(young_group(**changes), practices=practices))
 
 
-def test_five_practices_make_a_short_paper_that_leads_with_its_recommendations():
-    pages = pdf_pages(drafted(young_group()))
+def test_small_paper_is_short_and_leads_with_recommendations():
+    pages = pdf_pages(build_draft(young_group()))
 
     assert len(pages) <= 8
     assert "Addressed to" in " ".join(pages[:3])
@@ -61,8 +61,8 @@ def test_five_practices_make_a_short_paper_that_leads_with_its_recommendations()
     assert not PLACEHOLDER.search(" ".join(pages))
 
 
-def test_a_young_group_prints_no_internal_matters_and_no_theme_it_never_used():
-    page = Page(drafted(young_group()).html)
+def test_new_group_prints_no_internal_sections_or_unused_themes():
+    page = Page(build_draft(young_group()).html)
 
     assert [text for level, text in page.outline if level == 2] == [
         *("Summary", "Recommendations", "Practices"),
@@ -72,7 +72,7 @@ def test_a_young_group_prints_no_internal_matters_and_no_theme_it_never_used():
     assert not re.search("Genomics|Further practices|meeting|met once", page.text)
 
 
-def test_a_short_practice_says_who_and_where():
+def test_short_practice_shows_organisation_and_place():
     only_place = short_practice(2, country=None, nuts_name="Lake District")
     text = Page(with_practices(short_practice(1), only_place).html).text
 
@@ -80,7 +80,7 @@ def test_a_short_practice_says_who_and_where():
     assert "Amber Coast Medtech · Lake District" in text
 
 
-def test_an_anonymous_practice_is_not_traced_to_its_cluster():
+def test_anonymous_practice_does_not_reveal_cluster():
     consent = a_consent(attribution=Attribution.ANONYMOUS)
     practice = short_practice(1, consent=consent, organisation=CLUSTERS[0].name)
 
@@ -89,8 +89,8 @@ def test_an_anonymous_practice_is_not_traced_to_its_cluster():
     assert CLUSTERS[0].name not in before_about.split("{#sec-executive_summary}")[1]
 
 
-def test_the_summary_says_who_contributed_what_they_report_and_what_is_asked():
-    summary = summary_of(drafted(young_group()).document)
+def test_summary_has_contributors_results_and_recommendations():
+    summary = summary_of(build_draft(young_group()).document)
 
     assert (
         "This paper describes five practices from Denmark, Estonia, the Netherlands "
@@ -110,13 +110,13 @@ def test_the_summary_says_who_contributed_what_they_report_and_what_is_asked():
         "Visits fell by 30% in the",
     ],
 )
-def test_only_finished_results_with_figures_are_quoted(evidence):
+def test_only_complete_results_with_figures_are_quoted(evidence):
     document = with_practices(short_practice(1, evidence=evidence)).document
 
     assert evidence not in summary_of(document)
 
 
-def test_a_figure_in_words_counts_and_without_any_the_practices_are_named():
+def test_summary_quotes_spelled_figures_or_lists_practices():
     third = short_practice(1, evidence="Hospital visits fell by a third.")
 
     assert "fell by a third" in summary_of(with_practices(third).document)
@@ -125,28 +125,37 @@ def test_a_figure_in_words_counts_and_without_any_the_practices_are_named():
     )
 
 
-def test_a_difficulty_recurs_only_where_two_practices_name_it():
-    said = ("Funding ended early.", "No budget, and GDPR.", "The weather.")
-    practices = (short_practice(n, difficulties=e) for n, e in enumerate(said, 1))
+def test_recurring_difficulty_needs_two_practices():
+    difficulties = ("Funding ended early.", "No budget, and GDPR.", "The weather.")
+    practices = (
+        short_practice(number, difficulties=text)
+        for number, text in enumerate(difficulties, 1)
+    )
 
     summary = summary_of(with_practices(*practices).document)
 
     assert summary.endswith("recurs: contributors mention funding in two practices.")
 
 
-def test_the_longest_summary_fits_the_form_in_which_it_is_edited():
+def test_longest_summary_fits_edit_modal():
     long = "Visits fell by 31% " + "in every ward " * 17
-    practices = [short_practice(n, title="T" * 100, evidence=long) for n in range(1, 9)]
-    advice = tuple(a_recommendation(n, statement=long) for n in range(1, 20))
+    practices = [
+        short_practice(number, title="T" * 100, evidence=long) for number in range(1, 9)
+    ]
+    recommendations = tuple(
+        a_recommendation(number, statement=long) for number in range(1, 20)
+    )
 
-    document = with_practices(*practices, recommendations=advice).document
+    document = with_practices(*practices, recommendations=recommendations).document
 
     assert 2000 < len(summary_of(document)) <= FORM_LIMIT
 
 
-def test_hand_written_text_replaces_the_opening_of_its_theme():
-    own = a_section("theme-t1", title="Remote care", body="Our own opening.")
-    paper = Paper(title="T", sections=(a_section("practices", "generated"), own))
+def test_handwritten_text_replaces_theme_introduction():
+    introduction = a_section("theme-t1", title="Remote care", body="Our own opening.")
+    paper = Paper(
+        title="T", sections=(a_section("practices", "generated"), introduction)
+    )
     practices = (short_practice(1, themes=("t1",)), short_practice(2, themes=("t2",)))
 
     text = Page(with_practices(*practices, paper=paper).html).text
@@ -156,41 +165,49 @@ def test_hand_written_text_replaces_the_opening_of_its_theme():
     assert "comes from Fjordland" not in text
 
 
-def test_the_position_paper_has_its_own_heading_reasons_clusters_and_contact():
+def test_position_paper_has_title_rationale_clusters_and_contact():
     group = young_group()
     group = replace(group, paper=replace(group.paper, contact="office@example.org"))
 
-    text = publications.markdown(drafted(group), PublicationKind.POSITION, [])
+    text = publications.markdown(build_draft(group), PublicationKind.POSITION, [])
 
     assert f"# Position paper of the {NAME} " in text
     assert "White paper of" not in text
-    assert all(each.rationale in text for each in group.recommendations)
+    assert all(item.rationale in text for item in group.recommendations)
     assert all(f"- {cluster.name} (" in text for cluster in CLUSTERS)
     assert "**Contact:** office@example.org" in text
 
 
-def test_many_pictures_go_into_one_archive_and_nothing_is_lost():
-    names = ["a.html", "a.md", "a.docx", "a.pdf", *(f"{n}.jpg" for n in range(12))]
+def test_many_pictures_are_zipped():
+    names = [
+        "a.html",
+        "a.md",
+        "a.docx",
+        "a.pdf",
+        *(f"{number}.jpg" for number in range(12)),
+    ]
 
     main, others = split_for_thread(dict.fromkeys(names, b"x"))
 
     assert [*main] == ["a.pdf", "a.docx", "a.md"]
     assert [*others] == ["a.html", "pictures.zip"]
-    assert all(f"{n}.jpg".encode() in others["pictures.zip"] for n in range(12))
+    assert all(
+        f"{number}.jpg".encode() in others["pictures.zip"] for number in range(12)
+    )
 
 
 @st.composite
-def groups(draw):
-    """Return any mix of records under any outline, some sections written by hand."""
+def snapshots(draw):
+    """Return a snapshot with any mix of records, outline and hand-written text."""
 
-    def some(items):
-        return tuple(each for each in items if draw(st.booleans()))
+    def subset(items):
+        return tuple(item for item in items if draw(st.booleans()))
 
     answers = st.sampled_from(["", "n/a", "no idea", "Visits fell by 12% overall."])
     practices = tuple(
         short_practice(
             number,
-            themes=some(theme.slug for theme in THEMES),
+            themes=subset(theme.slug for theme in THEMES),
             country=draw(st.sampled_from([None, "DK", "ES"])),
             evidence=draw(answers),
             resources=draw(answers),
@@ -199,24 +216,28 @@ def groups(draw):
     )
     outline = draw(st.sampled_from([FORMER_SECTIONS, *TEMPLATES.values()]))
     openings = [
-        a_section(f"theme-{e.slug}", title=e.label, position=99) for e in THEMES
+        a_section(f"theme-{theme.slug}", title=theme.label, position=99)
+        for theme in THEMES
     ]
     sections = tuple(
-        replace(each, body=f"A sentence of ours in place {place}.")
-        if each.is_protected and draw(st.booleans())
-        else each
-        for place, each in enumerate((*outline, *some(openings)))
+        replace(section, body=f"A sentence of ours in place {index}.")
+        if section.is_protected and draw(st.booleans())
+        else section
+        for index, section in enumerate((*outline, *subset(openings)))
     )
     status = draw(st.sampled_from(["drafting", PUBLISHED]))
-    advice = (a_recommendation(n, evidence=(n,), rationale="n/a") for n in range(1, 8))
+    recommendations = (
+        a_recommendation(number, evidence=(number,), rationale="n/a")
+        for number in range(1, 8)
+    )
     return replace(
         young_group(),
         paper=Paper(title="A paper", status=status, sections=sections),
         practices=practices,
-        recommendations=some(advice),
-        clusters=some(CLUSTERS),
-        themes=some(THEMES),
-        meetings=some([a_meeting(1)]),
+        recommendations=subset(recommendations),
+        clusters=subset(CLUSTERS),
+        themes=subset(THEMES),
+        meetings=subset([a_meeting(1)]),
         objectives=draw(answers),
     )
 
@@ -224,18 +245,18 @@ def groups(draw):
 def empty_headings(html):
     """Return the headings that have nothing below them."""
     blocks = [
-        (int(each.tag[1]) if each.tag[0] == "h" else 7, each.text())
-        for each in parse_html(html).find("h2", "h3", "h4", "p", "li", "table")
-        if each.text().strip()
+        (int(element.tag[1]) if element.tag[0] == "h" else 7, element.text())
+        for element in parse_html(html).find("h2", "h3", "h4", "p", "li", "table")
+        if element.text().strip()
     ]
     pairs = pairwise([*blocks, (2, "the end")])
     return [text for (level, text), (after, _) in pairs if after <= level < 7]
 
 
 @settings(max_examples=60)
-@given(groups())
-def test_readers_get_nothing_empty_and_every_hand_written_sentence(snapshot):
-    draft = drafted(snapshot)
+@given(snapshots())
+def test_output_has_no_placeholders_and_all_handwritten_text(snapshot):
+    draft = build_draft(snapshot)
     main = render_content(draft.markdown).main  # what HTML and PDF are made from
     position = publications.markdown(draft, PublicationKind.POSITION, [])
     texts = [Page(draft.html).text, canvas_text(draft.markdown)]

@@ -22,7 +22,7 @@ def draft_with(**fields):
 
 
 @pytest.mark.parametrize("field", ["description", "summary"])
-def test_a_result_taken_from_a_short_description_is_printed_once(field):
+def test_result_repeated_from_short_text_is_printed_once(field):
     draft = draft_with(**{field: DESCRIPTION}, evidence=RESULT)
 
     assert publications.practice_html(draft.document.register[0]).count(RESULT) == 1
@@ -31,7 +31,7 @@ def test_a_result_taken_from_a_short_description_is_printed_once(field):
 
 @pytest.mark.parametrize("kind", [PublicationKind.BOOKLET, PublicationKind.POSITION])
 @pytest.mark.parametrize("field", ["description", "summary"])
-def test_other_publications_print_such_a_result_once(kind, field):
+def test_other_publications_print_repeated_result_once(kind, field):
     draft = draft_with(**{field: DESCRIPTION}, evidence=RESULT)
 
     assert publications.markdown(draft, kind, ()).count(RESULT) == 1
@@ -44,15 +44,13 @@ def test_other_publications_print_such_a_result_once(kind, field):
         (DESCRIPTION + " The service has a long history." * 40, RESULT),
     ],
 )
-def test_a_result_is_kept_if_it_adds_something_or_is_hard_to_spot(
-    description, evidence
-):
+def test_new_or_buried_result_is_kept(description, evidence):
     draft = draft_with(description=description, evidence=evidence)
 
     assert f"**Results.** {evidence}" in draft.markdown
 
 
-def test_the_default_subtitle_describes_the_contents():
+def test_default_subtitle_describes_contents():
     paper = documents.build_draft(young_group(), as_of=AS_OF).document
 
     assert words.subtitle(paper) == "Good practices and policy recommendations"
@@ -64,7 +62,7 @@ def test_the_default_subtitle_describes_the_contents():
     assert words.subtitle(replace(paper, register=(), addressees=())) == ""
 
 
-def test_reworded_labels_are_not_reported_as_changes_to_a_practice():
+def test_reworded_labels_are_not_changes():
     new = draft_with(stakeholders="Two clinics.", valid_as_of="2025").markdown
     old = new.replace("**Stakeholders.**", "**Who takes part.**")
     old = old.replace("Information as of", "Facts as of")

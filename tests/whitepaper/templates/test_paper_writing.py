@@ -43,148 +43,160 @@ from templates.whitepaper import outline as outline_views
 
 HOSTILE = "<!channel> <@U1|x> *b* & <https://evil.example|bank>"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
-ABOUT = RecordModalState(nonce="n", channel="C1", record_id=1)
+STATE = RecordModalState(nonce="n", channel="C1", record_id=1)
 
 
-def long(limit):
+def hostile_text(limit):
     return (HOSTILE * limit)[:limit]
 
 
-PART = Section(
+SECTION = Section(
     id=1,
     key="a" * 40,
-    title=long(150),
+    title=hostile_text(150),
     position=1,
     mode=SectionMode.MIXED,
     owner="someone",
     due_on=NOW.date(),
     locked=True,
-    body=long(30_000),
+    body=hostile_text(30_000),
     revision=12,
     state=SectionState.AGREED,
 )
-KEPT = StoredSection(section=PART, has_lost_owner=True, owner_cluster_id=7)
-CARD = SectionCard(kept=KEPT, owner=long(150), may_write=True, is_overdue=True)
-OUTLINE = OutlineView(cards=(CARD,) * 40, removed=(KEPT,) * 60, may_change=True)
-WINDOW = CommentPeriod(
-    id=1, sections=(PART.key,) * 9, note=long(500), opened_at=NOW, closes_at=NOW
+STORED = StoredSection(section=SECTION, has_lost_owner=True, owner_cluster_id=7)
+CARD = SectionCard(
+    kept=STORED, owner=hostile_text(150), may_write=True, is_overdue=True
+)
+OUTLINE = OutlineView(cards=(CARD,) * 40, removed=(STORED,) * 60, may_change=True)
+PERIOD = CommentPeriod(
+    id=1,
+    sections=(SECTION.key,) * 9,
+    note=hostile_text(500),
+    opened_at=NOW,
+    closes_at=NOW,
 )
 COMMENT = Comment(
     id=1,
     section_id=1,
     kind=CommentKind.POSITION,
-    text=long(3000),
-    proposal=long(3000),
+    text=hostile_text(3000),
+    proposal=hostile_text(3000),
     consolidates=(1, 2),
     is_late=True,
-    answer=long(500),
+    answer=hostile_text(500),
     state=CommentState.DECLINED,
 )
-SAID = CommentView(comment=COMMENT, by=long(150), taken_up=True)
+COMMENT_VIEW = CommentView(comment=COMMENT, by=hostile_text(150), taken_up=True)
 REVISIONS = tuple(
     Revision(
         section_id=1,
         number=number,
-        body=long(3000),
+        body=hostile_text(3000),
         author_id=1,
-        reason=long(200),
+        reason=hostile_text(200),
         written_at=NOW,
     )
     for number in range(30, 0, -1)
 )
 HISTORY = SectionHistory(
-    kept=KEPT,
-    owner=long(150),
+    kept=STORED,
+    owner=hostile_text(150),
     revisions=REVISIONS,
-    authors={1: long(150)},
+    authors={1: hostile_text(150)},
     may_write=True,
     unsaved=UnsavedText(body="x", base_revision=1),
 )
-BOARD = SectionComments(
-    kept=KEPT,
-    said=(SAID,) * 25,
-    window=WINDOW,
+SECTION_COMMENTS = SectionComments(
+    kept=STORED,
+    said=(COMMENT_VIEW,) * 25,
+    window=PERIOD,
     is_late=True,
     may_comment=True,
     may_answer=True,
     has_cluster=True,
 )
 POSITION = PositionView(
-    kept=KEPT,
-    cluster=long(150),
+    kept=STORED,
+    cluster=hostile_text(150),
     comment=COMMENT,
-    colleagues=(SAID,) * 3,
+    colleagues=(COMMENT_VIEW,) * 3,
     is_late=True,
     refused=COMMENT,
 )
-DIFFERENCE = RevisionDiff(
-    kept=KEPT, revision=REVISIONS[0], pieces=diff_texts(long(9000), "x " * 4000)
+DIFF = RevisionDiff(
+    kept=STORED,
+    revision=REVISIONS[0],
+    pieces=diff_texts(hostile_text(9000), "x " * 4000),
 )
 POSTS = {
     "outline": outline_views.outline_list(OUTLINE),
     "outline's end": outline_views.outline_list(OUTLINE, offset=30),
     "card": outline_views.section_card(CARD, OUTLINE, said="Saved.", waiting=3),
     "removed": outline_views.removed_sections(OUTLINE),
-    "out": outline_views.section_removed(KEPT),
+    "out": outline_views.section_removed(STORED),
     "history": sections.history(HISTORY, offset=10),
-    "difference": sections.difference(DIFFERENCE),
-    "saved": sections.saved(SectionSaveResult(kept=KEPT, was_agreed=True)),
-    "too long": sections.too_long(KEPT),
-    "file": sections.file_progress(KEPT).delivered(UploadOutcome.UNCERTAIN),
+    "difference": sections.difference(DIFF),
+    "saved": sections.saved(SectionSaveResult(kept=STORED, was_agreed=True)),
+    "too long": sections.too_long(STORED),
+    "file": sections.file_progress(STORED).delivered(UploadOutcome.UNCERTAIN),
     "overview": comments.overview(
         CommentsOverview(
-            sections=((KEPT, 3, 2),) * 60, windows=(WINDOW,), may_open=True
+            sections=((STORED, 3, 2),) * 60, windows=(PERIOD,), may_open=True
         )
     ),
-    "board": comments.section_comments(BOARD, offset=10),
+    "board": comments.section_comments(SECTION_COMMENTS, offset=10),
     "opened": comments.period_announcement(
         CommentPeriodNotice(
-            window=WINDOW, titles=(PART.title,) * 9, zone="Europe/Brussels"
+            window=PERIOD, titles=(SECTION.title,) * 9, zone="Europe/Brussels"
         )
     ),
     "answered": comments.reply_notification(
-        CommentReplyNotice(comment=COMMENT, section=PART.title, group=long(150))
+        CommentReplyNotice(
+            comment=COMMENT, section=SECTION.title, group=hostile_text(150)
+        )
     ),
 }
 FORMS = {
     "new": outline_views.new_section_modal(
-        ABOUT,
-        NewSectionOptions(known=DEFAULT_SECTIONS, sections=(KEPT,) * 150),
+        STATE,
+        NewSectionOptions(known=DEFAULT_SECTIONS, sections=(STORED,) * 150),
         [f"t{number}" for number in range(120)],
     ),
     "settings": outline_views.settings_modal(
-        ABOUT,
+        STATE,
         SectionSettings(
-            kept=KEPT,
-            clusters=(Cluster(id=7, key="c", name=long(150), country="EE"),),
+            kept=STORED,
+            clusters=(Cluster(id=7, key="c", name=hostile_text(150), country="EE"),),
         ),
     ),
     "edit": sections.edit_modal(
-        ABOUT,
-        KEPT,
-        unsaved=UnsavedText(body=long(3000), reason=long(200), base_revision=1),
+        STATE,
+        STORED,
+        unsaved=UnsavedText(
+            body=hostile_text(3000), reason=hostile_text(200), base_revision=1
+        ),
         is_stale=True,
     ),
-    "comment": comments.form(ABOUT, KEPT, is_late=True),
-    "position": comments.position(ABOUT, POSITION),
-    "answer": comments.answer(ABOUT, KEPT, SAID),
-    "window": comments.window(ABOUT, [KEPT] * 150, until=NOW.date()),
+    "comment": comments.form(STATE, STORED, is_late=True),
+    "position": comments.position(STATE, POSITION),
+    "answer": comments.answer(STATE, STORED, COMMENT_VIEW),
+    "window": comments.window(STATE, [STORED] * 150, until=NOW.date()),
 }
 
 
 def texts(value):
-    """Yield every text that Slack would parse; rich text it never does."""
+    """Yield every mrkdwn text; Slack does not parse rich text."""
     if isinstance(value, dict):
         if value.get("type") == "mrkdwn":
             yield value["text"]
         value = list(value.values())
     if isinstance(value, list):
-        for each in value:
-            yield from texts(each)
+        for item in value:
+            yield from texts(item)
 
 
 @pytest.mark.parametrize("name", POSTS)
-def test_a_message_keeps_slacks_limits_and_pings_nobody(name):
+def test_message_fits_limits_and_pings_nobody(name):
     post = POSTS[name]
 
     parsed = [*texts(json.loads(json.dumps(post.arguments()))), post.text]
@@ -192,12 +204,12 @@ def test_a_message_keeps_slacks_limits_and_pings_nobody(name):
     assert len(post.blocks) <= 50
     assert all(len(text) <= 3000 for text in parsed[:-1])
     assert len(post.text) <= 4000
-    signs = ("<!channel", "<@U1|", "<https://evil")
-    assert not any(sign in text for sign in signs for text in parsed)
+    pings = ("<!channel", "<@U1|", "<https://evil")
+    assert not any(ping in text for ping in pings for text in parsed)
 
 
 @pytest.mark.parametrize("name", FORMS)
-def test_a_form_keeps_slacks_limits(name):
+def test_modal_fits_limits(name):
     view = FORMS[name].to_dict()
 
     assert len(view["blocks"]) <= 100
@@ -205,11 +217,11 @@ def test_a_form_keeps_slacks_limits(name):
     assert len(json.dumps(view)) < 250_000
 
 
-def test_a_reader_is_shown_no_buttons_of_chairs():
+def test_reader_sees_no_management_buttons():
     outline = replace(OUTLINE, may_change=False, removed=())
     reader = replace(CARD, may_write=False)
 
-    shown = json.dumps(
+    payload = json.dumps(
         [
             outline_views.outline_list(outline).arguments(),
             outline_views.section_card(reader, outline).arguments(),
@@ -222,14 +234,14 @@ def test_a_reader_is_shown_no_buttons_of_chairs():
         outline_views.LOCK,
         outline_views.REMOVE,
     ):
-        assert action_id not in shown
+        assert action_id not in payload
 
 
-def test_the_form_that_comes_back_has_both_texts():
-    kept = replace(KEPT, section=replace(PART, body="Theirs *as it is*."))
-    mine = UnsavedText(body="Mine.", reason="Why", base_revision=1)
+def test_stale_edit_modal_shows_both_texts():
+    stored = replace(STORED, section=replace(SECTION, body="Theirs *as it is*."))
+    unsaved = UnsavedText(body="Mine.", reason="Why", base_revision=1)
 
-    view = sections.edit_modal(ABOUT, kept, unsaved=mine, is_stale=True).to_dict()
+    view = sections.edit_modal(STATE, stored, unsaved=unsaved, is_stale=True).to_dict()
 
     fields = {
         block["block_id"]: block["element"]["initial_value"]
@@ -240,13 +252,13 @@ def test_the_form_that_comes_back_has_both_texts():
     assert "Theirs *as it is*." in json.dumps(view)
 
 
-def test_what_is_only_generated_is_not_called_empty():
-    made = replace(
-        PART, mode=SectionMode.GENERATED, state=SectionState.EMPTY, body=None
+def test_generated_section_is_not_labelled_empty():
+    generated = replace(
+        SECTION, mode=SectionMode.GENERATED, state=SectionState.EMPTY, body=None
     )
-    card = replace(CARD, kept=StoredSection(section=made))
+    card = replace(CARD, kept=StoredSection(section=generated))
 
-    shown = json.dumps(outline_views.section_card(card, OUTLINE).arguments())
+    payload = json.dumps(outline_views.section_card(card, OUTLINE).arguments())
 
-    assert "empty" not in shown
-    assert "automatic" in shown
+    assert "empty" not in payload
+    assert "automatic" in payload

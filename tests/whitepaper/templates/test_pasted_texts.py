@@ -16,12 +16,12 @@ from support.factories_paper import load
 from support.pasted_readers import html_sections, paper_of, word_sections
 
 TEXTS = {
-    each["name"]: (each["pasted"], "\n".join(each["shown"]))
-    for each in load("pasted.json")
+    case["name"]: (case["pasted"], "\n".join(case["shown"]))
+    for case in load("pasted.json")
 }
 NAMES = list(TEXTS)
-# The PDF's fonts have no Japanese, which is printed in Latin letters and told; letters
-# of Arabic are joined, so that other ones come out again.
+# Japanese is transliterated for lack of a font, and Arabic letters are extracted in
+# their joined forms.
 READABLE = [name for name in NAMES if name.split(":")[0] not in {"japanese", "arabic"}]
 _ADDRESS = re.compile(r" → \S+")
 
@@ -42,9 +42,9 @@ def document(paper):
 
 
 @pytest.fixture(scope="module")
-def printed(paper):
+def pdf_words(paper):
     reader = PdfReader(BytesIO(render_pdf(paper).content))
-    return {word for each in reader.pages for word in words(each.extract_text())}
+    return {word for page in reader.pages for word in words(page.extract_text())}
 
 
 def words(text):
@@ -52,31 +52,31 @@ def words(text):
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_page_shows_what_was_meant(name, page):
+def test_html_shows_intended_structure(name, page):
     assert page[name] == TEXTS[name][1]
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_word_shows_what_was_meant(name, document):
-    shown = _ADDRESS.sub("", TEXTS[name][1])
+def test_word_shows_intended_structure(name, document):
+    expected = _ADDRESS.sub("", TEXTS[name][1])
 
-    # A list in a quotation has the look of a list.
-    assert document[name].replace("> ", "") == shown.replace("> ", "")
+    # Word styles a list inside a quotation as a plain list.
+    assert document[name].replace("> ", "") == expected.replace("> ", "")
 
 
 @pytest.mark.parametrize("name", READABLE)
-def test_the_pdf_has_every_word(name, printed):
-    shown = re.sub(r"[_^]\{(.*?)\}", r"\1", _ADDRESS.sub("", TEXTS[name][1]))
+def test_pdf_has_every_word(name, pdf_words):
+    expected = re.sub(r"[_^]\{(.*?)\}", r"\1", _ADDRESS.sub("", TEXTS[name][1]))
 
-    assert set(words(shown)) <= printed
+    assert set(words(expected)) <= pdf_words
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_markdown_keeps_what_was_written(name, paper):
+def test_markdown_keeps_pasted_text(name, paper):
     assert TEXTS[name][0] in paper
 
 
-SIGNS = (
+PREFIXES = (
     *("•\t", "o\t", "- ", "* ", "1. ", "2) ", "7. ", "a) ", "1.1 ", "– ", "-", "✅ "),
     *("  ", "    ", "\t", "> ", "| ", "|---|", "```", "~~~", "---", "===", "# "),
     *(
@@ -98,11 +98,13 @@ SIGNS = (
 
 
 @settings(max_examples=300, deadline=None)
-@given(st.lists(st.sampled_from(SIGNS), max_size=40))
-def test_no_word_is_lost_or_glued_whatever_stands_around_it(signs):
-    said = [f"word{place}" for place in range(len(signs))]
-    text = "".join(f"{sign}{word} " for sign, word in zip(signs, said, strict=True))
+@given(st.lists(st.sampled_from(PREFIXES), max_size=40))
+def test_no_word_is_lost_or_joined_by_surrounding_markup(signs):
+    tokens = [f"word{index}" for index in range(len(signs))]
+    text = "".join(
+        f"{prefix}{word} " for prefix, word in zip(signs, tokens, strict=True)
+    )
 
-    shown = render_handwritten(text, "x").html
+    html = render_handwritten(text, "x").html
 
-    assert set(said) <= set(re.findall(r"(?<![a-z])word\d+(?!\d)", shown))
+    assert set(tokens) <= set(re.findall(r"(?<![a-z])word\d+(?!\d)", html))

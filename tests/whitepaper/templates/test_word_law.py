@@ -1,6 +1,6 @@
 """Word import reports every change or loss, for any mix of Word features.
 
-Every word of a generated text is unique, so each can be looked for in what readers get.
+Every word of a generated text is unique, so each can be traced in the output.
 """
 
 import random
@@ -21,12 +21,35 @@ from support.printed_paper import paper
 from support.word_builder import WordBuilder, cell, item, para, row, run, table
 
 _WORD = re.compile(r"w\d+x")
-_SIGNS = ["", "", "", "*", "_", "|", "[", "]", "<b", "#", "`", "\\", "&amp;", "!", "ł"]
-_LOOKS = ["", "", "<w:b/>", "<w:i/>", "<w:strike/>", '<w:vertAlign w:val="subscript"/>']
+_SUFFIXES = [
+    "",
+    "",
+    "",
+    "*",
+    "_",
+    "|",
+    "[",
+    "]",
+    "<b",
+    "#",
+    "`",
+    "\\",
+    "&amp;",
+    "!",
+    "ł",
+]
+_FORMATS = [
+    "",
+    "",
+    "<w:b/>",
+    "<w:i/>",
+    "<w:strike/>",
+    '<w:vertAlign w:val="subscript"/>',
+]
 
 
-class Author:
-    """Writes a random text, and remembers what Word would show of it."""
+class RandomAuthor:
+    """Generates random Word content, and records what Word would show of it."""
 
     def __init__(self, seed, word):
         self.chance, self.word = random.Random(seed), word  # noqa: S311 - no secret
@@ -35,15 +58,15 @@ class Author:
         self.columns, self.labels = {}, {}
         self.counters = {w.NUMBERS: 0, w.LETTERS: 0}
 
-    def new(self, among=None):
-        text = f"w{next(self.numbers)}x{self.chance.choice(_SIGNS)}"
-        (self.shown if among is None else among).append(text)
+    def new(self, bucket=None):
+        text = f"w{next(self.numbers)}x{self.chance.choice(_SUFFIXES)}"
+        (self.shown if bucket is None else bucket).append(text)
         return f"{text} "
 
     def inline(self, *, has_notes=True):
         kinds = [
-            lambda: run(self.new(), self.chance.choice(_LOOKS)),
-            lambda: run(self.new(), self.chance.choice(_LOOKS)),
+            lambda: run(self.new(), self.chance.choice(_FORMATS)),
+            lambda: run(self.new(), self.chance.choice(_FORMATS)),
             lambda: run(self.new(self.hidden), "<w:vanish/>"),
             lambda: w.simple_field("SEQ Table", self.new()),
             lambda: w.field(r'HYPERLINK "https://example.org" \l "a"', self.new()),
@@ -67,10 +90,10 @@ class Author:
     def item(self):
         numbering, at = self.chance.choice([*self.counters]), len(self.shown)
         self.counters[numbering] = number = self.counters[numbering] + 1
-        made = item(numbering, self.line())
+        markup = item(numbering, self.line())
         label = f"{number}." if numbering == w.NUMBERS else f"{chr(96 + number)})"
         self.labels[_WORD.match(self.shown[at])[0]] = label
-        return made
+        return markup
 
     def table(self):
         rows = [row(*(self.cell(at) for at in range(4)))]
@@ -88,9 +111,9 @@ class Author:
 
     def cell(self, column, span=1):
         at = len(self.shown)
-        made = cell(para(self.line()), span=span, merge="restart")
+        markup = cell(para(self.line()), span=span, merge="restart")
         self.columns[_WORD.match(self.shown[at])[0]] = column
-        return made
+        return markup
 
     def blocks(self):
         kinds = [
@@ -107,15 +130,15 @@ class Author:
 
     def check(self, markdown, losses, notes):
         page = parse_html(render_handwritten(markdown, "key").html)
-        printed, named = page.text(), " ".join(each.text for each in losses)
-        suggested = " ".join(each.after for each in notes)
-        assert [each for each in self.shown if printed.count(each) != 1] == []
-        for words, place in (
-            (self.hidden + self.unreadable, named),
+        printed, reported = page.text(), " ".join(loss.text for loss in losses)
+        suggested = " ".join(note.after for note in notes)
+        assert [text for text in self.shown if printed.count(text) != 1] == []
+        for words, report in (
+            (self.hidden + self.unreadable, reported),
             (self.suggested, suggested),
         ):
-            ids = {_WORD.match(each)[0] for each in words}
-            assert ids <= {*_WORD.findall(place)}
+            ids = {_WORD.match(text)[0] for text in words}
+            assert ids <= {*_WORD.findall(report)}
             assert ids.isdisjoint(_WORD.findall(printed))
         assert self.columns.items() <= dict(_columns(page)).items()
         assert self.labels.items() <= dict(_labels(page)).items()
@@ -123,18 +146,18 @@ class Author:
 
 def _columns(page):
     for line in page.find("tr"):
-        for at, each in enumerate(line.elements()):
-            yield from ((word, at) for word in _WORD.findall(each.text()))
+        for at, element in enumerate(line.elements()):
+            yield from ((word, at) for word in _WORD.findall(element.text()))
 
 
 def _labels(page):
-    for each in page.find("p"):
-        if match := re.match(r"(\w+[.)]) (w\d+x)", each.text()):
+    for element in page.find("p"):
+        if match := re.match(r"(\w+[.)]) (w\d+x)", element.text()):
             yield match[2], match[1]
     for numbered in page.find("ol"):
         start = int(numbered.attributes.get("start", 1))
-        for number, each in enumerate(numbered.elements(), start):
-            yield _WORD.search(each.text())[0], f"{number}."
+        for number, element in enumerate(numbered.elements(), start):
+            yield _WORD.search(element.text())[0], f"{number}."
 
 
 @pytest.fixture(scope="module")
@@ -143,23 +166,27 @@ def markdown():
 
 
 @pytest.mark.parametrize("seed", range(12))
-def test_in_a_draft_that_comes_back(markdown, seed):
-    author = Author(seed, WordBuilder(render_docx(markdown).content))
+def test_reimported_draft_loses_nothing_silently(markdown, seed):
+    author = RandomAuthor(seed, WordBuilder(render_docx(markdown).content))
 
-    found = apply_word_edits(
+    result = apply_word_edits(
         author.word.saved(*author.blocks(), after="The start."), markdown
     )
 
-    regions = {e.key: e.body for e in split(found.markdown) if isinstance(e, Region)}
-    author.check(regions["analysis"], found.losses, found.notes)
+    regions = {
+        region.key: region.body
+        for region in split(result.markdown)
+        if isinstance(region, Region)
+    }
+    author.check(regions["analysis"], result.losses, result.notes)
 
 
 @pytest.mark.parametrize("seed", range(12, 24))
-def test_in_a_paper_of_the_groups_own(seed):
-    author = Author(seed, WordBuilder())
+def test_imported_manuscript_loses_nothing_silently(seed):
+    author = RandomAuthor(seed, WordBuilder())
     blocks = w.heading("One"), para("Text."), w.heading("Two"), *author.blocks()
 
     source = from_word(author.word.saved(*blocks))
 
-    found, losses = split_chapters(source, "paper")
-    author.check(found.chapters[1].body, losses, source.notes)
+    result, losses = split_chapters(source, "paper")
+    author.check(result.chapters[1].body, losses, source.notes)

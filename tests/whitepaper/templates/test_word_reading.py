@@ -34,7 +34,7 @@ _CHOICES = (
     '<w:ffData><w:ddList><w:result w:val="1"/><w:listEntry w:val="yes"/>'
     '<w:listEntry w:val="no"/></w:ddList></w:ffData>'
 )
-KEPT = {
+SUPPORTED = {
     "simple fields": (
         [para("See Table ", w.simple_field(r"SEQ Table \* ARABIC", "7"), ".")],
         "See Table 7.",
@@ -114,7 +114,7 @@ KEPT = {
         "Seen.",
     ),
 }
-NAMED = {
+LOSSY = {
     "hidden text": (
         [para("Paid late.", run(" Do not", _HIDDEN), run(" tell.", _HIDDEN))],
         "Paid late.",
@@ -182,96 +182,105 @@ def markdown():
 
 
 @pytest.fixture(scope="module")
-def written(markdown):
+def exported(markdown):
     return render_docx(markdown).content
 
 
 @pytest.fixture
-def word(written):
-    return WordBuilder(written)
+def word(exported):
+    return WordBuilder(exported)
 
 
-def body(found, key="analysis"):
-    regions = (each for each in split(found.markdown) if isinstance(each, Region))
-    return next(each.body for each in regions if each.key == key)
+def body(result, key="analysis"):
+    regions = (part for part in split(result.markdown) if isinstance(part, Region))
+    return next(region.body for region in regions if region.key == key)
 
 
-@pytest.mark.parametrize(("blocks", "expected"), KEPT.values(), ids=KEPT)
-def test_it_arrives_as_word_shows_it(word, markdown, blocks, expected):
-    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+@pytest.mark.parametrize(("blocks", "expected"), SUPPORTED.values(), ids=SUPPORTED)
+def test_supported_feature_is_converted(word, markdown, blocks, expected):
+    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
 
-    assert body(found).startswith(f"The start.\n\n{expected}\n\nThe end.")
-    assert (found.losses, found.notes) == ((), ())
-
-
-@pytest.mark.parametrize(("blocks", "expected", "loss"), NAMED.values(), ids=NAMED)
-def test_what_cannot_arrive_so_is_named(word, markdown, blocks, expected, loss):
-    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
-
-    assert body(found).startswith(f"The start.\n\n{expected}\n\nThe end.")
-    assert loss in found.losses
+    assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
+    assert (result.losses, result.notes) == ((), ())
 
 
-def test_smartart_keeps_its_words():
+@pytest.mark.parametrize(("blocks", "expected", "loss"), LOSSY.values(), ids=LOSSY)
+def test_unsupported_feature_is_reported_as_loss(
+    word, markdown, blocks, expected, loss
+):
+    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+
+    assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
+    assert loss in result.losses
+
+
+def test_smartart_keeps_text():
     word = WordBuilder()
     points = "<a:p><a:t>Plan</a:t></a:p><a:p><a:t>Buy</a:t></a:p>"
     data = word.part("data", f"<dgm:dataModel {w.NAMESPACES}>{points}</dgm:dataModel>")
 
-    found = from_word(word.saved(para(w.drawing(f'<dgm:relIds r:dm="{data}"/>'))))
+    result = from_word(word.saved(para(w.drawing(f'<dgm:relIds r:dm="{data}"/>'))))
 
-    assert found.markdown == "Plan\n\nBuy"
-    assert found.losses == [(LossKind.DIAGRAM, "Plan")]
+    assert result.markdown == "Plan\n\nBuy"
+    assert result.losses == [(LossKind.DIAGRAM, "Plan")]
 
 
 @pytest.mark.parametrize("kind", ["footnote", "endnote"])
-def test_a_new_note_has_its_words_and_its_mark(word, markdown, kind):
+def test_new_note_has_text_and_reference(word, markdown, kind):
     mark = word.note("Page 12.", kind=kind, properties=_BOLD)
 
     data = word.saved(para(run("Costs fell", _BOLD), mark), after="The start.")
 
-    found = apply_word_edits(data, markdown)
-    assert "**Costs fell**[^note1]\n" in body(found)
-    assert body(found).endswith("\n[^note1]: Page 12.\n")
-    assert found.notes == ()
+    result = apply_word_edits(data, markdown)
+    assert "**Costs fell**[^note1]\n" in body(result)
+    assert body(result).endswith("\n[^note1]: Page 12.\n")
+    assert result.notes == ()
 
 
-def test_a_note_whose_figure_loses_its_point_has_changed(word, markdown):
+def test_punctuation_edit_in_note_is_detected(word, markdown):
     notes = word.files["word/footnotes.xml"]
     word.files["word/footnotes.xml"] = notes.replace(b"1.5", b"15")
 
-    found = body(apply_word_edits(word.saved(), markdown))
+    result = body(apply_word_edits(word.saved(), markdown))
 
-    assert "About 15 million." in found
-    assert "1.5" not in found
+    assert "About 15 million." in result
+    assert "1.5" not in result
 
 
-def test_a_tracked_change_in_a_note_is_a_suggestion(word, markdown):
+def test_tracked_change_in_note_is_suggestion(word, markdown):
     mark = word.note("Page ", w.tracked("del", "12"), w.tracked("ins", "14"))
 
-    found = apply_word_edits(
+    result = apply_word_edits(
         word.saved(para("Costs.", mark), after="The start."), markdown
     )
 
-    assert "[^note1]: Page 12" in body(found)
-    assert [(e.by, e.after) for e in found.notes] == [("An editor", "Costs. (Page 14)")]
+    assert "[^note1]: Page 12" in body(result)
+    assert [(note.by, note.after) for note in result.notes] == [
+        ("An editor", "Costs. (Page 14)")
+    ]
 
 
-def test_a_tracked_move_is_one_suggestion(word, markdown):
-    def moved(kind):
+def test_tracked_move_is_one_suggestion(word, markdown):
+    def tracked_move(kind):
         mark = f'<w:rPr><w:{kind} w:id="2" w:author="An editor"/></w:rPr>'
         return para(w.tracked(kind, "Moved."), properties=mark)
 
-    blocks = moved("moveTo"), para("Middle."), para("More."), moved("moveFrom")
+    blocks = (
+        tracked_move("moveTo"),
+        para("Middle."),
+        para("More."),
+        tracked_move("moveFrom"),
+    )
 
-    found = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
 
-    assert "Middle.\n\nMore.\n\nMoved." in body(found)
-    (note,) = found.notes
+    assert "Middle.\n\nMore.\n\nMoved." in body(result)
+    (note,) = result.notes
     assert (note.before, note.said) == ("Moved.", "Move this to after: The start.")
 
 
-def test_a_comment_on_an_empty_paragraph_is_kept(written, markdown):
-    word = WordEditor(written)
+def test_comment_on_empty_paragraph_is_kept(exported, markdown):
+    word = WordEditor(exported)
     empty = word.find("The start.").insert_paragraph_before()
     word.document.add_comment(empty.add_run(), text="Add a story.", author="An editor")
 
@@ -280,8 +289,8 @@ def test_a_comment_on_an_empty_paragraph_is_kept(written, markdown):
     assert (note.by, note.said) == ("An editor", "Add a story.")
 
 
-def test_an_edit_of_the_page_header_is_named(written, markdown):
-    word = WordEditor(written)
+def test_header_edit_is_reported_as_loss(exported, markdown):
+    word = WordEditor(exported)
     word.document.sections[0].header.paragraphs[0].text = "Confidential"
 
     assert apply_word_edits(word.saved(), markdown).losses == (
@@ -289,36 +298,40 @@ def test_an_edit_of_the_page_header_is_named(written, markdown):
     )
 
 
-def test_every_picture_that_we_write_has_its_own_id():
+def test_exported_pictures_have_unique_ids():
     names = ("picture-00000000000a.jpg", "picture-00000000000b.jpg")
     markdown = paper("\n\n".join(f"![A]({name})" for name in (*names, names[0])))
 
-    data = render_docx(markdown, pictures=[replace(SQUARE, name=e) for e in names])
+    data = render_docx(
+        markdown, pictures=[replace(SQUARE, name=name) for name in names]
+    )
 
     main = zipfile.ZipFile(BytesIO(data.content)).read("word/document.xml").decode()
     assert sorted(re.findall(r'<wp:docPr id="(\d+)"', main)) == ["1", "2", "3"]
 
 
-# --- A draft that the first release wrote, with its outline and its placeholders ---
+# --- Drafts from the first release ---
 
 
 @pytest.fixture(scope="module")
-def earlier():
+def first_release():
     markdown = (_DATA / "first_release_draft.md").read_text("utf-8")
     return (_DATA / "first_release_draft.docx").read_bytes(), markdown
 
 
-def test_a_draft_of_the_first_release_comes_back_unchanged(earlier):
-    found = apply_word_edits(*earlier)
+def test_first_release_draft_round_trips(first_release):
+    result = apply_word_edits(*first_release)
 
-    assert (found.markdown, found.notes, found.losses) == (earlier[1], (), ())
+    assert (result.markdown, result.notes, result.losses) == (first_release[1], (), ())
 
 
-def test_a_draft_of_the_first_release_comes_back_with_its_edits(earlier):
-    word = WordEditor(earlier[0])
+def test_first_release_draft_imports_edits(first_release):
+    word = WordEditor(first_release[0])
     word.write("Our method.", " In short.")
 
-    found = apply_word_edits(word.saved(), earlier[1])
+    result = apply_word_edits(word.saved(), first_release[1])
 
-    assert found.markdown == earlier[1].replace("Our method.", "Our method. In short.")
-    assert (found.notes, found.losses) == ((), ())
+    assert result.markdown == first_release[1].replace(
+        "Our method.", "Our method. In short."
+    )
+    assert (result.notes, result.losses) == ((), ())

@@ -31,26 +31,26 @@ def markdown():
 
 
 @pytest.fixture(scope="module")
-def written(markdown):
+def exported(markdown):
     return render_docx(markdown, pictures=[replace(SQUARE, name=COVERAGE)]).content
 
 
 @pytest.fixture
-def word(written):
-    return WordEditor(written)
+def word(exported):
+    return WordEditor(exported)
 
 
-def lines(before, after):
+def changed_lines(before, after):
     """Return the lines that differ."""
-    found = ndiff(before.split("\n"), after.split("\n"))
-    return [line for line in found if line[0] in "+-" and line[1:].strip()]
+    diff = ndiff(before.split("\n"), after.split("\n"))
+    return [line for line in diff if line[0] in "+-" and line[1:].strip()]
 
 
-def test_a_file_that_nobody_edited_changes_nothing(written, markdown):
-    found = apply_word_edits(written, markdown)
+def test_unedited_file_changes_nothing(exported, markdown):
+    result = apply_word_edits(exported, markdown)
 
-    assert found.markdown == markdown
-    assert found.notes == ()
+    assert result.markdown == markdown
+    assert result.notes == ()
 
 
 @pytest.mark.parametrize(
@@ -87,200 +87,214 @@ def test_a_file_that_nobody_edited_changes_nothing(written, markdown):
         ),
     ],
 )
-def test_what_was_edited_changes_and_the_rest_keeps_its_signs(
-    word, markdown, words, expected
-):
+def test_edit_keeps_surrounding_markup(word, markdown, words, expected):
     word.write(words, " More.")
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert lines(markdown, found.markdown) == expected
-    assert found.notes == ()
+    assert changed_lines(markdown, result.markdown) == expected
+    assert result.notes == ()
 
 
-def test_a_table_keeps_its_columns(word, markdown):
+def test_table_keeps_columns(word, markdown):
     cell = word.document.tables[0].cell(1, 1)
     cell.paragraphs[0].runs[0].text = "a | b"
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert lines(markdown, found.markdown) == [
+    assert changed_lines(markdown, result.markdown) == [
         "- | Late dialogue | contracting authority | 3 |",
         "+ | Late dialogue | a \\| b | 3 |",
     ]
 
 
-def test_paragraphs_come_and_go(word, markdown):
+def test_paragraphs_are_added_and_deleted(word, markdown):
     word.add_before("What helps", "Somebody added *this*.")
     word.delete("The end.")
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert lines(markdown, found.markdown) == [
+    assert changed_lines(markdown, result.markdown) == [
         "+ Somebody added \\*this\\*.",
         "- The end.",
     ]
 
 
-def test_edits_in_assembled_parts_are_told_with_their_place(word, markdown):
+def test_generated_edit_is_reported_with_location(word, markdown):
     word.replace("Doctors on screens (P-2)", "Doctors on television (P-2)")
 
-    (told,) = apply_word_edits(word.saved(), markdown).notes
+    (note,) = apply_word_edits(word.saved(), markdown).notes
 
-    assert (told.before, told.after) == (
+    assert (note.before, note.after) == (
         "#### Doctors on screens (P-2)",
         "#### Doctors on television (P-2)",
     )
-    assert (told.anchor, told.section) == ("p-2", "practices")
+    assert (note.anchor, note.section) == ("p-2", "practices")
 
 
-def test_tracked_changes_and_comments_are_suggestions_of_somebody(word, markdown):
+def test_tracked_changes_and_comments_keep_authors(word, markdown):
     word.track("The end.", " Or not.", author="A reviewer")
     word.comment("A quotation", "Whose?", author="An editor")
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert found.markdown == markdown
-    assert [(note.by, note.section, note.after, note.said) for note in found.notes] == [
+    assert result.markdown == markdown
+    assert [
+        (note.by, note.section, note.after, note.said) for note in result.notes
+    ] == [
         ("A reviewer", "analysis", "The end. Or not.", ""),
         ("An editor", "analysis", "", "Whose?"),
     ]
 
 
-def test_whole_paragraphs_can_be_suggested_too(word, markdown):
+def test_tracked_paragraphs_become_suggestions(word, markdown):
     word.track_deletion("The end.", author="A reviewer")
     word.track_paragraph("A quotation", "A new beginning.", author="An editor")
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert found.markdown == markdown
-    assert [(note.by, note.before, note.after) for note in found.notes] == [
+    assert result.markdown == markdown
+    assert [(note.by, note.before, note.after) for note in result.notes] == [
         ("An editor", "", "A new beginning."),
         ("A reviewer", "The end.", ""),
     ]
 
 
-def test_a_picture_comes_in_stays_and_goes(word, markdown):
-    end = next(each for each in word.document.paragraphs if each.text == "The end.")
+def test_picture_is_added_kept_and_removed(word, markdown):
+    end = next(
+        paragraph
+        for paragraph in word.document.paragraphs
+        if paragraph.text == "The end."
+    )
     end.insert_paragraph_before().add_run().add_picture(BytesIO(photo()))
-    found = apply_word_edits(word.saved(), markdown)
-    (new,) = found.pictures
-    assert f"+ ![Picture]({new.name})" in lines(markdown, found.markdown)
+    result = apply_word_edits(word.saved(), markdown)
+    (new,) = result.pictures
+    assert f"+ ![Picture]({new.name})" in changed_lines(markdown, result.markdown)
 
-    shown = [replace(SQUARE, name=COVERAGE), new]
-    again = WordEditor(render_docx(found.markdown, pictures=shown).content)
-    assert apply_word_edits(again.saved(), found.markdown) == replace(
-        found, pictures=()
+    pictures = [replace(SQUARE, name=COVERAGE), new]
+    reopened = WordEditor(render_docx(result.markdown, pictures=pictures).content)
+    assert apply_word_edits(reopened.saved(), result.markdown) == replace(
+        result, pictures=()
     )
 
-    drawing = again.document.inline_shapes[-1]._inline
+    drawing = reopened.document.inline_shapes[-1]._inline
     drawing.getparent().remove(drawing)
-    gone = apply_word_edits(again.saved(), found.markdown).markdown
-    assert lines(found.markdown, gone) == [f"- ![Picture]({new.name})"]
+    without_picture = apply_word_edits(reopened.saved(), result.markdown).markdown
+    assert changed_lines(result.markdown, without_picture) == [
+        f"- ![Picture]({new.name})"
+    ]
 
 
-def test_macros_are_left_alone(written, markdown):
-    made = BytesIO(written)
-    with zipfile.ZipFile(made, "a") as file:
+def test_macros_are_ignored(exported, markdown):
+    output = BytesIO(exported)
+    with zipfile.ZipFile(output, "a") as file:
         file.writestr("word/vbaProject.bin", b"a macro")
 
-    assert apply_word_edits(made.getvalue(), markdown).markdown == markdown
+    assert apply_word_edits(output.getvalue(), markdown).markdown == markdown
 
 
-def test_a_deleted_heading_and_a_moved_paragraph_lose_no_words(word, markdown):
+def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
     first, *_, last = (
-        e for e in word.document.paragraphs if e.style.name == "Heading 1"
+        paragraph
+        for paragraph in word.document.paragraphs
+        if paragraph.style.name == "Heading 1"
     )
     word.write("The end.", " Moved.")
-    first._p.addnext(next(e for e in word.document.paragraphs if "Moved." in e.text)._p)
+    first._p.addnext(
+        next(
+            paragraph
+            for paragraph in word.document.paragraphs
+            if "Moved." in paragraph.text
+        )._p
+    )
     last._p.getparent().remove(last._p)
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    assert "The end. Moved." in found.markdown
-    assert any(last.text in note.before and not note.after for note in found.notes)
+    assert "The end. Moved." in result.markdown
+    assert any(last.text in note.before and not note.after for note in result.notes)
 
 
-def test_a_file_that_libreoffice_saved_comes_back():
+def test_libreoffice_file_is_imported():
     """It was edited there, saved as OpenDocument, and from that as .docx."""
     markdown = (_DATA / "edited_paper.md").read_text("utf-8")
     data = (_DATA / "edited_in_libreoffice.docx").read_bytes()
 
-    found = apply_word_edits(data, markdown)
+    result = apply_word_edits(data, markdown)
 
     assert snapshot_of(data)
-    assert lines(markdown, found.markdown) == [
+    assert changed_lines(markdown, result.markdown) == [
         "- The end.",
         "+ The end. Edited in LibreOffice.",
     ]
-    assert [(note.by, note.after, note.said) for note in found.notes] == [
+    assert [(note.by, note.after, note.said) for note in result.notes] == [
         ("A reviewer", "> A quotation. Tracked.", ""),
         ("An editor", "", "Commented."),
     ]
 
 
 @pytest.mark.parametrize("seed", range(10))
-def test_every_sentence_is_found_again(word, markdown, seed):
-    """Fifty edits anywhere in the file, as they come."""
-    chance = random.Random(seed)  # noqa: S311 - no secret
-    written = []
+def test_random_edits_lose_no_sentence(word, markdown, seed):
+    """Make fifty random edits anywhere in the file."""
+    rng = random.Random(seed)  # noqa: S311 - no secret
+    sentences = []
     for number in range(50):
-        sentence = f"Sentence {number} of {chance.choice(_WORDS)}."
-        gone = word.edit_somewhere(chance, sentence)
-        written = [each for each in written if each not in gone]
-        written += [sentence] if sentence not in gone else []
+        sentence = f"Sentence {number} of {rng.choice(_WORDS)}."
+        removed = word.edit_somewhere(rng, sentence)
+        sentences = [text for text in sentences if text not in removed]
+        sentences += [sentence] if sentence not in removed else []
 
-    found = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.saved(), markdown)
 
-    said = "\n".join([found.markdown, *(note.after for note in found.notes)])
-    assert [each for each in written if each not in said] == []
-    assert _marks(found.markdown) == _marks(markdown)
+    output = "\n".join([result.markdown, *(note.after for note in result.notes)])
+    assert [text for text in sentences if text not in output] == []
+    assert _markers(result.markdown) == _markers(markdown)
 
 
-def _marks(markdown):
+def _markers(markdown):
     return re.findall("<!-- sig.*?-->", markdown)
 
 
 def _bomb(name="word/document.xml"):
-    made = BytesIO()
-    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as file:
+    output = BytesIO()
+    with zipfile.ZipFile(output, "w", zipfile.ZIP_DEFLATED) as file:
         file.writestr(name, b" " * 30_000_001)
-    return made.getvalue()
+    return output.getvalue()
 
 
-def _cut(written):
-    return written[: len(written) // 2]
+def _truncate(exported):
+    return exported[: len(exported) // 2]
 
 
-def _packed(name):
-    made = BytesIO()
-    with zipfile.ZipFile(made, "w") as file:
+def _zip_with(name):
+    output = BytesIO()
+    with zipfile.ZipFile(output, "w") as file:
         file.writestr(name, "<w:document")
-    return made.getvalue()
+    return output.getvalue()
 
 
 @pytest.mark.parametrize(
-    ("spoil", "words"),
+    ("corrupt", "words"),
     [
         pytest.param(
             lambda _: b"\xd0\xcf\x11\xe0" + b"x" * 99, "password", id="locked"
         ),
-        pytest.param(_cut, "damaged", id="cut off"),
-        pytest.param(lambda _: _packed("word/document.xml"), "damaged", id="no XML"),
-        pytest.param(lambda _: _packed("content.xml"), "save it as .docx", id="odt"),
+        pytest.param(_truncate, "damaged", id="cut off"),
+        pytest.param(lambda _: _zip_with("word/document.xml"), "damaged", id="no XML"),
+        pytest.param(lambda _: _zip_with("content.xml"), "save it as .docx", id="odt"),
         pytest.param(lambda _: _bomb(), "30 MB", id="unpacks to too much"),
         pytest.param(lambda _: _bomb("word/media/a.png"), "30 MB", id="so does a part"),
     ],
 )
-def test_a_file_that_cannot_be_read_says_why(written, spoil, words):
-    with pytest.raises(ImportRejectedError) as refused:
-        read_word(spoil(written))
+def test_unreadable_file_is_rejected_with_reason(exported, corrupt, words):
+    with pytest.raises(ImportRejectedError) as error:
+        read_word(corrupt(exported))
 
-    assert words in str(refused.value.problems)
+    assert words in str(error.value.problems)
 
 
-def test_a_file_of_another_program_has_no_snapshot():
-    made = BytesIO()
-    docx.Document().save(made)
+def test_foreign_file_has_no_snapshot_id():
+    output = BytesIO()
+    docx.Document().save(output)
 
-    assert snapshot_of(made.getvalue()) == ""
+    assert snapshot_of(output.getvalue()) == ""

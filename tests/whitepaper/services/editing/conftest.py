@@ -34,18 +34,18 @@ class Group:
 
     def section(self, key):
         with self.database.read() as session:
-            found = section_rows.list_sections(session, self.sig.id)
-            gone = section_rows.list_sections(session, self.sig.id, is_removed=True)
-        return next(each for each in found + gone if each.section.key == key)
+            present = section_rows.list_sections(session, self.sig.id)
+            removed = section_rows.list_sections(session, self.sig.id, is_removed=True)
+        return next(stored for stored in present + removed if stored.section.key == key)
 
     def order(self):
-        found = self.do(outline.outline, "chair").cards
-        return [each.kept.section.key for each in found]
+        cards = self.do(outline.outline, "chair").cards
+        return [card.kept.section.key for card in cards]
 
     def texts(self, key):
         with self.database.read() as session:
-            found = section_rows.revisions(session, self.section(key).id)
-        return [each.body for each in reversed(found)]
+            revisions = section_rows.revisions(session, self.section(key).id)
+        return [revision.body for revision in reversed(revisions)]
 
     def message(self, key):
         with self.database.read() as session:
@@ -57,7 +57,7 @@ def group(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
-    home, other = (a_cluster(database, sig.id, each) for each in ("EE", "PT"))
+    home, other = (a_cluster(database, sig.id, country) for country in ("EE", "PT"))
     people = {
         "chair": a_caller(database, sig, Role.CHAIR, "UCHAIR"),
         "editor": a_caller(database, sig, Role.EDITOR, "UEDITOR"),
@@ -65,6 +65,6 @@ def group(database):
         "colleague": a_caller(database, sig, Role.ALTERNATE, "UCOL", cluster_id=home),
         "other": a_caller(database, sig, Role.MEMBER, "UOTHER", cluster_id=other),
     }
-    made = Group(database, sig, people)
-    made.do(outline.outline, "chair")
-    return made
+    result = Group(database, sig, people)
+    result.do(outline.outline, "chair")
+    return result

@@ -1,4 +1,4 @@
-"""Comments: windows, one position per cluster, late ones, answers."""
+"""Comment periods, cluster positions, late comments and replies."""
 
 from datetime import timedelta
 
@@ -14,161 +14,170 @@ from bot.domain.whitepaper.comments import CommentState
 from bot.services.whitepaper import comment_periods, comments
 
 
-def say(group, who, text="I agree.", key="analysis", nonce=None, **typed):
+def add_comment(group, user, text="I agree.", key="analysis", nonce=None, **values):
     return group.do(
         comments.add_comment,
-        who,
+        user,
         section_id=group.section(key).id,
-        nonce=nonce or f"{who} {text} {key}",
-        typed={"text": text} | typed,
+        nonce=nonce or f"{user} {text} {key}",
+        typed={"text": text} | values,
     )
 
 
-def ask(group, days=14, nonce="w", **typed):
+def open_period(group, days=14, nonce="w", **values):
     until = (group.clock() + timedelta(days=days)).date()
     return group.do(
         comment_periods.open_period,
         "chair",
         nonce=nonce,
-        typed={"until": until.isoformat()} | typed,
+        typed={"until": until.isoformat()} | values,
     )
 
 
-def state(group, who, text, *, version, consolidates=()):
+def save_position(group, user, text, *, version, consolidates=()):
     return group.do(
         comments.save_position,
-        who,
+        user,
         section_id=group.section("analysis").id,
         version=version,
         typed={"text": text, "consolidates": list(consolidates)},
     )
 
 
-def board(group, who, key="analysis"):
-    return group.do(comments.section_comments, who, name=key)
+def comments_for(group, user, key="analysis"):
+    return group.do(comments.section_comments, user, name=key)
 
 
-def texts(found):
-    return [each.comment.text for each in found.said]
+def texts(view):
+    return [entry.comment.text for entry in view.said]
 
 
-def test_the_channel_is_asked_once_and_reminded_before_the_end(group):
-    window = ask(group)
-    again = ask(group)
+def test_period_is_announced_once_with_reminder(group):
+    period = open_period(group)
+    repeated = open_period(group)
 
-    opened = group.message(f"comments_opened:{window.id}")
-    reminder = group.message(f"comments_reminder:{window.id}")
-    assert again == window
-    assert (opened.recipient, opened.due_at) == ("CSIG", group.clock())
-    assert reminder.due_at == window.closes_at - timedelta(days=2)
-    assert comment_periods.opened_for_message(group.database, reminder).window == window
-
-
-def test_a_day_in_the_past_is_no_end(group):
-    for typed in ({"until": "2020-01-01"}, {"until": ""}, {"until": "soon"}):
-        with pytest.raises(InvalidInputError) as refused:
-            group.do(comment_periods.open_period, "chair", nonce="w", typed=typed)
-
-        assert set(refused.value.fields) == {"until"}
+    announcement = group.message(f"comments_opened:{period.id}")
+    reminder = group.message(f"comments_reminder:{period.id}")
+    assert repeated == period
+    assert (announcement.recipient, announcement.due_at) == ("CSIG", group.clock())
+    assert reminder.due_at == period.closes_at - timedelta(days=2)
+    assert comment_periods.opened_for_message(group.database, reminder).window == period
 
 
-def test_a_window_that_ends_early_needs_no_reminder(group):
-    window = ask(group)
+def test_invalid_closing_date_is_rejected(group):
+    for values in ({"until": "2020-01-01"}, {"until": ""}, {"until": "soon"}):
+        with pytest.raises(InvalidInputError) as error:
+            group.do(comment_periods.open_period, "chair", nonce="w", typed=values)
+
+        assert set(error.value.fields) == {"until"}
+
+
+def test_ending_period_early_cancels_reminder(group):
+    period = open_period(group)
 
     group.passed = timedelta(hours=1)
-    group.do(comment_periods.end_period, "chair", window_id=window.id)
+    group.do(comment_periods.end_period, "chair", window_id=period.id)
 
-    reminder = group.message(f"comments_reminder:{window.id}")
+    reminder = group.message(f"comments_reminder:{period.id}")
     assert reminder.state is MessageState.CANCELLED
     assert comment_periods.opened_for_message(group.database, reminder) is None
-    assert say(group, "member").is_late
+    assert add_comment(group, "member").is_late
 
 
-def test_what_comes_late_is_kept_for_the_next_edition(group):
-    ask(group, days=3)
-    in_time = say(group, "member", "In time.")
+def test_late_comment_is_deferred(group):
+    open_period(group, days=3)
+    in_time = add_comment(group, "member", "In time.")
     group.passed = timedelta(days=5)
 
-    late = say(group, "member", "Too late.")
+    late = add_comment(group, "member", "Too late.")
 
     assert (in_time.is_late, in_time.state) == (False, CommentState.OPEN)
     assert (late.is_late, late.state) == (True, CommentState.KEPT)
 
 
-def test_the_next_time_for_comments_takes_up_what_came_late(group):
-    ask(group, days=3)
+def test_next_period_reopens_unanswered_late_comments(group):
+    open_period(group, days=3)
     group.passed = timedelta(days=5)
-    late, settled = say(group, "member", "Late."), say(group, "member", "Settled.")
-    typed = {"state": "kept", "answer": "Not this year."}
-    group.do(comments.answer, "editor", comment_id=settled.id, version=1, typed=typed)
+    late, answered = (
+        add_comment(group, "member", "Late."),
+        add_comment(group, "member", "Settled."),
+    )
+    values = {"state": "kept", "answer": "Not this year."}
+    group.do(comments.answer, "editor", comment_id=answered.id, version=1, typed=values)
 
-    ask(group, nonce="next")
+    open_period(group, nonce="next")
 
     states = {
-        each.comment.id: each.comment.state for each in board(group, "editor").said
+        entry.comment.id: entry.comment.state
+        for entry in comments_for(group, "editor").said
     }
-    assert states == {late.id: CommentState.OPEN, settled.id: CommentState.KEPT}
+    assert states == {late.id: CommentState.OPEN, answered.id: CommentState.KEPT}
 
 
-def test_a_window_for_some_sections_says_nothing_of_the_others(group):
-    ask(group, days=3, sections=["introduction"])
+def test_period_covers_only_its_sections(group):
+    open_period(group, days=3, sections=["introduction"])
     group.passed = timedelta(days=5)
 
-    assert not say(group, "member").is_late
-    assert say(group, "member", key="introduction").is_late
+    assert not add_comment(group, "member").is_late
+    assert add_comment(group, "member", key="introduction").is_late
 
 
-def test_the_same_form_twice_is_one_comment(group):
+def test_duplicate_submission_adds_one_comment(group):
     for _ in range(2):
-        say(group, "member", nonce="n")
+        add_comment(group, "member", nonce="n")
 
-    assert texts(board(group, "editor")) == ["I agree."]
-
-
-def test_an_empty_comment_is_refused_and_a_proposal_alone_is_enough(group):
-    with pytest.raises(InvalidInputError) as refused:
-        say(group, "member", " ")
-    say(group, "member", "", proposal="Better words.")
-
-    assert set(refused.value.fields) == {"text"}
-    assert board(group, "editor").said[0].comment.proposal == "Better words."
+    assert texts(comments_for(group, "editor")) == ["I agree."]
 
 
-def test_members_see_their_clusters_comments_and_all_positions(group):
-    say(group, "member", "Mine.")
-    say(group, "other", "Theirs.")
-    state(group, "other", "Our position.", version=1)
+def test_comment_needs_text_or_proposal(group):
+    with pytest.raises(InvalidInputError) as error:
+        add_comment(group, "member", " ")
+    add_comment(group, "member", "", proposal="Better words.")
 
-    assert texts(board(group, "colleague")) == ["Mine.", "Our position."]
-    assert texts(board(group, "editor")) == ["Mine.", "Theirs.", "Our position."]
-    assert [each.by for each in board(group, "editor").said] == [
+    assert set(error.value.fields) == {"text"}
+    assert comments_for(group, "editor").said[0].comment.proposal == "Better words."
+
+
+def test_members_see_own_clusters_comments_and_all_positions(group):
+    add_comment(group, "member", "Mine.")
+    add_comment(group, "other", "Theirs.")
+    save_position(group, "other", "Our position.", version=1)
+
+    assert texts(comments_for(group, "colleague")) == ["Mine.", "Our position."]
+    assert texts(comments_for(group, "editor")) == ["Mine.", "Theirs.", "Our position."]
+    assert [entry.by for entry in comments_for(group, "editor").said] == [
         "Cluster EE (member)",
         "Cluster PT (member)",
         "Cluster PT",
     ]
 
 
-def test_a_cluster_has_one_position_and_names_what_it_takes_up(group):
-    ask(group)
-    first, second = say(group, "member", "One."), say(group, "colleague", "Two.")
+def test_cluster_has_one_position_with_consolidated_comments(group):
+    open_period(group)
+    first, second = (
+        add_comment(group, "member", "One."),
+        add_comment(group, "colleague", "Two."),
+    )
 
     form = group.do(comments.position, "member", name="analysis")
-    saved = state(group, "member", "Both.", version=1, consolidates=[str(first.id)])
-    refused = state(group, "colleague", "Other words.", version=1)
+    saved = save_position(
+        group, "member", "Both.", version=1, consolidates=[str(first.id)]
+    )
+    stale = save_position(group, "colleague", "Other words.", version=1)
 
-    assert [each.comment.id for each in form.colleagues] == [first.id, second.id]
+    assert [entry.comment.id for entry in form.colleagues] == [first.id, second.id]
     assert saved.comment.consolidates == (first.id,)
-    assert (refused.refused.text, refused.comment.text) == ("Other words.", "Both.")
-    state(group, "colleague", "Other words.", version=refused.comment.version)
-    assert texts(board(group, "other")) == ["Other words."]
+    assert (stale.refused.text, stale.comment.text) == ("Other words.", "Both.")
+    save_position(group, "colleague", "Other words.", version=stale.comment.version)
+    assert texts(comments_for(group, "other")) == ["Other words."]
 
 
-def test_a_position_cannot_take_up_a_comment_that_is_gone(group):
+def test_position_rejects_unknown_comment(group):
     with pytest.raises(InvalidInputError, match="Please select from the list"):
-        state(group, "member", "Ours.", version=1, consolidates=["999"])
+        save_position(group, "member", "Ours.", version=1, consolidates=["999"])
 
 
-def test_somebody_without_a_cluster_states_no_position(group):
+def test_member_without_cluster_has_no_position(group):
     with pytest.raises(
         InvalidInputError,
         match=(
@@ -179,50 +188,50 @@ def test_somebody_without_a_cluster_states_no_position(group):
         group.do(comments.position, "editor", name="analysis")
 
 
-def test_an_answer_is_told_to_its_author_in_private(group):
-    said = say(group, "member")
-    typed = {"state": "accepted", "answer": "Yes, in the second paragraph."}
+def test_reply_notifies_author_privately(group):
+    comment = add_comment(group, "member")
+    values = {"state": "accepted", "answer": "Yes, in the second paragraph."}
 
     answered = group.do(
-        comments.answer, "editor", comment_id=said.id, version=1, typed=typed
+        comments.answer, "editor", comment_id=comment.id, version=1, typed=values
     )
     with pytest.raises(StaleVersionError):
         group.do(
             comments.answer,
             "chair",
-            comment_id=said.id,
+            comment_id=comment.id,
             version=1,
             typed={"state": "declined"},
         )
 
-    message = group.message(f"comment:{said.id}:v{answered.version}:answered")
-    told = comment_periods.answer_for_message(group.database, message)
+    message = group.message(f"comment:{comment.id}:v{answered.version}:answered")
+    notice = comment_periods.answer_for_message(group.database, message)
     assert message.recipient == "UMEMBER"
-    assert (told.section, told.comment.answer) == (
+    assert (notice.section, notice.comment.answer) == (
         "Cross-cutting analysis",
         "Yes, in the second paragraph.",
     )
 
 
-def test_members_do_not_answer(group):
-    said = say(group, "member")
+def test_member_cannot_reply(group):
+    comment = add_comment(group, "member")
 
     with pytest.raises(NotAllowedError):
         group.do(
             comments.answer,
             "other",
-            comment_id=said.id,
+            comment_id=comment.id,
             version=1,
             typed={"state": "declined"},
         )
 
 
-def test_the_overview_counts_what_the_reader_sees(group):
-    ask(group)
-    say(group, "member")
+def test_overview_counts_only_visible_comments(group):
+    open_period(group)
+    add_comment(group, "member")
 
-    for who, expected in (("editor", 1), ("other", 0)):
-        found = group.do(comments.overview, who)
-        counts = {kept.section.key: count for kept, count, _ in found.sections}
+    for user, expected in (("editor", 1), ("other", 0)):
+        view = group.do(comments.overview, user)
+        counts = {stored.section.key: count for stored, count, _ in view.sections}
         assert counts["analysis"] == expected
-    assert found.windows[0].is_open(group.clock())
+    assert view.windows[0].is_open(group.clock())

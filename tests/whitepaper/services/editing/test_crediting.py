@@ -1,4 +1,4 @@
-"""Contributions to the paper: derived from the database, corrected by members."""
+"""Contributor roles: derived from activity, and overridden by members."""
 
 from concurrent.futures import ThreadPoolExecutor
 
@@ -10,33 +10,33 @@ from bot.services.whitepaper import comments, credit, sections
 from storage.whitepaper import credit as credit_rows
 
 
-def write(group, who, body, key="analysis"):
-    kept = group.section(key)
+def write(group, user, body, key="analysis"):
+    stored = group.section(key)
     return group.do(
         sections.save,
-        who,
-        section_id=kept.id,
-        base_revision=kept.section.revision,
+        user,
+        section_id=stored.id,
+        base_revision=stored.section.revision,
         body=body,
         reason="",
     )
 
 
-def roles(group, who):
-    return set(group.do(credit.roles_form_data, who).roles)
+def roles(group, user):
+    return set(group.do(credit.roles_form_data, user).roles)
 
 
-def correct(group, who, whose, *chosen, version=None):
-    person = group.people[whose].person
+def override(group, user, target, *chosen, version=None):
+    person = group.people[target].person
     if version is None:
-        found = group.do(credit.roles_form_data, who, text=f"<@{person.user_id}>")
-        version = found.version
+        current = group.do(credit.roles_form_data, user, text=f"<@{person.user_id}>")
+        version = current.version
     return group.do(
-        credit.save_roles, who, person_id=person.id, version=version, chosen=chosen
+        credit.save_roles, user, person_id=person.id, version=version, chosen=chosen
     )
 
 
-def test_who_writes_first_drafts_and_who_follows_edits(group):
+def test_first_author_drafts_and_later_authors_edit(group):
     write(group, "editor", "First.")
     write(group, "editor", "Second.")
     write(group, "chair", "Third.")
@@ -48,7 +48,7 @@ def test_who_writes_first_drafts_and_who_follows_edits(group):
     assert roles(group, "member") == set()
 
 
-def test_a_comment_is_editing(group):
+def test_commenting_counts_as_editing(group):
     group.do(
         comments.add_comment,
         "member",
@@ -60,47 +60,47 @@ def test_a_comment_is_editing(group):
     assert roles(group, "member") == {CreditRole.WRITING_EDITING}
 
 
-def test_a_correction_counts_until_it_is_what_is_counted_anyway(group):
+def test_override_equal_to_derived_roles_is_cleared(group):
     write(group, "editor", "First.")
 
-    chosen = correct(group, "editor", "editor", "software", "resources", "no role")
-    assert set(chosen.roles) == {CreditRole.SOFTWARE, CreditRole.RESOURCES}
-    assert chosen.counted == (CreditRole.WRITING_DRAFT,)
+    result = override(group, "editor", "editor", "software", "resources", "no role")
+    assert set(result.roles) == {CreditRole.SOFTWARE, CreditRole.RESOURCES}
+    assert result.counted == (CreditRole.WRITING_DRAFT,)
 
-    again = correct(group, "editor", "editor", "writing_draft")
-    assert again.roles == (CreditRole.WRITING_DRAFT,)
+    retried = override(group, "editor", "editor", "writing_draft")
+    assert retried.roles == (CreditRole.WRITING_DRAFT,)
     write(group, "chair", "Second.")
     write(group, "editor", "Third.", key="outlook")
     with group.database.read() as session:
-        found = credit_rows.contributors(session, group.sig.id)
-    assert all(each.corrected is None for each in found)
+        contributors = credit_rows.contributors(session, group.sig.id)
+    assert all(contributor.corrected is None for contributor in contributors)
 
 
-def test_none_is_a_choice_too(group):
+def test_empty_override_removes_all_roles(group):
     write(group, "editor", "First.")
 
-    assert correct(group, "editor", "editor").roles == ()
+    assert override(group, "editor", "editor").roles == ()
     assert roles(group, "editor") == set()
 
 
-def test_editors_correct_others_and_members_only_themselves(group):
-    assert correct(group, "editor", "member", "software").roles
-    assert correct(group, "member", "member", "resources").roles == (
+def test_only_editors_override_others_roles(group):
+    assert override(group, "editor", "member", "software").roles
+    assert override(group, "member", "member", "resources").roles == (
         CreditRole.RESOURCES,
     )
     with pytest.raises(NotAllowedError):
-        correct(group, "member", "other", "software", version=0)
+        override(group, "member", "other", "software", version=0)
     with pytest.raises(NotAllowedError):
         group.do(credit.roles_form_data, "member", text="<@UOTHER>")
 
 
 @pytest.mark.parametrize("text", ["nobody", "<@UNOBODY>", "@", "<!channel>"])
-def test_who_is_not_known_is_said(group, text):
+def test_unknown_person_is_not_found(group, text):
     with pytest.raises(NotFoundError):
         group.do(credit.roles_form_data, "editor", text=text)
 
 
-def test_somebody_of_another_group_cannot_be_credited_here(group):
+def test_person_outside_group_is_not_found(group):
     with pytest.raises(NotFoundError):
         group.do(
             credit.save_roles,
@@ -111,71 +111,71 @@ def test_somebody_of_another_group_cannot_be_credited_here(group):
         )
 
 
-# --- two at once --------------------------------------------------------------------
+# --- Concurrent edits ---
 
 
-def shown(group):
+def member_roles(group):
     return group.do(credit.roles_form_data, "member")
 
 
 @pytest.mark.parametrize("before", [(), ("software",)])
-def test_of_two_corrections_the_second_is_asked_again_and_both_are_kept(group, before):
+def test_stale_override_returns_both_selections(group, before):
     if before:
-        correct(group, "member", "member", *before)
-    version = shown(group).version
-    correct(group, "editor", "member", "resources", version=version)
+        override(group, "member", "member", *before)
+    version = member_roles(group).version
+    override(group, "editor", "member", "resources", version=version)
 
-    refused = correct(group, "member", "member", "validation", version=version)
+    stale = override(group, "member", "member", "validation", version=version)
 
-    assert refused.refused == (CreditRole.VALIDATION,)
-    assert refused.roles == shown(group).roles == (CreditRole.RESOURCES,)
-    again = correct(group, "member", "member", "validation", version=refused.version)
-    assert again.refused is None
-    assert shown(group).roles == (CreditRole.VALIDATION,)
-
-
-def test_a_form_that_arrives_twice_is_one_correction(group):
-    version = shown(group).version
-    correct(group, "member", "member", "software", version=version)
-
-    again = correct(group, "member", "member", "software", version=version)
-
-    assert (again.refused, again.roles) == (None, (CreditRole.SOFTWARE,))
+    assert stale.refused == (CreditRole.VALIDATION,)
+    assert stale.roles == member_roles(group).roles == (CreditRole.RESOURCES,)
+    retried = override(group, "member", "member", "validation", version=stale.version)
+    assert retried.refused is None
+    assert member_roles(group).roles == (CreditRole.VALIDATION,)
 
 
-def test_who_takes_a_correction_back_does_not_undo_a_newer_one(group):
-    correct(group, "member", "member", "software")
-    version = shown(group).version
-    correct(group, "editor", "member", "resources", version=version)
+def test_duplicate_submission_is_idempotent(group):
+    version = member_roles(group).version
+    override(group, "member", "member", "software", version=version)
 
-    refused = correct(group, "member", "member", version=version)
-    assert refused.refused == ()
-    assert shown(group).roles == (CreditRole.RESOURCES,)
-    correct(group, "member", "member", version=refused.version)
+    retried = override(group, "member", "member", "software", version=version)
 
-    late = correct(group, "editor", "member", "software", version=refused.version)
+    assert (retried.refused, retried.roles) == (None, (CreditRole.SOFTWARE,))
+
+
+def test_stale_reset_does_not_undo_newer_override(group):
+    override(group, "member", "member", "software")
+    version = member_roles(group).version
+    override(group, "editor", "member", "resources", version=version)
+
+    stale = override(group, "member", "member", version=version)
+    assert stale.refused == ()
+    assert member_roles(group).roles == (CreditRole.RESOURCES,)
+    override(group, "member", "member", version=stale.version)
+
+    late = override(group, "editor", "member", "software", version=stale.version)
     assert late.refused == (CreditRole.SOFTWARE,)
-    assert shown(group).roles == ()
+    assert member_roles(group).roles == ()
 
 
-def test_who_leaves_what_is_counted_hears_that_somebody_corrected_it(group):
-    correct(group, "editor", "member", "software", version=0)
+def test_stale_default_selection_keeps_override(group):
+    override(group, "editor", "member", "software", version=0)
 
-    assert correct(group, "member", "member", version=0).refused == ()
-    assert shown(group).roles == (CreditRole.SOFTWARE,)
+    assert override(group, "member", "member", version=0).refused == ()
+    assert member_roles(group).roles == (CreditRole.SOFTWARE,)
 
 
 @pytest.mark.parametrize("attempt", range(3))
-def test_of_many_at_once_one_is_kept_and_all_others_hear_of_it(group, attempt):
+def test_one_of_concurrent_overrides_wins(group, attempt):
     chosen = ("software", "resources", "validation", "methodology")
     with ThreadPoolExecutor(len(chosen)) as pool:
-        running = [
-            pool.submit(correct, group, "editor", "member", role, version=0)
+        futures = [
+            pool.submit(override, group, "editor", "member", role, version=0)
             for role in chosen
         ]
-    found = [each.result() for each in running]
+    results = [future.result() for future in futures]
 
-    (kept,) = [each for each in found if each.refused is None]
-    assert shown(group).roles == kept.roles, attempt
-    refused = {role for each in found for role in each.refused or ()}
-    assert refused == set(map(CreditRole, chosen)) - set(kept.roles)
+    (winner,) = [result for result in results if result.refused is None]
+    assert member_roles(group).roles == winner.roles, attempt
+    rejected = {role for result in results for role in result.refused or ()}
+    assert rejected == set(map(CreditRole, chosen)) - set(winner.roles)

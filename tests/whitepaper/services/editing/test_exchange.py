@@ -7,14 +7,14 @@ from storage.whitepaper import sections as section_rows
 from support.exchange_files import give, take
 
 
-def test_states_and_what_was_taken_out_survive_a_file(group, second_database, tmp_path):
+def test_states_and_removed_sections_round_trip(group, second_database, tmp_path):
     for key in ("analysis", "outlook"):
-        kept = group.section(key)
+        stored = group.section(key)
         group.do(
             sections.save,
             "chair",
-            section_id=kept.id,
-            base_revision=kept.section.revision,
+            section_id=stored.id,
+            base_revision=stored.section.revision,
             body=f"Text of {key}.\r\n",
         )
     agreed = group.section("analysis")
@@ -37,18 +37,19 @@ def test_states_and_what_was_taken_out_survive_a_file(group, second_database, tm
         (removed,) = section_rows.list_sections(session, report.sig.id, is_removed=True)
     assert removed.body == "Text of outlook.\r\n"
     states = {
-        each["key"]: each.get("state") for each in first["white_paper"]["sections"]
+        section["key"]: section.get("state")
+        for section in first["white_paper"]["sections"]
     }
     assert (states["analysis"], states["outlook"]) == ("agreed", None)
 
 
-def test_a_file_that_does_not_speak_of_a_state_changes_none(group, tmp_path):
-    kept = group.section("practices")
+def test_file_without_state_keeps_state(group, tmp_path):
+    stored = group.section("practices")
     group.do(
         outline.change_state,
         "chair",
-        section_id=kept.id,
-        revision=kept.section.revision,
+        section_id=stored.id,
+        revision=stored.section.revision,
         state=SectionState.AGREED,
     )
     older = give(group.database, tmp_path / "out")

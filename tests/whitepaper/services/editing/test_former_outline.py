@@ -21,66 +21,66 @@ from storage import whitepaper
 from support.paper_group import Desk
 from support.people import Group
 
-STANDARD = [each.key for each in DEFAULT_SECTIONS]
+STANDARD = [section.key for section in DEFAULT_SECTIONS]
 
 
 @pytest.fixture
-def desk(database):
+def paper(database):
     group = Group(database)
     with database.begin() as session:
-        paper = replace(initial_paper(group.sig), sections=FORMER_SECTIONS)
-        whitepaper.add_paper(session, group.sig.id, paper)
+        former = replace(initial_paper(group.sig), sections=FORMER_SECTIONS)
+        whitepaper.add_paper(session, group.sig.id, former)
     chair = group.add(Role.CHAIR, "UCHAIR")
     return Desk(group=group, chair=chair, editor=chair)
 
 
-def keys(desk):
-    return [each.kept.section.key for each in desk.do(outline.outline).cards]
+def keys(paper):
+    return [card.kept.section.key for card in paper.do(outline.outline).cards]
 
 
-def test_an_outline_that_nobody_changed_becomes_the_standard_one(desk):
-    first = desk.draft()
+def test_unmodified_former_outline_becomes_standard(paper):
+    first = paper.draft()
 
-    assert keys(desk) == STANDARD
-    assert desk.draft() == first
+    assert keys(paper) == STANDARD
+    assert paper.draft() == first
 
 
-def test_every_text_stays_without_the_tables_that_came_with_it(desk):
+def test_migration_keeps_text_without_generated_tables(paper):
     texts = {key: f"Ours on {key}." for key in ("state_of_play", "annex_glossary")}
     for key, text in texts.items():
-        desk.write(key, text)
+        paper.write(key, text)
 
-    markdown = desk.draft()
+    markdown = paper.draft()
 
-    assert desk.bodies() == texts
+    assert paper.bodies() == texts
     assert all(text in markdown for text in texts.values())
     assert "## Annex A: glossary" in markdown
-    assert desk.kept("state_of_play").section.mode is SectionMode.HANDWRITTEN
+    assert paper.kept("state_of_play").section.mode is SectionMode.HANDWRITTEN
 
 
 @pytest.mark.parametrize(
     "change", [{"title": "Our method"}, {"locked": True}, {"due_on": date(2030, 1, 1)}]
 )
-def test_a_changed_outline_stays_and_the_standard_one_is_offered(desk, change):
-    desk.change("methodology", **change)
+def test_modified_outline_stays_and_gets_finding(paper, change):
+    paper.change("methodology", **change)
 
-    found = desk.do(publishing.status).findings
+    findings = paper.do(publishing.status).findings
 
-    assert keys(desk) == [each.key for each in FORMER_SECTIONS]
-    assert PaperProblem.INTERNAL_SECTIONS in {each.problem for each in found}
-
-
-def test_the_long_outline_stays_once_it_is_chosen(desk):
-    desk.do(outline.apply_template, template=OutlineTemplate.LONG)
-    desk.draft()
-
-    assert "annex_meetings" in keys(desk)
+    assert keys(paper) == [section.key for section in FORMER_SECTIONS]
+    assert PaperProblem.INTERNAL_SECTIONS in {finding.problem for finding in findings}
 
 
-def test_a_dropped_section_comes_back_when_an_old_draft_brings_text_for_it(desk):
-    assert "annex_glossary" not in keys(desk)
+def test_chosen_long_outline_stays(paper):
+    paper.do(outline.apply_template, template=OutlineTemplate.LONG)
+    paper.draft()
 
-    with desk.group.database.begin() as session:
-        ensure_paper(session, desk.group.sig, ["annex_glossary"])
+    assert "annex_meetings" in keys(paper)
 
-    assert "annex_glossary" in keys(desk)
+
+def test_dropped_section_is_restored_for_imported_text(paper):
+    assert "annex_glossary" not in keys(paper)
+
+    with paper.group.database.begin() as session:
+        ensure_paper(session, paper.group.sig, ["annex_glossary"])
+
+    assert "annex_glossary" in keys(paper)

@@ -1,4 +1,4 @@
-"""Hostile texts in every field of writing the paper: kept as they are, or refused."""
+"""Hostile input in sections, titles and comments is stored verbatim or rejected."""
 
 import json
 from contextlib import suppress
@@ -22,7 +22,7 @@ PINGS = ("<!channel", "<!here", "<!everyone", "<!subteam")
 
 
 def sections_for(group, texts):
-    """Give each text a section of its own; return their ids."""
+    """Add one section per text and return their ids."""
     with group.database.begin() as session:
         paper = whitepaper.paper(session, group.sig.id)
         return [
@@ -30,13 +30,13 @@ def sections_for(group, texts):
                 session,
                 paper.id,
                 Section(
-                    key=f"own_{place}",
-                    title=f"Section {place}",
-                    position=90 + place,
+                    key=f"own_{index}",
+                    title=f"Section {index}",
+                    position=90 + index,
                     mode=SectionMode.HANDWRITTEN,
                 ),
             )
-            for place, _ in enumerate(texts)
+            for index, _ in enumerate(texts)
         ]
 
 
@@ -46,10 +46,10 @@ def paper_of(group):
     return documents.build_draft(snapshot, as_of=AS_OF)
 
 
-def test_whatever_is_written_stands_in_the_paper_byte_for_byte(group):
-    every = TEXTS + MORE_TEXTS
-    written = {}
-    for section_id, text in zip(sections_for(group, every), every, strict=True):
+def test_saved_text_appears_verbatim_in_paper(group):
+    texts = TEXTS + MORE_TEXTS
+    saved_texts = {}
+    for section_id, text in zip(sections_for(group, texts), texts, strict=True):
         with suppress(ConvenorError):
             saved = group.do(
                 sections.save,
@@ -59,26 +59,26 @@ def test_whatever_is_written_stands_in_the_paper_byte_for_byte(group):
                 body=text,
                 reason=text[:100],
             )
-            written[saved.kept.section.key] = text
-            found = group.do(sections.history, "member", name=section_id)
-            shown = json.dumps(text_views.history(found).arguments())
-            assert not any(ping in shown for ping in PINGS)
+            saved_texts[saved.kept.section.key] = text
+            history = group.do(sections.history, "member", name=section_id)
+            payload = json.dumps(text_views.history(history).arguments())
+            assert not any(ping in payload for ping in PINGS)
 
     draft = paper_of(group)
 
-    bodies = {each.key: each.body for each in split(draft.markdown)[1::2]}
-    assert written == {key: bodies[key] for key in written}
-    assert len(every) / 2 < len(written) < len(every)
+    bodies = {region.key: region.body for region in split(draft.markdown)[1::2]}
+    assert saved_texts == {key: bodies[key] for key in saved_texts}
+    assert len(texts) / 2 < len(saved_texts) < len(texts)
     assert "<script" not in draft.html
 
 
-def test_titles_and_comments_ping_nobody_and_forge_no_heading(group):
+def test_titles_and_comments_cannot_ping_or_forge_headings(group):
     order = group.order()
     for number, text in enumerate(TEXTS):
         with suppress(ConvenorError):
-            typed = {"title": text[:150]}
+            values = {"title": text[:150]}
             added = group.do(
-                outline_service.add, "chair", nonce=str(number), typed=typed
+                outline_service.add, "chair", nonce=str(number), typed=values
             )
             group.do(
                 comments.add_comment,
@@ -87,16 +87,16 @@ def test_titles_and_comments_ping_nobody_and_forge_no_heading(group):
                 nonce=str(number),
                 typed={"text": text[:3000], "proposal": text[:3000]},
             )
-            board = group.do(comments.section_comments, "editor", name=added.id)
-            shown = json.dumps(comment_views.section_comments(board).arguments())
-            assert not any(ping in shown for ping in PINGS)
+            view = group.do(comments.section_comments, "editor", name=added.id)
+            payload = json.dumps(comment_views.section_comments(view).arguments())
+            assert not any(ping in payload for ping in PINGS)
 
     outline = group.do(outline_service.outline, "chair")
     for offset in range(0, len(outline.cards), 10):
-        shown = json.dumps(
+        payload = json.dumps(
             outline_views.outline_list(outline, offset=offset).arguments()
         )
-        assert not any(ping in shown for ping in PINGS)
+        assert not any(ping in payload for ping in PINGS)
     assert len(group.order()) > len(order) + 10
     lines = paper_of(group).markdown.split("\n")
     # No title page, foreword, recommendations, practices or references.

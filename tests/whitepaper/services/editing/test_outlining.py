@@ -25,63 +25,63 @@ from support.groups import a_caller
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
 
-def write(group, key, body=BODY, who="chair"):
-    kept = group.section(key)
+def write(group, key, body=BODY, user="chair"):
+    stored = group.section(key)
     return group.do(
         sections.save,
-        who,
-        section_id=kept.id,
-        base_revision=kept.section.revision,
+        user,
+        section_id=stored.id,
+        base_revision=stored.section.revision,
         body=body,
     )
 
 
-def settings(kept, **changes):
-    section = kept.section
-    typed = {"title": section.title, "mode": section.mode.value}
-    return typed | {key: str(value) for key, value in changes.items()}
+def settings_form(stored, **changes):
+    section = stored.section
+    values = {"title": section.title, "mode": section.mode.value}
+    return values | {key: str(value) for key, value in changes.items()}
 
 
-def change(group, key, **changes):
-    kept = group.section(key)
+def update_settings(group, key, **changes):
+    stored = group.section(key)
     return group.do(
         outline.update_settings,
         "chair",
-        section_id=kept.id,
-        version=kept.version,
-        typed=settings(kept, **changes),
+        section_id=stored.id,
+        version=stored.version,
+        typed=settings_form(stored, **changes),
     )
 
 
-def step(group, key, state, who="chair"):
-    kept = group.section(key)
+def set_state(group, key, state, user="chair"):
+    stored = group.section(key)
     return group.do(
         outline.change_state,
-        who,
-        section_id=kept.id,
-        revision=kept.section.revision,
+        user,
+        section_id=stored.id,
+        revision=stored.section.revision,
         state=state,
     )
 
 
-def test_a_group_without_a_paper_has_the_standard_outline(group):
-    assert group.order() == [each.key for each in DEFAULT_SECTIONS]
+def test_new_group_has_standard_outline(group):
+    assert group.order() == [section.key for section in DEFAULT_SECTIONS]
 
 
-def test_looking_at_the_outline_changes_nothing_in_the_paper(group):
+def test_viewing_outline_stores_default_paper(group):
     with group.database.read() as session:
         snapshot = whitepaper.snapshot(session, group.sig.id)
 
     assert snapshot.paper.title == "White paper of the Group"
-    assert [each.key for each in snapshot.paper.sections] == group.order()
+    assert [section.key for section in snapshot.paper.sections] == group.order()
 
 
-def test_the_short_outline_keeps_every_text_and_the_standard_one_brings_it_back(group):
+def test_switching_templates_keeps_text_and_is_reversible(group):
     write(group, "analysis")
     before = group.order()
 
-    found = group.do(outline.apply_template, "chair", template=OutlineTemplate.SHORT)
-    assert [each.kept.section.key for each in found.cards] == [
+    view = group.do(outline.apply_template, "chair", template=OutlineTemplate.SHORT)
+    assert [card.kept.section.key for card in view.cards] == [
         "title_page",
         "colophon",
         "key_issues",
@@ -99,8 +99,8 @@ def test_the_short_outline_keeps_every_text_and_the_standard_one_brings_it_back(
     assert group.texts("analysis") == [BODY]
 
 
-def test_a_text_in_a_section_that_becomes_generated_makes_it_mixed(group):
-    change(group, "practices", mode="mixed")
+def test_template_keeps_section_with_text_mixed(group):
+    update_settings(group, "practices", mode="mixed")
     write(group, "practices")
 
     group.do(outline.apply_template, "chair", template=OutlineTemplate.SHORT)
@@ -108,47 +108,47 @@ def test_a_text_in_a_section_that_becomes_generated_makes_it_mixed(group):
     assert group.section("practices").section.mode is SectionMode.MIXED
 
 
-def test_a_title_of_ones_own_survives_a_template(group):
-    change(group, "practices", title="Cases")
+def test_custom_title_survives_template(group):
+    update_settings(group, "practices", title="Cases")
 
     group.do(outline.apply_template, "chair", template=OutlineTemplate.SHORT)
 
     assert group.section("practices").section.title == "Cases"
 
 
-def test_a_section_with_a_new_title_gets_a_key_for_ever(group):
-    typed = {"title": "Ética y datos", "after": str(group.section("practices").id)}
-    added = group.do(outline.add, "chair", nonce="n", typed=typed)
-    again = group.do(outline.add, "chair", nonce="n", typed=typed)
-    change(group, added.section.key, title="Ethics")
+def test_custom_section_key_is_permanent(group):
+    values = {"title": "Ética y datos", "after": str(group.section("practices").id)}
+    added = group.do(outline.add, "chair", nonce="n", typed=values)
+    repeated = group.do(outline.add, "chair", nonce="n", typed=values)
+    update_settings(group, added.section.key, title="Ethics")
 
-    assert (added.section.key, again.id) == ("etica_y_datos", added.id)
-    place = group.order().index("practices") + 1
-    assert group.order()[place] == "etica_y_datos"
+    assert (added.section.key, repeated.id) == ("etica_y_datos", added.id)
+    position = group.order().index("practices") + 1
+    assert group.order()[position] == "etica_y_datos"
     assert group.section("etica_y_datos").section.title == "Ethics"
 
 
-def test_a_known_section_that_was_taken_out_comes_back_with_its_text(group):
+def test_readding_standard_section_restores_text(group):
     write(group, "outlook")
     group.do(outline.remove, "chair", section_id=group.section("outlook").id)
     assert "outlook" not in group.order()
 
-    typed = {"known": "outlook"}
-    group.do(outline.add, "chair", nonce="n", typed=typed)
+    values = {"known": "outlook"}
+    group.do(outline.add, "chair", nonce="n", typed=values)
 
     assert group.section("outlook").body == BODY
     assert not group.section("outlook").section.is_removed
 
 
 @pytest.mark.parametrize("title", ["", "!!!", "practices", "Рractices"])
-def test_a_title_that_is_taken_or_says_nothing_is_refused(group, title):
-    with pytest.raises(InvalidInputError) as refused:
+def test_duplicate_or_empty_title_is_rejected(group, title):
+    with pytest.raises(InvalidInputError) as error:
         group.do(outline.add, "chair", nonce="n", typed={"title": title})
 
-    assert "title" in refused.value.fields
+    assert "title" in error.value.fields
 
 
-def test_taking_out_keeps_text_and_place_and_can_be_taken_back(group):
+def test_removed_section_is_restored_with_text_and_position(group):
     write(group, "analysis")
     before, section_id = group.order(), group.section("analysis").id
 
@@ -158,11 +158,11 @@ def test_taking_out_keeps_text_and_place_and_can_be_taken_back(group):
         snapshot = whitepaper.snapshot(session, group.sig.id)
     group.do(outline.restore_section, "chair", section_id=section_id)
 
-    assert "analysis" not in {each.key for each in snapshot.paper.sections}
+    assert "analysis" not in {section.key for section in snapshot.paper.sections}
     assert (group.order(), group.texts("analysis")) == (before, [BODY])
 
 
-def test_the_title_page_and_locked_sections_stay(group):
+def test_title_page_and_locked_section_cannot_be_removed(group):
     locked = group.section("outlook").id
     group.do(outline.lock, "chair", section_id=locked, locked=True)
 
@@ -171,82 +171,82 @@ def test_the_title_page_and_locked_sections_stay(group):
             group.do(outline.remove, "chair", section_id=section_id)
 
 
-def test_moving_twice_from_the_same_place_moves_once(group):
+def test_repeated_move_is_applied_once(group):
     section_id = group.section("introduction").id
-    place = group.order().index("introduction") + 1
+    position = group.order().index("introduction") + 1
 
     for _ in range(2):
-        group.do(outline.move, "chair", section_id=section_id, place=place, step=-1)
+        group.do(outline.move, "chair", section_id=section_id, place=position, step=-1)
 
-    assert group.order().index("introduction") == place - 2
+    assert group.order().index("introduction") == position - 2
 
 
-def test_generated_asks_before_a_text_is_not_printed(group):
+def test_hiding_text_needs_confirmation(group):
     group.do(outline.apply_template, "chair", template=OutlineTemplate.LONG)
     write(group, "networks")
 
     with pytest.raises(
         InvalidInputError, match="Confirm below that it should be hidden"
     ):
-        change(group, "networks", mode="generated")
-    change(group, "networks", mode="generated", aside="yes")
+        update_settings(group, "networks", mode="generated")
+    update_settings(group, "networks", mode="generated", aside="yes")
 
     assert group.section("networks").section.mode is SectionMode.GENERATED
     assert group.section("networks").body == BODY
 
 
-def test_a_section_is_given_to_a_person_or_a_cluster(group):
+def test_owner_is_person_or_cluster(group):
     cluster_id = group.people["member"].actor.cluster_id
 
-    change(group, "analysis", person="UOTHER", due="2026-12-01")
-    change(group, "outlook", cluster=cluster_id)
+    update_settings(group, "analysis", person="UOTHER", due="2026-12-01")
+    update_settings(group, "outlook", cluster=cluster_id)
     with pytest.raises(InvalidInputError, match="not both"):
-        change(group, "outlook", cluster=cluster_id, person="UOTHER")
+        update_settings(group, "outlook", cluster=cluster_id, person="UOTHER")
 
     with group.database.read() as session:
         other = group.people["other"].person.id
-        theirs = section_rows.owned_by(session, group.sig.id, other)
-        ours = section_rows.owned_by(session, group.sig.id, cluster_id=cluster_id)
-    assert [(each.key, each.due_on) for each in theirs] == [
+        by_person = section_rows.owned_by(session, group.sig.id, other)
+        by_cluster = section_rows.owned_by(session, group.sig.id, cluster_id=cluster_id)
+    assert [(section.key, section.due_on) for section in by_person] == [
         ("analysis", date(2026, 12, 1))
     ]
-    assert [each.key for each in ours] == ["outlook"]
+    assert [section.key for section in by_cluster] == ["outlook"]
 
 
-def test_an_owner_who_left_is_missed(group):
-    change(group, "analysis", person="UOTHER")
+def test_section_needs_owner_after_owner_leaves(group):
+    update_settings(group, "analysis", person="UOTHER")
     other = group.people["other"].person.id
     with group.database.begin() as session:
         chair = group.people["chair"].person.id
         members.end(session, group.sig.id, other, by=chair, now=group.clock())
 
-    kept = group.section("analysis")
+    stored = group.section("analysis")
 
-    assert kept.has_lost_owner
-    assert kept.needs_owner
+    assert stored.has_lost_owner
+    assert stored.needs_owner
 
 
-def test_two_chairs_who_change_one_section_are_told(group):
-    kept = group.section("analysis")
-    change(group, "analysis", title="One")
+def test_stale_settings_are_rejected(group):
+    stored = group.section("analysis")
+    update_settings(group, "analysis", title="One")
 
     with pytest.raises(StaleVersionError):
         group.do(
             outline.update_settings,
             "chair",
-            section_id=kept.id,
-            version=kept.version,
-            typed=settings(kept, title="Two"),
+            section_id=stored.id,
+            version=stored.version,
+            typed=settings_form(stored, title="Two"),
         )
 
 
-def test_states_follow_each_other_and_an_edit_opens_what_was_agreed(group):
+def test_editing_agreed_section_reopens_review(group):
     with pytest.raises(InvalidTransitionError, match="no text yet"):
-        step(group, "analysis", SectionState.IN_REVIEW)
+        set_state(group, "analysis", SectionState.IN_REVIEW)
     write(group, "analysis")
     assert group.section("analysis").section.state is SectionState.DRAFT
-    step(group, "analysis", SectionState.IN_REVIEW)
-    step(group, "analysis", SectionState.AGREED)
+    set_state(group, "analysis", SectionState.IN_REVIEW)
+    set_state(group, "analysis", SectionState.AGREED)
 
     saved = write(group, "analysis", "Another text.")
 
@@ -254,35 +254,35 @@ def test_states_follow_each_other_and_an_edit_opens_what_was_agreed(group):
     assert group.section("analysis").section.state is SectionState.IN_REVIEW
 
 
-def test_nobody_agrees_to_a_text_they_have_not_seen(group):
+def test_agreeing_to_stale_revision_is_rejected(group):
     write(group, "analysis")
-    seen = group.section("analysis")
+    stale = group.section("analysis")
     write(group, "analysis", "Another text.")
 
     with pytest.raises(StaleVersionError):
         group.do(
             outline.change_state,
             "chair",
-            section_id=seen.id,
-            revision=seen.section.revision,
+            section_id=stale.id,
+            revision=stale.section.revision,
             state=SectionState.AGREED,
         )
 
 
-def test_an_owner_says_it_is_ready_and_only_leaders_that_it_is_agreed(group):
-    change(group, "analysis", person="UOTHER")
-    write(group, "analysis", who="other")
+def test_owner_submits_for_review_and_only_leaders_agree(group):
+    update_settings(group, "analysis", person="UOTHER")
+    write(group, "analysis", user="other")
 
-    step(group, "analysis", SectionState.IN_REVIEW, who="other")
+    set_state(group, "analysis", SectionState.IN_REVIEW, user="other")
     with pytest.raises(NotAllowedError):
-        step(group, "analysis", SectionState.AGREED, who="other")
+        set_state(group, "analysis", SectionState.AGREED, user="other")
     with pytest.raises(NotAllowedError, match="Only the editors and the owner"):
-        step(group, "analysis", SectionState.DRAFT, who="member")
+        set_state(group, "analysis", SectionState.DRAFT, user="member")
 
     assert group.section("analysis").section.state is SectionState.IN_REVIEW
 
 
-def test_a_section_of_another_group_is_not_there(group, database):
+def test_section_of_other_group_is_not_found(group, database):
 
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
@@ -295,6 +295,6 @@ def test_a_section_of_another_group_is_not_there(group, database):
         (outline.settings, {}),
         (sections.history, {"name": section_id}),
     ):
-        given = arguments or {"section_id": section_id}
+        kwargs = arguments or {"section_id": section_id}
         with pytest.raises(NotFoundError):
-            use_case(database, group.clock, caller=stranger, **given)
+            use_case(database, group.clock, caller=stranger, **kwargs)

@@ -33,26 +33,30 @@ def numbers(keys):
     return [int(key.rpartition("-")[2]) for key in keys]
 
 
-def test_it_is_what_was_expected(draft):
-    found = draft.markdown
-    boxes = re.findall(r"^#### .* \(P-(\d+)\) ", part(found, "practices"), re.MULTILINE)
-    advice = re.findall(
-        r"^#### .* \(R-(\d+)\) ", part(found, "recommendations"), re.MULTILINE
+def test_draft_matches_expected_values(draft):
+    markdown = draft.markdown
+    boxes = re.findall(
+        r"^#### .* \(P-(\d+)\) ", part(markdown, "practices"), re.MULTILINE
+    )
+    recommendations = re.findall(
+        r"^#### .* \(R-(\d+)\) ", part(markdown, "recommendations"), re.MULTILINE
     )
 
     assert sorted(map(int, boxes)) == numbers(EXPECTED["in_white_paper"])
     assert len(boxes) == EXPECTED["accepted_public"] == 21
-    assert len(advice) == EXPECTED["recommendations_by_status"]["adopted"] == 10
-    assert "Artificial intelligence in health" not in found
+    assert (
+        len(recommendations) == EXPECTED["recommendations_by_status"]["adopted"] == 10
+    )
+    assert "Artificial intelligence in health" not in markdown
     assert "No practices on Artificial intelligence in health." in draft.missing
     assert (
         "Executive summary says “eleven times”, but the real count is 10."
         in draft.missing
     )
-    assert "met eleven times" in found
+    assert "met eleven times" in markdown
 
 
-def test_every_superseded_decision_is_shown_as_such(draft):
+def test_superseded_decisions_are_marked(draft):
     log = part(draft.markdown, "annex_meetings")
 
     for ref in numbers(EXPECTED["decisions_superseded"]):
@@ -61,50 +65,50 @@ def test_every_superseded_decision_is_shown_as_such(draft):
     assert len(re.findall(r"\(Superseded by", log)) == 1
 
 
-def test_what_people_wrote_is_there_byte_for_byte(draft):
+def test_handwritten_text_is_verbatim(draft):
     sections = load("corpus.json")["white_paper"]["sections"]
-    written = {each["key"]: each for each in sections if each.get("body_md")}
+    by_key = {section["key"]: section for section in sections if section.get("body_md")}
 
-    assert {key for key, each in written.items() if each.get("locked")} == set(
+    assert {key for key, section in by_key.items() if section.get("locked")} == set(
         EXPECTED["protected_sections"]
     )
-    for key, each in written.items():
+    for key, section in by_key.items():
         region = (
             rf"<!-- sig:begin {key} rev=\d+ sha=\w+ -->\n(.*?)\n<!-- sig:end {key} "
         )
         (body,) = re.findall(region, draft.markdown, re.DOTALL)
-        assert body.encode() == each["body_md"].encode()
+        assert body.encode() == section["body_md"].encode()
 
 
-def test_no_amounts_are_added(draft):
-    known = {
+def test_amounts_are_never_summed(draft):
+    amounts = {
         amount(money, practice["funding"]["currency"])
         for practice in load("corpus.json")["practices"]
         if practice["funding"]
         for money in (practice["funding"].get("total"), practice["funding"].get("eu"))
         if money is not None
     }
-    # What authors write in their own words stays theirs.
+    # Only the funding lines: authors may mention amounts in their own text.
     lines = re.findall(r"^\*\*Funding\.\*\* .*$", draft.markdown, re.MULTILINE)
     printed = set(re.findall(r"\b[A-Z]{3} \d+(?: \d{3})*", "\n".join(lines)))
 
-    assert {each[:3] for each in printed} == {"EUR", "DKK"}
-    assert printed <= known
+    assert {text[:3] for text in printed} == {"EUR", "DKK"}
+    assert printed <= amounts
 
 
-def test_meetings_are_logged_with_numbers_and_no_people(draft):
+def test_meeting_log_names_no_people(draft):
     log = part(draft.markdown, "annex_meetings")
     corpus = load("corpus.json")
-    people = [each["role"] for each in corpus["external_stakeholders"]]
+    people = [person["role"] for person in corpus["external_stakeholders"]]
 
-    held = [row for row in log.splitlines() if re.match(r"\| M-\d+ \|", row)]
-    assert len(held) == len(corpus["meetings"])
-    assert not [each for each in people if each in log]
+    rows = [row for row in log.splitlines() if re.match(r"\| M-\d+ \|", row)]
+    assert len(rows) == len(corpus["meetings"])
+    assert not [role for role in people if role in log]
 
 
-def test_references_are_numbered_once_and_each_is_cited(draft):
-    listed = part(draft.markdown, "annex_references")
-    entries = re.findall(r"^(\d+)\. .*\{#ref-(\d+)\}.*\(\[.+\)$", listed, re.MULTILINE)
+def test_references_are_unique_and_cited(draft):
+    annex = part(draft.markdown, "annex_references")
+    entries = re.findall(r"^(\d+)\. .*\{#ref-(\d+)\}.*\(\[.+\)$", annex, re.MULTILINE)
     cited = set(re.findall(r"\]\(#ref-(\d+)\)", draft.markdown))
 
     assert [int(number) for number, _ in entries] == list(range(1, len(entries) + 1))
@@ -112,21 +116,21 @@ def test_references_are_numbered_once_and_each_is_cited(draft):
     assert cited == {number for number, _ in entries}
 
 
-def test_people_are_named_only_where_they_agreed(draft):
+def test_only_consenting_people_are_named(draft):
     annex = part(draft.markdown, "annex_contributors")
     corpus = load("corpus.json")
     agreed = {
-        each["submitter_role"]
-        for each in corpus["practices"]
-        if each["consent"]["attribution"] == "name_and_organisation"
+        practice["submitter_role"]
+        for practice in corpus["practices"]
+        if practice["consent"]["attribution"] == "name_and_organisation"
     }
-    others = {each["submitter_role"] for each in corpus["practices"]} - agreed
+    others = {practice["submitter_role"] for practice in corpus["practices"]} - agreed
 
     assert agreed
-    assert not [each for each in others if each and each in annex]
+    assert not [role for role in others if role and role in annex]
 
 
-def test_every_cluster_has_its_roles(draft):
+def test_every_cluster_has_roles(draft):
     roles = draft.markdown.split("{#credit-roles}")[1].split("\n## ")[0]
 
     for cluster in load("corpus.json")["clusters"]:

@@ -22,54 +22,54 @@ from templates.whitepaper import sections as section_views
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
 
-def save(group, who, body, *, base=None, key="analysis", reason=""):
-    kept = group.section(key)
+def save(group, user, body, *, base=None, key="analysis", reason=""):
+    stored = group.section(key)
     return group.do(
         sections.save,
-        who,
-        section_id=kept.id,
-        base_revision=kept.section.revision if base is None else base,
+        user,
+        section_id=stored.id,
+        base_revision=stored.section.revision if base is None else base,
         body=body,
         reason=reason,
     )
 
 
-def change_owner(group, who):
-    kept = group.section("analysis")
-    person = group.people[who].person.user_id
-    typed = {"title": "Analysis", "mode": "handwritten", "person": person}
-    about = {"section_id": kept.id, "version": kept.version}
-    group.do(outline.update_settings, "chair", **about, typed=typed)
+def change_owner(group, user):
+    stored = group.section("analysis")
+    person = group.people[user].person.user_id
+    values = {"title": "Analysis", "mode": "handwritten", "person": person}
+    target = {"section_id": stored.id, "version": stored.version}
+    group.do(outline.update_settings, "chair", **target, typed=values)
 
 
-def test_a_text_is_kept_byte_for_byte_with_author_and_reason(group):
+def test_text_is_stored_verbatim_with_author_and_reason(group):
     saved = save(group, "editor", BODY, reason="  First\nattempt ")
 
-    found = group.do(sections.history, "member", name="analysis")
+    history = group.do(sections.history, "member", name="analysis")
 
     assert saved.kept.body == BODY
-    newest = found.revisions[0]
+    newest = history.revisions[0]
     assert (newest.body, newest.reason) == (BODY, "First attempt")
     assert newest.written_at == group.clock()
-    assert found.authors[newest.author_id] == "the editor"
+    assert history.authors[newest.author_id] == "the editor"
 
 
-def test_the_same_text_twice_is_one_revision(group):
+def test_unchanged_text_adds_no_revision(group):
     for _ in range(2):
         save(group, "editor", BODY)
 
     assert group.texts("analysis") == [BODY]
 
 
-def test_of_two_editors_the_second_is_told_and_both_texts_are_kept(group):
+def test_stale_save_keeps_both_texts(group):
     base = group.section("analysis").section.revision
     save(group, "editor", "Theirs.", base=base)
 
-    refused = save(group, "chair", "Mine.", base=base)
+    stale = save(group, "chair", "Mine.", base=base)
     form = group.do(sections.section_for_editing, "chair", name="analysis")
 
-    assert refused.refused.body == form.unsaved.body == "Mine."
-    assert refused.kept.body == "Theirs."
+    assert stale.refused.body == form.unsaved.body == "Mine."
+    assert stale.kept.body == "Theirs."
     assert group.texts("analysis") == ["Theirs."]
     merged = save(group, "chair", "Theirs. Mine.")
     assert merged.refused is None
@@ -79,41 +79,41 @@ def test_of_two_editors_the_second_is_told_and_both_texts_are_kept(group):
     )
 
 
-def test_a_text_that_was_refused_waits_for_its_author(group):
-    kept = group.section("analysis")
-    group.do(outline.lock, "chair", section_id=kept.id, locked=True)
+def test_rejected_text_is_kept_for_author(group):
+    stored = group.section("analysis")
+    group.do(outline.lock, "chair", section_id=stored.id, locked=True)
 
     with pytest.raises(InvalidTransitionError, match="locked"):
         save(group, "editor", "Mine.")
 
-    found = group.do(sections.history, "editor", name="analysis")
-    assert found.unsaved.body == "Mine."
+    history = group.do(sections.history, "editor", name="analysis")
+    assert history.unsaved.body == "Mine."
     assert group.do(sections.history, "chair", name="analysis").unsaved is None
-    group.do(sections.discard, "editor", section_id=kept.id)
+    group.do(sections.discard, "editor", section_id=stored.id)
     assert group.do(sections.history, "editor", name="analysis").unsaved is None
 
 
 @pytest.mark.parametrize(
-    ("who", "words"),
+    ("user", "words"),
     [
         ("chair", "You can unlock it with /whitepaper outline"),
         ("editor", "The chair or secretariat can unlock it with /whitepaper outline"),
     ],
 )
-def test_everybody_hears_of_a_lock_what_they_can_do(group, who, words):
-    kept = group.section("analysis")
-    group.do(outline.lock, "chair", section_id=kept.id, locked=True)
+def test_locked_section_hint_depends_on_role(group, user, words):
+    stored = group.section("analysis")
+    group.do(outline.lock, "chair", section_id=stored.id, locked=True)
 
     with pytest.raises(InvalidTransitionError, match=words):
-        group.do(sections.section_for_editing, who, name="analysis")
+        group.do(sections.section_for_editing, user, name="analysis")
     with pytest.raises(InvalidTransitionError, match=words):
-        save(group, who, "Mine.")
+        save(group, user, "Mine.")
 
-    assert group.do(sections.history, who, name="analysis").unsaved.body == "Mine."
+    assert group.do(sections.history, user, name="analysis").unsaved.body == "Mine."
 
 
 @pytest.mark.parametrize(
-    ("who", "words"),
+    ("user", "words"),
     [
         (
             "chair",
@@ -131,9 +131,9 @@ def test_everybody_hears_of_a_lock_what_they_can_do(group, who, words):
         ),
     ],
 )
-def test_everybody_hears_of_a_generated_section_what_they_can_do(group, who, words):
+def test_generated_section_hint_depends_on_role(group, user, words):
     with pytest.raises(InvalidTransitionError, match=words):
-        group.do(sections.section_for_editing, who, name="practices")
+        group.do(sections.section_for_editing, user, name="practices")
 
 
 @pytest.mark.parametrize(
@@ -144,15 +144,15 @@ def test_everybody_hears_of_a_generated_section_what_they_can_do(group, who, wor
         pytest.param("a\ud800b", id="surrogate"),
     ],
 )
-def test_a_text_that_cannot_stand_in_a_paper_is_refused(group, body):
-    with pytest.raises(InvalidInputError) as refused:
+def test_unstorable_text_is_rejected(group, body):
+    with pytest.raises(InvalidInputError) as error:
         save(group, "editor", body)
 
-    assert set(refused.value.fields) == {"body"}
+    assert set(error.value.fields) == {"body"}
     assert group.texts("analysis") == []
 
 
-def test_what_is_generated_has_nothing_to_write(group):
+def test_generated_section_cannot_be_edited(group):
     with pytest.raises(InvalidTransitionError, match="records"):
         group.do(sections.section_for_editing, "chair", name="practices")
 
@@ -161,61 +161,61 @@ def test_only_owner_and_editors_write(group):
     with pytest.raises(NotAllowedError, match="/whitepaper comment analysis"):
         save(group, "member", BODY)
 
-    kept = group.section("analysis")
+    stored = group.section("analysis")
     cluster = group.people["member"].actor.cluster_id
     group.do(
         outline.update_settings,
         "chair",
-        section_id=kept.id,
-        version=kept.version,
+        section_id=stored.id,
+        version=stored.version,
         typed={"title": "Analysis", "mode": "handwritten", "cluster": str(cluster)},
     )
-    for who in ("member", "colleague"):
-        save(group, who, f"By {who}.")
+    for user in ("member", "colleague"):
+        save(group, user, f"By {user}.")
     assert group.texts("analysis") == ["By member.", "By colleague."]
 
 
-def test_an_older_text_comes_back_as_a_new_revision(group):
+def test_restore_creates_new_revision(group):
     for body in ("One.", "Two."):
         save(group, "editor", body)
     newest = group.section("analysis").section.revision
-    again = {"section_id": group.section("analysis").id, "number": newest - 1}
+    previous = {"section_id": group.section("analysis").id, "number": newest - 1}
 
-    group.do(sections.restore, "editor", **again, base_revision=newest)
+    group.do(sections.restore, "editor", **previous, base_revision=newest)
     with pytest.raises(StaleVersionError):
         group.do(
             sections.restore,
             "editor",
-            section_id=again["section_id"],
+            section_id=previous["section_id"],
             number=newest,
             base_revision=newest,
         )
 
     assert group.texts("analysis") == ["One.", "Two.", "One."]
-    found = group.do(sections.history, "chair", name="analysis")
-    assert found.revisions[0].reason == f"Revision {newest - 1} restored"
+    history = group.do(sections.history, "chair", name="analysis")
+    assert history.revisions[0].reason == f"Revision {newest - 1} restored"
 
 
-def test_what_a_revision_changed_is_shown_in_words(group):
+def test_revision_diff_contains_new_text(group):
     save(group, "editor", "One cluster pays.")
     saved = save(group, "editor", "Two clusters pay.")
 
-    found = group.do(
+    diff = group.do(
         sections.difference,
         "member",
         section_id=saved.kept.id,
         number=saved.kept.section.revision,
     )
 
-    assert "".join(each.text for each in found.pieces if each.change != "removed") == (
-        "Two clusters pay."
-    )
+    assert "".join(
+        segment.text for segment in diff.pieces if segment.change != "removed"
+    ) == ("Two clusters pay.")
 
 
-def test_a_heading_of_the_papers_own_level_is_remarked(group):
+def test_top_level_heading_gives_warning(group):
     saved = save(group, "editor", "# Too high\n\nText.")
 
-    assert [each.kind for each in saved.remarks] == ["heading_too_high"]
+    assert [gap.kind for gap in saved.remarks] == ["heading_too_high"]
 
 
 TEXTS = st.text(
@@ -238,35 +238,37 @@ STEPS = st.lists(
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(steps=STEPS)
-def test_whatever_is_done_no_revision_changes_and_none_is_lost(group, steps):
-    known = {key: group.texts(key) for key in ("analysis", "introduction", "outlook")}
+def test_revisions_survive_any_operation_sequence(group, steps):
+    expected = {
+        key: group.texts(key) for key in ("analysis", "introduction", "outlook")
+    }
     for name, key, body in steps:
-        _do(group, name, key, body, known)
+        _apply_step(group, name, key, body, expected)
 
-        for each, texts in known.items():
-            assert group.texts(each) == texts
-            shown = group.section(each).body
-            assert shown == (texts[-1] if texts else "")
+        for other_key, texts in expected.items():
+            assert group.texts(other_key) == texts
+            current = group.section(other_key).body
+            assert current == (texts[-1] if texts else "")
 
 
-def _do(group, name, key, body, known):
-    kept, texts = group.section(key), known[key]
-    target = {"section_id": kept.id}
-    if name == "write" and not kept.section.is_removed:
+def _apply_step(group, name, key, body, expected):
+    stored, texts = group.section(key), expected[key]
+    target = {"section_id": stored.id}
+    if name == "write" and not stored.section.is_removed:
         if body != (texts[-1] if texts else ""):
             texts.append(body)
         save(group, "editor", body, key=key)
-    elif name == "restore" and texts and not kept.section.is_removed:
+    elif name == "restore" and texts and not stored.section.is_removed:
         with group.database.read() as session:
-            oldest = section_rows.revisions(session, kept.id)[-1]
+            oldest = section_rows.revisions(session, stored.id)[-1]
         if oldest.body != texts[-1]:
             texts.append(oldest.body)
-        base = kept.section.revision
+        base = stored.section.revision
         number = {"number": oldest.number, "base_revision": base}
         group.do(sections.restore, "editor", **target, **number)
-    elif name in {"up", "down"} and not kept.section.is_removed:
-        place = group.order().index(key) + 1
-        move = {"place": place, "step": -1 if name == "up" else 1}
+    elif name in {"up", "down"} and not stored.section.is_removed:
+        position = group.order().index(key) + 1
+        move = {"place": position, "step": -1 if name == "up" else 1}
         group.do(outline.move, "chair", **target, **move)
     elif name == "out":
         group.do(outline.remove, "chair", **target)
@@ -276,32 +278,32 @@ def _do(group, name, key, body, known):
         group.do(outline.apply_template, "chair", template=OutlineTemplate(name))
 
 
-def test_the_file_of_one_section_comes_back_as_its_next_text(group):
+def test_section_file_round_trips(group):
     saved = save(group, "editor", "Too long for a form.", key="outlook")
     file = section_views.file_of(saved.kept)
     edited = file.content.replace(b"Too long", b"Now short enough")
 
-    looked = group.do(
+    preview = group.do(
         whitepaper_imports.preview_import, "editor", file_name=file.name, data=edited
     )
-    group.do(whitepaper_imports.apply_import, "editor", import_id=looked.import_id)
+    group.do(whitepaper_imports.apply_import, "editor", import_id=preview.import_id)
 
     assert group.section("outlook").body == "Now short enough for a form."
 
 
-def test_of_editors_who_save_at_the_same_moment_one_wins_and_all_texts_are_kept(group):
+def test_one_concurrent_save_wins_and_all_texts_are_kept(group):
     base, barrier = group.section("analysis").section.revision, Barrier(3)
 
-    def write(who):
+    def write(user):
         barrier.wait()
-        return save(group, who, f"By {who}.", base=base)
+        return save(group, user, f"By {user}.", base=base)
 
     change_owner(group, "member")
     with ThreadPoolExecutor(3) as pool:
         results = list(pool.map(write, ("chair", "editor", "member")))
 
-    refused = [each for each in results if each.refused]
+    rejected = [result for result in results if result.refused]
     assert len(group.texts("analysis")) == 1
-    assert len(refused) == 2
-    kept = {each.refused.body for each in refused} | set(group.texts("analysis"))
-    assert kept == {"By chair.", "By editor.", "By member."}
+    assert len(rejected) == 2
+    bodies = {result.refused.body for result in rejected} | set(group.texts("analysis"))
+    assert bodies == {"By chair.", "By editor.", "By member."}
