@@ -49,7 +49,7 @@ os.environ["CONVENOR_BACKUPS"] = "off"
 
 _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
 _PREPARED = pytest.StashKey[dict[str, str]]()
-_KINDS = ("sqlite", "postgresql")
+_BACKENDS = ("sqlite", "postgresql")
 _NO_SERVER = (
     "no PostgreSQL: install a server (Debian, Ubuntu: sudo apt install postgresql) "
     "or set TEST_DATABASE_URL"
@@ -127,9 +127,9 @@ def _new_sqlite(folder: Path) -> Path:
 def sample_sqlite(migrated_sqlite, tmp_path_factory) -> Path:
     """A SQLite database with the sample group, to be copied."""
     path = tmp_path_factory.mktemp("sample") / "sample.db"
-    opened = open_database(f"sqlite:///{shutil.copy(migrated_sqlite, path)}")
-    exchange.import_file(opened, exchange_files.clock, exchange_files.CORPUS)
-    opened.close()
+    database = open_database(f"sqlite:///{shutil.copy(migrated_sqlite, path)}")
+    exchange.import_file(database, exchange_files.clock, exchange_files.CORPUS)
+    database.close()
     return path
 
 
@@ -201,7 +201,7 @@ def postgresql_url(migrated_postgresql, clear_postgresql) -> str:
     return migrated_postgresql
 
 
-@pytest.fixture(params=_KINDS)
+@pytest.fixture(params=_BACKENDS)
 def database_url(request) -> str:
     """The URL of an empty database, parametrised by backend."""
     return request.getfixturevalue(f"{request.param}_url")
@@ -210,19 +210,19 @@ def database_url(request) -> str:
 @pytest.fixture
 def database(database_url, engines) -> Iterator[Database]:
     """An empty database, parametrised by backend."""
-    yield from _opened(database_url, engines)
+    yield from _open(database_url, engines)
 
 
 @pytest.fixture
 def sqlite_database(sqlite_url, engines) -> Iterator[Database]:
     """An empty SQLite database, for tests that need only one backend."""
-    yield from _opened(sqlite_url, engines)
+    yield from _open(sqlite_url, engines)
 
 
-def _opened(url: str, engines: Engines) -> Iterator[Database]:
-    opened = engines.open(url)
-    yield opened
-    opened.close()
+def _open(url: str, engines: Engines) -> Iterator[Database]:
+    database = engines.open(url)
+    yield database
+    database.close()
 
 
 @pytest.fixture
@@ -231,7 +231,7 @@ def second_database(migrated_sqlite, sqlite_path, engines) -> Iterator[Database]
     path = sqlite_path.parent.with_name("second") / "second.db"
     shutil.rmtree(path.parent, ignore_errors=True)
     path.parent.mkdir()
-    yield from _opened(f"sqlite:///{shutil.copy(migrated_sqlite, path)}", engines)
+    yield from _open(f"sqlite:///{shutil.copy(migrated_sqlite, path)}", engines)
 
 
 def pytest_addoption(parser):
@@ -271,17 +271,19 @@ def pytest_collection_modifyitems(config, items):
     items.sort(key=lambda item: "who_may" not in item.path.parts)
     if config.getoption("--every-database"):
         return
-    spared = [item for item in items if _is_spared(item)]
-    config.hook.pytest_deselected(items=spared)
-    items[:] = [item for item in items if item not in set(spared)]
+    deselected = [item for item in items if _is_other_backend(item)]
+    config.hook.pytest_deselected(items=deselected)
+    items[:] = [item for item in items if item not in set(deselected)]
 
 
-def _is_spared(item: pytest.Item) -> bool:
-    kind = item.callspec.params.get("database_url") if hasattr(item, "callspec") else ""
-    if "services" not in item.path.parts or kind not in _KINDS:
+def _is_other_backend(item: pytest.Item) -> bool:
+    backend = (
+        item.callspec.params.get("database_url") if hasattr(item, "callspec") else ""
+    )
+    if "services" not in item.path.parts or backend not in _BACKENDS:
         return False
-    name = item.nodeid.replace(kind, "")
-    return _KINDS[zlib.crc32(name.encode()) % len(_KINDS)] != kind
+    name = item.nodeid.replace(backend, "")
+    return _BACKENDS[zlib.crc32(name.encode()) % len(_BACKENDS)] != backend
 
 
 @pytest.fixture

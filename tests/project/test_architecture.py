@@ -18,7 +18,7 @@ def tree(path):
     return ast.parse(path.read_text("utf-8"))
 
 
-def test_imports_point_one_way():
+def test_import_contracts_hold():
     # A process of its own: the linter reconfigures the logging of the one it runs in.
     linter = Path(sys.executable).with_name("lint-imports")
     run = subprocess.run(  # noqa: S603 - our own tool
@@ -37,7 +37,7 @@ def test_functions_are_short(path):
             assert length <= LONGEST_FUNCTION, node.name
 
 
-def test_the_clock_is_read_in_one_place():
+def test_system_clock_is_read_in_one_place():
     """The linter bans it elsewhere. The stand-in for Slack has a clock of its own."""
     exempt = {
         str(path.relative_to(ROOT))
@@ -51,7 +51,7 @@ def test_the_clock_is_read_in_one_place():
 @pytest.mark.parametrize(
     "path", sorted((ROOT / "handlers").rglob("*.py")), ids=lambda path: path.name
 )
-def test_a_handler_has_no_rule_no_sql_no_block(path):
+def test_handlers_contain_no_sql_or_block_kit(path):
     text = path.read_text("utf-8")
 
     assert "select(" not in text
@@ -59,8 +59,8 @@ def test_a_handler_has_no_rule_no_sql_no_block(path):
     assert "begin(" not in text
 
 
-def test_only_the_composition_root_knows_the_scheduler():
-    """APScheduler runs the tick; what is due is asked of the tables."""
+def test_only_app_imports_scheduler():
+    """APScheduler only runs the tick; due work is read from the database."""
     users = {
         str(path.relative_to(ROOT))
         for path in MODULES

@@ -77,46 +77,46 @@ print(minutes("1h30"), schemes.register.__module__)
 """
 
 
-def run(program, given=""):
-    done = subprocess.run(  # noqa: S603 - our own programs
+def run(program, stdin=""):
+    result = subprocess.run(  # noqa: S603 - our own programs
         [sys.executable, "-c", program],
         cwd=ROOT,
-        input=given,
+        input=stdin,
         capture_output=True,
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stderr
-    return done
+    assert result.returncode == 0, result.stderr
+    return result
 
 
-def test_every_released_name_leads_to_its_successor():
+def test_every_released_name_resolves():
     released = (ROOT / "tests/data/released_names.txt").read_text()
 
     assert run(EVERY_NAME, released).stdout == ""
 
 
-def test_an_old_program_runs_and_is_told_the_new_names():
-    done = run(OLD_PROGRAM)
+def test_old_program_runs_with_deprecation_warnings():
+    result = run(OLD_PROGRAM)
 
-    assert done.stdout.splitlines() == [
+    assert result.stdout.splitlines() == [
         "bound hello",
         "notify_user LongText NotFoundError",
         "bot.domain.common.permissions False",
     ]
-    assert "<string>:3: DeprecationWarning: bot.domain.permissions is" in done.stderr
-    assert "handlers.asking:Asking is deprecated; use bot.slack.router" in done.stderr
-    assert "The keyword then is deprecated; use handler." in done.stderr
+    assert "<string>:3: DeprecationWarning: bot.domain.permissions is" in result.stderr
+    assert "handlers.asking:Asking is deprecated; use bot.slack.router" in result.stderr
+    assert "The keyword then is deprecated; use handler." in result.stderr
 
 
-def test_old_methods_are_found_on_classes_that_a_program_only_receives():
+def test_old_methods_work_on_classes_that_are_not_imported():
     assert run(OLD_MEMBERS).stdout.split() == ["True", "True"]
 
 
-def test_folders_left_behind_by_an_update_do_not_hide_a_module(tmp_path):
-    done = run(STALE_FOLDERS, str(tmp_path))
+def test_stale_bytecode_folders_do_not_hide_modules(tmp_path):
+    result = run(STALE_FOLDERS, str(tmp_path))
 
-    assert done.stdout.split() == ["90", "handlers.funding"]
+    assert result.stdout.split() == ["90", "handlers.funding"]
 
 
 def names_in(filename):

@@ -32,7 +32,7 @@ def page(*names):
     )
 
 
-# What people do in Slack.
+# The pages about using the bot in Slack.
 MANUAL = page("members", "chairs", "meetings", "white-paper")
 SETTINGS = page("settings")
 PERMISSIONS = page("privacy")
@@ -40,7 +40,7 @@ COMMANDS = page("running")
 EXAMPLE = (ROOT / ".env.example").read_text("utf-8")
 MANIFESTS = ("manifest.json", "manifest.http.json")
 SCHEMA = json.loads((ROOT / "tests/data/manifest.schema.json").read_text("utf-8"))
-# What the project must not name: it stands alone.
+# Paths and registries outside the project, which it must not mention.
 FOREIGN = re.compile(
     r"\.\./sh[a]red|/(?:home|root|work)/|https?://[^ ]*/simple/?|/packages/[0-9a-f]{2}/"
     r"|(?<!emit-)index-url",
@@ -53,20 +53,20 @@ def manifest(name):
 
 
 @pytest.mark.parametrize(("method", "error"), GUESSED)
-def test_what_the_stand_in_guesses_is_listed(method, error):
+def test_guessed_slack_errors_are_documented(method, error):
     assert re.search(rf"^\| `{method}` \| `{error}` ", page("slack"), re.MULTILINE)
 
 
-def test_the_errors_of_each_method_that_the_bot_calls_are_known():
+def test_every_called_slack_method_has_known_errors():
     groups = "auth|canvases|chat|conversations|users|views"
     sources = [
-        each for part in ("bot", "handlers") for each in ROOT.glob(f"{part}/**/*.py")
+        path for part in ("bot", "handlers") for path in ROOT.glob(f"{part}/**/*.py")
     ]
     called = {
         name.replace("_", ".")
-        for each in sources
-        if "playground" not in each.parts
-        for name in re.findall(rf"\.((?:{groups})_\w+)\b", each.read_text("utf-8"))
+        for path in sources
+        if "playground" not in path.parts
+        for name in re.findall(rf"\.((?:{groups})_\w+)\b", path.read_text("utf-8"))
         if name not in {"views_of", "views_where"}  # our own, for action items
     }
 
@@ -75,19 +75,19 @@ def test_the_errors_of_each_method_that_the_bot_calls_are_known():
 
 
 @pytest.mark.parametrize("name", sorted(Settings.model_fields))
-def test_every_setting_is_explained(name):
+def test_every_setting_is_documented(name):
     assert f"`{name.upper()}`" in SETTINGS
     assert re.search(rf"^#?{name.upper()}=", EXAMPLE, re.MULTILINE)
 
 
-def test_no_other_setting_is_explained():
-    named = set(re.findall(r"^#?([A-Z_]+)=", EXAMPLE, re.MULTILINE))
+def test_env_example_has_no_unknown_settings():
+    names = set(re.findall(r"^#?([A-Z_]+)=", EXAMPLE, re.MULTILINE))
 
-    assert named == {name.upper() for name in Settings.model_fields}
+    assert names == {name.upper() for name in Settings.model_fields}
 
 
 @pytest.mark.parametrize("generate", [reference_pages.commands, reference_pages.roles])
-def test_the_generated_pages_match_the_code(generate):
+def test_generated_pages_are_up_to_date(generate):
     path = ROOT / "docs" / f"{generate.__name__}.md"
     if os.environ.get("UPDATE_GOLDEN"):
         path.write_text(generate(), "utf-8")
@@ -98,62 +98,64 @@ def test_the_generated_pages_match_the_code(generate):
 @pytest.mark.parametrize(
     "example", [line.example for lines in helps.COMMANDS.values() for line in lines]
 )
-def test_every_command_in_slack_is_in_the_manual(example):
+def test_every_slash_command_is_documented(example):
     assert f"`{example}`" in page("commands")
 
 
 @pytest.mark.parametrize("name", sorted(get_command(app).commands))
-def test_every_command_of_the_command_line_is_explained(name):
+def test_every_cli_command_is_documented(name):
     assert re.search(rf"`convenor {name}\b", COMMANDS)
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
-def test_a_manifest_is_valid(name):
+def test_manifest_is_valid(name):
     jsonschema.Draft7Validator(SCHEMA).validate(manifest(name))
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
-def test_a_manifest_asks_for_the_scopes_that_are_explained(name):
-    asked = manifest(name)["oauth_config"]["scopes"]
+def test_manifest_scopes_match_documentation(name):
+    requested = manifest(name)["oauth_config"]["scopes"]
 
-    assert set(asked["bot"]) == {*scopes.REQUIRED, *scopes.OPTIONAL}
-    assert set(asked["bot_optional"]) == set(scopes.OPTIONAL)
+    assert set(requested["bot"]) == {*scopes.REQUIRED, *scopes.OPTIONAL}
+    assert set(requested["bot_optional"]) == set(scopes.OPTIONAL)
     rows = re.findall(r"^\| (`.*?`)( \(optional\))? \|", PERMISSIONS, re.MULTILINE)
     explained = {
         scope: bool(optional)
         for names, optional in rows
         for scope in re.findall(r"`(\S+)`", names)
     }
-    assert explained == {each: each in scopes.OPTIONAL for each in asked["bot"]}
+    assert explained == {scope: scope in scopes.OPTIONAL for scope in requested["bot"]}
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
-def test_a_manifest_has_the_commands_that_exist(name):
+def test_manifest_lists_every_command(name):
     commands = manifest(name)["features"]["slash_commands"]
 
-    assert {each["command"] for each in commands} == set(helps.COMMANDS)
-    assert all(each["should_escape"] for each in commands)
-    for each in commands:
-        for word in helps.subcommands(each["command"]):
-            assert word in each["usage_hint"]
+    assert {command["command"] for command in commands} == set(helps.COMMANDS)
+    assert all(command["should_escape"] for command in commands)
+    for command in commands:
+        for word in helps.subcommands(command["command"]):
+            assert word in command["usage_hint"]
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
-def test_a_manifest_subscribes_to_the_events_that_are_explained(name):
+def test_manifest_subscribes_to_handled_events(name):
     events = manifest(name)["settings"]["event_subscriptions"]["bot_events"]
 
     assert events == list(scopes.EVENTS)
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
-def test_a_manifest_has_the_shortcuts_that_exist(name):
+def test_manifest_lists_every_shortcut(name):
     shortcuts = manifest(name)["features"]["shortcuts"]
 
-    assert [tuple(each.values()) for each in shortcuts] == list(scopes.SHORTCUTS)
-    assert all(f"*{each['name']}*" in MANUAL for each in shortcuts)
+    assert [tuple(shortcut.values()) for shortcut in shortcuts] == list(
+        scopes.SHORTCUTS
+    )
+    assert all(f"*{shortcut['name']}*" in MANUAL for shortcut in shortcuts)
 
 
-def test_the_manifests_differ_only_in_the_transport():
+def test_manifests_differ_only_in_transport():
     socket, http = (manifest(name) for name in MANIFESTS)
     for command in http["features"]["slash_commands"]:
         assert command.pop("url").endswith("/slack/events")
@@ -165,7 +167,7 @@ def test_the_manifests_differ_only_in_the_transport():
     assert http == socket
 
 
-def test_the_first_screen_of_the_readme_has_both_commands():
+def test_readme_starts_with_setup_commands():
     screen = "\n".join(README.splitlines()[:25])
 
     assert "make demo" in screen
@@ -173,21 +175,23 @@ def test_the_first_screen_of_the_readme_has_both_commands():
 
 
 def links_and_anchors(text):
-    """Read a page as its readers see it: where it leads, and where one can arrive."""
+    """Return the link targets and heading anchors of a Markdown page."""
     links, anchors = [], set()
     tokens = MarkdownIt().enable("table").parse(text)
-    for before, token in pairwise(tokens):
-        inside = token.children or []
-        links += [each.attrs["href"] for each in inside if each.type == "link_open"]
-        links += [each.attrs["src"] for each in inside if each.type == "image"]
-        if before.type == "heading_open":
-            words = "".join(each.content for each in inside).lower()
-            anchors.add(re.sub(r"[^\w\- ]", "", words).replace(" ", "-"))
+    for previous, token in pairwise(tokens):
+        children = token.children or []
+        links += [
+            child.attrs["href"] for child in children if child.type == "link_open"
+        ]
+        links += [child.attrs["src"] for child in children if child.type == "image"]
+        if previous.type == "heading_open":
+            heading = "".join(child.content for child in children).lower()
+            anchors.add(re.sub(r"[^\w\- ]", "", heading).replace(" ", "-"))
     return links, anchors
 
 
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.name)
-def test_links_inside_the_documents_lead_somewhere(path):
+def test_internal_links_resolve(path):
     links, _ = links_and_anchors(path.read_text("utf-8"))
     for link in links:
         if re.match(r"[a-z]+:", link):
@@ -200,15 +204,15 @@ def test_links_inside_the_documents_lead_somewhere(path):
             assert anchor in links_and_anchors(target.read_text("utf-8"))[1], link
 
 
-def test_every_page_can_be_reached_from_the_readme():
-    reached, waiting = set(), [ROOT / "README.md"]
-    while waiting:
-        path = waiting.pop()
+def test_every_page_is_reachable_from_readme():
+    reached, pending = set(), [ROOT / "README.md"]
+    while pending:
+        path = pending.pop()
         if path in reached or path.suffix != ".md":
             continue
         reached.add(path)
         links, _ = links_and_anchors(path.read_text("utf-8"))
-        waiting += [
+        pending += [
             (path.parent / link.partition("#")[0]).resolve()
             for link in links
             if not re.match(r"[a-z]+:|#", link)
@@ -218,26 +222,26 @@ def test_every_page_can_be_reached_from_the_readme():
 
 
 @pytest.mark.parametrize("name", ["architecture.md", "developers.md"])
-def test_the_files_that_developers_are_sent_to_are_there(name):
+def test_paths_in_developer_docs_exist(name):
     text = (ROOT / "docs" / name).read_text("utf-8")
-    named = re.findall(r"`((?:bot|handlers|storage|templates|tests)/[\w/.]*)`", text)
+    paths = re.findall(r"`((?:bot|handlers|storage|templates|tests)/[\w/.]*)`", text)
 
-    assert named
-    assert [each for each in named if not (ROOT / each).exists()] == []
+    assert paths
+    assert [path for path in paths if not (ROOT / path).exists()] == []
 
 
-def test_the_project_names_no_foreign_place():
+def test_project_mentions_no_local_paths_or_registries():
     suffixes = {".py", ".md", ".toml", ".json", ".lock", ".html", ".js", ".css", ".sh"}
-    named = [".ci/run", "Makefile", ".env.example"]
-    files = [ROOT / name for name in named]
+    names = [".ci/run", "Makefile", ".env.example"]
+    files = [ROOT / name for name in names]
     for folder in ("bot", "docs", "handlers", "storage", "templates", "tests"):
         files += [p for p in (ROOT / folder).rglob("*") if p.suffix in suffixes]
     files += [p for p in ROOT.iterdir() if p.suffix in suffixes]
-    found = [
+    mentions = [
         f"{path.relative_to(ROOT)}: {match[0]}"
         for path in files
         if path != Path(__file__)
         for match in FOREIGN.finditer(path.read_text("utf-8", "replace"))
     ]
 
-    assert found == []
+    assert mentions == []

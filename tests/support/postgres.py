@@ -17,7 +17,7 @@ from typing import Any
 
 import sqlalchemy as sa
 
-_PLACES = (
+_BINARY_FOLDERS = (
     "/usr/lib/postgresql/*/bin",
     "/usr/pgsql-*/bin",
     "/opt/homebrew/opt/postgresql*/bin",
@@ -25,9 +25,9 @@ _PLACES = (
     "/Applications/Postgres.app/Contents/Versions/latest/bin",
 )
 _MEMORY = Path("/dev/shm")  # noqa: S108 - one asks it for a folder of its own
-_ROOM = 4 * 1024**3
+_MIN_FREE_BYTES = 4 * 1024**3
 # A test database need not survive a power cut.
-_FAST = """
+_CONFIG = """
 listen_addresses = ''
 fsync = off
 synchronous_commit = off
@@ -35,14 +35,14 @@ full_page_writes = off
 max_connections = 100
 """
 _EMPTY = "IF EXISTS (SELECT FROM {name}) THEN DELETE FROM {name}; END IF;"
-_BEGIN_AGAIN = (
+_RESET_SEQUENCE = (
     "IF (SELECT is_called FROM {name}) THEN PERFORM setval('{name}', 1, false); END IF;"
 )
 
 
 def memory() -> str | None:
     """Return a RAM-backed folder, if there is one with enough space."""
-    if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > _ROOM:
+    if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > _MIN_FREE_BYTES:
         return str(_MEMORY)
     return None
 
@@ -77,11 +77,11 @@ def new_database(server_url: str, *, template: str | None = None) -> Iterator[st
     """
     url = sa.make_url(server_url).set(drivername="postgresql+psycopg")
     name = f"convenor_test_{os.getpid()}_{os.urandom(3).hex()}"
-    copied = sa.make_url(template).database if template else "template0"
+    template_name = sa.make_url(template).database if template else "template0"
     admin = sa.create_engine(url, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool)
     with admin.connect() as connection:
         connection.exec_driver_sql(
-            f"CREATE DATABASE {name} ENCODING 'UTF8' TEMPLATE {copied}"
+            f"CREATE DATABASE {name} ENCODING 'UTF8' TEMPLATE {template_name}"
         )
     try:
         yield url.set(database=name).render_as_string(hide_password=False)
@@ -100,9 +100,9 @@ def clearing(url: str, tables: list[str]) -> Iterator[Callable[[], None]]:
     engine = sa.create_engine(url, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool)
     with engine.connect() as connection:
         names = "SELECT sequencename FROM pg_sequences"
-        counters = connection.exec_driver_sql(names).scalars().all()
+        sequences = connection.exec_driver_sql(names).scalars().all()
         steps = [_EMPTY.format(name=name) for name in tables]
-        steps += [_BEGIN_AGAIN.format(name=name) for name in counters]
+        steps += [_RESET_SEQUENCE.format(name=name) for name in sequences]
         connection.exec_driver_sql(
             "CREATE FUNCTION pg_temp.clear() RETURNS void LANGUAGE plpgsql "
             # Disable foreign key checks so that the table order does not matter.
@@ -122,7 +122,7 @@ class _Server:
                 os.chown(folder, self._user["user"], self._user["group"])
 
     def run(self, program: str, *arguments: str) -> None:
-        done = subprocess.run(  # noqa: S603
+        result = subprocess.run(  # noqa: S603
             [str(self.binaries / program), *arguments],
             cwd=self.data,
             env={"PATH": "/usr/bin:/bin", "LC_ALL": "C", "TZ": "UTC"},
@@ -132,8 +132,8 @@ class _Server:
             check=False,
             **self._user,
         )
-        if done.returncode:
-            raise RuntimeError(f"{program}: {done.stderr}")
+        if result.returncode:
+            raise RuntimeError(f"{program}: {result.stderr}")
 
 
 @contextmanager
@@ -149,7 +149,7 @@ def _running(server: _Server) -> Iterator[None]:
         "--no-sync",
     )
     with Path(cluster, "postgresql.conf").open("a") as settings:
-        settings.write(f"{_FAST}unix_socket_directories = '{server.socket}'\n")
+        settings.write(f"{_CONFIG}unix_socket_directories = '{server.socket}'\n")
     log = str(server.data / "log")
     server.run("pg_ctl", "-D", cluster, "-w", "-l", log, "start")
     try:
@@ -159,10 +159,10 @@ def _running(server: _Server) -> Iterator[None]:
 
 
 def _find_binaries() -> Path | None:
-    found = shutil.which("pg_ctl")
-    candidates = [Path(found).resolve().parent] if found else []
-    for place in _PLACES:
-        candidates += [Path(path) for path in sorted(glob.glob(place), reverse=True)]  # noqa: PTH207
+    on_path = shutil.which("pg_ctl")
+    candidates = [Path(on_path).resolve().parent] if on_path else []
+    for pattern in _BINARY_FOLDERS:
+        candidates += [Path(path) for path in sorted(glob.glob(pattern), reverse=True)]  # noqa: PTH207
     needed = ("initdb", "pg_ctl", "postgres")
     complete = (
         folder

@@ -25,7 +25,7 @@ CHAIR = "UCHAIR"
 KNOWN = (CHAIR, "UMEMBER", "UOTHER")
 
 
-class _ClockOfNow:
+class _CurrentTestClock:
     """Delegates to the current test's clock, as an open database outlives tests."""
 
     def __init__(self) -> None:
@@ -35,23 +35,27 @@ class _ClockOfNow:
         return self.clock()
 
 
-_clock_of_now = _ClockOfNow()
+_current_clock = _CurrentTestClock()
 
 
 @pytest.fixture
 def slack() -> Iterator[Playground]:
     commands = list(helps.COMMANDS)
     with Playground(commands=commands) as playground:
-        space = playground.workspace
-        space.add_user(id=CHAIR, name="chair", real_name="Chair", tz="Europe/Brussels")
-        space.add_user(id="UMEMBER", name="member", tz="Europe/Tallinn")
-        space.add_user(id="UOTHER", name="other", tz="Europe/Lisbon")
-        space.add_user(id="UNEW", name="newcomer", tz="Europe/Vilnius")
-        space.add_user(id="UGUEST", name="guest", is_restricted=True)
-        space.add_user(id="USTRANGER", name="stranger", team_id="TOTHER")
+        workspace = playground.workspace
+        workspace.add_user(
+            id=CHAIR, name="chair", real_name="Chair", tz="Europe/Brussels"
+        )
+        workspace.add_user(id="UMEMBER", name="member", tz="Europe/Tallinn")
+        workspace.add_user(id="UOTHER", name="other", tz="Europe/Lisbon")
+        workspace.add_user(id="UNEW", name="newcomer", tz="Europe/Vilnius")
+        workspace.add_user(id="UGUEST", name="guest", is_restricted=True)
+        workspace.add_user(id="USTRANGER", name="stranger", team_id="TOTHER")
         members = [*KNOWN, "UNEW", "UGUEST", "USTRANGER"]
-        space.add_channel(id=CHANNEL, name="sig", members=members, is_ext_shared=True)
-        space.add_channel(id="CELSE", name="else", members=members)
+        workspace.add_channel(
+            id=CHANNEL, name="sig", members=members, is_ext_shared=True
+        )
+        workspace.add_channel(id="CELSE", name="else", members=members)
         yield playground
 
 
@@ -98,25 +102,25 @@ def start(
 
     The first bot reuses an open database, for the engine's compiled statement cache.
     """
-    _clock_of_now.clock = clock
-    given = [engines.open(settings.database_url, clock=_clock_of_now)]
-    with ExitStack() as closing:
+    _current_clock.clock = clock
+    open_databases = [engines.open(settings.database_url, clock=_current_clock)]
+    with ExitStack() as stack:
 
-        def run(chosen: Settings = settings) -> Convenor:
-            db = given.pop() if given and chosen is settings else None
-            convenor = composition.build(chosen, clock=clock, db=db)
-            closing.callback(convenor.close)
+        def run(config: Settings = settings) -> Convenor:
+            db = open_databases.pop() if open_databases and config is settings else None
+            convenor = composition.build(config, clock=clock, db=db)
+            stack.callback(convenor.close)
             convenor.start()
             slack.wait_for_bot()
             onboard(convenor.deps.db, CHANNEL, *known)
             if clock is system_clock:
-                _stay_awake(convenor.deps.db)
+                _disable_quiet_hours(convenor.deps.db)
             return convenor
 
         yield run
 
 
-def _stay_awake(database: Database) -> None:
+def _disable_quiet_hours(database: Database) -> None:
     """Disable quiet hours for tests that can run at any time of day."""
     with database.begin() as session:
         if sig := sigs.by_channel(session, TEAM, CHANNEL):
