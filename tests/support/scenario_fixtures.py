@@ -85,7 +85,7 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-def known() -> tuple[str, ...]:
+def initial_members() -> tuple[str, ...]:
     """The group's initial members; a module may override this."""
     return KNOWN
 
@@ -96,7 +96,7 @@ def start(
     settings: Settings,
     engines: Engines,
     clock: Clock,
-    known: tuple[str, ...],
+    initial_members: tuple[str, ...],
 ) -> Iterator[Callable[[], Convenor]]:
     """Start bots for a group with its members, and close them all at teardown.
 
@@ -112,7 +112,7 @@ def start(
             stack.callback(convenor.close)
             convenor.start()
             slack.wait_for_bot()
-            onboard(convenor.deps.db, CHANNEL, *known)
+            onboard(convenor.deps.db, CHANNEL, *initial_members)
             if clock is system_clock:
                 _disable_quiet_hours(convenor.deps.db)
             return convenor

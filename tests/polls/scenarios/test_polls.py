@@ -35,8 +35,8 @@ def clock():
 
 
 @pytest.fixture
-def known(known):
-    return (*known, "UGUEST")
+def initial_members(initial_members):
+    return (*initial_members, "UGUEST")
 
 
 @pytest.fixture
