@@ -76,19 +76,19 @@ class Convenor:
         self.routes = oauth.routes(oauth_workspaces) if oauth_workspaces else []
         self._oauth = oauth_workspaces
         self._token_worker = BackgroundWorker(
-            tuple, oauth_workspaces.works if oauth_workspaces else tuple
+            tuple, oauth_workspaces.due_tasks if oauth_workspaces else tuple
         )
         self.deps = deps
         self._settings = settings
-        self._delivery = delivery
+        self._slack_outbox = delivery
         self._outbox_worker = courier
-        self._mails = mails
-        self._mail_worker = BackgroundWorker(mails.deliver_due, then=courier.wake)
+        self._email_outbox = mails
+        self._mail_worker = BackgroundWorker(mails.deliver_due, after=courier.wake)
         self._periodic_jobs = upkeep
         self._homes = homes
         self._maintenance_jobs = MaintenanceJobs(deps, settings.backup_folder)
         self._maintenance_worker = BackgroundWorker(
-            tuple, self._maintenance_jobs.when_due
+            tuple, self._maintenance_jobs.due_tasks
         )
         self._pools = (listeners, slow)
         self._scheduler = BackgroundScheduler(timezone="UTC")
@@ -121,7 +121,7 @@ class Convenor:
                 app_token=self._settings.slack_app_token.get_secret_value(),
                 web_client=client(self._settings),
                 before_connecting=self.set_up,
-                in_flight=self.deps.meter.in_flight,
+                in_flight=self.deps.metrics.in_flight,
             )
             self._socket.start()
         else:
@@ -189,7 +189,7 @@ class Convenor:
 
     def _check_all_channels(self) -> None:
         try:
-            for workspace in self.deps.workspaces.every():
+            for workspace in self.deps.workspaces.list_all():
                 if not self._is_closing:
                     refresh_channels(workspace, self.deps)
         except ConvenorError as error:
@@ -258,11 +258,11 @@ class Convenor:
 
     def tick(self) -> None:
         """Run the periodic jobs and deliver due messages, in this thread."""
-        for work in self._oauth.works() if self._oauth else ():
+        for work in self._oauth.due_tasks() if self._oauth else ():
             work()
         self._periodic_jobs.run()
-        self._delivery.deliver_due()
-        self._mails.deliver_due()
+        self._slack_outbox.deliver_due()
+        self._email_outbox.deliver_due()
         self._homes.refresh()
         self._maintenance_jobs.run()
         self._resume_jobs()
@@ -326,7 +326,7 @@ class Convenor:
         for pool in self._pools:
             pool.shutdown(wait=True)
         self._outbox_worker.close()
-        self._homes.courier.close()
+        self._homes.worker.close()
         self._mail_worker.close()
         self._maintenance_worker.close()
         self._token_worker.close()
@@ -364,9 +364,9 @@ def build(
     periodic_jobs = PeriodicJobs(db, clock)
     homes = HomeRefresher(db=db, clock=clock, workspaces=workspaces)
     metrics = Metrics()
-    first, then = metrics.in_flight.yield_to_requests, homes.courier.wake
+    first, then = metrics.in_flight.yield_to_requests, homes.worker.wake
     outbox_worker = BackgroundWorker(
-        slack_outbox.deliver_due, periodic_jobs.when_due, first=first, then=then
+        slack_outbox.deliver_due, periodic_jobs.due_tasks, before=first, after=then
     )
     deps = Deps(
         workspaces=workspaces,
@@ -379,8 +379,8 @@ def build(
         public_url=settings.convenor_url,
         has_mail=settings.mail_server is not None,
         custom=custom,
-        keeping=settings.keeping,
-        meter=metrics,
+        retention=settings.keeping,
+        metrics=metrics,
     )
     return Convenor(
         settings,

@@ -37,8 +37,8 @@ class Deps:
     public_url: str | None = None
     has_mail: bool = False
     custom: CustomTemplates = NO_CUSTOM_TEMPLATES
-    keeping: RetentionPeriods = field(default_factory=RetentionPeriods)
-    meter: Metrics = field(default_factory=Metrics)
+    retention: RetentionPeriods = field(default_factory=RetentionPeriods)
+    metrics: Metrics = field(default_factory=Metrics)
 
     @property
     def has_links(self) -> bool:
@@ -46,6 +46,6 @@ class Deps:
         return self.has_mail and self.public_url is not None
 
     @property
-    def given(self) -> tuple[Database, Clock]:
+    def db_and_clock(self) -> tuple[Database, Clock]:
         """The first two arguments of every use case."""
         return self.db, self.clock

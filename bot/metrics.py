@@ -28,7 +28,7 @@ class InFlight:
         self._count = 0
 
     @contextmanager
-    def one(self) -> Iterator[None]:
+    def track(self) -> Iterator[None]:
         """Count one request while it is being answered."""
         with self._changed:
             self._count += 1
@@ -77,13 +77,13 @@ class Metrics:
             registry=registry,
         )
 
-    def note_backup(self, last_good: datetime | None, *, has_failed: bool) -> None:
+    def record_backup(self, last_good: datetime | None, *, has_failed: bool) -> None:
         """Set the backup gauges; any process may have made the backup."""
         self._backup_at.set(last_good.timestamp() if last_good else 0)
         self._backup_failed.set(has_failed)
 
     @contextmanager
-    def request(self, feature: str) -> Iterator[None]:
+    def time_request(self, feature: str) -> Iterator[None]:
         """Time one request and record its outcome."""
         started, outcome = time.perf_counter(), "failed"
         try:

@@ -98,7 +98,7 @@ class Sandbox:
         if not self._slots.acquire(timeout=4 * self._seconds):
             raise UnavailableError(_BUSY)
         try:
-            response = self._ask(job)
+            response = self._execute(job)
         finally:
             self._slots.release()
         result: T
@@ -111,21 +111,21 @@ class Sandbox:
 
     def close(self) -> None:
         """End the idle children."""
-        while child := self._take():
+        while child := self._pop_idle():
             child.close()
 
-    def _take(self) -> "_Child | None":
+    def _pop_idle(self) -> "_Child | None":
         with suppress(IndexError):
             return self._idle.pop()
         return None
 
-    def _ask(self, job: bytes) -> bytes:
-        while (child := self._take()) and not child.is_ready():
+    def _execute(self, job: bytes) -> bytes:
+        while (child := self._pop_idle()) and not child.is_ready():
             child.close()
         child = child or _Child(self._seconds, self._megabytes)
         is_reusable = False
         try:
-            response, is_reusable = child.ask(job)
+            response, is_reusable = child.execute(job)
         finally:
             if is_reusable:
                 self._idle.append(child)
@@ -154,7 +154,7 @@ class _Child:
         is_recent = time.monotonic() - self._last_used < _IDLE_SECONDS / 2
         return is_recent and self._process.poll() is None
 
-    def ask(self, job: bytes) -> tuple[bytes, bool]:
+    def execute(self, job: bytes) -> tuple[bytes, bool]:
         """Return the pickled outcome, and whether the child can take another job."""
         requests, responses = self._pipes
         try:

@@ -42,13 +42,13 @@ COMMAND = "/action"
 class _Operation(NamedTuple):
     """An operation on an action item, with the view that confirms it.
 
-    Text after the command is passed to the use case as the argument named ``more``. If
+    Text after the command is passed to the use case as the argument named ``parameter``. If
     there is none, ``form`` asks for it.
     """
 
-    say: Callable[..., ActionResult]
-    answer: Callable[[ActionResult], Post] = confirmations.changed
-    more: str = ""
+    use_case: Callable[..., ActionResult]
+    confirm: Callable[[ActionResult], Post] = confirmations.changed
+    parameter: str = ""
     form: Callable[[ActionDetails], View] | None = None
 
 
@@ -61,15 +61,15 @@ _DUE = _Operation(
     "words",
     edit_modals.due,
 )
-_BLOCK = _Operation(action_commands.block, more="reason", form=edit_modals.block)
-_CANCEL = _Operation(action_commands.cancel, more="reason", form=edit_modals.cancel)
+_BLOCK = _Operation(action_commands.block, parameter="reason", form=edit_modals.block)
+_CANCEL = _Operation(action_commands.cancel, parameter="reason", form=edit_modals.cancel)
 _EVIDENCE = _Operation(
     action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
 )
 _ASSIGN = _Operation(assignments.assign, confirmations.assigned, "typed")
 # Keyed by action id. The subcommand is the id without its prefix.
 _OPERATIONS: Mapping[str, _Operation] = {
-    formatting.DONE: _Operation(action_commands.done, more="evidence"),
+    formatting.DONE: _Operation(action_commands.done, parameter="evidence"),
     formatting.START: _Operation(action_commands.start),
     formatting.REOPEN: _Operation(action_commands.reopen),
     formatting.UNBLOCK: _Operation(action_commands.unblock),
@@ -112,7 +112,7 @@ def register(on: Router) -> None:
         previews.DISCARD,
         handler=_handle_preview,
     )
-    on.form(create_modal.FORM, on_submit=_record, whole=_expanded_form)
+    on.form(create_modal.FORM, on_submit=_record, expand=_expanded_form)
     on.shortcut(SAVE_ACTION_SHORTCUT, handler=_save_message)
     # The caller cannot be identified until the group has been chosen.
     on.form(previews.WHICH, on_submit=_submit_group, anybody=True)
@@ -146,7 +146,7 @@ def _allow_leading_verbs(on: Router) -> None:
     are registered.
     """
     command = on.listeners.commands[COMMAND]
-    show = command.words["show"]
+    show = command.subcommands["show"]
 
     def propose_or_show(args: Args, line: str) -> None:
         if drafts.is_action_reference(line):
@@ -160,9 +160,9 @@ def _allow_leading_verbs(on: Router) -> None:
         else:
             handler(args, rest)
 
-    command.otherwise = propose_or_show
+    command.fallback = propose_or_show
     for word in drafts.VERBS + drafts.LISTING_VERBS:
-        command.words[word] = partial(dispatch, word, command.words[word])
+        command.subcommands[word] = partial(dispatch, word, command.subcommands[word])
 
 
 def _form(request: Request, draft: ActionDraft, source: str, **notices: str) -> View:
@@ -197,20 +197,20 @@ def _propose(request: Request) -> None:
     # Use the raw text: decoding a mention loses its user id.
     text = str(body.get("text") or "")
     names = {} if text.startswith("<@") else slack_names(request)
-    parsed = request.read(creation.interpret, typed=text, names=names)
+    parsed = request.read(creation.interpret, text=text, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
     co_owners = len(parsed.draft.co_owners)
-    if 0 < len(parsed.whole) <= MAX_TITLE and co_owners <= MAX_CO_OWNERS:
+    if 0 < len(parsed.full_title) <= MAX_TITLE and co_owners <= MAX_CO_OWNERS:
         request.reply(
             previews.preview(parsed, source=source, group=request.caller.sig.id)
         )
-    elif len(parsed.whole) > MAX_DETAIL:
-        request.reply(create_modal.too_long(parsed.whole))
+    elif len(parsed.full_title) > MAX_DETAIL:
+        request.reply(create_modal.too_long(parsed.full_title))
     else:
         draft = replace(parsed.draft, co_owners=parsed.draft.co_owners[:MAX_CO_OWNERS])
-        if len(parsed.whole) > MAX_TITLE:
-            draft = replace(draft, title=parsed.whole, detail=parsed.whole)
-        problem = create_modal.problem_of(parsed.whole, helpers=co_owners)
+        if len(parsed.full_title) > MAX_TITLE:
+            draft = replace(draft, title=parsed.full_title, detail=parsed.full_title)
+        problem = create_modal.problem_of(parsed.full_title, co_owners=co_owners)
         request.open_modal(_form(request, draft, source, problem=problem))
 
 
@@ -254,7 +254,7 @@ def _save_message(request: Request) -> None:
             request.open_modal(_message_form(request, message, source))
 
     shortcuts.in_waiting_view(
-        request, open_form, title=previews.SAVE_AS, said=previews.SAVING
+        request, open_form, title=previews.SAVE_AS, message=previews.SAVING
     )
 
 
@@ -262,7 +262,7 @@ def _submit_group(request: Request) -> dict[str, Any]:
     """Return the fully expanded modal once the group has been chosen."""
     pending = previews.read_group(request.view)
     view = _message_form(
-        shortcuts.in_group(request, pending.sig_id), pending.said, pending.source
+        shortcuts.in_group(request, pending.sig_id), pending.message, pending.source
     )
     return view.to_dict()
 
@@ -271,12 +271,12 @@ def _message_form(request: Request, message: drafts.SourceMessage, source: str) 
     """Return the modal for a message, or its action item if it was saved before."""
     parsed = request.read(
         creation.draft_from_message,
-        said=message,
+        message=message,
         source=source,
         names=slack_names(request),
     )
-    if parsed.known is not None:
-        return previews.already_saved_modal(parsed.known)
+    if parsed.existing is not None:
+        return previews.already_saved_modal(parsed.existing)
     problem, remark = (
         previews.form_warning(parsed),
         previews.due_date_note(parsed),
@@ -285,13 +285,13 @@ def _message_form(request: Request, message: drafts.SourceMessage, source: str) 
 
 
 def _list(request: Request, filters: ActionFilter) -> None:
-    request.reply(cards.listing(request.read(action_queries.listed, chosen=filters)))
+    request.reply(cards.listing(request.read(action_queries.listed, filters=filters)))
 
 
 def _turn_page(request: Request) -> None:
     page = cards.read_page(request.value)
     listing = request.for_group(page.sig_id).read(
-        action_queries.listed, chosen=page.chosen
+        action_queries.listed, filters=page.filters
     )
     request.reply(cards.listing(listing, offset=page.offset), instead=True)
 
@@ -301,7 +301,7 @@ def _show(request: Request, reference: str | int) -> None:
         request.reply(cards.ask_which_action("show"))
     else:
         request.reply(
-            cards.detail_card(request.read(action_queries.show, named=reference))
+            cards.detail_card(request.read(action_queries.show, reference=reference))
         )
 
 
@@ -339,10 +339,10 @@ def _run(
             operation.form(request.read(action_queries.editable, number=number))
         )
     else:
-        arguments: dict[str, Any] = {operation.more: argument} if operation.more else {}
+        arguments: dict[str, Any] = {operation.parameter: argument} if operation.parameter else {}
         if operation is _ASSIGN:
             arguments["names"] = slack_names(request)
-        post = operation.answer(request.save(operation.say, number=number, **arguments))
+        post = operation.confirm(request.save(operation.use_case, number=number, **arguments))
         # Replace ephemeral replies only, never a permanent message.
         request.reply(
             post,
@@ -353,8 +353,8 @@ def _run(
 def _submit(request: Request) -> Post:
     operation, read = _FORMS[request.callback_id]
     number = edit_modals.read_number(request.view)
-    return operation.answer(
-        request.save(operation.say, number=number, **read(request.view))
+    return operation.confirm(
+        request.save(operation.use_case, number=number, **read(request.view))
     )
 
 

@@ -44,7 +44,7 @@ def register(on: Router) -> None:
     on.form(
         cards.NEW_FORM,
         on_submit=_submit_new,
-        whole=lambda request: _new(request, request.modal_state),
+        expand=lambda request: _new(request, request.modal_state),
     )
     on.form(cards.VOTES_FORM, on_submit=_submit_votes)
     on.form(cards.WORDING_FORM, on_submit=_submit_wording)
@@ -128,7 +128,7 @@ def _open_votes(request: Request) -> None:
 def _submit_votes(request: Request) -> Post:
     number = request.modal_state.record_id
     choices = {c: request.inputs.get(c.value) or () for c in VoteChoice}
-    return cards.card(request.save(decisions.enter_votes, number=number, typed=choices))
+    return cards.card(request.save(decisions.enter_votes, number=number, choices=choices))
 
 
 def _end(request: Request) -> None:
@@ -148,11 +148,11 @@ def _reword(request: Request) -> None:
 def _submit_wording(request: Request) -> Post | View:
     number, version = request.modal_state.record_id, request.modal_state.version
     edited = request.save(
-        decisions.reword, number=number, version=version, typed=request.inputs
+        decisions.reword, number=number, version=version, values=request.inputs
     )
-    if edited.typed is None:
+    if edited.unsaved is None:
         return _card(request, number)
-    stored, unsaved = edited.stored.decision, edited.typed.decision
+    stored, unsaved = edited.stored.decision, edited.unsaved.decision
     return cards.wording_form(
         replace(request.modal_state, version=stored.version), stored, unsaved
     )

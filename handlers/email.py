@@ -40,7 +40,7 @@ def _submit(request: Request) -> Post:
     if request.callback_id == subscription_views.OWN:
         request.save(subscription_service.subscribe, address=request.text("email"))
     else:
-        request.save(subscription_service.invite, typed=request.inputs)
+        request.save(subscription_service.invite, values=request.inputs)
     return subscription_views.CONFIRMATION_SENT
 
 

@@ -6,4 +6,4 @@ from handlers.group.registers import COMMAND, bind_plain
 
 
 def register(on: Router) -> None:
-    on.subcommand(COMMAND, "funding", handler=bind_plain(on, REGISTER).typed)
+    on.subcommand(COMMAND, "funding", handler=bind_plain(on, REGISTER).dispatch)

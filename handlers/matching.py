@@ -25,7 +25,7 @@ def register(on: Router) -> None:
     """Register this feature's listeners."""
     on.subcommand(COMMAND, "offer", handler=_offer)
     on.subcommand(COMMAND, "match", handler=lambda request, _: _matches(request))
-    on.form(offer_views.OFFER_FORM, on_submit=_submit, whole=_expanded_form)
+    on.form(offer_views.OFFER_FORM, on_submit=_submit, expand=_expanded_form)
     on.options(offer_views.PRACTICE_SEARCH, handler=_search)
     on.action(
         *offer_views.SHOW.values(),
@@ -63,7 +63,7 @@ def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> No
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
     form = OfferFormValues(
-        statement=OfferInput(kind=kind, text=text, until=options.until)
+        values=OfferInput(kind=kind, text=text, until=options.until)
     )
     request.open_modal(offer_views.offer_modal(state, form, options.themes))
 
@@ -97,40 +97,40 @@ def _submit(request: Request) -> Post | View:
         OfferModalState.read(request.view),
         offer_views.read_form_values(request.view),
     )
-    values, confirmed = form.statement, state.confirmed
+    values, confirmed = form.values, state.confirmed
     if state.offer_id is None:
         saved = request.save(
-            matching.state, nonce=state.nonce, statement=values, confirmed=confirmed
+            matching.state, nonce=state.nonce, values=values, confirmed=confirmed
         )
     else:
         saved = request.save(
             matching.change,
             offer_id=state.offer_id,
             version=state.version,
-            statement=values,
+            values=values,
             confirmed=confirmed,
         )
     if saved.offer is not None:
         return offer_views.saved(saved.offer)
     if saved.newer is not None:
         state = replace(state, version=saved.newer.version)
-    if saved.warned:
+    if saved.contacts:
         state = replace(state, confirmed=fingerprint(values.text))
     themes = request.read(matching.choices).themes
     return offer_views.offer_modal(
-        state, form, themes, warned=saved.warned, newer=saved.newer
+        state, form, themes, contacts=saved.contacts, newer=saved.newer
     )
 
 
 def _search(request: Request, text: str) -> SelectOptions:
     return offer_views.practice_options(
-        request.read(matching.practices_to_choose, typed=text)
+        request.read(matching.practices_to_choose, text=text)
     )
 
 
 def _list(request: Request, position: OfferListPosition, *, notice: str = "") -> Post:
     return offer_views.listing(
-        request.read(matching.listed, shown=position.shown), position, said=notice
+        request.read(matching.listed, offer_filter=position.filter), position, notice=notice
     )
 
 
@@ -166,7 +166,7 @@ def _introduce(request: Request) -> None:
         offer_views.introduction_requested(match),
     )
     request.reply(
-        offer_views.matches(matches, offset=offset, said=confirmation), instead=True
+        offer_views.matches(matches, offset=offset, notice=confirmation), instead=True
     )
 
 

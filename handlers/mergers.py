@@ -15,7 +15,7 @@ COMMAND = "/sig"
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "merge", handler=_merge)
-    on.form(merger_modals.STEP_1, on_submit=_preview, whole=_expanded_form)
+    on.form(merger_modals.STEP_1, on_submit=_preview, expand=_expanded_form)
     on.form(merger_modals.STEP_2, on_submit=_commit)
     on.action(merger_modals.BACK, handler=_go_back)
     on.action(merger_views.UNDO, handler=_undo)

@@ -25,7 +25,7 @@ _FORMS = {cards.DEADLINE: poll_modals.deadline, cards.ZONE: poll_modals.zone}
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "poll", handler=_poll_command)
-    on.form(poll_modals.NEW, on_submit=_submit_new, whole=_expanded_form)
+    on.form(poll_modals.NEW, on_submit=_submit_new, expand=_expanded_form)
     on.form(poll_modals.BALLOT, on_submit=_submit_ballot)
     on.form(poll_modals.NEW_DEADLINE, poll_modals.NEW_ZONE, on_submit=_submit_change)
     on.action(poll_modals.SUGGEST, poll_modals.MORE, handler=_redraw)
@@ -71,7 +71,7 @@ def _blank(request: Request, first_day: str) -> PollDraft:
         k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))
     }
     values["deadline_day"] = str(date.fromisoformat(day) - timedelta(days=1))
-    later = request.read(polls.suggest, values=values, shown=draft.shown)
+    later = request.read(polls.suggest, values=values, slot_count=draft.slot_count)
     return replace(later, values={**later.values, "deadline_day": deadline})
 
 
@@ -97,7 +97,7 @@ def _expanded_form(
     state, values = poll_modals.read(request.view)
     draft = request.read(use_case, values=values, shown=state.shown)
     draft = replace(draft, generation=draft.generation + state.generation)
-    state = replace(state, shown=draft.shown, generation=draft.generation)
+    state = replace(state, shown=draft.slot_count, generation=draft.generation)
     return poll_modals.expanded(state, draft)
 
 

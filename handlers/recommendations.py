@@ -67,7 +67,7 @@ def register(on: Router) -> None:
     on.form(
         recommendation_modals.EDIT_MODAL,
         on_submit=_submit_recommendation,
-        whole=_expanded_edit_modal,
+        expand=_expanded_edit_modal,
     )
     on.form(recommendation_modals.ROUND, on_submit=_submit_round)
     on.form(recommendation_modals.OBJECTION, on_submit=_submit_objection)
@@ -130,41 +130,41 @@ def _expanded_edit_modal(request: Request) -> View:
 def _submit_recommendation(request: Request) -> Post | AnyView:
     state, values = request.modal_state, request.inputs
     if not state.record_id:
-        created = request.save(recommendations.propose, nonce=state.nonce, typed=values)
+        created = request.save(recommendations.propose, nonce=state.nonce, values=values)
         return cards.saved_confirmation(created)
     outcome = request.save(
         recommendations.edit,
         number=state.record_id,
         version=state.version,
-        typed=values,
+        values=values,
         amends=recommendation_modals.read_amends(request.view),
         seen=recommendation_modals.read_seen(request.view),
     )
-    if outcome.is_done:
-        return cards.saved_confirmation(outcome.standing)
+    if outcome.is_saved:
+        return cards.saved_confirmation(outcome.view)
     return recommendation_modals.conflict_modal(request.view, outcome)
 
 
 def _open_step_modal(request: Request) -> None:
     request, view = _button_target(request)
-    record = view.proposed
+    record = view.record
     closes_on = today(request.deps.clock, request.caller.sig) + _USUAL_CONSULTATION
     request.open_modal(
         recommendation_modals.step_modal(
             _FORMS[request.action_id],
             _modal_state(request, record),
             record,
-            typed={"closes_on": closes_on.isoformat()},
+            values={"closes_on": closes_on.isoformat()},
         )
     )
 
 
 def _refreshed_modal(request: Request, outcome: RecommendationResult) -> View:
     """Return the submitted modal, refreshed with the current recommendation."""
-    record = outcome.standing.proposed
+    record = outcome.view.record
     state = _modal_state(request, record)
     return recommendation_modals.step_modal(
-        request.callback_id, state, record, typed=request.inputs, outdated=outcome
+        request.callback_id, state, record, values=request.inputs, outdated=outcome
     )
 
 
@@ -173,12 +173,12 @@ def _submit_round(request: Request) -> Post | View:
         rounds.open_round,
         number=request.modal_state.record_id,
         version=request.modal_state.version,
-        typed=request.inputs,
+        values=request.inputs,
         seen=recommendation_modals.read_seen(request.view),
     )
     return (
-        cards.card(outcome.standing)
-        if outcome.is_done
+        cards.card(outcome.view)
+        if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
 
@@ -187,7 +187,7 @@ def _record_stance(request: Request) -> None:
     number, sig_id, seen = cards.read_button(request.value)
     reply = RoundReply(stance=_STANCES[request.action_id], seen=seen)
     outcome = request.for_group(sig_id).read(
-        rounds.record_reply, number=number, answer=reply
+        rounds.record_reply, number=number, reply=reply
     )
     request.reply(cards.reply_confirmation(outcome))
 
@@ -200,11 +200,11 @@ def _submit_objection(request: Request) -> Post | View:
         seen=recommendation_modals.read_seen(request.view),
     )
     outcome = request.run(
-        rounds.record_reply, number=request.modal_state.record_id, answer=reply
+        rounds.record_reply, number=request.modal_state.record_id, reply=reply
     )
     return (
         cards.reply_confirmation(outcome)
-        if outcome.is_done
+        if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
 
@@ -228,19 +228,19 @@ def _submit_ruling(request: Request) -> Post | View:
         rounds.decide_as_chair, number=request.modal_state.record_id, ruling=ruling
     )
     return (
-        cards.card(outcome.standing)
-        if outcome.is_done
+        cards.card(outcome.view)
+        if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
 
 
 def _reopen(request: Request) -> None:
     group_request, recommendation = _button_target(request)
-    record = recommendation.proposed
+    record = recommendation.record
     ruling = ChairDecision(status=RecommendationStatus.PROPOSED, version=record.version)
     number = record.recommendation.number
     result = group_request.save(rounds.decide_as_chair, number=number, ruling=ruling)
-    request.reply(cards.card(result.standing), instead=request.is_private)
+    request.reply(cards.card(result.view), instead=request.is_private)
 
 
 def _button_target(request: Request) -> tuple[Request, RecommendationView]:

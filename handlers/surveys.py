@@ -19,7 +19,7 @@ _CHAIR_ACTIONS = {cards.END: surveys.end, cards.WITHDRAW: surveys.withdraw}
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "ask", handler=_handle_command)
-    on.form(survey_modals.NEW, on_submit=_submit_survey, above=True)
+    on.form(survey_modals.NEW, on_submit=_submit_survey, push=True)
     on.form(survey_modals.SEND, on_submit=_send, closes_all=True)
     on.form(survey_modals.SAY, on_submit=_submit_answer)
     on.form(survey_modals.MORE_TIME, on_submit=_submit_deadline)
@@ -59,7 +59,7 @@ def _send(request: Request) -> Post:
 
 def _open_answer(request: Request) -> None:
     survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.answerable, call_id=survey_id)
+    survey = request.for_group(sig_id).read(surveys.answerable, survey_id=survey_id)
     request.open_modal(
         survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=survey_id), survey)
     )
@@ -68,14 +68,14 @@ def _open_answer(request: Request) -> None:
 def _submit_answer(request: Request) -> Post:
     survey_id = SurveyModalState.read(request.view).call_id
     return cards.answer_saved(
-        request.save(surveys.answer, call_id=survey_id, values=request.inputs)
+        request.save(surveys.answer, survey_id=survey_id, values=request.inputs)
     )
 
 
 def _say_nothing(request: Request) -> None:
     survey_id, sig_id = request.numbers
     survey = request.for_group(sig_id).save(
-        surveys.answer, call_id=survey_id, values={}
+        surveys.answer, survey_id=survey_id, values={}
     )
     request.reply(cards.answer_saved(survey), instead=request.is_private)
 
@@ -84,7 +84,7 @@ def _show(request: Request) -> None:
     survey_id, sig_id = request.numbers
     request.reply(
         cards.card(
-            request.for_group(sig_id).read(surveys.get_survey, call_id=survey_id)
+            request.for_group(sig_id).read(surveys.get_survey, survey_id=survey_id)
         )
     )
 
@@ -99,7 +99,7 @@ def _handle_chair_action(request: Request) -> None:
 
 def _open_deadline(request: Request) -> None:
     survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.get_survey, call_id=survey_id)
+    survey = request.for_group(sig_id).read(surveys.get_survey, survey_id=survey_id)
     request.open_modal(
         survey_modals.extend_deadline(
             SurveyModalState(sig_id=sig_id, call_id=survey_id), survey
@@ -110,12 +110,12 @@ def _open_deadline(request: Request) -> None:
 def _submit_deadline(request: Request) -> Post:
     survey_id = SurveyModalState.read(request.view).call_id
     return cards.card(
-        request.save(surveys.extend, call_id=survey_id, values=request.inputs)
+        request.save(surveys.extend, survey_id=survey_id, values=request.inputs)
     )
 
 
 def _start_for_call(request: Request) -> None:
     survey_id, sig_id = request.numbers
     request = request.for_group(sig_id)
-    request.read(surveys.answerable, call_id=survey_id)
+    request.read(surveys.answerable, survey_id=survey_id)
     open_new(request, PracticeContent(), call_id=survey_id)

@@ -140,7 +140,7 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
     engine = make_engine(
         read_url(database_url),
         clock=system_clock,
-        patience=_PATIENCE_MILLISECONDS,
+        lock_timeout_ms=_PATIENCE_MILLISECONDS,
         poolclass=sa.NullPool,
     )
     if engine.dialect.name == "sqlite":

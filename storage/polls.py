@@ -71,7 +71,7 @@ def save(session: Session, poll: Poll, **links: int) -> Poll:
         StaleVersionError: It was changed after it was read.
     """
     values = values_of(poll, PollRow) | links
-    update_versioned(session, PollRow, poll, stale=poll.stale, **values)
+    update_versioned(session, PollRow, poll, stale=poll.conflict_message, **values)
     for slot in poll.slots:
         update_rows(session, PollSlotRow, {"starts_at": slot.starts_at}, id=slot.id)
     return replace(poll, version=poll.version + 1)

@@ -121,7 +121,7 @@ def _practices(
                 number=row.number or 0,
                 title=title,
                 cluster=key or "",
-                said_at=row.submitted_at or row.created_at,
+                shared_at=row.submitted_at or row.created_at,
             )
         )
     return by_survey

@@ -105,7 +105,7 @@ def _open_vote_lines(view: DecisionView) -> Iterator[str]:
         f"{until}Vote with the buttons below. Each cluster has one vote, and its "
         "latest vote counts."
     )
-    for choice, keys in view.counted.by_choice.items():
+    for choice, keys in view.tally.by_choice.items():
         if names := sorted(view.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn(', '.join(names))}"
     met = "Quorum met" if count.is_met else "No quorum yet"
@@ -135,12 +135,12 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonE
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
         confirm = Confirm("Close the vote?", _COUNTED, "Close vote", "Keep open")
-        yield button("Close vote", CLOSE, value, sure=confirm)
+        yield button("Close vote", CLOSE, value, confirm=confirm)
         warning = f"Voting on {recorded.ref} will stop. Its number won't be reused."
         confirm = Confirm(
             "Withdraw this proposal?", warning, "Withdraw", "Keep open", is_danger=True
         )
-        yield button("Withdraw", WITHDRAW, value, sure=confirm)
+        yield button("Withdraw", WITHDRAW, value, confirm=confirm)
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
         yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
@@ -153,19 +153,19 @@ def decided(view: DecisionView) -> Post:
     return Post.of(text, post.blocks, text=f"{text} {post.text}")
 
 
-def listing(found: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
+def listing(decisions: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
     """Show one page of decisions, newest first."""
-    if not found:
+    if not decisions:
         return paragraph(
             "No decisions have been recorded yet. Use `/decision` to record one."
         )
-    page, rows = pagination.ListPage(found, offset), []
+    page, rows = pagination.ListPage(decisions, offset), []
     for entry in page.entries:
         newer = f" → D-{entry.superseded_by}" if entry.superseded_by else ""
         rows.append(
             pagination.row(decision_line(entry) + newer, SHOW, entry.decision.number)
         )
-    head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*1 decision*"
+    head = f"*{page.total} decisions*{page.range_text}" if decisions[1:] else "*1 decision*"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 

@@ -31,18 +31,18 @@ _FULL = 18
 _TITLE = 150
 
 
-def blocks(inbox: Inbox, *, most: int = _PREVIEW) -> list[Block]:
+def blocks(inbox: Inbox, *, limit: int = _PREVIEW) -> list[Block]:
     """Return the inbox with a button for each item, or no blocks if it is empty."""
     if not inbox:
         return []
-    items = [*_items(inbox)][:most]
+    items = [*_items(inbox)][:limit]
     more = []
-    if 1 < len(inbox.acceptable) <= most:
+    if 1 < len(inbox.acceptable) <= limit:
         more.append(_accept_all("Accept all practices", ACCEPT_ALL, inbox))
-    if len(inbox) > most and most < _FULL:
+    if len(inbox) > limit and limit < _FULL:
         label = f"Show all {len(inbox)}"
         more.append(home_buttons.button(label, home_buttons.INBOX, inbox.sig_id))
-    counter = f"{most} of {len(inbox)}" if len(inbox) > most else len(inbox)
+    counter = f"{limit} of {len(inbox)}" if len(inbox) > limit else len(inbox)
     return blocks_of(f"*{HEADING}* ({counter})", items, more)
 
 
@@ -50,7 +50,7 @@ def listing(inbox: Inbox) -> Post:
     """Return the inbox as a message of its own."""
     if not inbox:
         return paragraph(f"Nothing needs your decision. {_new_ideas(inbox)}".strip())
-    body = blocks(inbox, most=_FULL)
+    body = blocks(inbox, limit=_FULL)
     lines = (b.text.text for b in body if isinstance(b, SectionBlock) and b.text)
     text = fallback_text(*filter(None, lines))
     return Post.of("", body, _new_ideas(inbox), text=text)

@@ -77,7 +77,7 @@ def demo(
                 _show_sample(folder, port, once=once)
             elif not once:
                 with running_empty(
-                    folder, port=port, watch=SimulatedClock(system_clock)
+                    folder, port=port, clock=SimulatedClock(system_clock)
                 ) as stage:
                     typer.echo(_FIRST_STEP)
                     _serve(stage)
@@ -91,7 +91,7 @@ def _play_first_day(folder: Path, port: int) -> None:
     with (
         tempfile.TemporaryDirectory(prefix="convenor-") as data,
         running_empty(
-            Path(data), port=port, watch=SimulatedClock(system_clock)
+            Path(data), port=port, clock=SimulatedClock(system_clock)
         ) as stage,
     ):
         first_day.play(replace(stage, folder=folder))
@@ -100,7 +100,7 @@ def _play_first_day(folder: Path, port: int) -> None:
 def _show_sample(folder: Path, port: int, *, once: bool) -> None:
     typer.echo("\n" * once + "Creating the sample group (fictional) and its paper…")
     sys.stdout.flush()
-    with running(folder, port=port, watch=SimulatedClock(system_clock)) as stage:
+    with running(folder, port=port, clock=SimulatedClock(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")
         if once:
             story.play(stage)
@@ -117,14 +117,14 @@ def _serve(stage: DemoStage) -> None:
 
 @contextlib.contextmanager
 def running(
-    folder: Path, *, port: int = 0, watch: SimulatedClock
+    folder: Path, *, port: int = 0, clock: SimulatedClock
 ) -> Iterator[DemoStage]:
     """Run the local Slack, with the sample group, and the bot connected to it."""
-    with _local_slack(port, watch) as slack:
+    with _local_slack(port, clock) as slack:
         _populate(slack)
-        meets_at, paper = _prepare(slack, folder, watch.now)
+        meets_at, paper = _prepare(slack, folder, clock.now)
         group = {"convenor_channel": CHANNEL, "convenor_chairs": (CHAIR,)}
-        with _bot(slack, folder, watch, group) as stage:
+        with _bot(slack, folder, clock, group) as stage:
             chair = slack.person(CHAIR)
             chair.say(CHANNEL, _WELCOME)
             word, markdown = paper.with_suffix(".docx"), paper.with_suffix(".md")
@@ -135,13 +135,13 @@ def running(
 
 @contextlib.contextmanager
 def running_empty(
-    folder: Path, *, port: int = 0, watch: SimulatedClock
+    folder: Path, *, port: int = 0, clock: SimulatedClock
 ) -> Iterator[DemoStage]:
     """Run the local Slack with six people, a channel and the bot, but no group."""
-    with _local_slack(port, watch) as slack:
+    with _local_slack(port, clock) as slack:
         first_day.populate(slack)
         migrate.upgrade(_database_url(folder))
-        with _bot(slack, folder, watch, {}) as stage:
+        with _bot(slack, folder, clock, {}) as stage:
             slack.event(
                 "member_joined_channel", user=slack.workspace.bot.id, channel=CHANNEL
             )
@@ -175,7 +175,7 @@ def _bot(
     slack.next_day = lambda: _advance_one_day(clock, convenor)
     try:
         slack.wait_for_bot()
-        yield DemoStage(slack=slack, tick=convenor.tick, watch=clock, folder=folder)
+        yield DemoStage(slack=slack, tick=convenor.tick, clock=clock, folder=folder)
         _drain_events(slack)
     finally:
         convenor.close()

@@ -106,7 +106,7 @@ class DemoUser(NamedTuple):
     user_id: str
     name: str
     zone: str
-    place: Mapping[str, str]
+    membership: Mapping[str, str]
     is_known: bool = False
 
     @property
@@ -117,7 +117,7 @@ class DemoUser(NamedTuple):
     @property
     def key(self) -> str:
         """Their key in the sample group."""
-        return self.place.get("key", self.user_id.lower())
+        return self.membership.get("key", self.user_id.lower())
 
     def origin(self, team_id: str) -> Origin:
         """Return the origin of their requests."""
@@ -158,7 +158,7 @@ CAST = (
 )
 
 
-_AUTHORS = {user.place["cluster"]: user.key for user in CAST if "cluster" in user.place}
+_AUTHORS = {user.membership["cluster"]: user.key for user in CAST if "cluster" in user.membership}
 
 
 def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
@@ -256,11 +256,11 @@ def _add_demo_users(sample: dict[str, Any], team_id: str) -> None:
             "slack_team_id": team_id,
             "tz": user.zone,
         }
-        if "key" in user.place:
-            by_key[user.place["key"]].update(account)
-        elif "cluster" in user.place:
+        if "key" in user.membership:
+            by_key[user.membership["key"]].update(account)
+        elif "cluster" in user.membership:
             member = {"id": user.key, "role": "member", "name": ""}
-            sample["members"].append(member | dict(user.place) | account)
+            sample["members"].append(member | dict(user.membership) | account)
 
 
 def _chair(db: Database, team_id: str) -> Caller:
@@ -285,13 +285,13 @@ def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeeti
         "ahead": "1",
         "on_holiday": "skip",
     }
-    return creation.schedule(db, clock, chair, nonce="drafting call", typed=values)
+    return creation.schedule(db, clock, chair, nonce="drafting call", values=values)
 
 
 def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:
     defaults = polls.form_defaults(db, clock, chair)
     values = {**defaults.values, "title": "Workshop: next year's priorities"}
-    suggestion = polls.suggest(db, clock, chair, values=values, shown=defaults.shown)
+    suggestion = polls.suggest(db, clock, chair, values=values, slot_count=defaults.slot_count)
     return polls.open_poll(db, clock, chair, nonce="workshop", values=suggestion.values)
 
 
@@ -299,7 +299,7 @@ def _answer(
     db: Database, clock: Clock, caller: Caller, meeting: Meeting, poll: Poll
 ) -> None:
     """Reply for a user: attend the next call and vote in the poll."""
-    rsvps.answer(db, clock, caller, meeting_id=meeting.id, said=Rsvp.YES)
+    rsvps.answer(db, clock, caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
     replies = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
     answers = {slot.id: next(replies).value for slot in poll.slots}
     polls.answer(db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers)

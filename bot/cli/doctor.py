@@ -155,7 +155,7 @@ def _hosted(settings: Settings) -> Iterator[CheckResult]:
         return
     with closing(open_database(settings.database_url)) as database:
         registry = OAuthWorkspaces(settings, database, system_clock)
-        for row in registry.listed():
+        for row in registry.installations():
             name, advice = f"Workspace {row.team_id} ({row.name})", None
             try:
                 if workspace := registry.of(row.team_id):
@@ -262,7 +262,7 @@ def _advice_for(error: Exception, codes: Collection[str], advice: str) -> str:
     elif refusal.code in errors.UNINSTALLED:
         hint = _INSTALL
     else:
-        hint = "Try again in a minute." if refusal.passes else _ASK_ADMIN
+        hint = "Try again in a minute." if refusal.is_temporary else _ASK_ADMIN
     return f"Slack returned {refusal.code}. {hint}"
 
 

@@ -105,13 +105,13 @@ def play(stage: DemoStage) -> None:
     for member, character in zip(members, PEOPLE[1:], strict=False):
         _join(stage, member, character)
     _share_five(stage, *members)
-    stage.types(chair, "/practice", "review")
-    inbox = stage.answer(chair, "Needs your decision", *_TITLES)
-    stage.says(chair, "sees privately:", inbox.text)
+    stage.type_command(chair, "/practice", "review")
+    inbox = stage.ephemeral(chair, "Needs your decision", *_TITLES)
+    stage.narrate(chair, "sees privately:", inbox.text)
     chair.press(inbox, "Accept all practices")
-    confirmation = stage.answer(chair, "5 practices accepted")
-    stage.says(chair, "presses [Accept all practices] and sees:", confirmation.text)
-    stage.says(chair, "presses [Create draft].")
+    confirmation = stage.ephemeral(chair, "5 practices accepted")
+    stage.narrate(chair, "presses [Accept all practices] and sees:", confirmation.text)
+    stage.narrate(chair, "presses [Create draft].")
     chair.press(confirmation, "Create draft")
     paths = save_draft(stage, chair, "first-day", *_TITLES)
     typer.echo("\nThe first draft has all five practices:")
@@ -120,12 +120,12 @@ def play(stage: DemoStage) -> None:
 
 
 def _set_up(stage: DemoStage, chair: SimulatedUser) -> None:
-    stage.types(chair, "/sig", "setup")
+    stage.type_command(chair, "/sig", "setup")
     _submit(stage, chair, "sig_setup", _GROUP)
-    checklist = stage.answer(chair, "Get started")
-    stage.says(chair, "names the group and sees:", checklist.text)
+    checklist = stage.ephemeral(chair, "Get started")
+    stage.narrate(chair, "names the group and sees:", checklist.text)
     chair.press(checklist, "Schedule")
-    day = next_working_day(stage.watch.now().date() + timedelta(days=13), ())
+    day = next_working_day(stage.clock.now().date() + timedelta(days=13), ())
     _submit(
         stage,
         chair,
@@ -134,35 +134,35 @@ def _set_up(stage: DemoStage, chair: SimulatedUser) -> None:
     )
     while chair.view is not None:  # the preview of the dates
         expect(not chair.submit().errors, "the monthly meeting")
-    stage.says(
+    stage.narrate(
         chair, "presses [Schedule] and adds the join link for the monthly meeting."
     )
     chair.press(checklist, "Invite")
-    confirmation = stage.answer(chair, "invitations")
-    stage.says(chair, "presses [Invite] and sees:", confirmation.text)
+    confirmation = stage.ephemeral(chair, "invitations")
+    stage.narrate(chair, "presses [Invite] and sees:", confirmation.text)
 
 
 def _join(stage: DemoStage, member: SimulatedUser, character: Character) -> None:
-    member.press(stage.newest(member.direct_messages, "Welcome to"), "Start")
+    member.press(stage.wait_for(member.direct_messages, "Welcome to"), "Start")
     _submit(stage, member, "members_welcome", {"cluster": "unlisted"})
     cluster = {"name": character.cluster, "country": character.country}
     _submit(stage, member, "members_not_listed", cluster)
-    welcome = stage.newest(member.direct_messages, character.cluster)
-    stage.says(member, "accepts the invitation and adds a cluster:", welcome.text)
+    welcome = stage.wait_for(member.direct_messages, character.cluster)
+    stage.narrate(member, "accepts the invitation and adds a cluster:", welcome.text)
 
 
 def _share_five(
     stage: DemoStage, bruno: SimulatedUser, clara: SimulatedUser, david: SimulatedUser
 ) -> None:
-    stage.types(bruno, "/practice")
+    stage.type_command(bruno, "/practice")
     _share(stage, bruno, "fills in the form and ticks the box.", _TYPED)
-    stage.says(clara, "types /practice, followed by a description:", _COMMAND)
+    stage.narrate(clara, "types /practice, followed by a description:", _COMMAND)
     clara.command("/practice", _COMMAND, channel=CHANNEL)
     _share(stage, clara, "checks the prefilled form and ticks the box.")
-    stage.says(david, "pastes a description into a message to Convenor:", _PASTED)
+    stage.narrate(david, "pastes a description into a message to Convenor:", _PASTED)
     david.say(stage.slack.workspace.direct_channel(david.id).id, _PASTED)
     _check_and_share(stage, david, "Video visits")
-    stage.says(clara, "sends Convenor a Word file.")
+    stage.narrate(clara, "sends Convenor a Word file.")
     direct = stage.slack.workspace.direct_channel(clara.id).id
     clara.upload(direct, "data-stewards.docx", _word_file())
     _check_and_share(stage, clara, _WORD[0])
@@ -172,8 +172,8 @@ def _share_five(
 
 
 def _check_and_share(stage: DemoStage, author: SimulatedUser, title: str) -> None:
-    reply = stage.newest(author.direct_messages, "looks like a practice", title)
-    stage.says(author, "sees:", reply.text)
+    reply = stage.wait_for(author.direct_messages, "looks like a practice", title)
+    stage.narrate(author, "sees:", reply.text)
     author.press(reply, "Check and share")
     _share(stage, author, "presses [Check and share], and ticks the box.")
 
@@ -185,13 +185,13 @@ def _share(
     values: Mapping[str, str] | None = None,
 ) -> None:
     _submit(stage, author, "practice_idea", {**(values or {}), "publish": ["publish"]})
-    stage.says(author, narration)
+    stage.narrate(author, narration)
 
 
 def _submit(
     stage: DemoStage, person: SimulatedUser, form: str, values: Mapping[str, Any]
 ) -> None:
-    stage.view(person, f"'callback_id': '{form}")
+    stage.wait_for_modal(person, f"'callback_id': '{form}")
     person.fill(values)
     expect(not person.submit().errors, f"the form {form}")
 

@@ -126,7 +126,7 @@ class FileImport:
     kind: TableKind | None = None
 
     @cached_property
-    def written(self) -> tuple[str, bytes]:
+    def source(self) -> tuple[str, bytes]:
         """The file's name and content, converted back if Word or Excel saved it."""
         return workbooks.to_original_format(
             self.file.name, read_up_to(self.file, MAX_BYTES)
@@ -135,7 +135,7 @@ class FileImport:
     @property
     def is_edited_export(self) -> bool:
         """Whether it is an edited copy of a table that was exported from Slack."""
-        data = self.written[1] if self.file.exists() else b""
+        data = self.source[1] if self.file.exists() else b""
         is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_export(
             data[:_HEAD]
         )
@@ -158,7 +158,7 @@ class FileImport:
                 representative in Slack.
             ConvenorError: the file cannot be read or is not a form.
         """
-        data = self.written[1]
+        data = self.source[1]
         workbooks.require_size(self.file.stat().st_size, MAX_BYTES)
         if _PAPER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
@@ -180,7 +180,7 @@ class FileImport:
 
     def _classify(self) -> Classification:
         """Classify the file as Slack does, unless the options say what it is."""
-        name, data = self.written
+        name, data = self.source
         if self.kind:
             return Classification(kind=ContentKind.TABLE)
         is_document = name.lower().endswith(_DOCUMENTS)
@@ -202,7 +202,7 @@ class FileImport:
 
     def _import_practices(self, db: Database, text: str) -> None:
         """Import a completed form, or a document that describes one practice."""
-        (name, data), sig = self.written, setup.only(db, self.sig_id)
+        (name, data), sig = self.source, setup.only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENTS):
             practice = ParsedPractice(content=run(extract_practice, text))
             parsed = ParsedForm(digest=digest(text), practices=[practice])
@@ -224,10 +224,10 @@ class FileImport:
         caller = for_operator(db, setup.only(db, self.sig_id), self.sponsor)
         mapping = ColumnMapping(self.kind) if self.kind else None
         plan = spreadsheets.plan(
-            db, system_clock, caller, data, told=mapping, page=self.encoding
+            db, system_clock, caller, data, mapping=mapping, page=self.encoding
         )
         typer.echo(table_views.plain_text(plan))
-        if plan.taken and (self.yes or typer.confirm("Save?")):
+        if plan.importable_count and (self.yes or typer.confirm("Save?")):
             typer.echo(
                 table_views.saved_message(
                     plan, apply_plan(db, system_clock, caller, plan=plan)
@@ -239,7 +239,7 @@ class FileImport:
     def import_edits(self, db: Database) -> None:
         """Preview the changes in an edited table, ask for confirmation and save."""
         sig = setup.only(db, self.sig_id)
-        edits = _read_edited_table(db, sig, self.written[1])
+        edits = _read_edited_table(db, sig, self.source[1])
         typer.echo(returned_views.plain_text(self.file.name, edits))
         if edits.problems:
             raise typer.Exit(1)
@@ -261,7 +261,7 @@ class FileImport:
     def _save_drafts(self, db: Database, sig: Sig, parsed: ParsedForm) -> None:
         """Create the drafts and print the result for each."""
         for result in practices.import_form_for(
-            db, system_clock, sig=sig, cluster=self.sponsor, reading=parsed
+            db, system_clock, sig=sig, cluster=self.sponsor, form=parsed
         ):
             outcome = (
                 "Draft saved" if result.is_new else "Already imported from this file"
@@ -279,8 +279,8 @@ def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
     with db.read() as session:
         if not _is_of_practices(data):
             names, day = directory(session, sig.id), today(system_clock, sig)
-            items = action_rows.all_actions(session, sig.id, who=names)
-            action_views = common.views_of(session, sig.id, items, who=names)
+            items = action_rows.all_actions(session, sig.id, parties=names)
+            action_views = common.views_of(session, sig.id, items, parties=names)
             return run(action_tables.read, data, action_views, names.names, today=day)
         rows = practice_rows.numbered(session, sig.id)
     return run(practice_files.read, data, rows, practices.form_for(db, sig.id)[0])

@@ -25,6 +25,6 @@ def report_command(
     typer.echo(report_views.plain_text(report), nl=False)
     if not report.is_empty:
         files = report_views.files(report)
-        echo(write_all(output, {file.name: file.content for file in files.made}))
-        if files.trouble:
-            typer.echo(files.trouble)
+        echo(write_all(output, {file.name: file.content for file in files.files}))
+        if files.warning:
+            typer.echo(files.warning)

@@ -70,7 +70,7 @@ class DemoStage:
 
     slack: Playground
     tick: Callable[[], None]
-    watch: SimulatedClock
+    clock: SimulatedClock
     folder: Path
     paper: Path = Path()
     meets_at: datetime | None = None
@@ -81,14 +81,14 @@ class DemoStage:
 
     def message(self, person: SimulatedUser, *parts: str) -> SlackMessage:
         """Wait for a channel message that contains all these parts."""
-        return self.newest(lambda: person.messages(CHANNEL), *parts)
+        return self.wait_for(lambda: person.messages(CHANNEL), *parts)
 
-    def answer(self, person: SimulatedUser, *parts: str) -> SlackMessage:
+    def ephemeral(self, person: SimulatedUser, *parts: str) -> SlackMessage:
         """Wait for an ephemeral message that contains all these parts."""
         messages = partial(person.messages, CHANNEL)
-        return self.newest(lambda: [m for m in messages() if m.ephemeral], *parts)
+        return self.wait_for(lambda: [m for m in messages() if m.ephemeral], *parts)
 
-    def newest(
+    def wait_for(
         self, fetch: Callable[[], Sequence[SlackMessage]], *parts: str
     ) -> SlackMessage:
         """Wait for a message that contains all these parts."""
@@ -101,16 +101,16 @@ class DemoStage:
         )
         return matches[-1]
 
-    def view(self, person: SimulatedUser, part: str) -> None:
+    def wait_for_modal(self, person: SimulatedUser, part: str) -> None:
         """Wait for a modal that contains this text."""
         self.slack.wait_until(lambda: part in str(person.view))
 
-    def types(self, person: SimulatedUser, command: str, text: str = "") -> None:
+    def type_command(self, person: SimulatedUser, command: str, text: str = "") -> None:
         """Type a command in the channel."""
-        self.says(person, f"types {command} {text}".rstrip() + ".")
+        self.narrate(person, f"types {command} {text}".rstrip() + ".")
         person.command(command, text, channel=CHANNEL)
 
-    def says(self, person: SimulatedUser, narration: str, text: str = "") -> None:
+    def narrate(self, person: SimulatedUser, narration: str, text: str = "") -> None:
         """Print what a person does, and the text that they see."""
         typer.echo(f"\n{person.user.real_name} {narration}")
         workspace = self.slack.workspace
@@ -151,7 +151,7 @@ def play(stage: DemoStage) -> None:
     _act(stage, chair, member)
     chapter("4. The paper: edits carry over into the next draft")
     _edit(stage, secretariat, stage.paper)
-    stage.types(chair, "/whitepaper", "draft")
+    stage.type_command(chair, "/whitepaper", "draft")
     paths = save_draft(stage, chair, "after-the-story", _TITLE, _SENTENCE)
     typer.echo(
         "\nThe end. The paper now includes the new practice and the added sentence:"
@@ -161,82 +161,82 @@ def play(stage: DemoStage) -> None:
 
 
 def _share(stage: DemoStage, author: SimulatedUser) -> None:
-    stage.types(author, "/practice")
-    stage.view(author, "'block_id': 'what'")
-    stage.says(
+    stage.type_command(author, "/practice")
+    stage.wait_for_modal(author, "'block_id': 'what'")
+    stage.narrate(
         author,
         "enters a description, a place and a result, but leaves the box unticked.",
     )
     author.fill(_IDEA)
     expect(not author.submit().errors, "the idea")
-    answer = stage.answer(author, "has been saved as an idea")
-    stage.says(author, "sees privately:", answer.text)
+    answer = stage.ephemeral(author, "has been saved as an idea")
+    stage.narrate(author, "sees privately:", answer.text)
     announcement = stage.message(author, _TITLE, "has been shared as an idea")
-    stage.says(author, "and everyone else in the channel see:", announcement.text)
+    stage.narrate(author, "and everyone else in the channel see:", announcement.text)
     author.press(answer, "Allow publication")
-    confirmation = stage.answer(author, "has been sent")
-    stage.says(author, "presses [Allow publication] and sees:", confirmation.text)
+    confirmation = stage.ephemeral(author, "has been sent")
+    stage.narrate(author, "presses [Allow publication] and sees:", confirmation.text)
 
 
 def _accept(stage: DemoStage, author: SimulatedUser, chair: SimulatedUser) -> None:
     announcement = stage.message(chair, _TITLE, "has been submitted")
     ref = re.findall(r"P-\d+", announcement.text)[0]
-    stage.types(chair, "/practice", f"accept {ref}")
-    notification = stage.newest(author.direct_messages, ref, "has been accepted")
-    stage.says(author, "gets a direct message:", notification.text)
+    stage.type_command(chair, "/practice", f"accept {ref}")
+    notification = stage.wait_for(author.direct_messages, ref, "has been accepted")
+    stage.narrate(author, "gets a direct message:", notification.text)
 
 
 def _propose(stage: DemoStage, secretariat: SimulatedUser) -> None:
-    stage.types(secretariat, "/meeting", f"agenda {_POINT}")
-    stage.view(secretariat, _POINT)
+    stage.type_command(secretariat, "/meeting", f"agenda {_POINT}")
+    stage.wait_for_modal(secretariat, _POINT)
     secretariat.fill({"minutes": "10"})
     expect(not secretariat.submit().errors, "the agenda")
-    agenda = stage.answer(secretariat, _POINT, "minutes allocated")
+    agenda = stage.ephemeral(secretariat, _POINT, "minutes allocated")
     lines = [
         line
         for line in agenda.text.splitlines()
         if any(part in line for part in ("Agenda for", "allocated", _POINT))
     ]
     narration = "enters a duration and sees the agenda:"
-    stage.says(secretariat, narration, "\n".join(lines))
+    stage.narrate(secretariat, narration, "\n".join(lines))
 
 
 def _attend(stage: DemoStage, member: SimulatedUser) -> None:
     """Reply to the invitation, then receive the reminder."""
-    stage.types(member, "/meeting", "next")
-    card = stage.answer(member, YES, "Add to my calendar")
-    stage.says(member, "sees:", card.text)
+    stage.type_command(member, "/meeting", "next")
+    card = stage.ephemeral(member, YES, "Add to my calendar")
+    stage.narrate(member, "sees:", card.text)
     member.press(card, YES)
-    confirmation = stage.answer(member, "You're attending")
-    stage.says(member, "presses [Attending] and sees privately:", confirmation.text)
+    confirmation = stage.ephemeral(member, "You're attending")
+    stage.narrate(member, "presses [Attending] and sees privately:", confirmation.text)
     if stage.meets_at is not None:
-        stage.watch.advance_to(stage.meets_at - timedelta(days=1))
+        stage.clock.advance_to(stage.meets_at - timedelta(days=1))
         stage.tick()
         typer.echo("\nIt is now the day before the meeting.")
         reminder = stage.message(member, "*Reminder:*")
-        stage.says(member, "and everyone else in the channel see:", reminder.text)
+        stage.narrate(member, "and everyone else in the channel see:", reminder.text)
 
 
 def _act(stage: DemoStage, chair: SimulatedUser, owner: SimulatedUser) -> None:
     """Turn a request in the channel into an action item, and complete it."""
-    due = (stage.watch.now() + _DAYS).date()
+    due = (stage.clock.now() + _DAYS).date()
     text = f"@{owner.user.name} {_WANTED} by {due:%-d %B}"
-    stage.says(chair, "writes in the channel:", text)
+    stage.narrate(chair, "writes in the channel:", text)
     message = chair.say(CHANNEL, text)
-    stage.says(
+    stage.narrate(
         chair,
         "chooses [Save as action item] from the message's menu. The task, owner and "
         "due date are already filled in.",
     )
     chair.message_shortcut(SAVE_ACTION_SHORTCUT, CHANNEL, message.ts)
-    stage.view(chair, _WANTED)
+    stage.wait_for_modal(chair, _WANTED)
     expect(due.isoformat() in str(chair.view), "the due date")
     expect(not chair.submit().errors, "the action item")
     card = stage.message(owner, _WANTED, DONE)
-    stage.says(owner, "sees in the channel:", card.text)
+    stage.narrate(owner, "sees in the channel:", card.text)
     owner.press(card, DONE)
     done = stage.message(owner, _WANTED, "white_check_mark")
-    stage.says(owner, "sends the figures, presses [Done] and sees:", done.text)
+    stage.narrate(owner, "sends the figures, presses [Done] and sees:", done.text)
 
 
 def _edit(stage: DemoStage, secretariat: SimulatedUser, paper: Path) -> None:
@@ -246,17 +246,17 @@ def _edit(stage: DemoStage, secretariat: SimulatedUser, paper: Path) -> None:
     head, end, rest = path.read_text("utf-8").partition(marker)
     expect(end, "the section markers")
     path.write_text(f"{head} {_SENTENCE}{end}{rest}", "utf-8")
-    stage.says(secretariat, f"adds a sentence to {path.name}:", _SENTENCE)
-    stage.types(secretariat, "/whitepaper", "import")
-    stage.view(secretariat, "whitepaper_import")
+    stage.narrate(secretariat, f"adds a sentence to {path.name}:", _SENTENCE)
+    stage.type_command(secretariat, "/whitepaper", "import")
+    stage.wait_for_modal(secretariat, "whitepaper_import")
     file = secretariat.new_file(path.name, path.read_bytes())
     secretariat.fill({"file": [file]})
     expect(not secretariat.submit().errors, "the edited draft")
-    preview = stage.answer(secretariat, APPLY)
-    stage.says(secretariat, "uploads the file and sees:", preview.text)
+    preview = stage.ephemeral(secretariat, APPLY)
+    stage.narrate(secretariat, "uploads the file and sees:", preview.text)
     secretariat.press(preview, APPLY)
-    confirmation = stage.answer(secretariat, "*Imported:*")
-    stage.says(secretariat, "presses [Import] and sees:", confirmation.text)
+    confirmation = stage.ephemeral(secretariat, "*Imported:*")
+    stage.narrate(secretariat, "presses [Import] and sees:", confirmation.text)
 
 
 def save_draft(
@@ -264,7 +264,7 @@ def save_draft(
 ) -> list[Path]:
     """Wait for a draft that contains these passages; save and return its files."""
     message = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
-    stage.says(chair, "sees in the channel:", message.text)
+    stage.narrate(chair, "sees in the channel:", message.text)
     directory, paths = stage.folder / folder, []
     directory.mkdir(exist_ok=True)
     for file in message.files:

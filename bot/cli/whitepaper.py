@@ -186,7 +186,7 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
     data = read_up_to(file, MAX_BYTES)
     custom = custom_templates.load(load_templates_folder())
     data, notes = whitepaper_rules.parse_upload(
-        database, sig.id, data, custom, name=file.name, beside=_pictures(file, data)
+        database, sig.id, data, custom, name=file.name, sidecar_files=_pictures(file, data)
     )
     preview = whitepaper_imports.preview_import_as(
         database, sig, file_name=file.name, data=data, notes=notes
@@ -221,7 +221,7 @@ def _apply_import(database: Database, sig: Sig, import_id: int) -> str:
     result = whitepaper_imports.apply_import_as(
         database, system_clock, sig, import_id=import_id
     )
-    if not result.is_taken:
+    if not result.is_applied:
         advice = "Please run the command again."
         raise ConvenorError(f"The paper has changed in the meantime. {advice}")
     if result.plan.conflicts:

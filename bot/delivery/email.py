@@ -84,7 +84,7 @@ class EmailSender:
     mail_from: str | None
     url: str | None = None
     context: ssl.SSLContext | None = None
-    resting: list[datetime] = field(default_factory=list)
+    paused_until: list[datetime] = field(default_factory=list)
 
     def __call__(self, message: OutboxMessage) -> str | None:
         """Send an email; return its Message-ID, or None if there is nothing to send.
@@ -103,7 +103,7 @@ class EmailSender:
         headers = EmailHeaders(
             to="", mail_from=self.mail_from, message_id=message_id, date=now
         )
-        email = self._written(message, headers)
+        email = self._compose(message, headers)
         if email is None:
             return None
         try:
@@ -113,7 +113,7 @@ class EmailSender:
             raise NotSentError(str(error), wait=max(wait, error.wait)) from None
         return message_id
 
-    def _written(
+    def _compose(
         self, message: OutboxMessage, headers: EmailHeaders
     ) -> EmailMessage | None:
         mailbox = email_notifications.mailbox_of(self.db, message)
@@ -124,7 +124,7 @@ class EmailSender:
             )
             if content is None or links is None:
                 return None
-            return request_email(content, links, **headers | {"to": links.box.address})
+            return request_email(content, links, **headers | {"to": links.mailbox.address})
         invitation = calendars.mail_for_message(self.db, message, now=headers["date"])
         return (
             invitation_email(
@@ -137,27 +137,27 @@ class EmailSender:
     def _send(
         self, server: MailServer, address: str, data: bytes, *, now: datetime
     ) -> None:
-        with self._connected(server, now) as smtp:
-            self._address(smtp, address)
+        with self._connect(server, now) as smtp:
+            self._send_envelope(smtp, address)
             if self.clock() - now > _ENVELOPE_TIMEOUT:
                 raise NotSentError("the mail server was too slow", wait=_LATER)
             _send_body(smtp, data)
 
     @contextmanager
-    def _connected(self, server: MailServer, now: datetime) -> Iterator[smtplib.SMTP]:
-        until = max(self.resting, default=now)
+    def _connect(self, server: MailServer, now: datetime) -> Iterator[smtplib.SMTP]:
+        until = max(self.paused_until, default=now)
         if until > now:
             raise NotSentError("the mail server didn't respond", wait=until - now)
-        self.resting.clear()
+        self.paused_until.clear()
         with ExitStack() as stack:
             try:
                 smtp = stack.enter_context(connected(server, self.context))
             except NotSentError as error:
-                self.resting.append(now + error.wait)
+                self.paused_until.append(now + error.wait)
                 raise
             yield smtp
 
-    def _address(self, smtp: smtplib.SMTP, address: str) -> None:
+    def _send_envelope(self, smtp: smtplib.SMTP, address: str) -> None:
         try:
             _require(smtp.mail(str(self.mail_from))[0], rejection=_REFUSED)
             _require(smtp.rcpt(address)[0], rejection=_NO_ADDRESS)
@@ -196,7 +196,7 @@ def connected(
 
 def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtplib.SMTP:
     smtp: smtplib.SMTP
-    if server.is_implicit:
+    if server.implicit_tls:
         smtp = smtplib.SMTP_SSL(
             server.host, server.port, timeout=seconds, context=context
         )
@@ -204,7 +204,7 @@ def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtpli
         smtp = smtplib.SMTP(server.host, server.port, timeout=seconds)
     try:
         smtp.ehlo_or_helo_if_needed()
-        if not server.is_implicit and not server.is_local:
+        if not server.implicit_tls and not server.is_local:
             smtp.starttls(context=context)
             # Anything negotiated before TLS must be discarded (RFC 3207, section 4.2).
             smtp.ehlo_or_helo_if_needed()

@@ -87,7 +87,7 @@ def _find(
             if file.get("name") == name and bot in {None, file.get("user")}:
                 return str(file["id"])
     except SlackApiError as error:
-        if errors.classify(error).cannot_look:
+        if errors.classify(error).is_unavailable:
             raise UndeliverableError(_DOUBTFUL) from None
         raise
     return None

@@ -153,13 +153,13 @@ class OutboxWorker:
                 later = now + self.lease
                 outbox.release(session, message, worker=self.worker, retry_at=later)
         else:
-            self._change(message, earlier, post, poster)
+            self._edit_posted(message, earlier, post, poster)
 
-    def _change(
+    def _edit_posted(
         self, message: OutboxMessage, earlier: OutboxMessage, post: Post, poster: Poster
     ) -> None:
         try:
-            channel, ts = poster.change(earlier, post)
+            channel, ts = poster.update(earlier, post)
         except SlackApiError as error:
             failure = errors.classify(error)
             if failure.code == "message_not_found":
@@ -210,18 +210,18 @@ class OutboxWorker:
     def _handle_error(self, message: OutboxMessage, failure: SlackFailure) -> None:
         """Hold, retry or fail a message, depending on Slack's error."""
         now = self.clock()
-        if failure.lost is not None and delivery.channel_lost(
-            self.db, self.clock, message, failure.lost
+        if failure.channel_status is not None and delivery.channel_lost(
+            self.db, self.clock, message, failure.channel_status
         ):
             self._retry_at(message, None, is_attempt=False)
-        elif failure.meaning is RetryPolicy.OFF:
+        elif failure.policy is RetryPolicy.OFF:
             logger.warning(
                 "Message %s is on hold: Slack returned %s. Run: convenor doctor",
                 message.id,
                 failure.code,
             )
             self._retry_at(message, now + self.lease, is_attempt=False)
-        elif not failure.passes or message.attempts >= _TRIES:
+        elif not failure.is_temporary or message.attempts >= _TRIES:
             self._fail(message, self._reason(message, failure))
         else:
             logger.info("Message %s will be retried: %s", message.id, failure.code)
@@ -229,7 +229,7 @@ class OutboxWorker:
             if failure.wait is not None:
                 self.blocked[message.recipient] = now + delay
             retry_at = now + max(delay, self._backoff(message))
-            self._retry_at(message, retry_at, is_uncertain=failure.is_doubtful)
+            self._retry_at(message, retry_at, is_uncertain=failure.is_uncertain)
 
     def _reason(self, message: OutboxMessage, failure: SlackFailure) -> str:
         """Return Slack's error code, made more specific for direct messages."""
@@ -292,11 +292,11 @@ class OutboxWorker:
                     message,
                     worker=self.worker,
                     retry_at=until,
-                    is_try=is_attempt,
+                    is_attempt=is_attempt,
                 )
             elif until is not None:
                 outbox.hold(
-                    session, message, worker=self.worker, until=until, is_try=is_attempt
+                    session, message, worker=self.worker, until=until, is_attempt=is_attempt
                 )
 
     def _finish(self, message: OutboxMessage, state: MessageState, reason: str) -> None:

@@ -71,10 +71,10 @@ class SuccessionPreview:
     effective_on: date
     old_names: tuple[str, ...]
     new_names: tuple[str, ...]
-    voices_before: int
-    voices_after: int
+    votes_before: int
+    votes_after: int
     sample: str
-    stock: ClusterAssets
+    assets: ClusterAssets
 
     @property
     def digest(self) -> str:

@@ -158,7 +158,7 @@ class Presenter:
 class Agenda:
     """A meeting's agenda as one reader sees it. ``presenters`` is keyed by party key.
 
-    ``suggestion`` is a practice that could be presented. ``own`` holds the ids of the
+    ``suggestion`` is a practice that could be presented. ``own_item_ids`` holds the ids of the
     reader's proposals. ``is_open`` means it can be edited and ``is_running`` that the
     meeting is in progress. ``is_full`` means the reader may see the group's other
     records. ``is_stale`` means the reader's change was rejected because the agenda had
@@ -167,10 +167,10 @@ class Agenda:
 
     meeting: Meeting
     timing: AgendaTiming
-    openings: tuple[StandingItem, ...] = ()
+    standing: tuple[StandingItem, ...] = ()
     suggestion: Practice | None = None
     presenters: Mapping[str, Presenter] = field(default_factory=dict)
-    own: frozenset[int] = frozenset()
+    own_item_ids: frozenset[int] = frozenset()
     is_open: bool = False
     is_running: bool = False
     is_full: bool = True
@@ -183,7 +183,7 @@ class Agenda:
         return is_correctable(self.meeting)
 
     @property
-    def points(self) -> tuple[AgendaItem, ...]:
+    def accepted(self) -> tuple[AgendaItem, ...]:
         """The accepted and completed items, in order."""
         return accepted_items(self.meeting)
 

@@ -67,7 +67,7 @@ class SurveyPractice:
     number: int
     title: str
     cluster: str
-    said_at: datetime
+    shared_at: datetime
 
     @property
     def ref(self) -> str:
@@ -97,10 +97,10 @@ class Survey:
     version: int = 1
 
     @property
-    def words(self) -> tuple[SurveyAnswer, ...]:
+    def all_answers(self) -> tuple[SurveyAnswer, ...]:
         """All answers, counting a shared practice as an answer."""
         from_practices = (
-            SurveyAnswer(cluster=practice.cluster, said_at=practice.said_at)
+            SurveyAnswer(cluster=practice.cluster, said_at=practice.shared_at)
             for practice in self.practices
             if practice.cluster
         )
@@ -146,13 +146,13 @@ class SurveyView:
     """
 
     sig_id: int
-    call: Survey
+    survey: Survey
     last_day: date
     is_open: bool
-    said: tuple[SurveyAnswer, ...] = ()
-    silent: tuple[str, ...] = ()
+    answers: tuple[SurveyAnswer, ...] = ()
+    unanswered: tuple[str, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
-    named: Mapping[int, str] = field(default_factory=dict)
+    accounts: Mapping[int, str] = field(default_factory=dict)
     own: SurveyAnswer | None = None
     may_answer: bool = False
     may_lead: bool = False
@@ -163,9 +163,9 @@ class SurveyView:
         return self.may_answer and self.own is None
 
     @property
-    def seats(self) -> int:
+    def cluster_count(self) -> int:
         """The number of clusters surveyed."""
-        return len(self.said) + len(self.silent)
+        return len(self.answers) + len(self.unanswered)
 
     @property
     def answer_groups(self) -> list[AnswerGroup]:
@@ -174,7 +174,7 @@ class SurveyView:
         Case and final punctuation are ignored.
         """
         by_text: dict[str, list[SurveyAnswer]] = {}
-        for answer in self.said:
+        for answer in self.answers:
             key = " ".join(answer.text.casefold().split()).rstrip(" .!")
             by_text.setdefault(key, []).append(answer)
         groups = (
@@ -187,7 +187,7 @@ class SurveyView:
 
     def percent(self, clusters: int) -> int:
         """Return a number of clusters as a percentage of the respondents."""
-        return round(100 * clusters / len(self.said))
+        return round(100 * clusters / len(self.answers))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -207,9 +207,9 @@ class SurveyDraft:
     cannot be reached unless it is listed in ``by_mail``.
     """
 
-    call: Survey
+    survey: Survey
     last_day: date
-    asked: Mapping[str, str | None]
+    recipients: Mapping[str, str | None]
     by_mail: Collection[str] = ()
 
 
@@ -219,10 +219,10 @@ def latest_answers(
     """Return the latest answer per cluster, and the keys of those without one."""
     latest: dict[str, SurveyAnswer] = {}
     for answer in sorted(answers, key=lambda answer: (answer.said_at, answer.cluster)):
-        key = lineage.voice(answer.cluster) or answer.cluster
+        key = lineage.vote_holder(answer.cluster) or answer.cluster
         latest.pop(key, None)
         latest[key] = answer
-    unanswered = lineage.voices(clusters) - latest.keys()
+    unanswered = lineage.vote_holders(clusters) - latest.keys()
     return tuple(latest.values()), tuple(sorted(unanswered))
 
 

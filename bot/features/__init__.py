@@ -72,7 +72,7 @@ def register(app: App, deps: Deps) -> Listeners:
     middleware.register(app)
     replies.register(app)
     listeners = Listeners(
-        app, rights=callers.permissions_lookup(deps), meter=deps.meter
+        app, permissions_of=callers.permissions_lookup(deps), metrics=deps.metrics
     )
     for feature in FEATURES:
         for bind in feature.listeners:

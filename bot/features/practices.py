@@ -37,7 +37,7 @@ _reviewed = partial(renderer, reviews.summary_for_message)
 
 _announced = _reviewed(
     lambda summary: cards.announcement(
-        summary.practice, summary.asked, has_reviewers=summary.has_reviewers
+        summary.practice, summary.reviewer_clusters, has_reviewers=summary.has_reviewers
     )
 )
 

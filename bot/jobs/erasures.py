@@ -39,13 +39,13 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
         return True  # the app is uninstalled, so no message can be edited
     if workspace.bot_user_id is None:
         return False
-    cursors = dict(erasure.places)
+    cursors = dict(erasure.cursors)
     redactor = _Redactor(
-        workspace.client, workspace.bot_user_id, erasure.signs, cursors
+        workspace.client, workspace.bot_user_id, erasure.identifiers, cursors
     )
     try:
-        for channel in erasure.places:
-            redactor.read(channel)
+        for channel in erasure.cursors:
+            redactor.redact_channel(channel)
     except errors.CALL_ERRORS as error:
         logger.info("An erasure will continue later: %s", type(error).__name__)
     with deps.db.begin() as session:
@@ -56,39 +56,39 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
 @dataclass(frozen=True, slots=True)
 class _Redactor:
     client: WebClient
-    bot: str
-    signs: PersonIdentifiers
-    places: dict[str, str]
+    bot_user_id: str
+    identifiers: PersonIdentifiers
+    cursors: dict[str, str]
 
-    def read(self, channel: str) -> None:
+    def redact_channel(self, channel: str) -> None:
         """Redact a channel and its threads, newest message first."""
         try:
             for page in self.client.conversations_history(
-                channel=channel, latest=self.places[channel] or None, limit=_PAGE
+                channel=channel, latest=self.cursors[channel] or None, limit=_PAGE
             ):
                 for message in page["messages"]:
-                    self._thread(channel, message)
-                    self.places[channel] = message["ts"]
+                    self._redact_thread(channel, message)
+                    self.cursors[channel] = message["ts"]
         except SlackApiError as error:
             _skip_or_raise(error)
-        del self.places[channel]
+        del self.cursors[channel]
 
-    def _thread(self, channel: str, parent: Mapping[str, Any]) -> None:
+    def _redact_thread(self, channel: str, parent: Mapping[str, Any]) -> None:
         try:
-            self._edit(channel, parent)
+            self._redact_message(channel, parent)
             if parent.get("reply_count"):
                 for page in self.client.conversations_replies(
                     channel=channel, ts=parent["ts"], limit=_PAGE
                 ):
                     for message in page["messages"]:
-                        self._edit(channel, message)
+                        self._redact_message(channel, message)
         except SlackApiError as error:
             _skip_or_raise(error)
 
-    def _edit(self, channel: str, message: Mapping[str, Any]) -> None:
+    def _redact_message(self, channel: str, message: Mapping[str, Any]) -> None:
         before = [message.get("text") or "", message.get("blocks")]
-        text, blocks = after = self.signs.taken_out(before)
-        if message.get("user") == self.bot and after != before:
+        text, blocks = after = self.identifiers.redact(before)
+        if message.get("user") == self.bot_user_id and after != before:
             content = Post(text=text).content() | {"blocks": blocks}
             self.client.chat_update(channel=channel, ts=message["ts"], **content)
 
@@ -96,6 +96,6 @@ class _Redactor:
 def _skip_or_raise(error: SlackApiError) -> None:
     """Skip a permanent error; re-raise a temporary one to retry next time."""
     failure = errors.classify(error)
-    if failure.passes or failure.meaning is RetryPolicy.OFF:
+    if failure.is_temporary or failure.policy is RetryPolicy.OFF:
         raise error
     logger.warning("Messages may still name a deleted person: %s", failure.code)

@@ -21,7 +21,7 @@ _GONE = {"canvas_not_found", "canvas_deleted"}
 
 def refresh(deps: Deps, sig: Sig) -> None:
     """Update a group's page; a failure is retried in the next round."""
-    page_and_outlook = outlook.page_of(*deps.given, sig)
+    page_and_outlook = outlook.page_of(*deps.db_and_clock, sig)
     if page_and_outlook and (workspace := deps.workspaces.of(sig.team_id)):
         write(deps.db, workspace.client, *page_and_outlook)
 

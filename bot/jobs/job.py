@@ -33,7 +33,7 @@ def command_request(name: str, text: str = "") -> dict[str, Any]:
 
 def is_temporary(error: Exception) -> bool:
     """Whether a failed call to Slack may succeed later."""
-    return not isinstance(error, SlackApiError) or errors.classify(error).passes
+    return not isinstance(error, SlackApiError) or errors.classify(error).is_temporary
 
 
 @dataclass(slots=True)
@@ -64,9 +64,9 @@ class Job:
     def report(self, post: Post) -> bool:
         """Replace the progress message; False if none was posted."""
         upload = self.progress or JobFileUpload(self.client, "", job=self)
-        upload.place = upload.place or self.earlier_message
+        upload.location = upload.location or self.earlier_message
         upload.show(post)
-        return upload.place is not None
+        return upload.location is not None
 
     @property
     def earlier_message(self) -> MessageLocation | None:
@@ -74,9 +74,9 @@ class Job:
         channel, ts = self.record.channel_id, self.record.ts
         return MessageLocation(channel, ts) if channel and ts else None
 
-    def note(self, **progress: Any) -> bool:
+    def save_progress(self, **progress: Any) -> bool:
         """Save progress; False if another process has taken the job over."""
-        return self.leases.note(self.record.key, **progress)
+        return self.leases.save_progress(self.record.key, **progress)
 
 
 @dataclass(slots=True)
@@ -88,24 +88,24 @@ class JobFileUpload(FileUpload):
     def start(self, post: Post) -> None:
         """Post the progress message, or reuse that of an earlier attempt."""
         job = self.job
-        self.place = job.earlier_message or self._find_message()
-        if self.place is not None:
+        self.location = job.earlier_message or self._find_message()
+        if self.location is not None:
             self.show(post)
-        elif job.note():
+        elif job.save_progress():
             payload = {"key": job.record.key}
             response = self.client.chat_postMessage(
-                channel=self.to,
+                channel=self.recipient,
                 metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
                 **post.arguments(),
             )
-            self.place = MessageLocation(str(response["channel"]), str(response["ts"]))
-            self._note()
+            self.location = MessageLocation(str(response["channel"]), str(response["ts"]))
+            self._save_progress()
 
     def show(self, post: Post) -> None:
         """Update the progress message."""
-        if self.place is None or not self._note():
+        if self.location is None or not self._save_progress():
             return
-        channel, ts = self.place
+        channel, ts = self.location
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
         except errors.CALL_ERRORS as error:
@@ -118,34 +118,34 @@ class JobFileUpload(FileUpload):
 
     def upload(self, files: Iterable[OutgoingFile], **options: Any) -> UploadOutcome:
         """Upload the files, unless an earlier attempt has."""
-        uploaded = self._arrived() if self.job.record.is_uploading else ()
+        uploaded = self._uploaded_titles() if self.job.record.is_uploading else ()
         files = [file for file in files if file.title not in uploaded]
-        if not self._note(is_uploading=True):
+        if not self._save_progress(is_uploading=True):
             return UploadOutcome.UNCERTAIN
         return FileUpload.upload(self, files, **options)
 
     def move_to(self, file_name: str) -> None:
         """Continue in the message with the files, unless an earlier attempt has."""
-        if self.place is None or not self._note():
+        if self.location is None or not self._save_progress():
             return
         if self.job.is_resumed:
-            channel, ts = self.place
+            channel, ts = self.location
             parent = next(self._history(channel, "0", thread=ts), {})
             if parent.get("files"):
                 return
         FileUpload.move_to(self, file_name)
-        self._note()
+        self._save_progress()
 
-    def _note(self, **progress: Any) -> bool:
+    def _save_progress(self, **progress: Any) -> bool:
         """Save where the message is now, too: it may have moved to the files."""
-        channel, ts = self.place or (None, None)
-        return self.job.note(channel_id=channel, ts=ts, **progress)
+        channel, ts = self.location or (None, None)
+        return self.job.save_progress(channel_id=channel, ts=ts, **progress)
 
     def _find_message(self) -> MessageLocation | None:
         """Look for a message that was posted just before the process died."""
         if not self.job.is_resumed:
             return None
-        channel = self.to
+        channel = self.recipient
         if channel.startswith(("U", "W")):
             try:
                 channel = self.client.conversations_open(users=channel)["channel"]["id"]
@@ -158,11 +158,11 @@ class JobFileUpload(FileUpload):
                 return MessageLocation(channel, str(message["ts"]))
         return None
 
-    def _arrived(self) -> Collection[str]:
+    def _uploaded_titles(self) -> Collection[str]:
         """Return the titles of files in the message, its thread and later messages."""
-        if self.place is None:
+        if self.location is None:
             return ()
-        channel, ts = self.place
+        channel, ts = self.location
         messages = [
             *self._history(channel, ts),
             *self._history(channel, "0", thread=ts),

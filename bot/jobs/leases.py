@@ -55,7 +55,7 @@ class JobLeases:
                 return job
         return None
 
-    def note(self, key: str, **progress: Any) -> bool:
+    def save_progress(self, key: str, **progress: Any) -> bool:
         """Save a job's progress; False if it has passed to another process."""
         if key in self.unrecorded:
             return True

@@ -18,44 +18,44 @@ class MaintenanceJobs(PeriodicJobs):
     """Runs in its own thread; ``folder`` is for the nightly backups, if enabled."""
 
     def __init__(self, deps: Deps, folder: Path | None) -> None:
-        super().__init__(*deps.given)
+        super().__init__(*deps.db_and_clock)
         self._deps, self._folder = deps, folder
         self._started_on: dict[str, date] = {}
         self._retry_backup_at: datetime | None = None
         self._lock = threading.Lock()
 
-    def works(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
-        context, retention = self._deps.given, self._deps.keeping
+    def tasks(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
+        context, retention = self._deps.db_and_clock, self._deps.retention
         tasks: list[PeriodicTask] = [
             partial(refresh_index, self._deps.db),
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             self._back_up,
             partial(
-                self._daily,
+                self._run_daily,
                 "sweep",
                 partial(privacy.delete_expired, *context, retention),
             ),
         ]
         for task in tasks:
-            yield partial(self._locked, task)
+            yield partial(self._run_locked, task)
 
-    def _locked(self, task: PeriodicTask) -> None:
+    def _run_locked(self, task: PeriodicTask) -> None:
         """Serialise ``run`` with the background thread."""
         with self._lock:
             task()
 
     def _back_up(self) -> None:
         """Back up once a day; after a failure, try again every hour."""
-        now, days = self.clock(), self._deps.keeping.backups
+        now, days = self.clock(), self._deps.retention.backups
         is_retry = self._retry_backup_at is not None and self._retry_backup_at <= now
         if is_retry or self._started_on.get("backup") != now.date():
             self._started_on["backup"] = now.date()
             self._retry_backup_at = now + timedelta(hours=1)
-            if backups.nightly(*self._deps.given, self._folder, days=days):
+            if backups.nightly(*self._deps.db_and_clock, self._folder, days=days):
                 self._retry_backup_at = None
 
-    def _daily(self, name: str, task: PeriodicTask) -> None:
+    def _run_daily(self, name: str, task: PeriodicTask) -> None:
         today = self.clock().date()
         if self._started_on.get(name) != today:
             self._started_on[name] = today

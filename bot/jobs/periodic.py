@@ -25,27 +25,27 @@ class PeriodicJobs:
 
     db: Database
     clock: Clock
-    every: timedelta = timedelta(seconds=30)
-    done_at: datetime | None = None
-    waiting: list[int] = field(default_factory=list)
+    interval: timedelta = timedelta(seconds=30)
+    last_run_at: datetime | None = None
+    pending_ids: list[int] = field(default_factory=list)
 
-    def when_due(self) -> Iterator[PeriodicTask]:
+    def due_tasks(self) -> Iterator[PeriodicTask]:
         """Yield the jobs if the interval has passed or the clock was set back."""
         now = self.clock()
-        if self.done_at and self.done_at <= now < self.done_at + self.every:
+        if self.last_run_at and self.last_run_at <= now < self.last_run_at + self.interval:
             return
-        self.done_at = now
+        self.last_run_at = now
         with self.db.read() as session:
-            if not self.waiting:
-                self.waiting = [*sigs.ids(session)]
+            if not self.pending_ids:
+                self.pending_ids = [*sigs.ids(session)]
                 # So that several processes, or a restarted one, begin with different
                 # groups.
-                random.shuffle(self.waiting)
-            groups = sigs.all_sigs(session, self.waiting[:GROUPS_PER_ROUND])
-        del self.waiting[:GROUPS_PER_ROUND]
-        yield from self.works(groups)
+                random.shuffle(self.pending_ids)
+            groups = sigs.all_sigs(session, self.pending_ids[:GROUPS_PER_ROUND])
+        del self.pending_ids[:GROUPS_PER_ROUND]
+        yield from self.tasks(groups)
 
-    def works(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
+    def tasks(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
         """Yield each job separately, so that one failure does not block the others."""
         for sig in groups:
             for feature in FEATURES:
@@ -59,5 +59,5 @@ class PeriodicJobs:
         """Run all jobs now, for all groups."""
         with self.db.read() as session:
             groups = sigs.all_sigs(session)
-        for task in self.works(groups):
+        for task in self.tasks(groups):
             task()

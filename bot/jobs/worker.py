@@ -22,20 +22,20 @@ class BackgroundWorker:
         deliver: Callable[[], object],
         prepare: Callable[[], Iterable[Callable[[], object]]] = tuple,
         *,
-        first: Callable[[], object] = tuple,
-        then: Callable[[], object] = tuple,
+        before: Callable[[], object] = tuple,
+        after: Callable[[], object] = tuple,
     ) -> None:
         self._deliver = deliver
         self._prepare = prepare
-        self._first, self._then = first, then
+        self._before, self._after = before, after
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="courier")
-        self._waiting = threading.Event()
+        self._queued = threading.Event()
         self._ticked = threading.Event()
 
     def wake(self) -> None:
         """Request a round; requests made before it begins are merged."""
-        if not self._waiting.is_set():
-            self._waiting.set()
+        if not self._queued.is_set():
+            self._queued.set()
             try:
                 self._pool.submit(self._run)
             except RuntimeError:
@@ -51,13 +51,13 @@ class BackgroundWorker:
         self._pool.shutdown(wait=True, cancel_futures=True)
 
     def _run(self) -> None:
-        self._first()
-        self._waiting.clear()
+        self._before()
+        self._queued.clear()
         if self._ticked.is_set():
             self._ticked.clear()
             _guarded("Planning", self._plan)
         _guarded("Delivery", self._deliver)
-        self._then()
+        self._after()
 
     def _plan(self) -> None:
         for task in self._prepare():

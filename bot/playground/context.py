@@ -66,7 +66,7 @@ class AppInstallation:
     methods_off: set[str] = field(default_factory=set)
     escapes_commands: bool = True  # `should_escape` of the manifest
     home_tab: bool = True
-    takes_messages: bool = True  # not `messages_tab_read_only_enabled`
+    accepts_messages: bool = True  # not `messages_tab_read_only_enabled`
     revoked: bool = False
     client_id: str = "1.2"
     client_secret: str = "playground-client"  # noqa: S105 - not a secret
@@ -75,13 +75,13 @@ class AppInstallation:
     grants: dict[str, str] = field(default_factory=dict)
     expiries: dict[str, float] = field(default_factory=dict)
 
-    def knows(self, *credentials: str | None) -> bool:
+    def has_credential(self, *credentials: str | None) -> bool:
         """Return whether any of these is a token or code for this workspace."""
         return not {self.bot_token, *self.grants, *self.expiries}.isdisjoint(
             credentials
         )
 
-    def wants(self, event: Json) -> bool:
+    def is_subscribed(self, event: Json) -> bool:
         """Return whether the app subscribes to an event and has the scope for it."""
         name = event["type"]
         if name == "message":
@@ -100,7 +100,7 @@ class Trigger:
     root_view_id: str | None
     expires: float
     used: bool = False
-    is_of_submission: bool = False
+    from_submission: bool = False
 
 
 class Triggers:
@@ -112,7 +112,7 @@ class Triggers:
     lifetime = 3.0
 
     def __init__(self) -> None:
-        self._given: dict[str, Trigger] = {}
+        self._issued: dict[str, Trigger] = {}
         self._numbers = itertools.count(1)
 
     def issue(
@@ -121,8 +121,8 @@ class Triggers:
         """Issue a trigger id for a user's action."""
         trigger_id = f"{next(self._numbers)}.{secrets.token_hex(8)}"
         expires = time.monotonic() + self.lifetime
-        self._given[trigger_id] = Trigger(
-            user, root_view_id, expires, is_of_submission=submitted
+        self._issued[trigger_id] = Trigger(
+            user, root_view_id, expires, from_submission=submitted
         )
         return trigger_id
 
@@ -132,7 +132,7 @@ class Triggers:
         Raises:
             SlackError: It is unknown, already used or expired.
         """
-        trigger = self._given.get(trigger_id)
+        trigger = self._issued.get(trigger_id)
         if trigger is None:
             raise SlackError("invalid_trigger_id")
         if trigger.used:
@@ -169,7 +169,7 @@ class SimulatorContext:
 
     workspace: SimulatedWorkspace
     installation: AppInstallation
-    courier: PayloadDispatcher
+    dispatcher: PayloadDispatcher
     sockets: SocketModeTransport
     triggers: Triggers = field(default_factory=Triggers)
     response_urls: dict[str, ResponseUrl] = field(default_factory=dict)
@@ -181,7 +181,7 @@ class SimulatorContext:
 
     def emit(self, event: Json) -> DeliveryAttempt | None:
         """Deliver an event if the app subscribes to it and has the scope for it."""
-        if not self.installation.wants(event):
+        if not self.installation.is_subscribed(event):
             return None
         channel = event.get("channel") or event.get("channel_id")
         conversation = self.workspace.channels.get(str(channel))
@@ -215,19 +215,19 @@ class SimulatorContext:
             "is_ext_shared_channel": shared,
             "event_context": f"4-{secrets.token_hex(12)}",
         }
-        return self.courier.notify(envelope)
+        return self.dispatcher.notify(envelope)
 
-    def move(
-        self, user: str, place: Channel, *, is_joining: bool
+    def set_membership(
+        self, user: str, channel: Channel, *, is_joining: bool
     ) -> DeliveryAttempt | None:
         """Add a user to a channel or remove them, and emit the event."""
         with self.workspace.change():
-            (place.members.append if is_joining else place.members.remove)(user)
+            (channel.members.append if is_joining else channel.members.remove)(user)
         event = {
             "type": f"member_{'joined' if is_joining else 'left'}_channel",
             "user": user,
-            "channel": place.id,
-            "channel_type": "G" if place.private else "C",
+            "channel": channel.id,
+            "channel_type": "G" if channel.private else "C",
             "team": self.workspace.team_id,
         }
         return self.emit(event)

@@ -45,7 +45,7 @@ class Faults:
     def __init__(self) -> None:
         self.mend: Callable[[], None] = lambda: None  # restores deafened sockets
         self._lock = threading.Lock()
-        self._waiting: dict[str, list[_Fault]] = {}  # by kind
+        self._queued: dict[str, list[_Fault]] = {}  # by kind
         self._latency: dict[str | None, float] = {}
         self._losses: dict[str | None, tuple[float, random.Random]] = {}
         self._refusals = _NO_REFUSALS
@@ -142,7 +142,7 @@ class Faults:
     def clear(self) -> None:
         """Remove all faults."""
         with self._lock:
-            self._waiting.clear()
+            self._queued.clear()
             self._latency.clear()
             self._losses.clear()
             self._refusals = _NO_REFUSALS
@@ -158,14 +158,14 @@ class Faults:
     ) -> Any:
         """Consume one matching fault and return its value, or None."""
         with self._lock:
-            for fault in self._waiting.get(kind, ()):
+            for fault in self._queued.get(kind, ()):
                 if fault.method in (None, method) and fault.channel in (None, channel):
                     if fault.after > 0:
                         fault.after -= 1
                         continue
                     fault.times -= 1
                     if fault.times <= 0:
-                        self._waiting[kind].remove(fault)
+                        self._queued[kind].remove(fault)
                     return fault.value
         return None
 
@@ -181,4 +181,4 @@ class Faults:
 
     def _add(self, kind: str, fault: _Fault) -> None:
         with self._lock:
-            self._waiting.setdefault(kind, []).append(fault)
+            self._queued.setdefault(kind, []).append(fault)

@@ -133,14 +133,14 @@ class MethodSpec(NamedTuple):
     """A method's documented contract; ``scope`` is empty if none is needed."""
 
     scope: str
-    needs: tuple[str, ...]
+    required: tuple[str, ...]
     errors: tuple[str, ...]
 
 
 METHODS: Mapping[str, MethodSpec] = {
     name: MethodSpec(
         scope=scope or "",
-        needs=tuple((required or "").split()),
+        required=tuple((required or "").split()),
         errors=tuple(sorted({*_COMMON_ERRORS.split(), *errors.split()})),
     )
     for name, scope, required, errors in (
@@ -209,7 +209,7 @@ class Args(dict[str, Any]):
         """Return a boolean argument; form data sends it as 1 or true."""
         return str(self.get(name)) in {"1", "true", "True"}
 
-    def number(self, name: str, default: int, *, most: int) -> int:
+    def number(self, name: str, default: int, *, maximum: int) -> int:
         """Return an integer argument between 1 and `maximum`.
 
         Raises:
@@ -219,7 +219,7 @@ class Args(dict[str, Any]):
             value = int(self.get(name, default))
         except (TypeError, ValueError):
             raise SlackError("invalid_limit") from None
-        if not 0 <= value <= most:
+        if not 0 <= value <= maximum:
             raise SlackError("invalid_limit")
         return value or default
 

@@ -42,9 +42,9 @@ class ApiCall:
 class Endpoints:
     """The HTTP endpoints and their dependencies."""
 
-    site: SimulatorContext
+    sim: SimulatorContext
     faults: Faults
-    wire: LoopbackServer
+    server: LoopbackServer
     calls: list[ApiCall]
 
     def routes(self) -> list[BaseRoute]:
@@ -54,7 +54,7 @@ class Endpoints:
             Route("/upload/v1/{file}", self.upload, methods=["POST", "PUT"]),
             Route("/files-pri/{file}/download/{name}", self.download),
             Route("/response/{key}", self.respond, methods=["POST"]),
-            WebSocketRoute("/link/", self.site.sockets.endpoint),
+            WebSocketRoute("/link/", self.sim.sockets.endpoint),
         ]
 
     async def call(self, request: Request) -> Response:
@@ -64,12 +64,12 @@ class Endpoints:
             token, args = await _arguments(request)
         except SlackError as error:
             return JSONResponse(error.to_json())
-        await self.wire.pause(self.faults.latency_of(name))
+        await self.server.pause(self.faults.latency_of(name))
         channel = args.get("channel")
         if seconds := self.faults.take("rate_limit", name, channel=channel):
             return self._refuse(name, args, "ratelimited", seconds)
         if status := self.faults.take("server_error", name, channel=channel):
-            self._note(name, args, f"http_{status}")
+            self._record(name, args, f"http_{status}")
             return PlainTextResponse("upstream error", status)
         if refusal := self.faults.refusal_of(name, channel=channel):
             if self.faults.takes_effect_anyway(refusal):
@@ -77,21 +77,21 @@ class Endpoints:
             return self._refuse(name, args, refusal)
         body = self._run(name, token, args)
         is_lost = self.faults.loses_answer(name, channel=channel)
-        self._note(name, args, body.get("error"), answered=not is_lost)
+        self._record(name, args, body.get("error"), answered=not is_lost)
         if is_lost:
-            self.wire.cut(request.client)
-            await self.wire.pause(0.001)  # let it close before Starlette writes
-        scopes = {"x-oauth-scopes": ",".join(sorted(self.site.installation.scopes))}
+            self.server.abort(request.client)
+            await self.server.pause(0.001)  # let it close before Starlette writes
+        scopes = {"x-oauth-scopes": ",".join(sorted(self.sim.installation.scopes))}
         has_scopes = body["ok"] and name != "apps.connections.open"
         return JSONResponse(body, headers=scopes if has_scopes else None)
 
     def _run(self, name: str, token: str | None, args: Args) -> Json:
         try:
-            return api.call(self.site, name, token=token, args=args)
+            return api.call(self.sim, name, token=token, args=args)
         except SlackError as error:
             if name in METHODS and not is_known(name, error.error):
                 complaint = f"{name}: Slack does not document {error.error}"
-                self.site.complaints.append(complaint)
+                self.sim.complaints.append(complaint)
             return error.to_json()
 
     def _refuse(self, name: str, args: Args, error: str, seconds: int = 30) -> Response:
@@ -99,21 +99,21 @@ class Endpoints:
         body = {"ok": False, "error": error}
         if error == "missing_scope" and name in METHODS and METHODS[name].scope:
             body["needed"] = METHODS[name].scope.replace("*", "channels")
-        self._note(name, args, error)
+        self._record(name, args, error)
         if error == "ratelimited":
             headers = {"Retry-After": str(seconds)}
             return JSONResponse(body, HTTPStatus.TOO_MANY_REQUESTS, headers)
         return JSONResponse(body)
 
-    def _note(
+    def _record(
         self, name: str, args: Args, error: str | None, *, answered: bool = True
     ) -> None:
-        with self.site.workspace.change():
+        with self.sim.workspace.change():
             self.calls.append(ApiCall(name, dict(args), error, answered))
 
     async def upload(self, request: Request) -> Response:
         """Receive a file's content and, like Slack, reply with its length."""
-        upload = self.site.uploads.get(request.path_params["file"])
+        upload = self.sim.uploads.get(request.path_params["file"])
         data, kind = await request.body(), request.headers.get("content-type", "")
         if kind.startswith(_FORM):
             data = next(iter(_form_fields(data, kind).values()), b"")
@@ -126,8 +126,8 @@ class Endpoints:
 
     async def download(self, request: Request) -> Response:
         """Serve a file if the bot's token is given, otherwise a sign-in page."""
-        file = self.site.workspace.files.get(request.path_params["file"])
-        app = self.site.installation
+        file = self.sim.workspace.files.get(request.path_params["file"])
+        app = self.sim.installation
         allowed = request.headers.get("authorization") == f"Bearer {app.bot_token}"
         if not allowed or "files:read" not in app.scopes:
             return HTMLResponse(_SIGN_IN)
@@ -139,9 +139,9 @@ class Endpoints:
         """Handle a POST to a response URL."""
         try:
             body = _object(await request.body())
-            use_response_url(self.site, request.path_params["key"], body)
+            use_response_url(self.sim, request.path_params["key"], body)
         except SlackError as error:
-            self.site.complaints.append(f"response_url: {error}")
+            self.sim.complaints.append(f"response_url: {error}")
             is_unusable = error.error in {"used_url", "expired_url", "invalid_url"}
             status = HTTPStatus.NOT_FOUND if is_unusable else HTTPStatus.BAD_REQUEST
             return JSONResponse(error.to_json(), status)

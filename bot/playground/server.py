@@ -75,28 +75,28 @@ class Playground:
         self.signing_secret = app.signing_secret
         self.calls: list[ApiCall] = []
         self.extra_routes = list(extra_routes)
-        self._wire = LoopbackServer(host=host, port=port)
+        self._server = LoopbackServer(host=host, port=port)
         bot = User(id=bot_user_id, name="convenor", team_id=team_id, is_bot=True)
         bot.real_name = "Convenor"
         self.workspace = workspace = SimulatedWorkspace(
             clock=clock, team_id=team_id, bot=bot, app_id=app.app_id
         )
         self.faults = Faults()
-        self.sockets = SocketModeTransport(self._wire, workspace, self.faults)
+        self.sockets = SocketModeTransport(self._server, workspace, self.faults)
         self.faults.mend = self.sockets.mend
         self._webhooks = events_url and HttpTransport(
-            events_url, self._wire, app, workspace.now
+            events_url, self._server, app, workspace.now
         )
         transport: PayloadTransport = self._webhooks or self.sockets
         self.courier = PayloadDispatcher(
-            transport, self._wire, self.faults, workspace.touch
+            transport, self._server, self.faults, workspace.touch
         )
         if deliver_timeout is not None:
             self.courier.timeout = deliver_timeout
         self.site = SimulatorContext(
             workspace=workspace,
             installation=app,
-            courier=self.courier,
+            dispatcher=self.courier,
             sockets=self.sockets,
         )
         self.admin = WorkspaceAdmin(self.site)
@@ -113,16 +113,16 @@ class Playground:
         # Compile now rather than on the first call: trigger ids expire in three
         # seconds.
         schema.validator()
-        endpoints = Endpoints(self.site, self.faults, self._wire, self.calls)
+        endpoints = Endpoints(self.site, self.faults, self._server, self.calls)
         routes = [*endpoints.routes(), *self.extra_routes]
         handlers: Any = {ClientDisconnect: lambda *_: Response(status_code=400)}
-        self._wire.start(Starlette(routes=routes, exception_handlers=handlers))
+        self._server.start(Starlette(routes=routes, exception_handlers=handlers))
         self.workspace.base_url = self.url
         return self
 
     def close(self) -> None:
         """Close all connections and stop the server."""
-        self._wire.close()
+        self._server.close()
 
     def __enter__(self) -> Self:
         return self.start()
@@ -133,7 +133,7 @@ class Playground:
     @property
     def url(self) -> str:
         """The server's URL, without a trailing slash."""
-        return self._wire.url
+        return self._server.url
 
     @property
     def api_url(self) -> str:
@@ -148,10 +148,10 @@ class Playground:
         """
         webhooks = self._webhooks
         if not webhooks:
-            self.wait_until(lambda: self.sockets.lines, timeout=timeout)
+            self.wait_until(lambda: self.sockets.connections, timeout=timeout)
             return
         deadline = time.monotonic() + (timeout or self.patience)
-        while not webhooks.is_answering():
+        while not webhooks.is_reachable():
             if time.monotonic() > deadline:
                 raise TimeoutError(f"{webhooks.url} is not responding\n{self.dump()}")
             time.sleep(0.02)

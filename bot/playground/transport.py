@@ -50,10 +50,10 @@ class _BlackHole(asyncio.Protocol):
     """A protocol that drops all traffic but forwards the disconnection."""
 
     def __init__(self, wrapped: asyncio.BaseProtocol) -> None:
-        self.hearing = wrapped
+        self.wrapped = wrapped
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self.hearing.connection_lost(exc)
+        self.wrapped.connection_lost(exc)
 
 
 class LoopbackServer:
@@ -129,9 +129,9 @@ class LoopbackServer:
         if self._loop is None:
             coroutine.close()
             return
-        self.call(self._adopt, coroutine)
+        self.call(self._start_task, coroutine)
 
-    def _adopt(self, coroutine: Coroutine[Any, Any, object]) -> None:
+    def _start_task(self, coroutine: Coroutine[Any, Any, object]) -> None:
         task = asyncio.get_running_loop().create_task(coroutine)
         self._tasks.add(task)
         task.add_done_callback(self._drop_task)
@@ -149,7 +149,7 @@ class LoopbackServer:
 
     # Connection faults; these run in the loop
 
-    def cut(self, client: PeerAddress, *, reset: bool = False) -> None:
+    def abort(self, client: PeerAddress, *, reset: bool = False) -> None:
         """Close a connection without a response, optionally with a TCP reset."""
         transport = self._transport(client)
         if reset:
@@ -167,7 +167,7 @@ class LoopbackServer:
         transport = self._transport(client)
         protocol = transport.get_protocol()
         if isinstance(protocol, _BlackHole):
-            transport.set_protocol(protocol.hearing)
+            transport.set_protocol(protocol.wrapped)
 
     def _transport(self, client: PeerAddress) -> asyncio.Transport:
         connections = self._server.server_state.connections if self._server else ()

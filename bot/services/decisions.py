@@ -80,13 +80,13 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
     The quorum counts the clusters that voted, plus those present if it is in a meeting.
     """
     history, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
-    tally = rules.tally(recorded.ballots, history.voice)
+    tally = rules.tally(recorded.ballots, history.vote_holder)
     present = meeting.attendance.present if meeting else ()
     return DecisionView(
         recorded=recorded,
-        counted=tally,
-        names={key: history.name(key) for key in tally.voices},
-        count=quorum_count(work, (*present, *tally.voices)),
+        tally=tally,
+        names={key: history.name(key) for key in tally.voters},
+        count=quorum_count(work, (*present, *tally.voters)),
     )
 
 
@@ -109,7 +109,7 @@ def post(
     thread = (
         threads.thread_of(work, decision.meeting_id) if decision.meeting_id else None
     )
-    work.post_news(
+    work.post_announcement(
         kind, decision_id, key=key_of(decision_id, suffix), thread_key=thread
     )
 
@@ -201,15 +201,15 @@ def to_reword(work: UserUnitOfWork, *, number: int) -> RecordedDecision:
 
 @command(Permission.RECORD_DECISION)
 def reword(
-    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> EditResult[RecordedDecision]:
     """Save corrected wording, unless someone else has edited it meanwhile."""
     recorded = _rewordable(work, decision_rows.lock(work.session, work.sig.id, number))
-    after = rules.reword(recorded.decision, typed)
+    after = rules.reword(recorded.decision, values)
     if after == recorded.decision:
         return EditResult(stored=recorded)
     if recorded.decision.version != version:
-        return EditResult(stored=recorded, typed=replace(recorded, decision=after))
+        return EditResult(stored=recorded, unsaved=replace(recorded, decision=after))
     return EditResult(stored=store(work, after, "reworded"))
 
 
@@ -299,7 +299,7 @@ def vote(work: UserUnitOfWork, *, number: int, choice: VoteChoice) -> VoteResult
     own_ballots = [
         ballot
         for ballot in recorded.ballots
-        if history.voice(ballot.cluster) == cluster.key
+        if history.vote_holder(ballot.cluster) == cluster.key
     ]
     before = (
         max(own_ballots, key=lambda ballot: ballot.cast_at).choice
@@ -328,14 +328,14 @@ def votes_form(
 
 @command(Permission.RECORD_DECISION)
 def enter_votes(
-    work: UserUnitOfWork, *, number: int, typed: Mapping[VoteChoice, Collection[str]]
+    work: UserUnitOfWork, *, number: int, choices: Mapping[VoteChoice, Collection[str]]
 ) -> DecisionView:
     """Save the votes of the clusters, given by key, and close the vote.
 
     Votes cast earlier are kept for clusters that the form leaves out.
     """
     recorded = _enterable(work, decision_rows.lock(work.session, work.sig.id, number))
-    votes = rules.read_choices(typed)
+    votes = rules.read_choices(choices)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     if not votes.keys() <= cluster_ids.keys():
         unknown = (
@@ -410,7 +410,7 @@ def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = view.count.is_met
     decision = rules.apply_vote(
-        view.decision, view.counted, on=work.today, quorum=is_met
+        view.decision, view.tally, on=work.today, quorum=is_met
     )
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = decision_rows.lock(

@@ -148,7 +148,7 @@ def practices_in(
     require_permission(clock, caller, Permission.READ_PRACTICES)
     with db.read() as session:
         group = exchange_rows.load(session, caller.sig.id)
-    stored = group.known("practices")
+    stored = group.by_identity("practices")
     document, problems = _read_practices(
         data, group, (clock() + _MAX_UTC_OFFSET).date()
     )
@@ -197,12 +197,12 @@ def _changes_as_json(
     data: Json = {}
     for change in changes:
         if "content" in change.values:
-            stored = group.known("practices")[change.record.number].value
+            stored = group.by_identity("practices")[change.record.number].value
             new = replace(stored, **change.values)
             data.setdefault("practices", []).append(serialise(new, keys))
             continue
         if change.record:
-            item = group.known("action_items")[change.record.number].value
+            item = group.by_identity("action_items")[change.record.number].value
         else:
             number = max(keys[RecordKind.ACTION], default=0) + 1
             keys[RecordKind.ACTION][number] = label(RecordKind.ACTION, number)

@@ -20,5 +20,5 @@ REGISTER = RegisterSpec(
     rows=funding_rows.ROWS,
     blank=FundingScheme(slug="", name=""),
     manage=Permission.MANAGE_SCHEMES,
-    also=_check_dates,
+    read_extra=_check_dates,
 )

@@ -173,10 +173,10 @@ def _check_plan(
         effective_on=trial.effective_on,
         old_names=tuple(c.name for c in old),
         new_names=new_names,
-        voices_before=len(old) + len(parties.existing),
-        voices_after=len(new_names),
+        votes_before=len(old) + len(parties.existing),
+        votes_after=len(new_names),
         sample=after.historic_name(old[0].key),
-        stock=assets,
+        assets=assets,
     )
 
 

@@ -102,24 +102,24 @@ def views_of(
     people = {member.person.id: member.person for member in work.roster()}
 
     def view_of(survey: Survey) -> SurveyView:
-        answers, unanswered = latest_answers(survey.words, seats.active, lineage)
+        answers, unanswered = latest_answers(survey.all_answers, seats.active, lineage)
         own = (
             answer
             for answer in answers
-            if (lineage.voice(answer.cluster) or answer.cluster) == own_key
+            if (lineage.vote_holder(answer.cluster) or answer.cluster) == own_key
         )
         named_people = (
             people.get(answer.person_id or 0) for answer in answers if answer.is_named
         )
         return SurveyView(
             sig_id=work.sig.id,
-            call=survey,
+            survey=survey,
             last_day=survey.last_day(work.sig.zone),
             is_open=survey.is_open(work.now),
-            said=answers,
-            silent=unanswered,
+            answers=answers,
+            unanswered=unanswered,
             names=seats.names,
-            named={
+            accounts={
                 person.id: person.user_id
                 for person in named_people
                 if person and person.user_id
@@ -160,7 +160,7 @@ def _to_ask(
 ) -> list[Person]:
     """Return the reachable representatives of clusters that have not answered."""
     seats = seats_of(work)
-    _, unanswered = latest_answers(survey.words, seats.active, seats.lineage)
+    _, unanswered = latest_answers(survey.all_answers, seats.active, seats.lineage)
     return [member.person for member in seats.representatives_of(unanswered, members)]
 
 
@@ -209,7 +209,7 @@ def _direct_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessage
     for person in _to_ask(work, survey, work.roster()):
         for kind, at, label in schedule:
             key, to = f"call:{survey.id}:{label}:{person.id}", person.user_id
-            due, end = work.sig.when_awake(at, person.zone), survey.closes_at
+            due, end = work.sig.after_quiet_hours(at, person.zone), survey.closes_at
             yield work.message(kind, survey.id, to=to, key=key, due=due, until=end)
 
 
@@ -227,7 +227,7 @@ def _channel_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessag
     keys[opened] = _channel_key(survey.id)
     due = dict.fromkeys(_IN_CHANNEL, survey.closes_at) | {opened: work.now}
     if survey.closes_at == work.sig.end_of(survey.last_day(work.sig.zone)):
-        morning = work.sig.when_awake(survey.closes_at, work.sig.zone)
+        morning = work.sig.after_quiet_hours(survey.closes_at, work.sig.zone)
         due |= {result: morning, files: morning}
     if not survey.is_open(work.now):
         del keys[opened]
@@ -273,14 +273,14 @@ def draft(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
     )
     group_mailboxes = mailboxes.of_group(work.session, work.sig.id).values()
     mailed = {
-        mailbox.member.place.cluster_id
+        mailbox.member.membership.cluster_id
         for mailbox in group_mailboxes
         if mailbox.agreed_at
     }
     return SurveyDraft(
-        call=survey,
+        survey=survey,
         last_day=survey.last_day(work.sig.zone),
-        asked={
+        recipients={
             cluster.name: representatives[cluster.id].person.user_id
             if cluster.id in representatives
             else None
@@ -311,27 +311,27 @@ def list_surveys(work: UserUnitOfWork) -> tuple[SurveyView, ...]:
 
 
 @query(Permission.READ_STATUS)
-def get_survey(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
+def get_survey(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Return a survey with its answers."""
-    return _view(work, survey_rows.get(work.session, work.sig.id, call_id))
+    return _view(work, survey_rows.get(work.session, work.sig.id, survey_id))
 
 
 @query(Permission.ANSWER_CALL)
-def answerable(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
+def answerable(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Return a survey that the caller can answer, with their cluster's answer."""
     cluster_of(work)
-    survey = survey_rows.get(work.session, work.sig.id, call_id)
+    survey = survey_rows.get(work.session, work.sig.id, survey_id)
     rules.require_open(survey, work.now)
     return _view(work, survey)
 
 
 @command(Permission.ANSWER_CALL)
-def answer(work: UserUnitOfWork, *, call_id: int, values: FormValues) -> SurveyView:
+def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> SurveyView:
     """Save the answer of the caller's cluster, replacing any earlier one.
 
     Empty text means "nothing this time".
     """
-    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     rules.require_open(survey, work.now)
     cluster = cluster_of(work)
     form = FormReader(values)
@@ -346,33 +346,33 @@ def answer(work: UserUnitOfWork, *, call_id: int, values: FormValues) -> SurveyV
     before = _view(work, survey).own
     if before is None or replace(before, said_at=new.said_at) != new:
         survey_rows.save_answer(work.session, survey.id, new, cluster_id=cluster.id)
-        survey = survey_rows.get(work.session, work.sig.id, call_id)
+        survey = survey_rows.get(work.session, work.sig.id, survey_id)
         record_change(work, survey, "answered")
     return _view(work, survey)
 
 
 @command(Permission.ASK_CLUSTERS)
-def extend(work: UserUnitOfWork, *, call_id: int, values: FormValues) -> SurveyView:
+def extend(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> SurveyView:
     """Change the closing date, reopening the survey if it has closed."""
     form = FormReader(values)
     day = rules.read_day(form, work.today)
     form.raise_errors()
-    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     return _save(work, survey, replace(survey, closes_at=work.sig.end_of(day)), "moved")
 
 
 @command(Permission.ASK_CLUSTERS)
-def end(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
+def end(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Close a survey now and post the results; idempotent."""
-    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     closes_at = min(work.now, survey.closes_at)
     return _save(work, survey, replace(survey, closes_at=closes_at), "ended")
 
 
 @command(Permission.ASK_CLUSTERS)
-def withdraw(work: UserUnitOfWork, *, call_id: int) -> SurveyView:
+def withdraw(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Withdraw a survey, cancelling its messages but keeping the answers."""
-    survey = survey_rows.lock(work.session, work.sig.id, call_id)
+    survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     return _save(work, survey, replace(survey, is_withdrawn=True), "withdrawn")
 
 

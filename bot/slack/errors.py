@@ -64,16 +64,16 @@ class SlackFailure:
     """
 
     code: str
-    meaning: RetryPolicy
+    policy: RetryPolicy
     wait: float | None = None
-    is_doubtful: bool = False
-    cannot_look: bool = False
-    lost: ChannelStatus | None = None
+    is_uncertain: bool = False
+    is_unavailable: bool = False
+    channel_status: ChannelStatus | None = None
 
     @property
-    def passes(self) -> bool:
+    def is_temporary(self) -> bool:
         """Whether the error is temporary."""
-        return self.meaning is RetryPolicy.LATER
+        return self.policy is RetryPolicy.LATER
 
 
 def classify(error: SlackApiError) -> SlackFailure:
@@ -86,17 +86,17 @@ def classify(error: SlackApiError) -> SlackFailure:
     code = str(error.response.get("error"))
     status = error.response.status_code
     if status == HTTPStatus.TOO_MANY_REQUESTS or code in _BUSY:
-        return SlackFailure(code=code, meaning=RetryPolicy.LATER, wait=_seconds(error))
+        return SlackFailure(code=code, policy=RetryPolicy.LATER, wait=_seconds(error))
     if not _WORD.fullmatch(code):
         return SlackFailure(
-            code="service_unavailable", meaning=RetryPolicy.LATER, is_doubtful=True
+            code="service_unavailable", policy=RetryPolicy.LATER, is_uncertain=True
         )
     return SlackFailure(
         code=code,
-        meaning=_meaning(code, needed=error.response.get("needed")),
-        is_doubtful=code in _DOUBTFUL,
-        cannot_look=code in _CANNOT_LOOK,
-        lost=_LOST.get(code),
+        policy=_meaning(code, needed=error.response.get("needed")),
+        is_uncertain=code in _DOUBTFUL,
+        is_unavailable=code in _CANNOT_LOOK,
+        channel_status=_LOST.get(code),
     )
 
 

@@ -67,8 +67,8 @@ class FileUpload:
     """
 
     client: WebClient
-    to: str
-    place: MessageLocation | None = None
+    recipient: str
+    location: MessageLocation | None = None
 
     def open(self, post: Post) -> bool:
         """Post the progress message; False if the recipient cannot be messaged."""
@@ -82,14 +82,14 @@ class FileUpload:
 
     def start(self, post: Post) -> None:
         """Post the progress message, or raise ``SlackApiError``."""
-        response = self.client.chat_postMessage(channel=self.to, **post.arguments())
-        self.place = MessageLocation(str(response["channel"]), str(response["ts"]))
+        response = self.client.chat_postMessage(channel=self.recipient, **post.arguments())
+        self.location = MessageLocation(str(response["channel"]), str(response["ts"]))
 
     def show(self, post: Post) -> None:
         """Update the progress message; a failure is only logged."""
-        if self.place is None:
+        if self.location is None:
             return
-        channel, ts = self.place
+        channel, ts = self.location
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
         except (SlackClientError, OSError) as error:
@@ -99,13 +99,13 @@ class FileUpload:
 
     def move_to(self, file_name: str) -> None:
         """Continue in the message that carries this file, and delete the old one."""
-        if self.place is None:
+        if self.location is None:
             return
-        channel, old = self.place
+        channel, old = self.location
         try:
-            if upload_ts := self._message_with(file_name, self.place):
+            if upload_ts := self._message_with(file_name, self.location):
                 self.client.chat_delete(channel=channel, ts=old)
-                self.place = MessageLocation(channel, upload_ts)
+                self.location = MessageLocation(channel, upload_ts)
         except (SlackClientError, OSError) as error:
             logger.info("The progress message stays: %s", type(error).__name__)
 
@@ -129,7 +129,7 @@ class FileUpload:
         in_thread: bool = False,
     ) -> UploadOutcome:
         """Upload the files, below the progress message or into its thread."""
-        channel, ts = self.place or (None, None)
+        channel, ts = self.location or (None, None)
         uploads = [file.upload for file in files]
         try:
             for start in range(0, len(uploads), _FILES_PER_UPLOAD):
@@ -151,7 +151,7 @@ def upload_failure(error: SlackApiError) -> UploadOutcome:
     """Classify a rejected upload as a permanent failure or as uncertain."""
     failure = errors.classify(error)
     logger.warning("Files cannot be uploaded here: %s.", failure.code)
-    return UploadOutcome.UNCERTAIN if failure.passes else UploadOutcome.REFUSED
+    return UploadOutcome.UNCERTAIN if failure.is_temporary else UploadOutcome.REFUSED
 
 
 def name_of(client: WebClient, file_id: str) -> str:
@@ -191,7 +191,7 @@ def fetch(
         if failure.code in _GONE:
             raise NotFoundError(_NOT_THERE) from None
         raise UnavailableError(
-            _DOWNLOAD_FAILED if failure.passes else _NOT_PERMITTED
+            _DOWNLOAD_FAILED if failure.is_temporary else _NOT_PERMITTED
         ) from None
     except (SlackClientError, OSError) as error:
         logger.warning(

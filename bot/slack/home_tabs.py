@@ -121,7 +121,7 @@ class HomeTabs:
         self, screen: HomeScreen, shown_hash: str | None, fingerprint: str
     ) -> None:
         home.record_published(
-            self.db, self.clock, screen=screen, shown_hash=shown_hash, mark=fingerprint
+            self.db, self.clock, screen=screen, shown_hash=shown_hash, fingerprint=fingerprint
         )
 
     def _record_rejection(self, screen: HomeScreen, error: SlackApiError) -> None:
@@ -144,11 +144,11 @@ class HomeRefresher:
     db: Database
     clock: Clock
     workspaces: Workspaces
-    rests_until: dict[str, datetime] = field(default_factory=dict)
-    courier: BackgroundWorker = field(init=False)
+    paused_until: dict[str, datetime] = field(default_factory=dict)
+    worker: BackgroundWorker = field(init=False)
 
     def __post_init__(self) -> None:
-        self.courier = BackgroundWorker(self.refresh)
+        self.worker = BackgroundWorker(self.refresh)
 
     def refresh(self) -> None:
         """Republish stale Home tabs, a few per workspace in each round."""
@@ -156,7 +156,7 @@ class HomeRefresher:
         unchanged: list[HomeScreen] = []
         for origin in home.stale_tabs(self.db, self.clock):
             team = origin.team_id
-            if published[team] < _AT_ONCE and self.rests_until.get(team, now) <= now:
+            if published[team] < _AT_ONCE and self.paused_until.get(team, now) <= now:
                 if screen := self._refresh_one(origin):
                     unchanged.append(screen)
                 else:
@@ -178,7 +178,7 @@ class HomeRefresher:
         except errors.CALL_ERRORS as error:
             # It stays stale, so the next round tries again.
             logger.info("The Home tab was not published: %s", type(error).__name__)
-        self.rests_until[origin.team_id] = self.clock() + timedelta(seconds=wait)
+        self.paused_until[origin.team_id] = self.clock() + timedelta(seconds=wait)
         return None
 
 

@@ -61,13 +61,13 @@ def deliver_files(
 
     def send(_: Args) -> None:
         result = make()
-        files = result if isinstance(result, FileBatch) else FileBatch(made=result)
-        upload.show(texts.delivered(upload.upload(files.made), trouble=files.trouble))
+        files = result if isinstance(result, FileBatch) else FileBatch(files=result)
+        upload.show(texts.delivered(upload.upload(files.files), warning=files.warning))
 
-    if upload.open(paragraph(texts.making)):
+    if upload.open(paragraph(texts.progress)):
         guarded(send, failed=lambda _, reason: upload.show(texts.failed(reason)))(args)
-    elif texts.nowhere:
-        reply(args, paragraph(texts.nowhere))
+    elif texts.unreachable:
+        reply(args, paragraph(texts.unreachable))
 
 
 def resume_next(listeners: Listeners, deps: Deps) -> bool:
@@ -90,7 +90,7 @@ def resume_next(listeners: Listeners, deps: Deps) -> bool:
     def replay(job: Job) -> None:
         args.context[_RESUMED] = job
         if not record.is_abandoned(deps.clock()):
-            listeners.again(args, args.body)
+            listeners.replay(args, args.body)
         if args.context.pop(_RESUMED, None):  # the request did not lead to the job
             raise UnavailableError(INTERRUPTED)
 

@@ -78,9 +78,9 @@ class SlashCommand:
     """
 
     name: str
-    rights: PermissionsLookup
-    words: dict[str, SubcommandHandler] = field(default_factory=dict)
-    otherwise: SubcommandHandler | None = None
+    permissions_of: PermissionsLookup
+    subcommands: dict[str, SubcommandHandler] = field(default_factory=dict)
+    fallback: SubcommandHandler | None = None
     takes_pasted_text: bool = False
 
     def __call__(self, args: Args) -> None:
@@ -88,16 +88,16 @@ class SlashCommand:
         text = decode_slack(str(args.body.get("text") or "")).strip()
         word, rest, *_ = (*text.split(maxsplit=1), "", "")
         help_topic = word.lower() if _asks_help(word, rest) else None
-        if self.otherwise and self.takes_pasted_text and _is_pasted(word, text):
-            self.otherwise(args, text)
-        elif help_topic in self.words:
-            reply(args, help_views.show(self.name, self.rights(args), word=help_topic))
-        elif word.lower() in self.words:
-            self.words[word.lower()](args, rest.strip())
+        if self.fallback and self.takes_pasted_text and _is_pasted(word, text):
+            self.fallback(args, text)
+        elif help_topic in self.subcommands:
+            reply(args, help_views.show(self.name, self.permissions_of(args), word=help_topic))
+        elif word.lower() in self.subcommands:
+            self.subcommands[word.lower()](args, rest.strip())
         elif word.lower() in {"", "help"}:
-            reply(args, help_views.short(self.name, self.rights(args)))
-        elif self.otherwise is not None:
-            self.otherwise(args, text)
+            reply(args, help_views.short(self.name, self.permissions_of(args)))
+        elif self.fallback is not None:
+            self.fallback(args, text)
         else:
             reply(args, help_views.unknown(self.name, word))
 
@@ -107,8 +107,8 @@ class FileKind:
     """A kind of file that users send; ``command`` is the equivalent slash command."""
 
     command: str
-    is_it: Callable[[bytes], bool]
-    then: FileHandler
+    matches: Callable[[bytes], bool]
+    handler: FileHandler
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,14 +122,14 @@ class Listeners:
     """
 
     app: App
-    rights: PermissionsLookup
-    meter: Metrics = field(default_factory=Metrics)
+    permissions_of: PermissionsLookup
+    metrics: Metrics = field(default_factory=Metrics)
     commands: dict[str, SlashCommand] = field(default_factory=dict)
     actions: dict[str, BoltHandler] = field(default_factory=dict)
     shortcuts: dict[str, BoltHandler] = field(default_factory=dict)
     views: dict[str, BoltHandler] = field(default_factory=dict)
-    followed: dict[str, BoltHandler] = field(default_factory=dict)
-    menus: dict[str, BoltHandler] = field(default_factory=dict)
+    follow_ups: dict[str, BoltHandler] = field(default_factory=dict)
+    option_loaders: dict[str, BoltHandler] = field(default_factory=dict)
     welcomes: list[WelcomeHandler] = field(default_factory=list)
     homes: list[HomePublisher] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
@@ -162,11 +162,11 @@ class Listeners:
         app.view(ANYTHING, _matcher(self.views))(
             ack=self._with_follow_up(submit), lazy=[]
         )
-        app.options(ANYTHING, _matcher(self.menus))(
-            ack=_with_args(self._timed(_dispatcher(self.menus))), lazy=[]
+        app.options(ANYTHING, _matcher(self.option_loaders))(
+            ack=_with_args(self._timed(_dispatcher(self.option_loaders))), lazy=[]
         )
 
-    def again(
+    def replay(
         self, args: Args, request: Mapping[str, Any], *, channel: str | None = None
     ) -> None:
         """Replay a stored request with the current request's user and trigger id.
@@ -187,41 +187,41 @@ class Listeners:
         if handler := self.shortcuts.get(str(body.get("callback_id"))):
             handler(replayed)
 
-    def word(self, command: str, *words: str, then: SubcommandHandler) -> None:
+    def subcommand(self, command: str, *words: str, handler: SubcommandHandler) -> None:
         """Register sub-commands of a slash command; "" is the bare command."""
         slash_command = self.command(command)
         for word in words:
-            if word in slash_command.words:
+            if word in slash_command.subcommands:
                 raise ValueError(f"{command} {word} is registered twice")
-            slash_command.words[word] = then
+            slash_command.subcommands[word] = handler
 
-    def action(self, action_id: str, *, then: BoltHandler) -> None:
+    def action(self, action_id: str, *, handler: BoltHandler) -> None:
         """Register a button or another element."""
-        self.actions[action_id] = then
+        self.actions[action_id] = handler
 
     def view(
-        self, callback_id: str, *, take: BoltHandler, then: BoltHandler | None = None
+        self, callback_id: str, *, on_submit: BoltHandler, after_ack: BoltHandler | None = None
     ) -> None:
         """Register a modal's submission handler."""
-        self.views[callback_id] = take
-        if then:
-            self.followed[callback_id] = self._with_home_refresh(guarded(then))
+        self.views[callback_id] = on_submit
+        if after_ack:
+            self.follow_ups[callback_id] = self._with_home_refresh(guarded(after_ack))
 
-    def event(self, name: str, *, then: BoltHandler) -> None:
+    def event(self, name: str, *, handler: BoltHandler) -> None:
         """Register an event handler; it must be idempotent, as Slack may redeliver."""
-        self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
+        self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(handler, name))])
 
     def kind_of(self, file: SharedFile) -> FileKind:
         """Return the kind of a file or pasted text."""
-        return next(kind for kind in self.files if kind.is_it(file.data))
+        return next(kind for kind in self.files if kind.matches(file.data))
 
     def command(self, name: str) -> SlashCommand:
         """Return a slash command, creating it on first use."""
-        return self.commands.setdefault(name, SlashCommand(name, self.rights))
+        return self.commands.setdefault(name, SlashCommand(name, self.permissions_of))
 
     def _timed(self, handler: BoltHandler, name: str = "") -> BoltHandler:
         def run(args: Args) -> None:
-            with self.meter.request(name or _name(args.body)):
+            with self.metrics.time_request(name or _name(args.body)):
                 handler(args)
 
         return run
@@ -231,8 +231,8 @@ class Listeners:
         pool = self.app.listener_runner.listener_executor
 
         def follow(args: Args) -> None:
-            self.meter.in_flight.yield_to_requests()
-            _dispatcher(self.followed)(args)
+            self.metrics.in_flight.yield_to_requests()
+            _dispatcher(self.follow_ups)(args)
 
         def run(args: Args) -> None:
             try:

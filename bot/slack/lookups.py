@@ -23,15 +23,15 @@ class MentionResolver:
     """Resolves ids to names; None if Slack fails or the lookup limit is reached."""
 
     client: WebClient
-    known: dict[str, str | None] = field(default_factory=dict)
+    cache: dict[str, str | None] = field(default_factory=dict)
 
     def __call__(self, mentioned: str) -> str | None:
         """Return the name of a mentioned person or channel."""
-        if mentioned not in self.known and len(self.known) < _MOST:
-            self.known[mentioned] = self._ask(mentioned)
-        return self.known.get(mentioned)
+        if mentioned not in self.cache and len(self.cache) < _MOST:
+            self.cache[mentioned] = self._look_up(mentioned)
+        return self.cache.get(mentioned)
 
-    def _ask(self, mentioned: str) -> str | None:
+    def _look_up(self, mentioned: str) -> str | None:
         quick_client = copy.copy(self.client)
         quick_client.timeout = _SECONDS
         if mentioned.startswith(("U", "W")):

@@ -51,7 +51,7 @@ class _GridMembers:
     team. Only the account's ``enterprise_user.teams`` says where they are a member.
     """
 
-    known: dict[tuple[str, str], bool] = field(default_factory=dict)
+    cache: dict[tuple[str, str], bool] = field(default_factory=dict)
 
     def correct(self, body: dict[str, Any], home: str, client: WebClient) -> None:
         """Set the sender's team to the bot's workspace if they are a member of it."""
@@ -59,7 +59,7 @@ class _GridMembers:
         account = event.get("user")
         if isinstance(account, dict):  # the account has changed
             account["team_id"] = workspace_of(account, home)
-            self.known[home, account["id"]] = account["team_id"] == home
+            self.cache[home, account["id"]] = account["team_id"] == home
             return
         user_id = str(user.get("id") or account or "")
         for holder, key in ((user, "team_id"), (event, "user_team"), (event, "team")):
@@ -69,8 +69,8 @@ class _GridMembers:
 
     def _is_member(self, user_id: str, home: str, client: WebClient) -> bool:
         # Non-members are checked again each time, so a new member gets in at once.
-        if not self.known.get((home, user_id)):
+        if not self.cache.get((home, user_id)):
             account = lookups.account(client, user_id)
             is_member = bool(account) and workspace_of(account, home) == home
-            self.known[home, user_id] = is_member
-        return self.known[home, user_id]
+            self.cache[home, user_id] = is_member
+        return self.cache[home, user_id]

@@ -81,11 +81,11 @@ class OAuthWorkspaces:
             team_id = sigs.get(session, message.sig_id).team_id
             return self._workspace(installation_rows.find(session, team_id or ""))
 
-    def every(self) -> Sequence[Workspace]:
+    def list_all(self) -> Sequence[Workspace]:
         """Return all workspaces that have the app installed."""
-        return [*filter(None, map(self._workspace, self.listed()))]
+        return [*filter(None, map(self._workspace, self.installations()))]
 
-    def listed(self) -> Sequence[Installation]:
+    def installations(self) -> Sequence[Installation]:
         """Return all installations, including removed ones not yet erased."""
         with self._db.read() as session:
             return installation_rows.list_all(session)
@@ -131,7 +131,7 @@ class OAuthWorkspaces:
         Raises:
             SettingsError: no key decrypts them.
         """
-        for installation in self.listed():
+        for installation in self.installations():
             if self._workspace(installation) and len(self.settings.keys) > 1:
                 # Skip one that is being refreshed: that re-encrypts it too.
                 is_renewed = (
@@ -143,14 +143,14 @@ class OAuthWorkspaces:
                         sealed=self._keys.rotate(installation.sealed).decode(),
                     )
 
-    def doubt(self, team_id: str) -> None:
+    def verify_uninstall(self, team_id: str) -> None:
         """Verify an uninstall event, which may arrive after a reinstall."""
         with self._db.read() as session:
             installation = installation_rows.find(session, team_id)
         if installation and not installation.removed_at:
             self._is_installed(installation, errors.UNINSTALLED | {"invalid_auth"})
 
-    def works(self) -> Iterator[Callable[[], None]]:
+    def due_tasks(self) -> Iterator[Callable[[], None]]:
         """Yield the due jobs: refresh tokens and erase workspaces that have left."""
         with self._db.read() as session:
             due = installation_rows.list_all(session, due=self._clock())
@@ -274,7 +274,7 @@ def _finish_install(workspaces: OAuthWorkspaces, request: Request) -> Response:
 def _installed(workspaces: OAuthWorkspaces, request: Request) -> WebPage:
     settings, parameters = workspaces.settings, request.query_params
     failed = partial(
-        link_pages.install_failed, again=f"{settings.convenor_url}{_INSTALL_PATH}"
+        link_pages.install_failed, retry_url=f"{settings.convenor_url}{_INSTALL_PATH}"
     )
     state = request.cookies.get(_COOKIE, "").encode()
     if not state or not hmac.compare_digest(

@@ -98,7 +98,7 @@ class Poster:
         )
         return str(response["channel"]), str(response["ts"])
 
-    def change(self, earlier: OutboxMessage, post: Post) -> tuple[str, str]:
+    def update(self, earlier: OutboxMessage, post: Post) -> tuple[str, str]:
         """Update an earlier message.
 
         Raises:
@@ -124,7 +124,7 @@ class Poster:
                 if payload.get("key") == message.key:
                     return channel, str(entry["ts"])
         except SlackApiError as error:
-            if errors.classify(error).cannot_look:
+            if errors.classify(error).is_unavailable:
                 raise DeliveryUnknownError from None
             raise
         return None

@@ -54,12 +54,12 @@ class Request:
     deps: Deps
     listeners: Listeners
     sig_id: int | None = None
-    found: Caller | None = None
+    known_caller: Caller | None = None
 
     @cached_property
     def caller(self) -> Caller:
         """The caller; a new user is onboarded first."""
-        return self.found or caller(self.args, self.deps, sig_id=self.sig_id)
+        return self.known_caller or caller(self.args, self.deps, sig_id=self.sig_id)
 
     @property
     def origin(self) -> Origin:
@@ -119,7 +119,7 @@ class Request:
 
     def for_group(self, sig_id: int | None) -> "Request":
         """Return the same request, scoped to the given group."""
-        return replace(self, sig_id=sig_id, found=None)
+        return replace(self, sig_id=sig_id, known_caller=None)
 
     def with_payload(self, body: dict[str, Any]) -> "Request":
         """Return a request with another payload, so that an event can be replied to."""
@@ -132,14 +132,14 @@ class Request:
         return str(self.inputs.get(name) or "")
 
     def redispatch(
-        self, asked: Mapping[str, Any], *, channel: str | None = None
+        self, request: Mapping[str, Any], *, channel: str | None = None
     ) -> None:
         """Dispatch another command or button, reusing this request's trigger id."""
-        self.listeners.again(self.args, asked, channel=channel)
+        self.listeners.replay(self.args, request, channel=channel)
 
-    def dispatch_file(self, who: Caller, file: SharedFile) -> None:
+    def dispatch_file(self, sender: Caller, file: SharedFile) -> None:
         """Pass a file, or pasted text, to the handler for its kind."""
-        self.listeners.kind_of(file).then(self.args, who, file)
+        self.listeners.kind_of(file).handler(self.args, sender, file)
 
     def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a use case as the caller, without waking the outbox worker."""
@@ -206,13 +206,13 @@ class Request:
     def send_files(
         self,
         make: Callable[[], Iterable[OutgoingFile] | FileBatch],
-        said: DeliveryMessages,
+        messages: DeliveryMessages,
     ) -> None:
         """Create files and send them to the caller, with one progress message."""
         user = str(self.caller.person.user_id)
-        if said.coming:
-            self.reply(paragraph(said.coming))
-        self.run_job(partial(deliver_files, self.args, user, make, said))
+        if messages.started:
+            self.reply(paragraph(messages.started))
+        self.run_job(partial(deliver_files, self.args, user, make, messages))
 
 
 # The options that an external select offers for the typed text.
@@ -234,23 +234,23 @@ class Router:
     listeners: Listeners
     deps: Deps
 
-    def request(self, args: Args, found: Caller | None = None) -> Request:
+    def request(self, args: Args, known_caller: Caller | None = None) -> Request:
         """Wrap Bolt's arguments in a request object."""
-        return Request(args, self.deps, self.listeners, found=found)
+        return Request(args, self.deps, self.listeners, known_caller=known_caller)
 
     def subcommand(
         self, command: str, *words: str, handler: CommandHandler, anybody: bool = False
     ) -> None:
         """Register sub-commands of a slash command; "" is the bare command."""
-        self.listeners.word(
-            command, *words, then=self._command_handler(handler, anybody=anybody)
+        self.listeners.subcommand(
+            command, *words, handler=self._command_handler(handler, anybody=anybody)
         )
 
     def fallback(
         self, command: str, handler: CommandHandler, *, anybody: bool = False
     ) -> None:
         """Register the handler for text that starts with no known sub-command."""
-        self.listeners.command(command).otherwise = self._command_handler(
+        self.listeners.command(command).fallback = self._command_handler(
             handler, anybody=anybody
         )
 
@@ -271,16 +271,16 @@ class Router:
             handler(self.request(args, caller(args, self.deps) if is_checked else None))
 
         for action_id in action_ids:
-            self.listeners.action(action_id, then=run)
+            self.listeners.action(action_id, handler=run)
 
     def pagination(
-        self, feature: str, listed: UseCase[[], Any], view: Callable[..., Post]
+        self, feature: str, query: UseCase[[], Any], view: Callable[..., Post]
     ) -> None:
         """Register a list's pagination buttons, whose value is the ``offset``."""
 
         def show_page(request: Request) -> None:
             request.reply(
-                view(request.read(listed), offset=int(request.value)), instead=True
+                view(request.read(query), offset=int(request.value)), instead=True
             )
 
         self.action(*pagination.paging_action_ids(feature), handler=show_page)
@@ -292,7 +292,7 @@ class Router:
     def event(self, *names: str, handler: RequestHandler) -> None:
         """Register events; handlers must be idempotent, as Slack may redeliver."""
         for name in names:
-            self.listeners.event(name, then=lambda args: handler(self.request(args)))
+            self.listeners.event(name, handler=lambda args: handler(self.request(args)))
 
     def file(
         self,
@@ -327,16 +327,16 @@ class Router:
             query = str(args.body.get("value") or "")
             args.ack(options=handler(self.request(args), query))
 
-        self.listeners.menus[action_id] = run
+        self.listeners.option_loaders[action_id] = run
 
     def form(
         self,
         *callback_ids: str,
         on_submit: Callable[[Request], SubmitOutcome],
-        above: bool = False,
+        push: bool = False,
         closes_all: bool = False,
-        whole: Callable[[Request], View] | None = None,
-        who: Callable[[Request], Caller] | None = None,
+        expand: Callable[[Request], View] | None = None,
+        enrol: Callable[[Request], Caller] | None = None,
         anybody: bool = False,
     ) -> None:
         """Register modals; ``on_submit`` saves a submission before it is acknowledged.
@@ -346,14 +346,14 @@ class Router:
         *More options* and for errors in hidden fields. ``enrol`` adds the submitter to
         the group.
         """
-        if whole is not None:
-            on_submit = self._expandable(callback_ids, on_submit, whole)
+        if expand is not None:
+            on_submit = self._expandable(callback_ids, on_submit, expand)
 
         def run(args: Args) -> None:
             request = self.request(args)
             if not anybody:
                 request = replace(
-                    request, found=who(request) if who else request.caller
+                    request, known_caller=enrol(request) if enrol else request.caller
                 )
             outcome = on_submit(request)
             if (
@@ -365,7 +365,7 @@ class Router:
                     args, partial(_finish_submission, self.request(args), outcome)
                 )
             if isinstance(outcome, View | dict):
-                args.ack(**_view_response(outcome, request.callback_id, above=above))
+                args.ack(**_view_response(outcome, request.callback_id, above=push))
                 return
             after_ack = (
                 outcome
@@ -382,7 +382,7 @@ class Router:
                 after_ack()
 
         for callback_id in callback_ids:
-            self.listeners.view(callback_id, take=run, then=follow)
+            self.listeners.view(callback_id, on_submit=run, after_ack=follow)
 
     def _expandable(
         self,
@@ -426,7 +426,7 @@ class Router:
 def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
     """Save a modal's input as a draft until it is submitted."""
     form, view = expandable.draft_key(ask.view), str(ask.view["root_view_id"])
-    ask.run(form_drafts.save_draft, form=form, view=view, typed=typed)
+    ask.run(form_drafts.save_draft, form=form, view=view, values=typed)
 
 
 def _finish_submission(request: Request, post: Post | None) -> None:

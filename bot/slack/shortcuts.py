@@ -40,7 +40,7 @@ def in_group(request: Request, sig_id: int) -> Request:
     member = members.find(request.deps.db, origin) if is_member else None
     if member is None:
         raise InvalidInputError({GROUP: NOT_IN})
-    return replace(request, found=member)
+    return replace(request, known_caller=member)
 
 
 def read(
@@ -64,7 +64,7 @@ def read(
     return parse(message, names=names, permalink=permalink)
 
 
-def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) -> None:
+def in_waiting_view(request: Request, work: AfterAck, *, title: str, message: str) -> None:
     """Run work that outlasts a trigger while a modal shows that it is in progress.
 
     Errors appear in the modal or, if it has been closed, in a private message.
@@ -77,7 +77,7 @@ def in_waiting_view(request: Request, work: AfterAck, *, title: str, said: str) 
         if not request.update_modal(messages.warning_modal(title, sentence)):
             request.reply(messages.sentence(sentence))
 
-    if open_loading_view(request.args, messages.info_modal(title, said)):
+    if open_loading_view(request.args, messages.info_modal(title, message)):
         request.run_guarded(work, show_error)
 
 

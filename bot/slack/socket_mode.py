@@ -36,7 +36,7 @@ class _Handler(SocketModeHandler):
     in_flight: InFlight
 
     def handle(self, client: SocketModeClient, req: SocketModeRequest) -> None:  # type: ignore[override]
-        with self.in_flight.one():
+        with self.in_flight.track():
             super().handle(client, req)
 
 

@@ -42,7 +42,7 @@ class Workspaces(Protocol):
     def of_message(self, message: OutboxMessage, /) -> Workspace | None:
         """Return the workspace that a message goes to."""
 
-    def every(self) -> Sequence[Workspace]:
+    def list_all(self) -> Sequence[Workspace]:
         """Return all workspaces."""
 
 
@@ -54,5 +54,5 @@ class SingleWorkspace(Workspace):
 
     of_message = of
 
-    def every(self) -> Sequence[Workspace]:
+    def list_all(self) -> Sequence[Workspace]:
         return [self]

@@ -35,7 +35,7 @@ _NO_TABLE = (
 
 @isolated
 def read(
-    data: bytes, told: ColumnMapping | None = None, page: str | None = None
+    data: bytes, mapping: ColumnMapping | None = None, page: str | None = None
 ) -> tuple[Sequence[DetectedTable], Sequence[str]]:
     """Return a file's tables, and notes about its other content.
 
@@ -46,7 +46,7 @@ def read(
     labels = {label: q.name for q in questions for label in q.all_labels}
     tables, notes = list[DetectedTable](), list[str]()
     for sheet in workbooks.sheets(data, page):
-        detected = tables_in(sheet, labels, told)
+        detected = tables_in(sheet, labels, mapping)
         tables += detected
         notes += sheet.notes
         first = next((cell for row in sheet.rows for cell in row if cell), "")
@@ -66,7 +66,7 @@ def plan(
     caller: Caller,
     data: bytes,
     *,
-    told: ColumnMapping | None = None,
+    mapping: ColumnMapping | None = None,
     page: str | None = None,
     has_mail: bool = False,
     slack_names: Callable[[], SlackNames] = dict,
@@ -76,7 +76,7 @@ def plan(
     Raises:
         InvalidInputError: The file has no table, or too many rows.
     """
-    tables, notes = read(data, told, page)
+    tables, notes = read(data, mapping, page)
     may_schedule = caller.may(clock, Permission.SCHEDULE_MEETINGS)
     planned = table_plans.plan(
         db,

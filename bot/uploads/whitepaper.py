@@ -41,7 +41,7 @@ def parse_upload(
     custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
     *,
     name: str = "",
-    beside: Mapping[str, bytes] | None = None,
+    sidecar_files: Mapping[str, bytes] | None = None,
 ) -> ParsedUpload:
     """Convert a file to the form that the import expects, and store its images.
 
@@ -64,7 +64,7 @@ def parse_upload(
     if is_word:
         source = sandbox.run(manuscript.from_word, data)
     else:
-        source = sandbox.run(manuscript.from_markdown, decode_draft(data), beside or {})
+        source = sandbox.run(manuscript.from_markdown, decode_draft(data), sidecar_files or {})
     draft = sandbox.run(
         unmarked.find_source_draft,
         source.markdown,
@@ -77,7 +77,7 @@ def parse_upload(
             unmarked.restore_markers, decode_draft(data), draft
         ).encode(), ()
     parsed, losses = sandbox.run(manuscript.split_chapters, source, PurePath(name).stem)
-    return parsed.stored(), _store_images(
+    return parsed.to_json(), _store_images(
         db, sig_id, source.pictures, source.notes, losses
     )
 
@@ -111,7 +111,7 @@ def remember_export(db: Database, sig_id: int, markdown: str) -> None:
     A failure to save is harmless: the draft is rebuilt on re-import.
     """
     with suppress(NotSavedError):
-        import_bases.save_base(db, sig_id, markdown, of=read(markdown.encode()))
+        import_bases.save_base(db, sig_id, markdown, draft=read(markdown.encode()))
 
 
 def rebuild_base(
@@ -144,4 +144,4 @@ def rebuild_base(
         keys != [*bodies] or facts.layout != read_front_matter(base)[0].layout
     ):
         base = with_bodies(text, bodies)  # it had a different outline or templates
-    import_bases.save_base(db, sig_id, base, of=incoming, is_exact=is_exact)
+    import_bases.save_base(db, sig_id, base, draft=incoming, is_exact=is_exact)

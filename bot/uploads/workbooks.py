@@ -135,7 +135,7 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
         )
         notes = [
             template.format(CODE_PAGES[guess.page], guess.word)
-            for guess in [decoded.way]
+            for guess in [decoded.code_page]
             if guess
         ]
         return [SheetGrid(rows=detection.sheet_of(decoded.text).rows, notes=notes)]

@@ -117,7 +117,7 @@ async def _events(service: BotService, request: Request) -> Response:
         bolt_request = to_bolt_request(request, body)
     except _UNREADABLE:  # Bolt parses the body before it checks the signature
         return PlainTextResponse("invalid request", status_code=401)
-    with service.deps.meter.in_flight.one():
+    with service.deps.metrics.in_flight.track():
         response = await run_in_threadpool(service.slack.dispatch, bolt_request)
     return to_starlette_response(response)
 
@@ -125,8 +125,8 @@ async def _events(service: BotService, request: Request) -> Response:
 def _metrics(service: BotService, _: Request) -> Response:
     with contextlib.suppress(NotSavedError):
         last_good, error = backups.status(service.deps.db)
-        service.deps.meter.note_backup(last_good, has_failed=error is not None)
-    report = service.deps.meter.report(is_ready=not service.problems())
+        service.deps.metrics.record_backup(last_good, has_failed=error is not None)
+    report = service.deps.metrics.report(is_ready=not service.problems())
     return Response(report, media_type=metrics.CONTENT_TYPE)
 
 

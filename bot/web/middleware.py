@@ -30,7 +30,7 @@ class SecurityMiddleware:
     app: ASGIApp
     clock: Clock
     minute: int = 0
-    seen: Counter[str] = field(default_factory=Counter)
+    counts: Counter[str] = field(default_factory=Counter)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Pass the request on, or respond with 429."""
@@ -43,15 +43,15 @@ class SecurityMiddleware:
             await send(message)
 
         app = self.app
-        if scope.get("path", "").startswith(_LIMITED) and self._is_too_many(scope):
+        if scope.get("path", "").startswith(_LIMITED) and self._is_over_limit(scope):
             text = "Too many requests. Please try again in a minute."
             app = PlainTextResponse(text, 429, {"Retry-After": "60"})
         await app(scope, receive, with_headers)
 
-    def _is_too_many(self, scope: Scope) -> bool:
+    def _is_over_limit(self, scope: Scope) -> bool:
         minute = int(self.clock().timestamp()) // 60
         if minute != self.minute:
-            self.minute, self.seen = minute, Counter()
+            self.minute, self.counts = minute, Counter()
         source = (scope.get("client") or [""])[0]
-        self.seen[source] += 1
-        return self.seen[source] > PER_MINUTE
+        self.counts[source] += 1
+        return self.counts[source] > PER_MINUTE

@@ -26,8 +26,8 @@ def register(on: Router) -> None:
         form=_form,
     )
     edit = clusters.edit_profile
-    on.form(cluster_views.BASICS, on_submit=_submit_basics, whole=handlers.whole)
-    handlers.submitted(
+    on.form(cluster_views.BASICS, on_submit=_submit_basics, expand=handlers.expanded_form)
+    handlers.bind_form(
         cluster_views.PROFILE, _profile, edit=edit, add=edit, whole=_expanded_profile
     )
     on.action(cluster_views.BACK, handler=_go_back)
@@ -46,7 +46,7 @@ def _submit_basics(request: Request) -> View:
     state = request.modal_state.of(result.stored)
     return (
         cluster_views.basics(state, result)
-        if result.typed
+        if result.unsaved
         else _profile(request, state, result)
     )
 
@@ -61,7 +61,7 @@ def _go_back(request: Request) -> None:
     state = request.modal_state.of(result.stored)
     view = (
         _profile(request, state, result)
-        if result.typed
+        if result.unsaved
         else cluster_views.basics(state, result)
     )
     request.update_modal(view)

@@ -44,7 +44,7 @@ def register(on: Router) -> None:
         handler=lambda request: _invite(request, person_id=int(request.value)),
     )
     on.form(
-        member_modals.INVITE, on_submit=_submit_invitation, whole=_expanded_invitation
+        member_modals.INVITE, on_submit=_submit_invitation, expand=_expanded_invitation
     )
     on.action(messages.EXTEND, handler=_extend)
     on.action(messages.LET_END, handler=_let_end)
@@ -136,7 +136,7 @@ def _change_form(request: Request, user: str) -> View:
         user=user,
         team=account.team_id,
         zone=account.zone,
-        version=form.entry.member.place.version if form.entry else 0,
+        version=form.entry.member.membership.version if form.entry else 0,
     )
     return member_modals.change(state, entry=form.entry, clusters=form.clusters)
 
@@ -165,7 +165,7 @@ def _invite(
     form = request.read(members.invitation_form, person_id=person_id)
     state = MemberModalState(sig_id=request.caller.sig.id, user=user)
     if form.entry is not None:
-        person, version = form.entry.member.person, form.entry.member.place.version
+        person, version = form.entry.member.person, form.entry.member.membership.version
         state = replace(
             state, user=person.user_id, team=person.team_id, version=version
         )
@@ -184,7 +184,7 @@ def _submit_invitation(request: Request) -> Post:
     state, user = member_modals.read_about(request.view), request.inputs.get("person")
     account = account_of(request.args, user) if user else _account(state)
     entry = request.save(
-        members.invite, account=account, version=state.version, typed=request.inputs
+        members.invite, account=account, version=state.version, values=request.inputs
     )
     return messages.invitation_sent(entry)
 
@@ -195,13 +195,13 @@ def _extend(request: Request) -> None:
     entry = request.for_group(sig_id).save(
         members.extend, person_id=person_id, seen=last_day
     )
-    request.reply(messages.access_extended(entry, is_longer=True), instead=True)
+    request.reply(messages.access_extended(entry, is_extended=True), instead=True)
 
 
 def _let_end(request: Request) -> None:
     sig_id, person_id, _ = messages.read_ids(request.value)
     entry = request.for_group(sig_id).save(members.let_end, person_id=person_id)
-    request.reply(messages.access_extended(entry, is_longer=False), instead=True)
+    request.reply(messages.access_extended(entry, is_extended=False), instead=True)
 
 
 def _practice(request: Request, text: str) -> None:

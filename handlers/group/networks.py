@@ -19,8 +19,8 @@ def register(on: Router) -> None:
         on, spec, listing=network_views.listing, card=network_views.card, form=_form
     )
     bind_details(handlers, spec, _reopen_form)
-    handlers.offer("contact", network_views.RECORD, _contact)
-    handlers.submitted(network_views.CONTACT, _reopen_contact, edit=log, add=log)
+    handlers.bind_action("contact", network_views.RECORD, _contact)
+    handlers.bind_form(network_views.CONTACT, _reopen_contact, edit=log, add=log)
 
 
 def _form(

@@ -89,7 +89,7 @@ def _join(
 ) -> View | None:
     state = read_about(request.view)
     result = members.join(
-        *request.deps.given,
+        *request.deps.db_and_clock,
         newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
         zone=state.zone,
@@ -106,7 +106,7 @@ def _go_on(request: Request, result: members.JoinResult) -> None:
     request.deps.wake()
     pending = read_about(request.view).asked
     if result.has_changed:
-        voter = result.voice.user_id if result.voice else None
+        voter = result.voter.user_id if result.voter else None
         request.reply(
             member_modals.joined_message(
                 result.cluster,
@@ -141,5 +141,5 @@ def _account_changed(request: Request) -> None:
         is_deactivated=bool(user.get("deleted")),
         zone=user.get("tz"),
     )
-    members.account_changed(*request.deps.given, event)
+    members.account_changed(*request.deps.db_and_clock, event)
     request.deps.wake()

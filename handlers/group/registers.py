@@ -47,13 +47,13 @@ class RegisterHandlers(Generic[C]):
 
     def __post_init__(self) -> None:
         plural = f"{self.noun}s"
-        self.on.subcommand(COMMAND, plural, self.noun, handler=self.typed)
-        self.offer("show", f"{plural}_show", self.show)
-        self.offer("edit", f"{plural}_edit", self.edit)
+        self.on.subcommand(COMMAND, plural, self.noun, handler=self.dispatch)
+        self.bind_action("show", f"{plural}_show", self.show)
+        self.bind_action("edit", f"{plural}_edit", self.edit)
         self.on.action(f"{plural}_add", handler=self.edit)
         self.on.pagination(plural, self.listed, self.listing)
 
-    def offer(self, word: str, action_id: str, does: RecordHandler[C]) -> None:
+    def bind_action(self, word: str, action_id: str, does: RecordHandler[C]) -> None:
         """Bind a record handler to both a subcommand and a button."""
         self.words[word] = does
         self.on.action(
@@ -63,7 +63,7 @@ class RegisterHandlers(Generic[C]):
             ),
         )
 
-    def typed(self, request: Request, text: str) -> None:
+    def dispatch(self, request: Request, text: str) -> None:
         """Dispatch the text that follows the register's name in the command."""
         word, _, name = text.partition(" ")
         if word.lower() in {"", "list"}:
@@ -90,7 +90,7 @@ class RegisterHandlers(Generic[C]):
         )
         request.open_modal(self.form(request, state, found))
 
-    def whole(self, request: Request) -> View:
+    def expanded_form(self, request: Request) -> View:
         """Return the current form with all its fields expanded."""
         record_id = request.modal_state.record_id
         card = request.read(self.read, record_id=record_id) if record_id else None
@@ -98,7 +98,7 @@ class RegisterHandlers(Generic[C]):
             self.form(request, request.modal_state, card), request.view
         )
 
-    def submitted(
+    def bind_form(
         self,
         form_id: str,
         again: FormRebuilder,
@@ -111,13 +111,13 @@ class RegisterHandlers(Generic[C]):
 
         def on_submit(request: Request) -> Post | View:
             result = save(request, edit=edit, add=add)
-            if result.typed is not None:
+            if result.unsaved is not None:
                 return again(request, request.modal_state.of(result.stored), result)
             return self.card(
                 request.read(self.read, record_id=result.stored.id), "Saved. "
             )
 
-        self.on.form(form_id, on_submit=on_submit, whole=whole)
+        self.on.form(form_id, on_submit=on_submit, expand=whole)
 
 
 def save(request: Request, *, edit: Save, add: Save) -> EditResult[Any]:
@@ -172,8 +172,8 @@ def bind_details(
     """Bind the form that adds and edits the register's records."""
     edit = partial(registers.edit, register=register)
     add = partial(registers.add, register=register)
-    handlers.submitted(
-        f"{handlers.noun}_details", rebuild, edit=edit, add=add, whole=handlers.whole
+    handlers.bind_form(
+        f"{handlers.noun}_details", rebuild, edit=edit, add=add, whole=handlers.expanded_form
     )
 
 

@@ -86,7 +86,7 @@ def register(on: Router) -> None:
     if isinstance(workspaces := on.deps.workspaces, OAuthWorkspaces):
         on.event(
             *REMOVAL,
-            handler=lambda request: workspaces.doubt(str(request.args.context.team_id)),
+            handler=lambda request: workspaces.verify_uninstall(str(request.args.context.team_id)),
         )
 
 
@@ -102,9 +102,9 @@ def _set_up(request: Request, *, is_new: bool = False) -> None:
     )
     founder = _founder(request)
     if not is_new and (
-        movable := setup_service.movable_groups(*request.deps.given, founder=founder)
+        movable := setup_service.movable_groups(*request.deps.db_and_clock, founder=founder)
     ):
-        request.reply(group_views.offer_move(movable, may_found=founder.is_admin))
+        request.reply(group_views.offer_move(movable, may_create=founder.is_admin))
         return
     setup_service.require_founder(founder)
     values = form_values(Sig(name="", zone=founder.zone or Sig().zone))
@@ -129,7 +129,7 @@ def _open_settings(request: Request, sig: Sig) -> None:
 def _move(request: Request) -> None:
     status = _require_home(request.args.client, _channel(request))
     sig = setup_service.move(
-        *request.deps.given,
+        *request.deps.db_and_clock,
         founder=_founder(request),
         sig_id=int(request.value),
         channel_id=_channel(request),
@@ -142,7 +142,7 @@ def _move(request: Request) -> None:
 def _take_over(request: Request) -> None:
     founder, channel = _founder(request), _channel(request)
     sig = setup_service.take_over(
-        *request.deps.given, founder=founder, channel_id=channel
+        *request.deps.db_and_clock, founder=founder, channel_id=channel
     )
     request.reply(group_views.took_over(sig), instead=True)
 
@@ -158,13 +158,13 @@ def _submit_setup(request: Request) -> View | AfterAck:
     state = group_modals.read_form(request.view)
     _check_chairs_channel(request, state)
     result = setup_service.create_group(
-        *request.deps.given,
+        *request.deps.db_and_clock,
         founder=_founder(request),
         channel_id=state.channel,
-        typed=state.typed,
+        values=state.typed,
         is_shared=state.is_shared,
     )
-    if result.is_theirs:
+    if result.is_created:
         return partial(_confirm, request, result.sig)
     return group_views.already_set_up(
         result.sig, state.typed, may_change=result.may_change
@@ -198,7 +198,7 @@ def _submit_settings(request: Request) -> View:
     state = group_modals.read_form(request.view)
     version, values, fields = state.version or 0, state.typed, state.fields
     if stored := request.read(
-        setup_service.conflict, version=version, typed=values, fields=fields
+        setup_service.conflict, version=version, values=values, fields=fields
     ):
         warning = group_views.conflict_warning(stored, state.step)
         return group_modals.settings(
@@ -207,7 +207,7 @@ def _submit_settings(request: Request) -> View:
     if "chairs_channel_id" in fields:
         _check_chairs_channel(request, state)
     saved = request.save(
-        setup_service.save, version=version, typed=values, fields=fields
+        setup_service.save, version=version, values=values, fields=fields
     )
     return _overview(saved, note=group_views.SAVED)
 
@@ -270,7 +270,7 @@ def _channel_id_changed(request: Request) -> None:
     event = request.args.body["event"]
     old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
     setup_service.change_channel_id(
-        *request.deps.given, team_id=request.origin.team_id, old=old, new=new
+        *request.deps.db_and_clock, team_id=request.origin.team_id, old=old, new=new
     )
     # Sharing a channel changes its id, and the sharing event may have arrived first.
     _refresh_channel(request, new, ChannelState())
@@ -285,12 +285,12 @@ def _joined(request: Request) -> None:
     if is_bot and is_used:
         _refresh_channel(request, channel_id, _THERE)
     elif is_bot:
-        setup_service.greet(*request.deps.given, team_id=team_id, channel_id=channel_id)
+        setup_service.greet(*request.deps.db_and_clock, team_id=team_id, channel_id=channel_id)
         request.deps.wake()
     elif is_used:
         origin = replace(request.origin, user_id=user, channel_id=channel_id)
         members.require_may_join(profile_of(request.args, origin))
-        setup_service.welcome(*request.deps.given, origin=origin)
+        setup_service.welcome(*request.deps.db_and_clock, origin=origin)
         request.deps.wake()
 
 
@@ -312,7 +312,7 @@ def _record_state(
     deps: Deps, team_id: str, channel_id: str, state: ChannelState
 ) -> None:
     setup_service.record_state(
-        *deps.given, team_id=team_id, channel_id=channel_id, sighting=state
+        *deps.db_and_clock, team_id=team_id, channel_id=channel_id, state=state
     )
     deps.wake()
 

@@ -19,8 +19,8 @@ def register(on: Router) -> None:
     handlers = bind(
         on, spec, listing=theme_views.listing, card=theme_views.card, form=_form
     )
-    handlers.offer("merge", theme_views.ASK_MERGE, _ask_merge)
-    handlers.submitted(theme_views.EDIT_FORM, _form, edit=themes.edit, add=themes.add)
+    handlers.bind_action("merge", theme_views.ASK_MERGE, _ask_merge)
+    handlers.bind_form(theme_views.EDIT_FORM, _form, edit=themes.edit, add=themes.add)
     on.form(theme_views.MERGE, on_submit=_merge)
     on.action(theme_views.UNDO, handler=_undo)
     on.action(theme_views.REMOVE, handler=_remove)
@@ -60,7 +60,7 @@ def _merge(request: Request) -> Post:
 def _undo(request: Request) -> None:
     card = request.save(themes.undo_merge, record_id=int(request.value))
     request.reply(
-        theme_views.card(card, said="The merge has been undone. "), instead=True
+        theme_views.card(card, prefix="The merge has been undone. "), instead=True
     )
 
 

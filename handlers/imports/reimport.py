@@ -63,7 +63,7 @@ def _apply(request: Request) -> None:
     """Save the spreadsheet's changes, each record separately as if edited in Slack."""
     payload = read_value(request.value)
     caller = request.for_group(int(payload["g"])).caller  # authorise before downloading
-    request = replace(request, found=caller)
+    request = replace(request, known_caller=caller)
     file = slack_files.fetch(
         request.args.client, str(payload["f"]), require=require_size
     )
@@ -90,12 +90,12 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
         names = request.read(actions.parties)
         owners = request.read(actions.owner_keys, names=slack_names(request))
         read = partial(action_tables.read, today=export.today, owners=owners)
-        return run(read, file.data, export.found, names)
+        return run(read, file.data, export.actions, names)
     themes = request.read(practices.choices).themes
     stored = request.read(practices.listed)
     if practice_files.is_json_export(file.data):
         records = exchange.practices_in(
-            *request.deps.given, caller=request.caller, data=file.data
+            *request.deps.db_and_clock, caller=request.caller, data=file.data
         )
         return practice_files.compare(records, stored, themes)
     return run(practice_files.read, file.data, stored, themes)
@@ -112,7 +112,7 @@ def _validate(request: Request, change: RecordChange) -> Iterator[FileProblem | 
                 practice_id=change.record.id,
                 change=lambda _: change.values["content"],
             )
-            for matches in checked.warned.values():
+            for matches in checked.contacts.values():
                 yield (
                     f"{change.title}: check that “{', '.join(matches)}” isn't "
                     "someone's personal contact details."
@@ -130,7 +130,7 @@ def _save(request: Request, change: RecordChange) -> str:
         new = ParsedForm(
             digest=change.digest, practices=[ParsedPractice(content=content)]
         )
-        request.save(practices.import_form, reading=new)
+        request.save(practices.import_form, form=new)
         return (
             f"{change.title} has been saved as a draft that only you can see "
             "(/practice mine)."

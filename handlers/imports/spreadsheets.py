@@ -49,14 +49,14 @@ def _handle_table(request: Request, file: SharedFile, _: str) -> None:
         text = file.data.decode()
         source = _PASTED_PREFIX + digest(text)[:16]
         request.run(
-            form_drafts.save_draft, form=source, view=source, typed={"text": text}
+            form_drafts.save_draft, form=source, view=source, values={"text": text}
         )
     _preview(request, {"f": source, "g": request.caller.sig.id}, file=file)
 
 
 def _read_button(request: Request) -> tuple[Request, ButtonPayload]:
     payload = read_value(request.value)
-    return replace(request, found=request.for_group(int(payload["g"])).caller), payload
+    return replace(request, known_caller=request.for_group(int(payload["g"])).caller), payload
 
 
 def _read_as(request: Request) -> None:
@@ -98,7 +98,7 @@ def _save(request: Request) -> None:
         if plan is None:
             _refresh_preview(request, payload)
             return
-        if plan.taken > _SLOW_ROW_COUNT:
+        if plan.importable_count > _SLOW_ROW_COUNT:
             request.reply(spreadsheet_views.WORKING, instead=True)
         since = job.started_at if job.is_resumed else None
         result = request.save(apply_plan, plan=plan, since=since)
@@ -136,14 +136,14 @@ def _preview(
     plan = request.read(
         spreadsheets.plan,
         file.data,
-        told=mapping,
+        mapping=mapping,
         has_mail=has_mail,
         slack_names=partial(slack_names, request),
     )
     plan_id = digest(repr(plan))[:16]
     stored = {"id": plan_id, "plan": spreadsheets.to_json(plan)}
     request.run(
-        form_drafts.save_draft, form=f"plan:{payload['f']}", view=plan_id, typed=stored
+        form_drafts.save_draft, form=f"plan:{payload['f']}", view=plan_id, values=stored
     )
     post = spreadsheet_views.preview(
         plan, {**payload, "p": plan_id}, is_renewed=is_renewed

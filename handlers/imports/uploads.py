@@ -196,7 +196,7 @@ def _kind_chosen(request: Request) -> None:
 
     if kind is ContentKind.PRACTICE:  # its form opens without a further click
         in_waiting_view(
-            request, run, title=upload_views.READING_TITLE, said=upload_views.READING
+            request, run, title=upload_views.READING_TITLE, message=upload_views.READING
         )
     else:
         request.run_job(lambda _: run())

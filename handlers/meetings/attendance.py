@@ -47,11 +47,11 @@ def _submit(request: Request) -> Post | View:
         attendance.record,
         number=state.record_id,
         digest=state.nonce,
-        typed=request.inputs,
+        values=request.inputs,
     )
-    if edited.typed is None:
+    if edited.unsaved is None:
         sheet = request.read(attendance.get_sheet, text=str(state.record_id))
         return attendance_views.card(sheet, saved=True)
     sheet = _editable_sheet(request, str(state.record_id))
     state = replace(state, nonce=sheet.stored.digest)
-    return attendance_views.form(state, sheet, typed=edited.typed)
+    return attendance_views.form(state, sheet, unsaved=edited.unsaved)

@@ -21,7 +21,7 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "guests", handler=_guests)
     on.action(guest_views.INVITE, handler=_invite)
     on.action(guest_views.END, handler=_end_invitation)
-    on.form(guest_views.FORM, on_submit=_submit_invitation, whole=_invitation)
+    on.form(guest_views.FORM, on_submit=_submit_invitation, expand=_invitation)
 
 
 def _calendar_command(request: Request, text: str) -> None:
@@ -49,7 +49,7 @@ def _send_file(request: Request) -> None:
 
 def _renew(request: Request) -> None:
     sig_id, fingerprint = calendar_views.read_feed(request.value)
-    feed = request.for_group(sig_id).save(feeds.renew, mark=fingerprint)
+    feed = request.for_group(sig_id).save(feeds.renew, fingerprint=fingerprint)
     _show(request, feed, instead=request.is_private)
 
 
@@ -92,7 +92,7 @@ def _invitation(request: Request) -> View:
 
 
 def _submit_invitation(request: Request) -> Post:
-    return guest_views.invited(request.save(guests.invite, typed=request.inputs))
+    return guest_views.invited(request.save(guests.invite, values=request.inputs))
 
 
 def _end_invitation(request: Request) -> None:

@@ -53,7 +53,7 @@ def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
             rsvp_views.substitute_modal(request.new_modal_state(meeting_id), view)
         )
     else:
-        view = request.save(rsvps.answer, meeting_id=meeting_id, said=reply)
+        view = request.save(rsvps.answer, meeting_id=meeting_id, rsvp=reply)
         request.reply(rsvp_views.answered(view), instead=request.is_private)
 
 
@@ -62,12 +62,12 @@ def _submit_substitute(request: Request) -> Post:
     substitute = rules.parse_substitute(
         str(values.get("represented_by") or ""),
         person=str(values.get("person") or "") or None,
-        own=request.caller.person.user_id,
+        own_user_id=request.caller.person.user_id,
     )
     view = request.save(
         rsvps.answer,
         meeting_id=request.modal_state.record_id,
-        said=Rsvp.REPRESENTED,
+        rsvp=Rsvp.REPRESENTED,
         represented_by=substitute,
     )
     return rsvp_views.answered(view)

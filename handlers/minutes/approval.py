@@ -83,7 +83,7 @@ def _minutes_command(request: Request, text: str) -> None:
 
 def _show(request: Request, name: str) -> None:
     """Show the minutes, or take the minute-taker to the next step."""
-    permissions = request.listeners.rights(request.args) or ()
+    permissions = request.listeners.permissions_of(request.args) or ()
     may_write = Permission.WRITE_MINUTES in permissions
     has_form = may_write and bool(request.args.body.get("trigger_id"))
     try:
@@ -168,7 +168,7 @@ def _write(request: Request, body: str, reason: str) -> Post | MinutesVersion:
         takes_in=base.takes_in,
         reason=reason,
     )
-    if edited.typed is not None:
+    if edited.unsaved is not None:
         return edited.stored
     return cards.saved(request.read(live.get_record, text=str(base.number)))
 

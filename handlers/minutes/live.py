@@ -82,8 +82,8 @@ def _submit_edit(request: Request) -> Post | View:
         text=request.text("text"),
         agenda_item_id=decisions.read_agenda_item(request.inputs),
     )
-    if edited.typed is None:
+    if edited.unsaved is None:
         return cards.CHANGED
     editable = request.read(live.note_to_change, note_id=state.record_id)
     stored = edited.stored
-    return cards.note_form(state.of(stored), editable.meeting, stored, edited.typed)
+    return cards.note_form(state.of(stored), editable.meeting, stored, edited.unsaved)

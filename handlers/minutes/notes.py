@@ -236,7 +236,7 @@ def _correct(request: Request) -> None:
 def _submit_item(request: Request) -> AfterAck:
     state = NotesState.read(request.view)
     updated = request.run(
-        drafts.correct, token=state.token, index=state.index, typed=request.inputs
+        drafts.correct, token=state.token, index=state.index, values=request.inputs
     )
     return partial(_redraw, request, state, updated)
 
@@ -249,7 +249,7 @@ def _change_meeting(request: Request) -> None:
 def _submit_meeting(request: Request) -> AfterAck:
     state = NotesState.read(request.view)
     updated, held = request.run(
-        drafts.change_meeting, token=state.token, typed=request.inputs
+        drafts.change_meeting, token=state.token, values=request.inputs
     )
 
     def reparse() -> None:

@@ -97,7 +97,7 @@ def _on_sentence(command: str, request: Request, text: str) -> None:
 
 def _every_command(request: Request) -> None:
     command = request.listeners.commands[request.value]
-    request.reply(helps.show(command.name, command.rights(request.args)))
+    request.reply(helps.show(command.name, command.permissions_of(request.args)))
 
 
 def _on_message(request: Request) -> None:
@@ -109,7 +109,7 @@ def _on_message(request: Request) -> None:
         return
     channel = str(event["channel"])
     if not home.claim_message(
-        *request.deps.given, key=f"{team}:{channel}:{event['ts']}"
+        *request.deps.db_and_clock, key=f"{team}:{channel}:{event['ts']}"
     ):
         return
     body = {
@@ -156,7 +156,7 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         _invite(request, origin, sig, _immediate(recognise(text, _commands(request))))
         return
     members.require_access(request.deps.clock, caller)
-    request = replace(request, found=caller)
+    request = replace(request, known_caller=caller)
     context = _context(request, text) if text else None
     recognition = recognise(text, _commands(request), context)
     if wish := _immediate(recognition):
@@ -175,7 +175,7 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
     elif recognition.choices:
         request.reply(conversation.confirmation(sig, recognition.choices[0]))
     elif recognition.intent == catalogue.GREETING:
-        request.reply(summary.screen(request.read(home.read, places={})))
+        request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
 
@@ -198,7 +198,7 @@ def _immediate(recognition: Recognition) -> Wish | None:
 
 
 def _commands(request: Request) -> Commands:
-    return {name: spec.words for name, spec in request.listeners.commands.items()}
+    return {name: spec.subcommands for name, spec in request.listeners.commands.items()}
 
 
 def _visible(
@@ -212,7 +212,7 @@ def _visible(
 
 
 def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
-    page = _visible(request, meeting_queries.listed, which=which)
+    page = _visible(request, meeting_queries.listed, period=which)
     return page.meetings if page else ()
 
 
@@ -224,10 +224,10 @@ def _context(request: Request, text: str) -> Context:
     register, due_dates = _visible(request, clusters.list_clusters), {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
         details = (
-            _visible(request, action_queries.show, named=ref) if ref[0] == "A" else None
+            _visible(request, action_queries.show, reference=ref) if ref[0] == "A" else None
         )
-        if details and details.shown.action.due_on:
-            due_dates[ref] = details.shown.action.due_on
+        if details and details.view.action.due_on:
+            due_dates[ref] = details.view.action.due_on
     return Context(
         today=_today(request),
         upcoming=_meetings(request, MeetingFilter.COMING),
@@ -281,7 +281,7 @@ def _recap(request: Request, text: str) -> None:
         for practice in reversed(request.read(practices.listed))
         if practice.submitted_at and practice.submitted_at >= start
     ]
-    overview = request.read(home.read, places={})
+    overview = request.read(home.read, offsets={})
     request.reply(briefings.recap(overview, since, meetings, records, new_practices))
 
 
@@ -291,17 +291,17 @@ def _deadlines(request: Request, _: str) -> None:
     ]
     outline = _visible(request, outline_service.outline)
     sections = [
-        card.kept.section
+        card.stored.section
         for card in (outline.cards if outline else ())
-        if card.kept.section.state is not SectionState.AGREED
+        if card.stored.section.state is not SectionState.AGREED
     ]
     comments, overview = (
         _visible(request, comment_service.overview),
-        request.read(home.read, places={}),
+        request.read(home.read, offsets={}),
     )
     periods = [
         period
-        for period in (comments.windows if comments else ())
+        for period in (comments.periods if comments else ())
         if period.is_open(overview.as_of)
     ]
     request.reply(briefings.deadlines(overview, open_polls, sections, periods))
@@ -356,7 +356,7 @@ def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> No
     if arrival.is_new:
         members.require_may_join(profile_of(request.args, origin))
     request.reply(
-        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, asks=wish)
+        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, wish=wish)
     )
 
 

@@ -27,7 +27,7 @@ def _change_digest(request: Request) -> None:
         setting = request.save(digests.resume)
     else:
         setting = request.save(
-            digests.pause, for_good=request.action_id == digest_views.STOP
+            digests.pause, permanently=request.action_id == digest_views.STOP
         )
     # Reply below the digest, or replace an earlier ephemeral reply.
     request.reply(

@@ -44,7 +44,7 @@ def _on_home_opened(request: Request) -> None:
     event = request.args.body["event"]
     if event.get("tab") == "home":
         origin = Origin(team_id=request.origin.team_id, user_id=str(event["user"]))
-        home.record_opened(*request.deps.given, origin=origin)
+        home.record_opened(*request.deps.db_and_clock, origin=origin)
         _tabs(request).show(origin, seen=(event.get("view") or {}).get("hash"))
 
 
@@ -58,7 +58,7 @@ def _publish_home(request: Request, notice: str) -> None:
 
 def _select_group(request: Request) -> None:
     if not home.select_group(
-        *request.deps.given, origin=request.origin, sig_id=int(request.value or 0)
+        *request.deps.db_and_clock, origin=request.origin, sig_id=int(request.value or 0)
     ):
         raise NotAllowedError(NOT_IN)
 
@@ -66,7 +66,7 @@ def _select_group(request: Request) -> None:
 def _turn_page(request: Request) -> None:
     part, offset = page.read_page(request.value)
     if not home.turn_page(
-        *request.deps.given, origin=request.origin, part=part, offset=offset
+        *request.deps.db_and_clock, origin=request.origin, part=part, offset=offset
     ):
         raise NotAllowedError(NOT_IN)
 
@@ -78,12 +78,12 @@ def _start(request: Request) -> None:
         return
     _publish_home(request, "")
     if not is_on_home(request.args.body):
-        request.reply(summary.screen(home.read(*request.deps.given, caller, places={})))
+        request.reply(summary.screen(home.read(*request.deps.db_and_clock, caller, offsets={})))
 
 
 def _invite(request: Request) -> None:
     """Invite everyone in the group's channel who would be allowed to join."""
-    request = replace(request, found=_caller_and_argument(request)[0])
+    request = replace(request, known_caller=_caller_and_argument(request)[0])
     request.require(Permission.MANAGE_MEMBERS)
     client, sig = request.args.client, request.caller.sig
     in_channel = history.members(client, str(sig.channel_id))
@@ -127,7 +127,7 @@ def _run_command(request: Request) -> None:
 def _caller_and_argument(request: Request) -> tuple[Caller, str]:
     """Return the caller and the button's argument; onboard a new user first."""
     sig_id, argument = buttons.read(request.value)
-    return request.found or request.for_group(sig_id).caller, argument
+    return request.known_caller or request.for_group(sig_id).caller, argument
 
 
 def _tabs(request: Request) -> HomeTabs:

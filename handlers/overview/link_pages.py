@@ -47,16 +47,16 @@ class LinkRequest:
 
     deps: Deps
     link: SignedLink
-    who: Caller
-    typed: Mapping[str, str]
+    caller: Caller
+    values: Mapping[str, str]
 
     def __getitem__(self, name: str) -> str:
-        return self.typed.get(name, "")
+        return self.values.get(name, "")
 
     def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a use case as the link's owner; wake the outbox after a submission."""
-        result = use_case(self.deps.db, self.deps.clock, self.who, *args, **kwargs)
-        if self.typed:
+        result = use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
+        if self.values:
             self.deps.wake()
         return result
 
@@ -64,7 +64,7 @@ class LinkRequest:
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
     """Return the page for a link; ``values`` holds the submitted form data, if any."""
     try:
-        link, caller = subscriptions.verify_link(*deps.given, token)
+        link, caller = subscriptions.verify_link(*deps.db_and_clock, token)
         response = _render(LinkRequest(deps, link, caller, values))
     except NotSavedError as error:
         return link_page_views.error_page(
@@ -81,14 +81,14 @@ def _render(request: LinkRequest) -> WebPage:
     try:
         return show(request)
     except InvalidInputError as error:
-        form = show(replace(request, typed={}))
+        form = show(replace(request, values={}))
         input_names = {item.name for item in form.inputs}
         others = [
             message for name, message in error.fields.items() if name not in input_names
         ]
         return replace(
             form,
-            typed=request.typed,
+            typed=request.values,
             errors=error.fields,
             problem=" ".join(others),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
@@ -97,18 +97,18 @@ def _render(request: LinkRequest) -> WebPage:
 
 def _meeting(request: LinkRequest) -> WebPage:
     """Show or save an RSVP."""
-    meeting_id = request.link.about
+    meeting_id = request.link.record_id
     if request["do"] not in link_page_views.RSVP_LABELS:
         return link_page_views.meeting(
             request.run(rsvps.answerable, meeting_id=meeting_id)
         )
-    request.run(rsvps.answer, meeting_id=meeting_id, said=Rsvp(request["do"]))
+    request.run(rsvps.answer, meeting_id=meeting_id, rsvp=Rsvp(request["do"]))
     return link_page_views.thanks()
 
 
 def _poll(request: LinkRequest) -> WebPage:
     """Show or save the response to a date poll."""
-    ballot = request.run(polls.voter_answers, poll_id=request.link.about)
+    ballot = request.run(polls.voter_answers, poll_id=request.link.record_id)
     if not request["do"]:
         return link_page_views.poll(ballot)
     answers = {
@@ -124,13 +124,13 @@ def _poll(request: LinkRequest) -> WebPage:
 
 def _survey(request: LinkRequest) -> WebPage:
     """Answer a survey, or share a practice in response to it."""
-    survey = request.run(surveys.answerable, call_id=request.link.about)
+    survey = request.run(surveys.answerable, survey_id=request.link.record_id)
     if not request["do"]:
         return link_page_views.survey(survey)
-    if request["do"] != NOTHING and survey.call.is_for_practices:
+    if request["do"] != NOTHING and survey.survey.is_for_practices:
         return _share(request, link_page_views.survey(survey))
     text = "" if request["do"] == NOTHING else _text(request)
-    request.run(surveys.answer, call_id=survey.call.id, values={"text": text})
+    request.run(surveys.answer, survey_id=survey.survey.id, values={"text": text})
     return link_page_views.thanks()
 
 
@@ -142,16 +142,16 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
         title=request["title"],
     )
     # Submitting the same answers twice creates only one practice.
-    nonce = digest(repr((request.link.person_id, request.link.about, idea)))
-    warnings = request.run(practices.idea_warnings, idea=idea).warned
+    nonce = digest(repr((request.link.person_id, request.link.record_id, idea)))
+    warnings = request.run(practices.idea_warnings, idea=idea).contacts
     if warnings and request["seen"] != nonce:
         excerpts = ", ".join(sorted({m for ms in warnings.values() for m in ms}))
         problem = _CONTACT_WARNING.format(excerpts)
         return replace(
-            form, typed=request.typed, hidden={"seen": nonce}, problem=problem
+            form, typed=request.values, hidden={"seen": nonce}, problem=problem
         )
     practice = request.run(
-        practices.share, nonce=nonce, idea=idea, call_id=request.link.about
+        practices.share, nonce=nonce, idea=idea, survey_id=request.link.record_id
     )
     return link_page_views.thanks(
         f"It has been shared with the group as {practice.ref}. You can add details "
@@ -161,7 +161,7 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
 
 def _practice(request: LinkRequest) -> WebPage:
     """Complete a practice idea one question at a time, then submit it."""
-    practice_id = request.link.about
+    practice_id = request.link.record_id
     if request["revision"].isdecimal():
         revision, needed = int(request["revision"][:9]), request.deps.reviews
         request.run(
@@ -186,7 +186,7 @@ def _practice(request: LinkRequest) -> WebPage:
 
 
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
-    practice_id, name = request.link.about, question.name
+    practice_id, name = request.link.record_id, question.name
     if request["do"] == NOTHING:
         request.run(follow_ups.leave_open, practice_id=practice_id, field=name)
         return
@@ -194,7 +194,7 @@ def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
         {name: RawAnswer(FilePosition(), _text(request))}, [question]
     )
     if problems:
-        raise InvalidInputError({"text": problems[0].said})
+        raise InvalidInputError({"text": problems[0].message})
     changes = {name: getattr(parsed.content, name)}
     request.run(
         follow_ups.answer,
@@ -229,7 +229,7 @@ def _settings(request: LinkRequest) -> WebPage:
             "Please check your inbox for today's email with the new link."
         )
     notice = privacy_texts.notice(
-        request.who.sig.name, privacy.uses(), request.deps.keeping
+        request.caller.sig.name, privacy.uses(), request.deps.retention
     )
     subscription = request.run(subscriptions.subscriptions).own
     has_agreed = bool(subscription and subscription.agreed_at)
@@ -244,22 +244,22 @@ def _data(request: LinkRequest) -> WebPage:
     match request["do"]:
         case "file":
             copy = privacy_texts.as_json(
-                request.who.sig.name, request.run(privacy.copy)
+                request.caller.sig.name, request.run(privacy.copy)
             )
             return WebPage("", file=copy)
         case "preview":
             erasure = request.run(privacy.preview, person_id=person_id)
             lines = privacy_texts.lines(
-                privacy_texts.preview(erasure, request.deps.keeping)
+                privacy_texts.preview(erasure, request.deps.retention)
             )
             return WebPage("Delete your data?", lines, {"erase": "Delete permanently"})
         case "erase":
             request.run(privacy.erase, person_id=person_id)
             return link_page_views.thanks(privacy_texts.DELETED)
         case link_page_views.SEND:
-            submitted = {key: request[f"may_{key}"] for key in choices.said}
+            submitted = {key: request[f"may_{key}"] for key in choices.consents}
             answers = {key: word == "yes" for key, word in submitted.items() if word}
-            request.run(privacy.choose, name=request["name"], said=answers)
+            request.run(privacy.choose, name=request["name"], consents=answers)
             return link_page_views.thanks(privacy_texts.CHOICES_SAVED)
     return link_page_views.data(
         choices, privacy_texts.lines(privacy_texts.stored(request.run(privacy.copy)))

@@ -32,7 +32,7 @@ def show(request: Request, name: str) -> None:
     citations = request.read(recommendations.citing_practice, practice=practice.number)
     card = cards.card(
         practice,
-        possible=practices.possible(request.deps.clock, request.caller, practice),
+        events=practices.possible(request.deps.clock, request.caller, practice),
         related=[
             matching_messages.on_practice(offers) if offers else "",
             recommendation_views.on_practice(citations) if citations else "",

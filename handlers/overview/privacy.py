@@ -27,7 +27,7 @@ def register(on: Router) -> None:
             int(read_value(request.value)["g"] if is_erasing else request.value)
         )
         is_open = request.action_id in {privacy_notice.READ, privacy_views.MINE}
-        handler(request if is_open else replace(request, found=_subject(request)))
+        handler(request if is_open else replace(request, known_caller=_subject(request)))
 
     on.subcommand(
         "/sig", "privacy", handler=lambda request, _: _notice(request), anybody=True
@@ -43,7 +43,7 @@ def register(on: Router) -> None:
         privacy_views.ERASE: _erase,
     }.items():
         on.action(action_id, handler=partial(pressed, handler), anybody=True)
-    on.form(privacy_views.CHOOSE, on_submit=_choose, who=_subject)
+    on.form(privacy_views.CHOOSE, on_submit=_choose, enrol=_subject)
     on.form(privacy_views.OTHER, on_submit=_take_other)
 
 
@@ -58,7 +58,7 @@ def _notice(request: Request) -> None:
         members.arrival(request.deps.db, origin),
         members.find(request.deps.db, origin),
     )
-    parts = privacy_texts.notice(arrival.sig.name, privacy.uses(), request.deps.keeping)
+    parts = privacy_texts.notice(arrival.sig.name, privacy.uses(), request.deps.retention)
     if (
         request.sig_id and request.action_id == privacy_notice.READ
     ):  # pushed on top of the welcome modal
@@ -71,7 +71,7 @@ def _notice(request: Request) -> None:
         privacy_views.notice(
             parts,
             arrival.chairs,
-            *privacy_views.rights_buttons(arrival.sig.id, leads=may_manage),
+            *privacy_views.rights_buttons(arrival.sig.id, is_leader=may_manage),
         )
     )
 
@@ -103,7 +103,7 @@ def _open_choices(request: Request) -> None:
 def _choose(request: Request) -> Post:
     name = request.text("name")
     request.save(
-        privacy.choose, name=name, said=privacy_views.read_choices(request.view)
+        privacy.choose, name=name, consents=privacy_views.read_choices(request.view)
     )
     return sentence(privacy_texts.CHOICES_SAVED)
 
@@ -133,7 +133,7 @@ def _take_other(request: Request) -> None:
 def _preview(request: Request, person: Person, names: Sequence[str] = ()) -> None:
     names = [*names, *names_of(request.args.client, person.user_id)]
     erasure = request.read(privacy.preview, person_id=person.id, names=names)
-    parts = privacy_texts.preview(erasure, request.deps.keeping)
+    parts = privacy_texts.preview(erasure, request.deps.retention)
     request.reply(
         privacy_views.preview(parts, request.caller.sig.id, person, erasure.names)
     )

@@ -34,7 +34,7 @@ def _accept_named(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
     practice_id, label = find(request, name).id, parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
-    request.reply(practice_notifications.accepted_for_actor(practice, asked=label))
+    request.reply(practice_notifications.accepted_for_actor(practice, requested=label))
 
 
 def _accept_pressed(request: Request) -> None:

@@ -33,7 +33,7 @@ def _submit_answer(request: Request) -> Post:
     question = request.save(
         practices.answer,
         practice_id=state.practice_id or 0,
-        change=answers.onto,
+        change=answers.apply_to,
         needed=request.deps.reviews,
     )
     return follow_ups.answered(question)

@@ -118,10 +118,10 @@ def _import(request: Request) -> None:
     if not form.is_valid:  # a theme may have been removed since the preview
         request.reply(imports.preview(file.name, form, target), instead=True)
         return
-    stored = request.save(practices.import_form, reading=form)
+    stored = request.save(practices.import_form, form=form)
     is_repeat = not any(draft.is_new for draft in stored)
     drafts = [draft.practice for draft in stored]
-    request.reply(imports.imported(drafts, were_there=is_repeat), instead=True)
+    request.reply(imports.imported(drafts, is_repeat=is_repeat), instead=True)
 
 
 def _send_form(request: Request) -> None:
@@ -142,9 +142,9 @@ def _save_message(request: Request) -> None:
     groups = shortcuts.groups_of(request)
     if len(groups) == 1:
         # Resolve the caller first: a newcomer's welcome modal needs the unused trigger.
-        request = replace(request, found=request.for_group(groups[0].id).caller)
+        request = replace(request, known_caller=request.for_group(groups[0].id).caller)
     task = partial(_save, request, groups)
-    shortcuts.in_waiting_view(request, task, title=imports.SAVE_AS, said=imports.SAVING)
+    shortcuts.in_waiting_view(request, task, title=imports.SAVE_AS, message=imports.SAVING)
 
 
 def _save(request: Request, groups: tuple[Sig, ...]) -> None:

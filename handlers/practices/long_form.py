@@ -62,9 +62,9 @@ def register(on: Router) -> None:
 class SavedForm(NamedTuple):
     """The saved state of a form, with what is needed to render its next view."""
 
-    about: PracticeModalState
+    state: PracticeModalState
     content: PracticeContent
-    choices: PracticeFormContext
+    context: PracticeFormContext
     practice: Practice
 
 
@@ -87,17 +87,17 @@ def save_step(
             practices.keep_edit,
             practice_id=state.practice_id,
             revision=state.revision,
-            change=answers.onto,
-            strict=check,
+            change=answers.apply_to,
+            check=check,
         )
         return _edited(request, state, result)
     draft = request.save(
         practices.save_draft,
         nonce=state.nonce,
-        change=answers.onto,
+        change=answers.apply_to,
         cluster_id=answers.cluster_id,
-        call_id=state.call_id,
-        strict=check,
+        survey_id=state.call_id,
+        check=check,
     )
     return _of_draft(request, state, draft)
 
@@ -116,7 +116,7 @@ def _edited(
     context = replace(
         base_context(request, practice, state),
         remarks=request.read(reviews.remarks, practice=practice),
-        others=result.others,
+        conflicts=result.conflicts,
         since=result.since,
     )
     state = replace(state, revision=practice.revision)
@@ -138,7 +138,7 @@ def base_context(
     return PracticeFormContext(
         licence=request.caller.sig.licence,
         declared=declared if is_author else None,
-        is_kept=practice is not None,
+        is_saved=practice is not None,
     )
 
 
@@ -150,18 +150,18 @@ def with_options(request: Request, context: PracticeFormContext) -> PracticeForm
         themes=options.themes,
         clusters=options.clusters,
         drafts=options.drafts,
-        beginning=options.beginning,
+        defaults=options.defaults,
     )
 
 
 def first_step(request: Request, saved: SavedForm, *, note: str = "") -> View:
     """Return the first step, prefilled with the saved content."""
-    context = replace(with_options(request, saved.choices), note=note)
-    return form.step_1(saved.about, saved.content, context)
+    context = replace(with_options(request, saved.context), note=note)
+    return form.step_1(saved.state, saved.content, context)
 
 
 def _second_step(saved: SavedForm) -> View:
-    return form.step_2(saved.about, saved.content, saved.choices)
+    return form.step_2(saved.state, saved.content, saved.context)
 
 
 def _edit_pressed(request: Request) -> None:
@@ -185,7 +185,7 @@ def open_long_form(request: Request, practice: Practice) -> None:
     saved = _edited(request, state, result)
     request.open_modal(
         form.initial_step(
-            saved.about, saved.content, with_options(request, saved.choices)
+            saved.state, saved.content, with_options(request, saved.context)
         )
     )
 
@@ -196,8 +196,8 @@ def _resume(request: Request) -> None:
     The input ids change, so that Slack does not carry typed text over to it.
     """
     state, answers = read_submission(request)
-    defaults = request.read(practices.choices).beginning
-    content = validation.tidy(answers.onto(defaults))
+    defaults = request.read(practices.choices).defaults
+    content = validation.tidy(answers.apply_to(defaults))
     draft = request.read(practices.read, practice_id=int(request.value))
     if content != validation.tidy(defaults) and draft.nonce != state.nonce:
         save_step(request, state, answers)
@@ -216,12 +216,12 @@ def _back(request: Request) -> None:
 
 
 def _ask_for_file(request: Request) -> None:
-    request.update_modal(practice_modals.upload_modal(_save_current(request).about))
+    request.update_modal(practice_modals.upload_modal(_save_current(request).state))
 
 
 def _details(request: Request) -> None:
     saved = _save_current(request)
-    request.update_modal(form.details_view(saved.about, saved.content))
+    request.update_modal(form.details_view(saved.state, saved.content))
 
 
 def _to_first(request: Request) -> None:
@@ -257,7 +257,7 @@ def _submit_file(request: Request) -> View:
 def _save_for_later(request: Request) -> None:
     saved = _save_current(request)
     if not request.update_modal(
-        practice_modals.saved(saved.content.title, saved.about.number)
+        practice_modals.saved(saved.content.title, saved.state.number)
     ):
         request.reply(
             practice_notifications.saved_for_author(
@@ -285,14 +285,14 @@ def _submit_step_2(request: Request) -> Post | View:
         warnings = request.read(
             practices.edit_warnings,
             practice_id=state.practice_id,
-            change=answers.onto,
+            change=answers.apply_to,
             confirmed=state.confirmed,
         )
     else:
         warnings = request.read(
             practices.submission_warnings,
             nonce=state.nonce,
-            change=answers.onto,
+            change=answers.apply_to,
             declaration=state.declared or Declaration(),
             confirmed=state.confirmed,
         )
@@ -300,11 +300,11 @@ def _submit_step_2(request: Request) -> Post | View:
         return (_edit if state.practice_id else _submit)(request, state, answers)
     # Save before warning, so that closing the modal loses nothing.
     saved = save_step(request, replace(state, confirmed=warnings.confirmed), answers)
-    if warnings.warned:
-        context = replace(saved.choices, warned=warnings.warned)
-        return form.step_2(saved.about, saved.content, context)
+    if warnings.contacts:
+        context = replace(saved.context, contacts=warnings.contacts)
+        return form.step_2(saved.state, saved.content, context)
     return practice_modals.duplicate_modal(
-        saved.about, warnings.alike, warnings.editable
+        saved.state, warnings.duplicates, warnings.editable
     )
 
 
@@ -334,7 +334,7 @@ def _submit(
     practice = request.save(
         practices.submit,
         nonce=state.nonce,
-        change=answers.onto,
+        change=answers.apply_to,
         declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
     )
@@ -358,7 +358,7 @@ def _edit(
         practices.edit,
         practice_id=state.practice_id or 0,
         revision=state.revision,
-        change=answers.onto,
+        change=answers.apply_to,
         declaration=answers.declared,
         needed=request.deps.reviews,
     )

@@ -77,7 +77,7 @@ def _export(request: Request, text: str) -> None:
             group=sig.name,
             filters=selection.filters,
             themes=selection.themes,
-            referred=practices.referred(request.deps.db, sig.id, selection.practices),
+            references=practices.referred(request.deps.db, sig.id, selection.practices),
         )
 
     request.send_files(build_files, exports.sending(kind, len(selection.practices)))

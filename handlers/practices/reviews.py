@@ -49,7 +49,7 @@ def _submit_step_1(request: Request) -> Post | View:
     )
     if answers.values["verdict"] is not Verdict.CHANGES:
         return _submit(request)
-    task = request.save(reviews.keep, review_id=review_id, change=answers.onto)
+    task = request.save(reviews.keep, review_id=review_id, change=answers.apply_to)
     return review_views.step_2(task.practice, task.review)
 
 
@@ -57,12 +57,12 @@ def _submit(request: Request) -> Post | View:
     task = request.save(
         reviews.give,
         review_id=review_views.read_id(request.view),
-        change=review_views.read_answers(request.view).onto,
+        change=review_views.read_answers(request.view).apply_to,
         needed=request.deps.reviews,
     )
     practice, review = task.practice, task.review
-    if task.sent is ReviewSubmission.GIVEN:
+    if task.result is ReviewSubmission.GIVEN:
         return review_views.thanks(practice, review)
-    if task.sent is ReviewSubmission.OVER:
+    if task.result is ReviewSubmission.OVER:
         return review_views.not_needed(practice, review.opinion)
     return review_views.step_1(practice, review, is_changed=True)

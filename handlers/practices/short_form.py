@@ -50,7 +50,7 @@ def register(on: Router) -> None:
     on.action(buttons.CONFIRM, handler=_allow_printing)
     on.action(short_form.MORE, handler=_more)
     on.form(form.IDEA, on_submit=_submit)
-    on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, who=_join)
+    on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
 
 def _free_text(request: Request, text: str) -> None:
@@ -88,7 +88,7 @@ def open_new(
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
     )
-    idea = ShortFormAnswers.of(with_defaults(content, options.beginning))
+    idea = ShortFormAnswers.of(with_defaults(content, options.defaults))
     request.open_modal(
         short_form.view(state, idea, licence=sig.licence, drafts=options.drafts)
     )
@@ -199,12 +199,12 @@ def _more(request: Request) -> None:
     is_stored = state.practice_id or state.nonce in {
         draft.nonce for draft in context.drafts
     }
-    if is_stored or tidy(answers.onto(context.beginning)) != tidy(context.beginning):
+    if is_stored or tidy(answers.apply_to(context.defaults)) != tidy(context.defaults):
         view = long_form.first_step(
             request, long_form.save_step(request, state, answers)
         )
     else:
-        view = form.step_1(state, context.beginning, context)
+        view = form.step_1(state, context.defaults, context)
     if not request.update_modal(view):
         request.open_modal(view)
 
@@ -224,7 +224,7 @@ def _share(request: Request) -> Practice | View:
             replace(state, confirmed=warnings.confirmed),
             request.caller.sig.licence,
         )
-        return short_form.view(state, idea, licence=licence, warned=warnings.warned)
+        return short_form.view(state, idea, licence=licence, contact_details=warnings.contacts)
     if state.practice_id:
         return request.save(
             practices.complete,
@@ -237,7 +237,7 @@ def _share(request: Request) -> Practice | View:
         practices.share,
         nonce=state.nonce,
         idea=idea,
-        call_id=state.call_id,
+        survey_id=state.call_id,
         needed=needed,
     )
 
@@ -281,7 +281,7 @@ def _join(request: Request) -> Caller:
     """Add a newcomer to the group; the greeting is sent with the confirmation."""
     state, _ = long_form.read_submission(request)
     joined = members.join(
-        *request.deps.given,
+        *request.deps.db_and_clock,
         newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
         zone=state.zone,

@@ -22,9 +22,9 @@ _TIMED = re.compile(r"(.+?),? \(?(\d{1,3}) ?min(?:utes?|s)?\)?", re.IGNORECASE)
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "agenda", handler=_agenda_command)
     on.action(agenda_views.PROPOSE, agenda_views.SUGGESTED, handler=_propose)
-    on.form(agenda_views.NEW_FORM, on_submit=_submit_new, whole=_expanded_new_form)
+    on.form(agenda_views.NEW_FORM, on_submit=_submit_new, expand=_expanded_new_form)
     on.action(agenda_views.EDIT, handler=_open_edit)
-    on.form(agenda_views.EDIT_FORM, on_submit=_submit_edit, whole=_expanded_edit_form)
+    on.form(agenda_views.EDIT_FORM, on_submit=_submit_edit, expand=_expanded_edit_form)
     on.action(
         agenda_views.ACCEPT, agenda_views.FINISH, *agenda_views.MOVES, handler=_change
     )
@@ -79,7 +79,7 @@ def _expanded_new_form(request: Request) -> View:
 def _submit_new(request: Request) -> Post:
     number, nonce = request.modal_state.record_id, request.modal_state.nonce
     agenda = request.save(
-        agendas.propose, number=number, nonce=nonce, typed=request.inputs
+        agendas.propose, number=number, nonce=nonce, values=request.inputs
     )
     return agenda_views.saved(agenda)
 
@@ -100,14 +100,14 @@ def _expanded_edit_form(request: Request) -> View:
 def _submit_edit(request: Request) -> Post | View:
     state, values = request.modal_state, request.inputs
     edited = request.save(
-        agendas.edit, item_id=state.record_id, version=state.version, typed=values
+        agendas.edit, item_id=state.record_id, version=state.version, values=values
     )
-    if edited.typed is None:
+    if edited.unsaved is None:
         agenda = request.read(agendas.get_agenda, text=state.nonce)
-        return agenda_views.listing(agenda, said="Saved.")
+        return agenda_views.listing(agenda, notice="Saved.")
     options = request.read(agendas.editable, item_id=state.record_id)
     options = replace(options, item=edited.stored, person=values.get("person") or None)
-    return agenda_views.edit_item_modal(state.of(edited.stored), options, edited.typed)
+    return agenda_views.edit_item_modal(state.of(edited.stored), options, edited.unsaved)
 
 
 def _change(request: Request) -> None:

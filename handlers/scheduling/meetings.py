@@ -47,17 +47,17 @@ def register(on: Router) -> None:
     on.form(
         scheduling_modals.SCHEDULE,
         on_submit=_preview,
-        above=True,
-        whole=_expanded(scheduling_modals.schedule_modal),
+        push=True,
+        expand=_expanded(scheduling_modals.schedule_modal),
     )
     on.form(previews.PREVIEW, on_submit=_submit_schedule, closes_all=True)
     _register_for_meeting(on, cards.MOVE, "move", "change", handler=_reschedule)
-    on.form(scheduling_modals.CHANGE, on_submit=_submit_edit, whole=_expanded_edit_form)
+    on.form(scheduling_modals.CHANGE, on_submit=_submit_edit, expand=_expanded_edit_form)
     on.form(
         scheduling_modals.RULE,
         on_submit=_preview_recurrence,
-        above=True,
-        whole=_expanded(scheduling_modals.series_modal),
+        push=True,
+        expand=_expanded(scheduling_modals.series_modal),
     )
     on.form(previews.RULE_PREVIEW, on_submit=_submit_recurrence, closes_all=True)
     _register_for_meeting(on, cards.CANCEL, "cancel", handler=_cancel)
@@ -107,7 +107,7 @@ def _turn_page(request: Request) -> None:
 
 
 def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Post:
-    meetings = request.read(meeting_queries.listed, which=period)
+    meetings = request.read(meeting_queries.listed, period=period)
     return cards.listing(meetings, offset=offset, reader=request.zone)
 
 
@@ -137,13 +137,13 @@ def _schedule(request: Request, text: str) -> None:
 def _preview(request: Request) -> View:
     state = scheduling_modals.read(request.view)
     return previews.schedule_preview(
-        state, request.read(creation.preview, typed=state.typed)
+        state, request.read(creation.preview, values=state.typed)
     )
 
 
 def _submit_schedule(request: Request) -> Post:
     state = scheduling_modals.read(request.view)
-    result = request.save(creation.schedule, nonce=state.nonce, typed=state.typed)
+    result = request.save(creation.schedule, nonce=state.nonce, values=state.typed)
     return meeting_messages.scheduled(result, reader=request.zone)
 
 
@@ -173,7 +173,7 @@ def _submit_edit(request: Request) -> Post | View:
             scheduling_commands.reschedule,
             number=state.number,
             version=seen,
-            typed=state.typed,
+            values=state.typed,
         )
         if result.is_stale:
             return scheduling_modals.edit_modal(
@@ -181,7 +181,7 @@ def _submit_edit(request: Request) -> Post | View:
             )
         return meeting_messages.saved(result, reader=request.zone)
     checked = request.read(
-        scheduling_commands.validate_reschedule, number=state.number, typed=state.typed
+        scheduling_commands.validate_reschedule, number=state.number, values=state.typed
     )
     current = meeting_form_values(checked.meeting)
     changed = {k for k, old in current.items() if (state.typed.get(k) or "") != old}
@@ -197,7 +197,7 @@ def _preview_recurrence(request: Request) -> View:
         series_service.preview,
         number=state.number,
         scope=state.scope,
-        typed=state.typed,
+        values=state.typed,
     )
     # Show any concurrent edit here, before anything is saved.
     preview = replace(preview, is_stale=preview.seen != state.seen)
@@ -212,7 +212,7 @@ def _submit_recurrence(request: Request) -> Post | View:
         scope=state.scope,
         seen=state.seen,
         nonce=state.nonce,
-        typed=state.typed,
+        values=state.typed,
     )
     if result.is_stale:
         return previews.series_change_preview(replace(state, seen=result.seen), result)
@@ -242,7 +242,7 @@ def _submit_link(request: Request) -> Post:
 
 def _save_link(request: Request, number: int, values: FormValues) -> Post:
     return meeting_messages.link_saved(
-        request.save(scheduling_commands.set_link, number=number, typed=values)
+        request.save(scheduling_commands.set_link, number=number, values=values)
     )
 
 

@@ -101,7 +101,7 @@ def _draft(request: Request, text: str) -> None:
 
 
 def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
-    request.reply(checks.check_report(request.read(publishing.status), most=limit))
+    request.reply(checks.check_report(request.read(publishing.status), limit=limit))
 
 
 def _open_title(request: Request, title: str) -> None:
@@ -113,7 +113,7 @@ def _open_title(request: Request, title: str) -> None:
 
 def _submit_title(request: Request) -> Post:
     return checks.title_saved(
-        request.save(outline.update_title, typed=request.inputs), request.caller.sig.id
+        request.save(outline.update_title, values=request.inputs), request.caller.sig.id
     )
 
 
@@ -187,11 +187,11 @@ def _post_progress(request: Request, uploader: FileUpload, post: Post) -> None:
         uploader.start(post)
     except SlackApiError as error:
         refusal = errors.classify(error)
-        if refusal.passes:
+        if refusal.is_temporary:
             raise
         raise UnavailableError(notices.paper_upload_failed(refusal.code)) from None
-    if request.channel != uploader.to:
-        request.reply(draft_views.posting_in_channel(uploader.to))
+    if request.channel != uploader.recipient:
+        request.reply(draft_views.posting_in_channel(uploader.recipient))
 
 
 def _open_withdrawal(request: Request, text: str) -> None:
@@ -223,7 +223,7 @@ def _compare(request: Request, text: str) -> None:
         request.reply(editions.comparison(changes, has_file=bool(changes.changes)))
         uploader = job.file_upload(str(request.caller.person.user_id))
         progress = editions.comparison_progress(changes)
-        if changes.changes and uploader.open(paragraph(progress.making)):
+        if changes.changes and uploader.open(paragraph(progress.progress)):
             file = editions.comparison_file(changes, f"Edition {newer.version}")
             uploader.show(progress.delivered(uploader.upload([file])))
 
@@ -250,7 +250,7 @@ def _export(request: Request, text: str) -> None:
         uploader.show(draft_views.export_uploading(edition, form))
         outcome = uploader.upload([draft_views.file_of(edition, form, exported)])
         uploader.show(
-            draft_views.export_result(edition, form, upload=outcome, written=exported)
+            draft_views.export_result(edition, form, outcome=outcome, exported=exported)
         )
 
     def make(uploader: FileUpload) -> None:
@@ -259,7 +259,7 @@ def _export(request: Request, text: str) -> None:
             return
         outcome = canvases.create(
             request.args.client,
-            user=uploader.to,
+            user=uploader.recipient,
             title=f"White paper, edition {edition.version}",
             markdown=canvas_text(edition.markdown, pictures=images),
             channel=request.read(channels.free_channel),
@@ -304,6 +304,6 @@ def _submit_roles(request: Request) -> Post | View:
         version=request.modal_state.version - 1,  # modal versions start at 1
         chosen=request.inputs.get(coverage.ROLES) or (),
     )
-    if contributor.refused is None:
+    if contributor.unsaved is None:
         return coverage.roles_saved(contributor)
     return coverage.roles_modal(request.modal_state, contributor)

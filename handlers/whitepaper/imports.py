@@ -87,14 +87,14 @@ def _preview_message(
 ) -> Post:
     target = ImportTarget(preview.import_id, request.caller.sig.id)
     return whitepaper_views.preview(
-        preview.name, preview.plan, target, is_again=is_refreshed
+        preview.name, preview.plan, target, is_refreshed=is_refreshed
     )
 
 
 def _apply_import(request: Request) -> None:
     request, target = _button_target(request)
     result = request.save(whitepaper_imports.apply_import, import_id=target.id)
-    if result.is_taken:
+    if result.is_applied:
         conflicts = request.read(whitepaper_imports.list_conflicts)
         request.reply(
             whitepaper_views.import_result(result.plan, conflicts, target), instead=True
@@ -114,7 +114,7 @@ def _discard(request: Request) -> None:
 def _keep_as_comments(request: Request) -> None:
     request, target = _button_target(request)
     result = request.save(whitepaper_imports.keep_as_comments, import_id=target.id)
-    request.reply(whitepaper_views.comments_saved(result.titles, result.left))
+    request.reply(whitepaper_views.comments_saved(result.titles, result.skipped))
 
 
 def _list_conflicts(request: Request, _: str) -> None:
@@ -137,14 +137,14 @@ def _open_conflict(request: Request) -> None:
 
 def _resolve_conflict(request: Request) -> Post | View:
     resolution = whitepaper_views.read_resolution(request.view)
-    view = request.save(whitepaper_imports.resolve_conflict, chosen=resolution)
-    if view.is_settled:
+    view = request.save(whitepaper_imports.resolve_conflict, resolution=resolution)
+    if view.is_resolved:
         return whitepaper_views.conflict_resolved(view.conflict.title)
     return whitepaper_views.conflict_modal(
         view,
         channel=request.channel,
         sig_id=request.caller.sig.id,
-        typed=resolution.body,
+        own_text=resolution.body,
     )
 
 

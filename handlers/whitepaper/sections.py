@@ -101,9 +101,9 @@ def _card(request: Request, section_id: int, *, notice: str = "") -> Post:
     open_comments = request.read(
         comment_service.count_unanswered, section_id=section_id
     )
-    actions = request.read(action_queries.related_to_section, key=card.kept.section.key)
+    actions = request.read(action_queries.related_to_section, key=card.stored.section.key)
     return with_actions(
-        outline.section_card(card, full_outline, said=notice, waiting=open_comments),
+        outline.section_card(card, full_outline, notice=notice, open_comments=open_comments),
         actions,
     )
 
@@ -128,7 +128,7 @@ def _open_new(request: Request) -> None:
 
 def _submit_new(request: Request) -> Post:
     stored = request.save(
-        outline_service.add, nonce=request.modal_state.nonce, typed=request.inputs
+        outline_service.add, nonce=request.modal_state.nonce, values=request.inputs
     )
     return _card(request, stored.id, notice="Saved.")
 
@@ -136,7 +136,7 @@ def _submit_new(request: Request) -> Post:
 def _open_settings(request: Request) -> None:
     settings = request.read(outline_service.settings, section_id=int(request.value))
     request.open_modal(
-        outline.settings_modal(request.new_modal_state().of(settings.kept), settings)
+        outline.settings_modal(request.new_modal_state().of(settings.stored), settings)
     )
 
 
@@ -146,7 +146,7 @@ def _submit_settings(request: Request) -> Post:
         outline_service.update_settings,
         section_id=section_id,
         version=version,
-        typed=request.inputs,
+        values=request.inputs,
     )
     return _card(request, section_id, notice="Saved.")
 
@@ -156,7 +156,7 @@ def _move(request: Request) -> None:
         request.numbers,
         -1 if request.action_id == outline.UP else 1,
     )
-    request.save(outline_service.move, section_id=section_id, place=place, step=step)
+    request.save(outline_service.move, section_id=section_id, position=place, step=step)
     request.reply(_card(request, section_id), instead=True)
 
 
@@ -201,13 +201,13 @@ def _change_state(state: SectionState, request: Request) -> None:
 
 def _edit(request: Request, name: str | int) -> None:
     view = request.read(section_service.section_for_editing, name=name)
-    stored, unsaved = view.kept, view.unsaved
+    stored, unsaved = view.stored, view.unsaved
     if section_views.fits(view):
         state = request.new_modal_state(stored.id, stored.section.revision)
         default_text = _default_text(request, stored.section)
         request.open_modal(
             section_views.edit_modal(
-                state, stored, unsaved=unsaved, is_stale=False, composed=default_text
+                state, stored, unsaved=unsaved, is_stale=False, default_text=default_text
             )
         )
     else:
@@ -233,11 +233,11 @@ def _submit_text(request: Request) -> Post | View:
         body=str(values.get("body") or ""),
         reason=str(values.get("reason") or ""),
     )
-    if saved.refused is None:
+    if saved.unsaved is None:
         return section_views.saved(saved)
-    newest = replace(state, version=saved.kept.section.revision)
+    newest = replace(state, version=saved.stored.section.revision)
     return section_views.edit_modal(
-        newest, saved.kept, unsaved=saved.refused, is_stale=True
+        newest, saved.stored, unsaved=saved.unsaved, is_stale=True
     )
 
 
@@ -317,7 +317,7 @@ def _open_comment(request: Request, name: str | int) -> None:
     view = request.read(comment_service.comment_form_data, name=name)
     request.open_modal(
         comments.form(
-            request.new_modal_state(view.kept.id), view.kept, is_late=view.is_late
+            request.new_modal_state(view.stored.id), view.stored, is_late=view.is_late
         )
     )
 
@@ -328,7 +328,7 @@ def _submit_comment(request: Request) -> Post:
         comment_service.add_comment,
         section_id=section_id,
         nonce=nonce,
-        typed=request.inputs,
+        values=request.inputs,
     )
     return comments.comment_saved(
         comment,
@@ -340,7 +340,7 @@ def _open_position(request: Request, name: str | int) -> None:
     position = request.read(comment_service.position, name=name)
     request.open_modal(
         comments.position(
-            request.new_modal_state(position.kept.id, position.comment.version),
+            request.new_modal_state(position.stored.id, position.comment.version),
             position,
         )
     )
@@ -352,9 +352,9 @@ def _submit_position(request: Request) -> Post | View:
         comment_service.save_position,
         section_id=section_id,
         version=version,
-        typed=request.inputs,
+        values=request.inputs,
     )
-    if position.refused is None:
+    if position.unsaved is None:
         return comments.position_saved(position)
     return comments.position(
         replace(request.modal_state, version=position.comment.version), position
@@ -376,7 +376,7 @@ def _submit_answer(request: Request) -> Post:
         comment_service.answer,
         comment_id=comment_id,
         version=version,
-        typed=request.inputs,
+        values=request.inputs,
     )
     return comments.reply_saved(comment)
 
@@ -393,7 +393,7 @@ def _submit_window(request: Request) -> Post:
     period = request.save(
         comment_periods.open_period,
         nonce=request.modal_state.nonce,
-        typed=request.inputs,
+        values=request.inputs,
     )
     return comments.period_opened(period)
 
@@ -401,6 +401,6 @@ def _submit_window(request: Request) -> Post:
 def _end_window(request: Request) -> None:
     request.reply(
         comments.period_ended(
-            request.save(comment_periods.end_period, window_id=int(request.value))
+            request.save(comment_periods.end_period, period_id=int(request.value))
         )
     )

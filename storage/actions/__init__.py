@@ -72,13 +72,13 @@ _Ids = Mapping[str, Mapping[Any, int]]
 
 
 def all_actions(
-    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
+    session: Session, sig_id: int, *, parties: Directory | None = None, **where: Any
 ) -> tuple[ActionItem, ...]:
     """Return the group's action items by number, optionally filtered."""
     rows = _ACTIONS.rows(session, sig_id=sig_id, **where)
     if not rows:
         return ()
-    who = who or directory(session, sig_id)
+    parties = parties or directory(session, sig_id)
     scope: dict[str, Any] = (
         {"action_id": [row.id for row in rows]} if where else {"sig_id": sig_id}
     )
@@ -88,11 +88,11 @@ def all_actions(
         record_of(
             ActionItem,
             row,
-            owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
+            owner=parties.key_of(row.owner_person_id, row.owner_cluster_id),
             co_owners=tuple(
-                filter(None, (who.key_of(*ids) for ids in co_owners[row.id]))
+                filter(None, (parties.key_of(*ids) for ids in co_owners[row.id]))
             ),
-            said_by=who.key_of(row.said_by_id, None),
+            said_by=parties.key_of(row.said_by_id, None),
             carried=len(carried[row.id]),
         )
         for row in rows
@@ -159,7 +159,7 @@ def add(
     values["source"] = _source_in(sig_id, source) if source else None
     action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
     _write_co_owners(session, action_id, action, parties)
-    return all_actions(session, sig_id, who=parties, number=number)[0]
+    return all_actions(session, sig_id, parties=parties, number=number)[0]
 
 
 def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
@@ -177,7 +177,7 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
     )
     update_versioned(session, ActionItemRow, action, stale=stale, **values)
     _write_co_owners(session, action.id, action, parties)
-    return all_actions(session, sig_id, who=parties, id=action.id)[0]
+    return all_actions(session, sig_id, parties=parties, id=action.id)[0]
 
 
 def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:

@@ -45,15 +45,15 @@ def plan(
     wanted: Iterable[OutboxMessage],
     *,
     kind: MessageKind,
-    about: Collection[int] | None,
+    object_ids: Collection[int] | None,
     now: datetime,
 ) -> OutboxPlan:
-    """Diff the wanted messages against those planned ``about`` these rows, or any.
+    """Diff the wanted messages against those planned ``object_ids`` these rows, or any.
 
     Claimed and sent rows are left alone, and expired ones are left for the worker to
     mark as missed. A missed row is revived if it has a new delivery window.
     """
-    planned = pending_rows(session, sig_id, [kind], about)
+    planned = pending_rows(session, sig_id, [kind], object_ids)
     live = (row for row in planned if row.not_after is None or row.not_after >= now)
     return diff(session, wanted, live, change=_changes, now=now)
 
@@ -63,11 +63,11 @@ def sent(
     sig_id: int,
     kind: MessageKind,
     *,
-    about: Collection[int],
+    object_ids: Collection[int],
     since: datetime,
 ) -> tuple[OutboxMessage, ...]:
     """Return the messages about these rows that have been or are being sent."""
-    where = {"sig_id": sig_id, "kind": kind, "object_id": about}
+    where = {"sig_id": sig_id, "kind": kind, "object_id": object_ids}
     return outbox.MESSAGES.all(session, state=_SENT, due_at=After(since), **where)
 
 

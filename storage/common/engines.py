@@ -76,7 +76,7 @@ def printable(url: URL) -> str:
 
 
 def make_engine(
-    url: URL, *, clock: Clock, patience: int | None = None, **options: Any
+    url: URL, *, clock: Clock, lock_timeout_ms: int | None = None, **options: Any
 ) -> sa.Engine:
     """Return an engine, which connects on first use."""
     engine = sa.create_engine(
@@ -88,10 +88,10 @@ def make_engine(
         **options,
     )
     if engine.dialect.name == "sqlite":
-        sa.event.listen(engine, "connect", _prepare_sqlite(patience))
-        sa.event.listen(engine, "begin", _begin_sqlite(patience))
+        sa.event.listen(engine, "connect", _prepare_sqlite(lock_timeout_ms))
+        sa.event.listen(engine, "begin", _begin_sqlite(lock_timeout_ms))
     else:
-        sa.event.listen(engine, "connect", _prepare_postgresql(patience))
+        sa.event.listen(engine, "connect", _prepare_postgresql(lock_timeout_ms))
     return engine
 
 

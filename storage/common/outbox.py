@@ -135,7 +135,7 @@ def release(
     *,
     worker: str,
     retry_at: datetime | None,
-    is_try: bool = True,
+    is_attempt: bool = True,
 ) -> bool:
     """Requeue a message that was definitely not posted, for example after a 429.
 
@@ -154,7 +154,7 @@ def release(
         claimed_by=None,
         lease_until=None,
         retry_at=retry_at,
-        attempts=message.attempts - (not is_try),
+        attempts=message.attempts - (not is_attempt),
     )
 
 
@@ -199,7 +199,7 @@ def hold(
     *,
     worker: str,
     until: datetime,
-    is_try: bool,
+    is_attempt: bool,
 ) -> bool:
     """Extend the lease of an uncertain message; the next claim looks it up.
 
@@ -211,7 +211,7 @@ def hold(
         message,
         worker=worker,
         lease_until=until,
-        attempts=message.attempts - (not is_try),
+        attempts=message.attempts - (not is_attempt),
     )
 
 

@@ -26,12 +26,12 @@ class OutboxPlan:
     """
 
     new: tuple[OutboxMessage, ...] = ()
-    gone: tuple[int, ...] = ()
+    obsolete: tuple[int, ...] = ()
     changes: Mapping[int, Mapping[str, Any]] = field(default_factory=dict)
 
     @property
     def is_empty(self) -> bool:
-        return not (self.new or self.gone or self.changes)
+        return not (self.new or self.obsolete or self.changes)
 
 
 def pending_rows(
@@ -66,7 +66,7 @@ def diff(
     changes = {row.id: change(row, missing.pop(row.key), now) for row in existing}
     new = tuple(message for message in missing.values() if message.due_at >= now)
     changed = {row_id: values for row_id, values in changes.items() if values}
-    return OutboxPlan(new=new, gone=obsolete, changes=changed)
+    return OutboxPlan(new=new, obsolete=obsolete, changes=changed)
 
 
 def changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str, Any]:
@@ -91,9 +91,9 @@ def changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str
 
 def apply_plan(session: Session, plan: OutboxPlan) -> None:
     """Apply a plan, skipping rows that a worker has claimed in the meantime."""
-    if plan.gone:
+    if plan.obsolete:
         ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
-        update_rows(session, OutboxRow, ended, id=plan.gone, state=MessageState.PENDING)
+        update_rows(session, OutboxRow, ended, id=plan.obsolete, state=MessageState.PENDING)
     for row_id, values in sorted(plan.changes.items()):
         update_rows(session, OutboxRow, values, id=row_id, state=_UNSENT)
     outbox.enqueue(session, *plan.new)

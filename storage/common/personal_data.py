@@ -30,8 +30,8 @@ class PersonReference(NamedTuple):
     """A column that refers to a person; ``erased`` selects the rows to delete."""
 
     column: Column
-    is_theirs: bool
-    goes: Condition
+    is_owner: bool
+    erased: Condition
 
     def of(self, sig_id: int, person_id: int) -> Condition:
         """Return the condition that a row of the group refers to this person."""
@@ -75,13 +75,13 @@ def _links(table: sa.Table) -> Iterator[PersonReference]:
             ),
             None,
         )
-        if DataClass.PROOF in annotations_of(column):
+        if DataClass.PSEUDONYMISED in annotations_of(column):
             ownership = AuthoredBy()
         elif not column.references(PERSON.c.id):
             continue
         elif _owner(column) is not None:
             ownership = AuthoredBy("true")
-        erased = sa.literal_column(f"({(ownership or AuthoredBy()).goes})", sa.Boolean)
+        erased = sa.literal_column(f"({(ownership or AuthoredBy()).erase_if})", sa.Boolean)
         yield PersonReference(column, ownership is not None, erased)
 
 

@@ -85,12 +85,12 @@ class TableQuery(Generic[R]):
 
     def of(self, values: Sequence[Any]) -> R:
         """Build a record from a full row returned by another statement."""
-        return self._make(self._kinds[0]._make(values))
+        return self._make(self._row_types[0]._make(values))
 
     def _run(
         self, session: Session, where: Mapping[str, Any], *, is_first: bool
     ) -> Iterator[Row]:
-        row_type, *others = self._kinds
+        row_type, *others = self._row_types
         for values in _execute(
             session, partial(self._statement, is_first=is_first), where
         ):
@@ -102,7 +102,7 @@ class TableQuery(Generic[R]):
             yield row_type._make(parts)
 
     @cached_property
-    def _kinds(self) -> Sequence[Any]:
+    def _row_types(self) -> Sequence[Any]:
         ends = {name: path[-1] for name, path in self._also.items()}
         tables = {name: end for name, end in ends.items() if hasattr(end, "__table__")}
         names = [*(name for name in ends if name not in tables), *tables]

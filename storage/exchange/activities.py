@@ -186,10 +186,10 @@ def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
                 "recommendation_id": stored[record.number].id,
                 "number": round_.number,
             }
-            row = rows.row(RecommendationRoundRow, round_, **round_key)
+            row = rows.get_or_add(RecommendationRoundRow, round_, **round_key)
             row.ended_at = row.ended_at or round_.ended_at
             for position in round_.positions:
-                row = rows.row(RecommendationPositionRow, position, **round_key)
+                row = rows.get_or_add(RecommendationPositionRow, position, **round_key)
                 if row.said_at < position.said_at:  # exports omit people who have left
                     row.sqlmodel_update(
                         rows.values(position, RecommendationPositionRow)
@@ -218,7 +218,7 @@ def save_surveys(rows: GroupRows, document: ExchangeDocument) -> None:
     stored = rows.save("calls", document, "answers")
     for row, survey in zip(stored, document.all(SurveyRecord), strict=True):
         for answer in survey.answers:
-            rows.update(rows.row(CallAnswerRow, answer, call_id=row.id), answer)
+            rows.update(rows.get_or_add(CallAnswerRow, answer, call_id=row.id), answer)
         for number in survey.shared:
             practice_id = rows.ids(RecordKind.PRACTICE)[number]
             survey_links.link_practice(rows.session, rows.sig_id, row.id, practice_id)

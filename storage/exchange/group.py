@@ -46,7 +46,7 @@ def save_sig(rows: GroupRows, document: ExchangeDocument) -> None:
         rows.update(row, sig, leave={"team_id", "channel_id"})
         row.version += 1
         for revision in sig.history:
-            rows.row(SigObjectivesRow, revision, "revision")
+            rows.get_or_add(SigObjectivesRow, revision, "revision")
 
 
 def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
@@ -110,7 +110,7 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
             country=(organisation.country or None) if organisation else None,
             credit=credit
             and tuple(role for role in CreditRole if role in credit.roles),
-            credit_by=rows.who.people.get(credit.changed_by or 0) if credit else None,
+            credit_by=rows.directory.people.get(credit.changed_by or 0) if credit else None,
         )
         entry = ExchangeEntry(value=member, extra=membership.extra or {})
         by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)
@@ -174,8 +174,8 @@ def _save_membership(
         member,
         sig_id=rows.sig_id,
         person_id=person_id,
-        cluster_id=rows.who.find(member.cluster)[1],
-        sponsor_cluster_id=rows.who.find(member.sponsor)[1],
+        cluster_id=rows.directory.find(member.cluster)[1],
+        sponsor_cluster_id=rows.directory.find(member.sponsor)[1],
         invited_by=existing.invited_by if existing else None,
     )
     members.set_membership(rows.session, membership)

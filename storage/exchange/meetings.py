@@ -80,12 +80,12 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
         return rows.record(MinutesVersionRecord, row, **counts)
 
     def note(row: MeetingNoteRow, meeting: int) -> NoteRecord:
-        position = rows.place(row.agenda_item_id, meeting)
+        position = rows.item_position(row.agenda_item_id, meeting)
         return rows.record(NoteRecord, row, point=position)
 
     def decision(d: Decision, meeting: int | None = None) -> DecisionRecord:
         votes = sorted_by(ballots[d.id], "cluster")
-        position = rows.place(d.agenda_item_id, meeting)
+        position = rows.item_position(d.agenda_item_id, meeting)
         return rows.record(DecisionRecord, d, point=position, ballots=votes)
 
     records = [
@@ -99,7 +99,7 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
             answers=answers[r.id],
             approval=next(iter(approvals[r.id]), None),
         )
-        for r in meetings.all_meetings(rows.session, rows.sig_id, who=rows.who)
+        for r in meetings.all_meetings(rows.session, rows.sig_id, parties=rows.directory)
     ]
     outside = meetings.decisions_outside(rows.session, rows.sig_id)
     return {"meetings": records, "decisions": list(map(decision, outside))}
@@ -108,17 +108,17 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
 def load_actions(rows: GroupRows) -> list[ActionRecord]:
     """Return a group's action items with their carry-overs, by number."""
     carries = rows.parts(CarryRecord, ActionCarryRow.action_id)
-    people = rows.who.people
+    people = rows.directory.people
     return [
         rows.record(
             ActionRecord,
             action,
-            point=rows.place(action.agenda_item, action.meeting),
+            point=rows.item_position(action.agenda_item, action.meeting),
             recorder=people.get(action.recorded_by or 0),
             doer=people.get(action.done_by or 0),
             carries=sorted_by(carries[action.id], "meeting"),
         )
-        for action in actions.all_actions(rows.session, rows.sig_id, who=rows.who)
+        for action in actions.all_actions(rows.session, rows.sig_id, parties=rows.directory)
     ]
 
 
@@ -170,20 +170,20 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
                 "meeting_id": row.id,
                 "agenda_item_id": item_ids.get((number, note.point)),
             }
-            rows.row(MeetingNoteRow, note, "meeting_id", "position", **parents)
+            rows.get_or_add(MeetingNoteRow, note, "meeting_id", "position", **parents)
     by_number = rows.by(DecisionRow, "number")
     for number, decision in document.decisions().items():
         row = by_number[number]
         point = rows.names(RecordKind.MEETING).get(row.meeting_id), decision.point
         rows.fill_missing(row, decision, agenda_item_id=item_ids.get(point))
         for ballot in decision.ballots:
-            rows.row(BallotRow, ballot, decision_id=row.id)
+            rows.get_or_add(BallotRow, ballot, decision_id=row.id)
     by_number = rows.by(ActionItemRow, "number")
     for action in document.all(ActionRecord):
         row, point = by_number[action.number], (action.meeting, action.point)
         rows.fill_missing(row, action, agenda_item_id=item_ids.get(point))
         for carry in action.carries:
-            rows.row(ActionCarryRow, carry, action_id=row.id)
+            rows.get_or_add(ActionCarryRow, carry, action_id=row.id)
     coverable = _coverable_rows(rows) if any(m.minutes for m in records) else {}
     for meeting in records:
         _save_minutes(rows, meeting_rows[meeting.number].id, meeting, coverable)
@@ -218,12 +218,12 @@ def _save_minutes(
             "sha256": digest(text.body),
             "takes_in": takes_in,
         }
-        rows.row(MinutesRow, text, "meeting_id", "revision", **values)
+        rows.get_or_add(MinutesRow, text, "meeting_id", "revision", **values)
     for key, feedback in index_by(meeting.answers, "name").items():
         values = {
             "meeting_id": meeting_id,
             "source": f"file:{meeting_id}:{digest(str(key))}",
         }
-        rows.row(MinutesAnswerRow, feedback, "meeting_id", "revision", "text", **values)
+        rows.get_or_add(MinutesAnswerRow, feedback, "meeting_id", "revision", "text", **values)
     if meeting.approval:
-        rows.row(MinutesApprovalRow, meeting.approval, meeting_id=meeting_id)
+        rows.get_or_add(MinutesApprovalRow, meeting.approval, meeting_id=meeting_id)

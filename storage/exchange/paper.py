@@ -32,7 +32,7 @@ from storage.whitepaper import editions
 def load(rows: GroupRows) -> list[PaperRecord]:
     """Load the group's paper for export, if it has one."""
     session, sig_id = rows.session, rows.sig_id
-    paper = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
+    paper = whitepaper.paper(session, sig_id, parties=rows.directory, with_removed=True)
     if paper is None:
         return []
     texts = rows.by_parent(SectionRevisionRow.section_id, "revision")
@@ -64,7 +64,7 @@ def _section(
     for row in texts:
         if row.revision < section.revision:
             revisions.append(rows.record(SectionRevisionRecord, row))
-        elif rows.who.people.get(row.author_id or 0) or row.reason:
+        elif rows.directory.people.get(row.author_id or 0) or row.reason:
             revisions.append(rows.record(SectionRevisionRecord, row, body=None))
     return rows.record(SectionRecord, section, texts=tuple(revisions))
 
@@ -98,7 +98,7 @@ def save(rows: GroupRows, paper: PaperRecord) -> None:
         for text in section.texts:
             _save_text(rows, rows.ids("section")[section.key], text)
     for window in paper.windows:
-        rows.row(CommentWindowRow, window, "nonce")
+        rows.get_or_add(CommentWindowRow, window, "nonce")
     _save_comments(rows, paper.comments)
     for draft in paper.imports:
         _save_import(rows, draft)
@@ -109,7 +109,7 @@ def _save_text(rows: GroupRows, section_id: int, text: SectionRevisionRecord) ->
     body = text.body or ""
     values = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
     by = "section_id", "revision"
-    row = rows.row(SectionRevisionRow, text, *by, section_id=section_id, **values)
+    row = rows.get_or_add(SectionRevisionRow, text, *by, section_id=section_id, **values)
     if row.author_id is None and not row.reason:
         rows.update(row, text, leave={"body"})
 
@@ -121,7 +121,7 @@ def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
     by_key, new = {}, []
     for comment in comments:
         by = ["nonce"] if comment.key else ["section_id", "cluster_id", "window_id"]
-        row = rows.row(SectionCommentRow, comment, "kind", *by, consolidates=[])
+        row = rows.get_or_add(SectionCommentRow, comment, "kind", *by, consolidates=[])
         by_key[comment.key] = row
         if not row.id:
             if not comment.key:  # a deleted cluster's position cannot be matched again
@@ -143,11 +143,11 @@ def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
 def _save_import(rows: GroupRows, draft: ImportRecord) -> None:
     """Store an edited draft's conflicts; exports never contain the draft itself."""
     values: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
-    row = rows.row(PaperImportRow, draft, "sha256", "state", **values)
+    row = rows.get_or_add(PaperImportRow, draft, "sha256", "state", **values)
     rows.session.flush()
     for conflict in draft.conflicts:
         values = {
             "import_id": row.id,
             "section_id": rows.ids("section").get(conflict.section),
         }
-        rows.row(SectionConflictRow, conflict, "import_id", "section_key", **values)
+        rows.get_or_add(SectionConflictRow, conflict, "import_id", "section_key", **values)

@@ -68,13 +68,13 @@ class GroupRows:
 
     def __init__(self, session: Session, sig_id: int) -> None:
         self.session, self.sig_id = session, sig_id
-        self.who = directory(session, sig_id)
+        self.directory = directory(session, sig_id)
         self._names: dict[str, Mapping[int, Any]] = {
-            "person": self.who.people,
-            "cluster": self.who.clusters,
+            "person": self.directory.people,
+            "cluster": self.directory.clusters,
         }
         self._ids: dict[str, Mapping[Any, int]] = {}
-        self._unmet: dict[Any, defaultdict[Any, list[Any]]] = {}
+        self._unmatched: dict[Any, defaultdict[Any, list[Any]]] = {}
 
     def names(self, to: str) -> Mapping[int, Any]:
         """Return the file identifiers of a kind of record, by database id."""
@@ -101,7 +101,7 @@ class GroupRows:
             }
         return self.column(*_REFERENCE_TABLES[to])
 
-    def place(self, item_id: int | None, meeting: int | None) -> int | None:
+    def item_position(self, item_id: int | None, meeting: int | None) -> int | None:
         """Return an agenda item's position if it belongs to this meeting."""
         number, position = self.names("point").get(item_id or 0, (0, None))
         return position if number == meeting else None
@@ -182,12 +182,12 @@ class GroupRows:
         ``before``, if it refers to such a person.
         """
         if name and kind == PERSON:
-            return self.who.find(name)[0]  # also resolves role names
+            return self.directory.find(name)[0]  # also resolves role names
         if name:
             return self.ids(kind.to).get(name)
         return None if before in self.names(kind.to) else before
 
-    def row(self, table: Any, record: Any, *by: str, **extra: Any) -> Any:
+    def get_or_add(self, table: Any, record: Any, *by: str, **extra: Any) -> Any:
         """Return a record's existing row unchanged, or add a new one.
 
         Rows are matched on the ``by`` columns, or else the primary key, and duplicates
@@ -195,9 +195,9 @@ class GroupRows:
         """
         by = by or (*table.__table__.primary_key.columns.keys(),)
         values = self.values(record, table) | extra
-        if (table, by) not in self._unmet:
-            self._unmet[table, by] = _grouped(self.all(table), *by)
-        if matches := self._unmet[table, by][itemgetter(*by)(values)]:
+        if (table, by) not in self._unmatched:
+            self._unmatched[table, by] = _grouped(self.all(table), *by)
+        if matches := self._unmatched[table, by][itemgetter(*by)(values)]:
             return matches.pop(0)
         scope = {"sig_id": self.sig_id} if hasattr(table, "sig_id") else {}
         self.session.add(row := table(**scope, **values))

@@ -39,6 +39,6 @@ def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSte
     return FirstSteps(
         has_meeting=meetings > 0,
         has_invited=invited > 0 or members >= _ENOUGH,
-        has_asked=surveys > 0 or practices >= _ENOUGH,
+        has_survey=surveys > 0 or practices >= _ENOUGH,
         has_cluster=has_cluster,
     )

@@ -38,7 +38,7 @@ _MEMBERSHIPS = TableQuery(Membership, MembershipRow, state=_STATE)
 MEMBERS = TableQuery(
     lambda row: Member(
         person=record_of(Person, row.person),
-        place=record_of(Membership, row),
+        membership=record_of(Membership, row),
         joined_at=row.created_at,
     ),
     MembershipRow,

@@ -17,13 +17,13 @@ def page(session: Session, sig_id: int) -> GroupPage | None:
     return record_of(GroupPage, row) if row and row.canvas_id else None
 
 
-def reserve(session: Session, page: GroupPage, *, given_up: datetime) -> bool:
+def reserve(session: Session, page: GroupPage, *, cutoff: datetime) -> bool:
     """Reserve the creation of a canvas; return False if one exists or is reserved.
 
     A canvas in another channel, or a reservation older than ``cutoff``, is discarded.
     """
     row = GroupPageRow
-    is_abandoned = (col(row.canvas_id) == "") & (col(row.created_at) < given_up)
+    is_abandoned = (col(row.canvas_id) == "") & (col(row.created_at) < cutoff)
     is_obsolete = is_abandoned | (col(row.channel_id) != page.channel_id)
     session.exec(sa.delete(row).filter_by(sig_id=page.sig_id).where(is_obsolete))
     return insert_new(session, row, **values_of(page, row) | {"sig_id": page.sig_id})

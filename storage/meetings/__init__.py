@@ -44,7 +44,7 @@ _ATTENDANCE = TableQuery(lambda row: row, AttendanceRow, "position")
 
 
 def all_meetings(
-    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
+    session: Session, sig_id: int, *, parties: Directory | None = None, **where: Any
 ) -> tuple[Meeting, ...]:
     """Return the group's fully loaded meetings by number, optionally filtered."""
     rows = MEETINGS.rows(session, sig_id=sig_id, **where)
@@ -52,16 +52,16 @@ def all_meetings(
     items = _ITEMS.by(session, "meeting_id", meeting_id=ids)
     decisions = DECISIONS.by(session, "meeting_id", sig_id=sig_id, meeting_id=ids)
     attendance = _ATTENDANCE.by(session, "meeting_id", meeting_id=ids)
-    if who is None:
+    if parties is None:
         is_needed = items or attendance
-        who = directory(session, sig_id) if is_needed else Directory({}, {}, {}, {})
+        parties = directory(session, sig_id) if is_needed else Directory({}, {}, {}, {})
     return tuple(
         record_of(
             Meeting,
             row,
-            agenda=tuple(_item(item, who) for item in items[row.id]),
+            agenda=tuple(_item(item, parties) for item in items[row.id]),
             decisions=decisions[row.id],
-            attendance=_to_attendance(attendance[row.id], who),
+            attendance=_to_attendance(attendance[row.id], parties),
         )
         for row in rows
     )
@@ -122,9 +122,9 @@ def save(
     for entry in changed:
         meeting = replace(entry, id=rows[entry.number].id)
         write_agenda(
-            session, meeting, who=parties, practices=practices, networks=networks
+            session, meeting, parties=parties, practices=practices, networks=networks
         )
-        write_attendance(session, meeting, who=parties)
+        write_attendance(session, meeting, parties=parties)
         in_meetings += [(d, meeting.id, at) for at, d in enumerate(meeting.decisions)]
     # Decisions outside meetings are ordered by number.
     write_decisions(session, sig_id, [*in_meetings, *((d, None, 0) for d in outside)])

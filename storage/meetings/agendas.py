@@ -36,14 +36,14 @@ def add(
     meeting: Meeting,
     *,
     item: AgendaItem,
-    who: Directory | None = None,
+    parties: Directory | None = None,
 ) -> AgendaItem:
     """Insert an agenda item.
 
     Raises:
         InvalidInputError: It refers to an unknown person, cluster or record.
     """
-    values = _values(session, sig_id, item, who or directory(session, sig_id))
+    values = _values(session, sig_id, item, parties or directory(session, sig_id))
     item_id = insert_row(session, AgendaItemRow, meeting_id=meeting.id, **values)
     return replace(item, id=item_id, version=1)
 

@@ -117,17 +117,17 @@ def token_of(session: Session, sig_id: int, person_id: int) -> str | None:
 
 
 def replace(
-    session: Session, sig_id: int, person_id: int, *, token: str, seen: str | None
+    session: Session, sig_id: int, person_id: int, *, token: str, previous: str | None
 ) -> bool:
-    """Replace the hash ``seen`` with that of a new secret.
+    """Replace the hash ``previous`` with that of a new secret.
 
     Returns:
-        False if the stored hash is no longer ``seen``.
+        False if the stored hash is no longer ``previous``.
     """
     owner, new = {"sig_id": sig_id, "person_id": person_id}, {"token_sha256": token}
-    if seen is None:
+    if previous is None:
         return insert_new(session, CalendarFeedRow, **owner, **new)
-    return update_rows(session, CalendarFeedRow, new, token_sha256=seen, **owner)
+    return update_rows(session, CalendarFeedRow, new, token_sha256=previous, **owner)
 
 
 def remove(session: Session, sig_id: int, person_id: int) -> bool:

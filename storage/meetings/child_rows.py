@@ -41,7 +41,7 @@ def write_agenda(
     session: Session,
     meeting: Meeting,
     *,
-    who: Directory,
+    parties: Directory,
     practices: Mapping[int, int],
     networks: Mapping[str, int],
 ) -> None:
@@ -60,7 +60,7 @@ def write_agenda(
         if row_id not in kept:
             session.delete(surplus)
     for item, row in paired:
-        values = _values(item, row, parties=who)
+        values = _values(item, row, parties=parties)
         values["practice_id"] = _lookup(practices, item.practice, "practice P-{}")
         values["network_id"] = _lookup(networks, item.network, "network {}")
         if row is None:
@@ -72,7 +72,7 @@ def write_agenda(
     session.flush()
 
 
-def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> None:
+def write_attendance(session: Session, meeting: Meeting, *, parties: Directory) -> None:
     """Write the attendance.
 
     Rows of people who are no longer known are kept, as the input cannot name them.
@@ -81,9 +81,9 @@ def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> N
     remaining = {
         (row.person_id, row.cluster_id): row
         for row in session.exec(query)
-        if who.key_of(row.person_id, row.cluster_id)
+        if parties.key_of(row.person_id, row.cluster_id)
     }
-    for (person_id, cluster_id), values in attendance_values(meeting.attendance, who):
+    for (person_id, cluster_id), values in attendance_values(meeting.attendance, parties):
         row = remaining.pop((person_id, cluster_id), None)
         if row is None:
             values |= {"person_id": person_id, "cluster_id": cluster_id}

@@ -174,7 +174,7 @@ def dependents(
     ids = column(session, SuccessionPartRow.successor_id, succession_id=row.id)
     names = tuple(name for s in later for name in s.new_names)
     result = [
-        Dependent(holding=DependentKind.SUCCESSIONS, count=len(later), names=names)
+        Dependent(kind=DependentKind.SUCCESSIONS, count=len(later), names=names)
     ]
     for category, link in links().items():
         table = link.column.class_
@@ -210,4 +210,4 @@ def _counted(
 ) -> Dependent:
     numbers = session.connection().execute(query).scalars().all()
     names = tuple(label(kind, n) for n in numbers if kind and n)
-    return Dependent(holding=category, count=len(numbers), names=names)
+    return Dependent(kind=category, count=len(numbers), names=names)

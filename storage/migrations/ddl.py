@@ -26,17 +26,17 @@ class TableBuilder:
         self.parts: list[TableElement] = []
         self.uniques: list[tuple[str, ...]] = []
         self.indexes: list[tuple[str, ...]] = []
-        self.is_stamped = False
+        self.has_timestamps = False
 
-    def needed(self, kind: ColumnType, *names: str) -> None:
+    def required(self, kind: ColumnType, *names: str) -> None:
         """Add NOT NULL columns."""
         self.parts += [sa.Column(name, kind, nullable=False) for name in names]
 
-    def empty(self, kind: ColumnType, *names: str) -> None:
+    def nullable(self, kind: ColumnType, *names: str) -> None:
         """Add nullable columns."""
         self.parts += empty(kind, *names)
 
-    def filled(self, kind: ColumnType, *names: str, default: str) -> None:
+    def with_default(self, kind: ColumnType, *names: str, default: str) -> None:
         """Add NOT NULL columns; existing rows get ``default``."""
         self.parts += [
             sa.Column(name, kind, nullable=False, server_default=sa.text(default))
@@ -49,20 +49,20 @@ class TableBuilder:
         """Add a string column with a CHECK constraint for its allowed values."""
         kind = sa.String(length=30)
         if default:
-            self.filled(kind, name, default=f"'{default}'")
+            self.with_default(kind, name, default=f"'{default}'")
         else:
             self.parts.append(sa.Column(name, kind, nullable=nullable))
         self.check(name, one_of(name, values))
 
-    def part_of(self, target: str, *names: str, nullable: bool = False) -> None:
+    def fk_cascade(self, target: str, *names: str, nullable: bool = False) -> None:
         """Add foreign keys (by default ``<target>_id``) with ON DELETE CASCADE."""
-        self.refers(target, *names, ondelete="CASCADE", nullable=nullable)
+        self.foreign_key(target, *names, ondelete="CASCADE", nullable=nullable)
 
-    def mentions(self, target: str, *names: str) -> None:
+    def fk_set_null(self, target: str, *names: str) -> None:
         """Add nullable foreign keys with ON DELETE SET NULL."""
-        self.refers(target, *names, ondelete="SET NULL", nullable=True)
+        self.foreign_key(target, *names, ondelete="SET NULL", nullable=True)
 
-    def refers(
+    def foreign_key(
         self,
         target: str,
         *names: str,
@@ -71,17 +71,17 @@ class TableBuilder:
     ) -> None:
         """Add foreign keys; without ``ondelete``, the target cannot be deleted."""
         for name in names or [f"{target}_id"]:
-            constraint = self.called("fk", name)
+            constraint = self.constraint_name("fk", name)
             key = sa.ForeignKey(f"{target}.id", name=constraint, ondelete=ondelete)
             self.parts.append(sa.Column(name, sa.Integer(), key, nullable=nullable))
 
-    def stamps(self) -> None:
+    def timestamps(self) -> None:
         """Add ``created_at`` and ``updated_at`` here; by default they come last."""
-        self.needed(TIMESTAMP, "created_at", "updated_at")
-        self.is_stamped = True
+        self.required(TIMESTAMP, "created_at", "updated_at")
+        self.has_timestamps = True
 
     def check(self, name: str, condition: str) -> None:
-        self.parts.append(sa.CheckConstraint(condition, name=self.called("ck", name)))
+        self.parts.append(sa.CheckConstraint(condition, name=self.constraint_name("ck", name)))
 
     def unique(self, *names: str) -> None:
         self.uniques.append(names)
@@ -89,14 +89,14 @@ class TableBuilder:
     def index(self, *names: str) -> None:
         self.indexes.append(names)
 
-    def called(self, kind: str, *names: str) -> str:
+    def constraint_name(self, kind: str, *names: str) -> str:
         """Return the name of a constraint or an index."""
         return op.f("_".join((kind, self.name, *names)))
 
     def create_indexes(self) -> None:
         """Create the indexes; the columns must exist."""
         for names in self.indexes:
-            op.create_index(self.called("ix", *names), self.name, names)
+            op.create_index(self.constraint_name("ix", *names), self.name, names)
 
 
 @contextmanager
@@ -104,13 +104,13 @@ def create_table(name: str, *key: str) -> Iterator[TableBuilder]:
     """Create a table; without ``key``, its primary key is a leading ``id`` column."""
     table = TableBuilder(name)
     if not key:
-        table.needed(sa.Integer(), "id")
+        table.required(sa.Integer(), "id")
     yield table
-    if not table.is_stamped:
-        table.stamps()
-    primary = sa.PrimaryKeyConstraint(*key or ["id"], name=table.called("pk"))
+    if not table.has_timestamps:
+        table.timestamps()
+    primary = sa.PrimaryKeyConstraint(*key or ["id"], name=table.constraint_name("pk"))
     uniques = [
-        sa.UniqueConstraint(*names, name=table.called("uq", *names))
+        sa.UniqueConstraint(*names, name=table.constraint_name("uq", *names))
         for names in table.uniques
     ]
     op.create_table(name, *table.parts, primary, *uniques)
@@ -129,7 +129,7 @@ def alter_table(name: str, *, once: bool = False) -> Iterator[TableBuilder]:
     add(name, table.parts)
     with op.batch_alter_table(name) as batch:
         for names in table.uniques:
-            batch.create_unique_constraint(table.called("uq", *names), list(names))
+            batch.create_unique_constraint(table.constraint_name("uq", *names), list(names))
         for part in table.parts:
             if once and isinstance(part, sa.Column) and part.server_default is not None:
                 batch.alter_column(part.name, server_default=None)

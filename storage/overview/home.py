@@ -105,7 +105,7 @@ class OwnerFilter:
             return is_person
         return sa.or_(is_person, cluster == self.cluster_id)
 
-    def share(self) -> sa.Case[str]:
+    def involvement(self) -> sa.Case[str]:
         """Return the SQL expression for why an action appears on their Home."""
         conditions = [
             (
@@ -137,7 +137,7 @@ def actions(
     is_owner = owner_filter.owns(col(row.owner_person_id), col(row.owner_cluster_id))
     query = (
         _fields(OpenAction, row)
-        .add_columns(owner_filter.share().label("share"))
+        .add_columns(owner_filter.involvement().label("share"))
         .where(
             row.sig_id == owner_filter.sig_id,
             col(row.status).not_in(FINISHED),

@@ -146,7 +146,7 @@ def delivery(session: Session, sig_id: int, now: datetime) -> DeliveryStats:
         return stats
     is_problem = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
     problems = latest(session, sig_id, now, is_problem, limit=_TROUBLES)
-    return replace(stats, troubles=problems)
+    return replace(stats, problems=problems)
 
 
 def people(
@@ -222,4 +222,4 @@ def _names(
 
 def _someone(row: Row) -> PersonRef:
     description = row.title or row.role.replace("_", " ")
-    return PersonRef(user_id=row.user_id, words=description, expires_on=row.expires_on)
+    return PersonRef(user_id=row.user_id, description=description, expires_on=row.expires_on)

@@ -22,14 +22,14 @@ from storage.tables import PracticeRevisionRow, PracticeRow
 
 
 def visible_versions(
-    session: Session, sig_id: int, *, reach: ReadableStates, besides: int | None = None
+    session: Session, sig_id: int, *, reach: ReadableStates, exclude: int | None = None
 ) -> list[str]:
     """Return the version that the reader sees of each of the group's practices.
 
     "12.3" stands for revision 3 of practice 12. The database returns them as a single
     string, because fetching ten thousand rows takes longer than finding them.
     """
-    values = {"sig_id": sig_id, "person_id": reach.person_id, "besides": besides or 0}
+    values = {"sig_id": sig_id, "person_id": reach.person_id, "besides": exclude or 0}
     query = _visible_versions_query(reach.own, reach.others)
     return str(session.connection().execute(query, values).scalar() or "").split()
 

@@ -18,17 +18,17 @@ T = TypeVar("T")
 class DataClass(Enum):
     """The class of data in a column."""
 
-    SAID = auto()
-    MADE = auto()
+    USER_TEXT = auto()
+    SYSTEM_TEXT = auto()
     SECRET = auto()
-    PROOF = auto()
+    PSEUDONYMISED = auto()
 
 
 @dataclass(frozen=True, slots=True)
 class AuthoredBy:
     """The person wrote the row: it is exported, and erased if ``erase_if`` holds."""
 
-    goes: str = "false"
+    erase_if: str = "false"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,10 +46,10 @@ class RetentionPolicy:
     over: str = "updated_at < :before"
 
 
-UserText = Annotated[T, DataClass.SAID]  # user-written: may name anyone
-SystemText = Annotated[T, DataClass.MADE]  # system-written: at most a Slack id
+UserText = Annotated[T, DataClass.USER_TEXT]  # user-written: may name anyone
+SystemText = Annotated[T, DataClass.SYSTEM_TEXT]  # system-written: at most a Slack id
 Secret = Annotated[T, DataClass.SECRET]  # never exported
 Pseudonymised = Annotated[
-    int | None, DataClass.PROOF
+    int | None, DataClass.PSEUDONYMISED
 ]  # replaced by a pseudonym on erasure
 Author = Annotated[int | None, AuthoredBy()]

@@ -74,7 +74,7 @@ class PracticeRow(Table, OfGroup, Versioned, table=True):
     nonce: SystemText[str | None] = None
     submission_nonce: SystemText[str | None] = None
     cluster_id: int | None = Field(default=None, foreign_key="cluster.id", index=True)
-    author_id: Annotated[int | None, AuthoredBy(goes="number IS NULL")] = mention(
+    author_id: Annotated[int | None, AuthoredBy(erase_if="number IS NULL")] = mention(
         "person.id", index=True
     )
     submitted_at: datetime | None = None
@@ -173,7 +173,7 @@ class ReviewRow(Table, WithId, Versioned, table=True):
     sig_id: int = parent("sig.id", index=True)
     practice_id: int = parent("practice.id")
     revision: int
-    reviewer_id: Annotated[int | None, AuthoredBy(goes="given_at IS NULL")] = mention(
+    reviewer_id: Annotated[int | None, AuthoredBy(erase_if="given_at IS NULL")] = mention(
         "person.id", index=True
     )
     cluster_id: int | None = mention("cluster.id")

@@ -31,7 +31,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=paper(session, sig_id, who=parties) or initial_paper(sig),
+        paper=paper(session, sig_id, parties=parties) or initial_paper(sig),
         themes=themes.themes(session, sig_id),
         clusters=clusters.clusters(session, sig_id),
         externals=clusters.externals(session, sig_id),
@@ -41,7 +41,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
             for practice in practices.numbered(session, sig_id)
             if practice.status is not PracticeStatus.IDEA
         ),
-        meetings=meetings.all_meetings(session, sig_id, who=parties),
+        meetings=meetings.all_meetings(session, sig_id, parties=parties),
         decisions=tuple(
             entry.decision
             for entry in decisions.all_decisions(session, sig_id)
@@ -73,15 +73,15 @@ def paper(
     session: Session,
     sig_id: int,
     *,
-    who: Directory | None = None,
+    parties: Directory | None = None,
     with_removed: bool = False,
 ) -> Paper | None:
     """Return the group's paper with its sections, if there is one."""
     row = _paper_row(session, sig_id)
     if row is None:
         return None
-    who = who or directory(session, sig_id)
-    paper_sections = sections.of_paper(session, row.id, who=who)
+    parties = parties or directory(session, sig_id)
+    paper_sections = sections.of_paper(session, row.id, parties=parties)
     if not with_removed:
         paper_sections = tuple(
             section for section in paper_sections if not section.is_removed
@@ -100,7 +100,7 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
     parties = directory(session, sig_id)
     for section in new.sections:
         sections.save(session, row.id, section, parties, None)
-    return paper(session, sig_id, who=parties) or new
+    return paper(session, sig_id, parties=parties) or new
 
 
 def update_paper(session: Session, sig_id: int, updated: Paper) -> None:

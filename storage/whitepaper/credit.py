@@ -60,8 +60,8 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
             has_drafted=row.person_id in drafted,
             has_edited=row.person_id in edited or row.person_id in commented,
             has_reviewed=row.person_id in reviewed,
-            has_kept_minutes=row.person_id in minute_takers,
-            corrected=roles_by_person.get(row.person_id),
+            has_taken_minutes=row.person_id in minute_takers,
+            override=roles_by_person.get(row.person_id),
             version=versions.get(row.person_id, 0),
         )
         for row in MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED))

@@ -48,10 +48,10 @@ _REVISIONS = TableQuery(Revision, SectionRevisionRow, "-revision")
 _UNSAVED = TableQuery(UnsavedText, SectionDraftRow)
 
 
-def of_paper(session: Session, paper_id: int, *, who: Directory) -> tuple[Section, ...]:
+def of_paper(session: Session, paper_id: int, *, parties: Directory) -> tuple[Section, ...]:
     """Return all sections of a paper in order, including removed ones."""
     rows = _load(session, SectionRow.paper_id == paper_id)
-    return tuple(_section(row, body, parties=who) for row, body in rows)
+    return tuple(_section(row, body, parties=parties) for row, body in rows)
 
 
 def list_sections(

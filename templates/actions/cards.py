@@ -48,10 +48,10 @@ _LISTS = {
 
 def detail_card(details: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
-    view, action = details.shown, details.shown.action
+    view, action = details.view, details.view.action
     first = (
         [formatting.DONE, formatting.SNOOZE]
-        if details.may_work and action.is_open
+        if details.may_update and action.is_open
         else []
     )
     first += [formatting.TAKE] if action.needs_owner else []
@@ -61,7 +61,7 @@ def detail_card(details: ActionDetails) -> Post:
         "\n↳ ".join(_origins(details)),
         formatting.row(view, *first),
         formatting.row(view, *formatting.SECONDARY_BUTTONS[action.status])
-        if details.may_work
+        if details.may_update
         else None,
         text=f"{action.ref} ({formatting.state(action)}): {_title(action.title)}",
     )
@@ -118,16 +118,16 @@ def _origins(details: ActionDetails) -> Iterator[str]:
     if meeting := details.meeting:
         day = long_date(meeting.starts_local.date())
         yield f"From meeting *{meeting.ref}* {_title(meeting.title)}, {day}"
-    if details.point:
-        yield f"Agenda item: {_title(details.point.title)}"
+    if details.agenda_item:
+        yield f"Agenda item: {_title(details.agenda_item.title)}"
     if details.decision:
         decision = details.decision.decision
         yield f"Decision *{decision.ref}* {mrkdwn(truncate(decision.text, _ASIDE))}"
     if practice := details.practice:
         yield f"Practice *{practice.ref}* {_title(practice.content.title)}"
-    if details.shown.action.section:
+    if details.view.action.section:
         yield f"White paper section *{_title(details.section)}*"
-    if url := safe_url(details.shown.action.permalink):
+    if url := safe_url(details.view.action.permalink):
         by = f" from <@{details.said_by_user_id}>" if details.said_by_user_id else ""
         yield f"Created from <{url}|this message>{by}"
 
@@ -167,7 +167,7 @@ def _line(view: ActionView, records: RelatedRecords) -> str:
         if number in numbers and number
         else ""
     )
-    item_title = records.points.get(view.action.agenda_item or 0)
+    item_title = records.agenda_titles.get(view.action.agenda_item or 0)
     under = f" · under _{_title(item_title)}_" if item_title else ""
     return f"• {text}{by}{under}"
 
@@ -177,34 +177,34 @@ class ActionListPage:
     """A page of a list: its filter and offset."""
 
     sig_id: int
-    chosen: ActionFilter
+    filters: ActionFilter
     offset: int = 0
 
 
-def listing(found: ActionList, *, offset: int = 0) -> Post:
+def listing(action_list: ActionList, *, offset: int = 0) -> Post:
     """Show a page of action items, with warnings and paging that keeps the filter."""
-    title, total = _heading(found), len(found.found)
+    title, total = _heading(action_list), len(action_list.actions)
     if not total:
         hint = "Use `/action list all` to include completed actions."
-        if found.chosen.which is ActionStatusFilter.ALL:
+        if action_list.filters.status is ActionStatusFilter.ALL:
             hint = (
                 "To add one, type something like `/action @name send the list by 3 "
                 "December`."
             )
         return paragraph(f"{title}: none. {hint}")
-    page, rows = pagination.ListPage(found.found, offset), []
-    text = f"*{title}: {total}*{page.shown}"
-    is_alone = found.chosen.is_mine and all(len(v.people) == 1 for v in found.found)
+    page, rows = pagination.ListPage(action_list.actions, offset), []
+    text = f"*{title}: {total}*{page.range_text}"
+    is_alone = action_list.filters.is_mine and all(len(v.people) == 1 for v in action_list.actions)
     for view in page.entries:
-        line = formatting.line(view, found.today, with_owner=not is_alone)
+        line = formatting.line(view, action_list.today, with_owner=not is_alone)
         rows.append(section(line, formatting.button(formatting.SHOW, view)))
-    paging = page.buttons("action", partial(_page_value, found))
-    return Post.of(text + _warnings(found.work), rows, paging, text=text)
+    paging = page.buttons("action", partial(_page_value, action_list))
+    return Post.of(text + _warnings(action_list.open_actions), rows, paging, text=text)
 
 
 def _heading(action_list: ActionList) -> str:
-    filters = action_list.chosen
-    title = "Your actions" if filters.is_mine else _LISTS[filters.which]
+    filters = action_list.filters
+    title = "Your actions" if filters.is_mine else _LISTS[filters.status]
     if filters.meeting is not None:
         title += f" from {label(RecordKind.MEETING, filters.meeting)}"
     if action_list.cluster:
@@ -224,8 +224,8 @@ def _warnings(actions: OpenActions) -> str:
 
 def _page_value(action_list: ActionList, offset: int) -> str:
     text, is_mine = (
-        truncate(action_list.chosen.typed, _TYPED),
-        action_list.chosen.is_mine,
+        truncate(action_list.filters.as_text, _TYPED),
+        action_list.filters.is_mine,
     )
     return forms.pack_metadata(
         {"g": action_list.sig_id, "f": text, "m": is_mine, "o": offset}
@@ -241,5 +241,5 @@ def read_page(value: str) -> ActionListPage:
     payload = read_value(value)
     filters = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
     return ActionListPage(
-        sig_id=int(payload["g"]), chosen=filters, offset=int(payload.get("o", 0))
+        sig_id=int(payload["g"]), filters=filters, offset=int(payload.get("o", 0))
     )

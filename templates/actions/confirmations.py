@@ -26,7 +26,7 @@ _CHANGED = {
 
 def changed(result: ActionResult) -> Post:
     """Confirm the new status with an undo button, or say who had already set it."""
-    action = result.shown.action
+    action = result.view.action
     if result.is_new:
         text = _CHANGED[action.status].format(action.ref)
         return _confirmation(result, text, may_undo=not action.is_open)
@@ -40,7 +40,7 @@ def changed(result: ActionResult) -> Post:
 
 def assigned(result: ActionResult) -> Post:
     """Confirm the new owner."""
-    ref, owner = result.shown.action.ref, formatting.owner(result.shown)
+    ref, owner = result.view.action.ref, formatting.owner(result.view)
     when = "now" if result.is_new else "already"
     return _confirmation(result, f"{ref} is {when} assigned to {owner}.")
 
@@ -48,20 +48,20 @@ def assigned(result: ActionResult) -> Post:
 def taken(result: ActionResult) -> Post:
     """Confirm that the caller now owns the action."""
     return _confirmation(
-        result, f"{result.shown.action.ref} is now assigned to you. Thank you!"
+        result, f"{result.view.action.ref} is now assigned to you. Thank you!"
     )
 
 
 def due_date_changed(result: ActionResult) -> Post:
     """Confirm the new due date."""
-    action, when = result.shown.action, "now" if result.is_new else "already"
+    action, when = result.view.action, "now" if result.is_new else "already"
     phrase = f"is {when} due {long_date(action.due_on)}" if action.due_on else ""
     return _confirmation(result, f"{action.ref} {phrase or 'has no due date'}.")
 
 
 def snoozed(result: ActionResult) -> Post:
     """Confirm how long reminders are snoozed."""
-    action = result.shown.action
+    action = result.view.action
     until = action.snoozed_until
     text = f"{action.ref} is no longer snoozed."
     if until is not None:
@@ -74,13 +74,13 @@ def snoozed(result: ActionResult) -> Post:
 def result_added(result: ActionResult) -> Post:
     """Confirm that the result has been saved."""
     return _confirmation(
-        result, f"The result has been added to {result.shown.action.ref}."
+        result, f"The result has been added to {result.view.action.ref}."
     )
 
 
 def linked(result: ActionResult) -> Post:
     """Confirm what the action is now linked to."""
-    action = result.shown.action
+    action = result.view.action
     refs = ", ".join(map(mrkdwn, action.links.values()))
     text = f"is now linked to {refs}" if refs else "is no longer linked to anything"
     return _confirmation(result, f"{action.ref} {text}.")
@@ -88,7 +88,7 @@ def linked(result: ActionResult) -> Post:
 
 def _confirmation(result: ActionResult, text: str, *, may_undo: bool = False) -> Post:
     """Build a confirmation from the sentence ``text``, the action and its buttons."""
-    view = result.shown
+    view = result.view
     buttons = (
         [formatting.button(formatting.REOPEN, view, text="Undo")] if may_undo else []
     )
@@ -100,7 +100,7 @@ def _confirmation(result: ActionResult, text: str, *, may_undo: bool = False) ->
 
 def notice(notification: ActionNotification) -> Post:
     """Notify someone of a change to an action item that affects them."""
-    view, action = notification.shown, notification.shown.action
+    view, action = notification.view, notification.view.action
     by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."

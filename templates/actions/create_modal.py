@@ -122,11 +122,11 @@ def _meeting(meetings: Sequence[Meeting], draft: ActionDraft) -> list[InputBlock
     return [forms.menu("meeting", "Related meeting", options, selected)]
 
 
-def problem_of(title: str, *, helpers: int) -> str:
+def problem_of(title: str, *, co_owners: int) -> str:
     """Explain why a typed action could not be saved as it is."""
     if not title:
         return "Please describe what needs to be done."
-    if helpers > MAX_CO_OWNERS:
+    if co_owners > MAX_CO_OWNERS:
         return (
             f"An action can have up to {MAX_CO_OWNERS} co-owners, so I've kept the "
             f"first {MAX_CO_OWNERS}."
@@ -149,13 +149,13 @@ def announcement(view: ActionView) -> Post:
 
 def confirmation(recorded: SavedAction) -> Post:
     """Confirm a new action item to its creator and point out a missing owner."""
-    view = recorded.shown
+    view = recorded.view
     if not recorded.is_new:
         return paragraph(f"That's already been saved as {_summary(view)}")
     text = f"Saved as {_summary(view)}"
     if not view.owner:
         text += "\nAnyone can volunteer for it, or the chair can assign it."
-    if recorded.told:
+    if recorded.notified:
         text += "\nI've notified the cluster that invited this guest."
     action_ids = () if view.owner else (formatting.TAKE, formatting.ASSIGN)
     return paragraph(text, *(formatting.button(name, view) for name in action_ids))

@@ -89,7 +89,7 @@ def _modal(
 
 
 def snooze(details: ActionDetails) -> View:
-    action = details.shown.action
+    action = details.view.action
     due = formatting.due(action, details.today) if action.due_on else "No due date"
     until = forms.date_picker(
         "until", "Snooze until", action.snoozed_until, required=True
@@ -101,7 +101,7 @@ def snooze(details: ActionDetails) -> View:
         (),
         hint=f"{sentence_case(due)}. Reminders can't be snoozed past the due date.",
     )
-    return _modal(SNOOZE, details.shown, until, moves, title="Snooze", submit="Snooze")
+    return _modal(SNOOZE, details.view, until, moves, title="Snooze", submit="Snooze")
 
 
 def block(details: ActionDetails) -> View:
@@ -110,7 +110,7 @@ def block(details: ActionDetails) -> View:
         "What's blocking it?",
         "The chair and secretariat will see this, so that they can help.",
     )
-    return _modal(BLOCK, details.shown, reason, title="Mark as blocked", submit="Save")
+    return _modal(BLOCK, details.view, reason, title="Mark as blocked", submit="Save")
 
 
 def cancel(details: ActionDetails) -> View:
@@ -120,7 +120,7 @@ def cancel(details: ActionDetails) -> View:
         "Everyone working on it and the person who created it will see this.",
     )
     return _modal(
-        CANCEL, details.shown, reason, title="Cancel action", submit="Cancel action"
+        CANCEL, details.view, reason, title="Cancel action", submit="Cancel action"
     )
 
 
@@ -163,8 +163,8 @@ def cluster_menu(
 
 def due(details: ActionDetails) -> View:
     """Ask for the due date."""
-    picker = forms.date_picker("due_on", "Due date", details.shown.action.due_on)
-    return _modal(DUE, details.shown, picker, title="Due date")
+    picker = forms.date_picker("due_on", "Due date", details.view.action.due_on)
+    return _modal(DUE, details.view, picker, title="Due date")
 
 
 def evidence(details: ActionDetails) -> View:
@@ -172,17 +172,17 @@ def evidence(details: ActionDetails) -> View:
     field = forms.text(
         "evidence",
         "Result",
-        details.shown.action.evidence,
+        details.view.action.evidence,
         limit=MAX_REASON_LENGTH,
         lines=True,
         hint="Add a link or describe the outcome in a sentence.",
     )
-    return _modal(EVIDENCE, details.shown, field, title="Result")
+    return _modal(EVIDENCE, details.view, field, title="Result")
 
 
 def link(details: ActionDetails) -> View:
     """Ask for the action's links, including an agenda item if its meeting has any."""
-    action, fields = details.shown.action, []
+    action, fields = details.view.action, []
     for name, kind in NUMBERED.items():
         current, hint = (
             action.links.get(name),
@@ -191,10 +191,10 @@ def link(details: ActionDetails) -> View:
         fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
     if action.meeting and details.meeting and details.meeting.agenda:
         titles = {str(item.id): item.title for item in details.meeting.agenda}
-        selected = str(details.point.id) if details.point else None
+        selected = str(details.agenda_item.id) if details.agenda_item else None
         fields.insert(1, forms.menu("point", "Agenda item", titles, selected))
     hint = "Enter its short name, as shown by /whitepaper."
     paper = forms.text(
         "section", "White paper section", action.section, limit=100, hint=hint
     )
-    return _modal(LINK, details.shown, *fields, paper, title="Edit links")
+    return _modal(LINK, details.view, *fields, paper, title="Edit links")

@@ -41,8 +41,8 @@ def export_files(action_list: ActionList, *, group: str) -> list[OutgoingFile]:
     """Return the CSV and JSON files."""
     total = _count_label(action_list)
     contents = {
-        "csv": table(action_list.found, action_list.today),
-        "json": exchange(action_list.found),
+        "csv": table(action_list.actions, action_list.today),
+        "json": exchange(action_list.actions),
     }
     return [
         OutgoingFile(
@@ -68,7 +68,7 @@ def cells(view: ActionView, today: date) -> Mapping[str, str]:
         action.title,
         action.detail,
         view.owner,
-        "; ".join(view.helpers),
+        "; ".join(view.co_owner_names),
         _day(action.due_on),
         formatting.STATES[action.status],
         "yes" if action.is_overdue(today) else "",
@@ -103,7 +103,7 @@ def _record(view: ActionView) -> dict[str, object]:
         "title": action.title,
         "detail": action.detail,
         "owner": view.owner or None,
-        "co_owners": list(view.helpers),
+        "co_owners": list(view.co_owner_names),
         "due": _day(action.due_on) or None,
         "status": action.status.value,
         "done_on": _day(action.done_on) or None,
@@ -123,23 +123,23 @@ def _day(day: date | None) -> str:
 
 
 def _count_label(action_list: ActionList) -> str:
-    return count(len(action_list.found), "action")
+    return count(len(action_list.actions), "action")
 
 
 def sending(action_list: ActionList) -> DeliveryMessages:
     """Return the progress and error messages for the export."""
     total = _count_label(action_list)
     return DeliveryMessages(
-        coming=f"I'll send you {total} as CSV and JSON files in a direct message.",
-        making=f"Exporting {total}…",
+        started=f"I'll send you {total} as CSV and JSON files in a direct message.",
+        progress=f"Exporting {total}…",
         done=f"Here's your export of {total}, as CSV and JSON.",
         refused=f"{NO_PERMISSION} `files:write`.",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear here, run "
             "`/action export` again."
         ),
-        not_made=CREATION_FAILED,
-        nowhere="I can't send you direct messages, so I can't deliver the files.",
+        error_prefix=CREATION_FAILED,
+        unreachable="I can't send you direct messages, so I can't deliver the files.",
     )
 
 
@@ -211,7 +211,7 @@ def read(
     changes, problems = [], []
     for row in rows:
         values, row_problems = _values(row, resolve, today=today)
-        if row.is_old or not (values or row_problems):
+        if row.is_stale or not (values or row_problems):
             continue
         problems += row_problems
         existing = by_ref.get(row.name)
@@ -234,7 +234,7 @@ def _values(
     """Return a row's new values and any problems with its cells."""
     values: dict[str, Any] = {}
     problems = []
-    for column, entry in row.said.items():
+    for column, entry in row.edits.items():
         name, text = _FIELDS.get(column), entry.text.strip()
         # An empty completion date is derived from the status, so skip it.
         if name is None or (name == "done_on" and not text):
@@ -244,9 +244,9 @@ def _values(
             if name == "owner" and row.name and values[name] == ALL_CLUSTERS:
                 raise NotFoundError(_ONLY_NEW)
         except (ConvenorError, ValueError) as error:
-            problems.append(FileProblem(entry.place, column, str(error)))
+            problems.append(FileProblem(entry.position, column, str(error)))
     if not row.name and "title" not in values and not problems:
-        problems.append(FileProblem(row.place, "What", "Please describe the action."))
+        problems.append(FileProblem(row.position, "What", "Please describe the action."))
     return values, problems
 
 

@@ -68,8 +68,8 @@ def owner(view: ActionView) -> str:
 
 def co_owners(view: ActionView) -> str:
     """Return the co-owners as mentions if possible, otherwise as titles or names."""
-    users = view.helper_user_ids or (None,) * len(view.helpers)
-    pairs = zip(users, view.helpers, strict=True)
+    users = view.co_owner_user_ids or (None,) * len(view.co_owner_names)
+    pairs = zip(users, view.co_owner_names, strict=True)
     return ", ".join(f"<@{user}>" if user else mrkdwn(name) for user, name in pairs)
 
 

@@ -163,7 +163,7 @@ def _warnings(proposal: ActionProposal) -> Iterator[str]:
             "This action has no owner. Select “Edit” to assign it, or save it and "
             "assign it later."
         )
-    for user_id, warning in proposal.concerns.items():
+    for user_id, warning in proposal.warnings.items():
         yield _CONCERNS[warning].format(user_id)
     if proposal.when is not None and proposal.when.has_hour:
         yield "Due dates don't have a time, so I've left the time in the title."
@@ -186,7 +186,7 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
         style = "primary" if action_id == SAVES[0] else None
         return make_button(truncate(text, _BUTTON), action_id, value, style=style)
 
-    undated = replace(proposal.draft, title=proposal.whole)
+    undated = replace(proposal.draft, title=proposal.full_title)
     is_open = proposal.when is not None and proposal.draft.due_on is None
     changed = undated if is_open else proposal.draft
     phrase = proposal.when.words if is_open and proposal.when else ""
@@ -221,7 +221,7 @@ def _choices(proposal: ActionProposal) -> Iterator[tuple[str, ActionDraft]]:
     People who cannot be assigned are dropped, and the button's label says so.
     """
     draft, without = _assignable(proposal)
-    undated = replace(draft, title=proposal.whole, due_on=None)
+    undated = replace(draft, title=proposal.full_title, due_on=None)
     match proposal.when:
         case AmbiguousDate(days=days):
             for due_on in days:
@@ -242,7 +242,7 @@ def _assignable(proposal: ActionProposal) -> tuple[ActionDraft, str]:
     """Return the draft without unassignable people, and a suffix for the button."""
     excluded = {
         user_id
-        for user_id, warning in proposal.concerns.items()
+        for user_id, warning in proposal.warnings.items()
         if warning is not AssigneeWarning.EXTERNAL
     }
     draft = proposal.draft
@@ -260,12 +260,12 @@ class PendingMessage:
 
     sig_id: int
     source: str
-    said: SourceMessage
+    message: SourceMessage
 
 
 def already_saved_modal(details: ActionDetails) -> View:
     """Show the action item that was already created from this message."""
-    ref = details.shown.action.ref
+    ref = details.view.action.ref
     head = f"This message has already been saved as *{ref}*."
     sections = [
         block for block in cards.detail_card(details).blocks if block.type == "section"
@@ -276,7 +276,7 @@ def already_saved_modal(details: ActionDetails) -> View:
 
 def form_warning(draft: MessageDraft) -> str:
     """Return the warning for the top of the form, or an empty string."""
-    when, problems = draft.until.found.reading, []
+    when, problems = draft.due.match.reading, []
     if not draft.draft.title:
         problems.append(ONLY_A_DAY if draft.draft.due_on else ONLY_NAMES)
     if when is not None and not isinstance(when, ExactDate):
@@ -288,7 +288,7 @@ def form_warning(draft: MessageDraft) -> str:
 
 def due_date_note(draft: MessageDraft) -> str:
     """Explain which words were parsed as the due date, if any were."""
-    when, was = draft.until.found.reading, draft.until.was
+    when, was = draft.due.match.reading, draft.due.original_day
     if not isinstance(when, ExactDate):
         return ""
     remark = f"I took “{mrkdwn(when.words)}” as the due date"
@@ -308,11 +308,11 @@ def which_group(groups: Sequence[Sig], message: SourceMessage, *, source: str) -
         "n": source,
         "u": message.author,
         "t": truncate(message.line, _LINE),
-        "m": message.named[:_NAMED],
+        "m": message.mentions[:_NAMED],
         "w": message.written_at.timestamp(),
         "p": message.permalink,
     }
-    meta["d"] = _truncate_to_fit(message.whole, _META - len(forms.pack_metadata(meta)))
+    meta["d"] = _truncate_to_fit(message.text, _META - len(forms.pack_metadata(meta)))
     return group_modal(WHICH, meta, groups)
 
 
@@ -329,11 +329,11 @@ def read_group(view: Mapping[str, Any]) -> PendingMessage:
     return PendingMessage(
         sig_id=int(forms.read_values(view).get("group") or 0),
         source=str(meta.get("n") or ""),
-        said=SourceMessage(
+        message=SourceMessage(
             line=str(meta.get("t") or ""),
-            whole=str(meta.get("d") or ""),
+            text=str(meta.get("d") or ""),
             written_at=datetime.fromtimestamp(float(meta.get("w") or 0), UTC),
-            named=tuple(str(id_) for id_ in meta.get("m") or ()),
+            mentions=tuple(str(id_) for id_ in meta.get("m") or ()),
             author=meta.get("u"),
             permalink=str(meta.get("p") or ""),
         ),

@@ -27,23 +27,23 @@ _CLOSED_TEXTS = {
 def reminder(action_reminder: ActionReminder) -> Post:
     """Remind an owner of an action item, or show its new status if that has changed."""
     action, group = (
-        action_reminder.shown.action,
+        action_reminder.view.action,
         mrkdwn(truncate(action_reminder.sig.name, _NAME)),
     )
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
-    possessive = "your" if action_reminder.shown.owner_user_id else "your cluster's"
+    possessive = "your" if action_reminder.view.owner_user_id else "your cluster's"
     head = f":bell: *A reminder about {possessive} action in {group}:*"
-    if not action_reminder.is_waiting:
+    if not action_reminder.is_current:
         status = _CLOSED_TEXTS.get(
             action.status, "This has changed since I reminded you."
         )
         head = f"{status} ({group})"
         line = formatting.line(
-            action_reminder.shown, action_reminder.today, with_owner=False
+            action_reminder.view, action_reminder.today, with_owner=False
         )
-    return Post.of(f"{head}\n{line}", formatting.buttons(action_reminder.shown))
+    return Post.of(f"{head}\n{line}", formatting.buttons(action_reminder.view))
 
 
 def assigned(assignments: NewAssignments) -> Post:

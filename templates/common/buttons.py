@@ -54,20 +54,20 @@ def button(
     action_id: str,
     sig_id: int,
     *,
-    about: str = "",
+    argument: str = "",
     style: str | None = None,
 ) -> ButtonElement:
     """Return a button that runs a command with an ``argument`` such as ``M-4``.
 
     The value includes the group, because Home has no channel to derive it from.
     """
-    value = json.dumps({"g": sig_id, "a": about}, separators=(",", ":"))
+    value = json.dumps({"g": sig_id, "a": argument}, separators=(",", ":"))
     return messages.button(text, action_id, value, style=style)
 
 
 def start(sig_id: int, argument: str = "") -> ButtonElement:
     """Return the button with which a new user joins the group."""
-    return button("Start", START, sig_id, about=argument, style="primary")
+    return button("Start", START, sig_id, argument=argument, style="primary")
 
 
 def read(value: str) -> tuple[int, str]:

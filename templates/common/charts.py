@@ -66,7 +66,7 @@ def bar_charts(
     names: Sequence[str],
     panels: Sequence[ChartPanel],
     columns: int = _COLUMNS,
-    dots: float = _DPI,
+    dpi: float = _DPI,
 ) -> bytes:
     """Return a PNG with a grid of bar charts that share their names.
 
@@ -79,11 +79,11 @@ def bar_charts(
         "panels": [asdict(panel) for panel in panels],
         "columns": columns,
     }
-    return draw(title, note, data, width=_WIDTH, dots=dots)
+    return draw(title, note, data, width=_WIDTH, dpi=dpi)
 
 
 def draw(
-    title: str, note: str, data: dict[str, Any], *, width: float, dots: float
+    title: str, note: str, data: dict[str, Any], *, width: float, dpi: float
 ) -> bytes:
     """Render the data with ``charts.typ`` as a PNG that is ``width`` inches wide.
 
@@ -105,7 +105,7 @@ def draw(
     }
     # The manual allows several in-memory files, but the type stub does not.
     png: bytes = typst.compile(  # type: ignore[call-overload]
-        files, format="png", ppi=dots, ignore_system_fonts=True
+        files, format="png", ppi=dpi, ignore_system_fonts=True
     )
     return png
 
@@ -143,7 +143,7 @@ def heat_map(
         ],
     }
     width = max(_NARROW, _SIDE + _CELL * (len(columns) + 2))
-    return draw(title, note, data, width=width, dots=_MAP_DPI)
+    return draw(title, note, data, width=width, dpi=_MAP_DPI)
 
 
 def _cell(number: int, highest: int) -> dict[str, str]:

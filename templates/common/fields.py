@@ -38,9 +38,9 @@ def input_for(
     """Return a prefilled input for a field; arguments override its declaration."""
     name, kind, label = field.attribute, field.kind, field.label
     prompt = label.asks or label.text
-    settings: InputOptions = {"hint": label.hint, "required": field.is_needed}
+    settings: InputOptions = {"hint": label.hint, "required": field.is_required}
     settings |= more
-    if choices := words or field.words:
+    if choices := words or field.option_labels:
         selected = None if value is None else str(value)
         return forms.menu(
             name, prompt, choices, selected, placeholder=placeholder, **settings
@@ -89,7 +89,7 @@ def input_text(value: Any) -> str:
 
 def display_text(field: FieldSpec, value: Any) -> str:
     """Format a value for display on one line."""
-    labels = COUNTRIES if isinstance(field.kind, Country) else field.words
+    labels = COUNTRIES if isinstance(field.kind, Country) else field.option_labels
     labels = LANGUAGES if field.kind == LANGUAGE else labels
     text = input_text(value).replace("\n", "; ")
     return labels.get(text, text)

@@ -41,8 +41,8 @@ class OutgoingFile:
 class FileBatch:
     """A batch of files; ``warning`` explains any that are missing."""
 
-    made: Iterable[OutgoingFile]
-    trouble: str = ""
+    files: Iterable[OutgoingFile]
+    warning: str = ""
 
 
 class UploadOutcome(StrEnum):
@@ -62,26 +62,26 @@ class DeliveryMessages:
     upload's outcome or ``error_prefix`` with the reason.
     """
 
-    coming: str = ""
-    making: str
+    started: str = ""
+    progress: str
     done: str
     refused: str
     uncertain: str
-    not_made: str = ""
-    nowhere: str = ""
+    error_prefix: str = ""
+    unreachable: str = ""
 
-    def delivered(self, upload: UploadOutcome, *, trouble: str = "") -> Post:
+    def delivered(self, upload: UploadOutcome, *, warning: str = "") -> Post:
         """Return the message that reports the upload's outcome."""
         messages = {
             UploadOutcome.DONE: self.done,
             UploadOutcome.REFUSED: self.refused,
             UploadOutcome.UNCERTAIN: self.uncertain,
         }
-        return paragraph(f"{messages[upload]}\n{mrkdwn(trouble)}".strip())
+        return paragraph(f"{messages[upload]}\n{mrkdwn(warning)}".strip())
 
     def failed(self, reason: str) -> Post:
         """Return the message that explains why the files could not be created."""
-        return paragraph(f"{self.not_made} {mrkdwn(reason)}".lstrip())
+        return paragraph(f"{self.error_prefix} {mrkdwn(reason)}".lstrip())
 
 
 def to_csv(*rows: Iterable[Any], separator: str = ",") -> bytes:

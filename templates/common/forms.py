@@ -228,7 +228,7 @@ def multi_select(
     selected: Iterable[str],
     *,
     placeholder: str | None = SEARCH_PLACEHOLDER,
-    most: int | None = None,
+    max_selected: int | None = None,
     **more: Unpack[InputOptions],
 ) -> list[InputBlock]:
     """Return a multi-select menu, or no blocks if there are no options."""
@@ -242,7 +242,7 @@ def multi_select(
         placeholder=placeholder,
         **option_arguments(groups),
         initial_options=[option for option in options if option] or None,
-        max_selected_items=most,
+        max_selected_items=max_selected,
     )
     return [field(name, label, element, **more)]
 
@@ -253,11 +253,11 @@ def radios(
     labels: OptionLabels,
     selected: str | None,
     *,
-    meaning: OptionLabels = NO_LABELS,
+    descriptions: OptionLabels = NO_LABELS,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return radio buttons, optionally with a description for each."""
-    options = {slug: option(slug, text, meaning) for slug, text in labels.items()}
+    options = {slug: option(slug, text, descriptions) for slug, text in labels.items()}
     element = RadioButtonsElement(
         action_id=VALUE,
         options=list(options.values()),
@@ -272,11 +272,11 @@ def checkboxes(
     labels: OptionLabels,
     ticked: Collection[str],
     *,
-    meaning: OptionLabels = NO_LABELS,
+    descriptions: OptionLabels = NO_LABELS,
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a group of checkboxes."""
-    options = {slug: option(slug, text, meaning) for slug, text in labels.items()}
+    options = {slug: option(slug, text, descriptions) for slug, text in labels.items()}
     element = CheckboxesElement(
         action_id=VALUE,
         options=list(options.values()),

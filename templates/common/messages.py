@@ -109,18 +109,18 @@ def button(
     text: str,
     action_id: str,
     *parts: object,
-    sure: Confirm | None = None,
+    confirm: Confirm | None = None,
     style: str | None = None,
 ) -> ButtonElement:
     """Return a button whose value is ``parts`` joined with colons."""
     dialog, value = None, ":".join(map(str, parts)) or None
-    if sure is not None:
+    if confirm is not None:
         dialog = ConfirmObject(
-            title=sure.title,
-            text=sure.text,
-            confirm=sure.yes,
-            deny=sure.no,
-            style="danger" if sure.is_danger else None,
+            title=confirm.title,
+            text=confirm.text,
+            confirm=confirm.yes,
+            deny=confirm.no,
+            style="danger" if confirm.is_danger else None,
         )
     return ButtonElement(
         text=text, action_id=action_id, value=value, confirm=dialog, style=style

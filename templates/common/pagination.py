@@ -25,7 +25,7 @@ class ListPage(Generic[T]):
         self.entries = entries[self.first : self.first + size]
 
     @property
-    def shown(self) -> str:
+    def range_text(self) -> str:
         """The range of entries on this page, or "" if there is only one page."""
         span = f", {self.first + 1} to {self.first + len(self.entries)}"
         return span if self.total > self.size else ""

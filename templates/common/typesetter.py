@@ -122,9 +122,9 @@ class GlyphReplacer:
         """Return the text with unprintable characters replaced."""
         if text.isascii() and not self.without:
             return text
-        return "".join(map(self._one, text))
+        return "".join(map(self._replace, text))
 
-    def _one(self, character: str) -> str:
+    def _replace(self, character: str) -> str:
         is_known = character == "\n" or is_printable(character)
         if is_known and character not in self.without:
             return character

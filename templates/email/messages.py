@@ -49,9 +49,9 @@ class EmailLinks(NamedTuple):
     """The bot's public URL and the mailbox that links are signed for."""
 
     url: str
-    box: Mailbox
+    mailbox: Mailbox
 
-    def to(self, token: str) -> str:
+    def url_for(self, token: str) -> str:
         """Return the URL for a signed token."""
         return f"{self.url}/answer/{token}"
 
@@ -83,20 +83,20 @@ def request_email(
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
     lines, zone = [normalise_line(content.sig.name)], content.sig.zone_for(None)
-    for request in content.matters:
+    for request in content.requests:
         until = outlook.when(request.until.astimezone(zone), zone.key)
         prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
         lines += [
             "",
             prompt,
             f"Please respond by {until}:",
-            links.to(content.to.link(request)),
+            links.url_for(content.to.link(request)),
         ]
     for heading, items in outlook.parts(content.outlook or Outlook()).items():
         lines += ["", heading, *(f"- {item}" for item in items)] if items else []
     if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
-    topic = "" if content.outlook else content.matters[0].title
+    topic = "" if content.outlook else content.requests[0].title
     subject = normalise_line(f"{_SUBJECTS[content.purpose]} {topic}")
     return _build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
 
@@ -124,7 +124,7 @@ def _build_email(
             "\nThese links let anyone reply in your name, so please don't forward "
             "this email.\n"
         )
-        unsubscribe_url = links.to(links.box.unsubscribe_token(head["date"]))
+        unsubscribe_url = links.url_for(links.mailbox.unsubscribe_token(head["date"]))
         body += f"Unsubscribe or view your data:\n{unsubscribe_url}\n"
         # One-click unsubscribe (RFC 8058). Set raw so that the long URL is not encoded.
         message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")
@@ -162,7 +162,7 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
             lines.append(f"Join: {address}")
         if links:
             request = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
-            lines += ["", _SUBJECTS[request.purpose], links.to(links.box.link(request))]
+            lines += ["", _SUBJECTS[request.purpose], links.url_for(links.mailbox.link(request))]
     footer = (
         f"You're receiving this because {group} invited you as a guest. To stop these "
         "emails, ask the person who invited you to end your invitation."

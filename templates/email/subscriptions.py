@@ -39,7 +39,7 @@ def subscriptions(data: Subscriptions) -> Post:
             STOP,
             group,
             person.id,
-            sure=None if is_own else _CONFIRM_REMOVE,
+            confirm=None if is_own else _CONFIRM_REMOVE,
         )
         rows.append(
             section(_line(mailbox, "You" if is_own else person.display_name), stop)

@@ -26,7 +26,7 @@ def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
         _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
         _step("Invite the people in the channel", invite, is_done=steps.has_invited),
         _step(
-            "Ask clusters to share their first practices", ask, is_done=steps.has_asked
+            "Ask clusters to share their first practices", ask, is_done=steps.has_survey
         ),
         _step("Add your own cluster (optional)", cluster, is_done=steps.has_cluster),
     ]

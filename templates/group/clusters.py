@@ -67,7 +67,7 @@ def profile(
 ) -> View:
     """Return step 2 of the cluster form."""
     network_names = {network.slug: network.name for network in networks}
-    note = _PROFILE_NOTE.format(name=mrkdwn(result.shown.name))
+    note = _PROFILE_NOTE.format(name=mrkdwn(result.form_record.name))
     back = row(button("Back", BACK), block_id="profile_actions")
     inputs = _inputs(result, rules.PROFILE, note, network_names)
     return ExpandableModal(
@@ -81,7 +81,7 @@ def _inputs(
     note: str,
     networks: OptionLabels = NO_LABELS,
 ) -> Iterable[Block]:
-    cluster = result.shown
+    cluster = result.form_record
     yield from registers.conflict_notice("cluster", result, names=names)
     yield forms.note(note)
     for field in form_fields(Cluster, names):
@@ -95,31 +95,31 @@ def _inputs(
             yield fields.input_for(field, value, words=_EDITIONS)
         else:
             initial = cluster.region if name == "nuts" else value
-            required = field.is_needed or name == "kind"
+            required = field.is_required or name == "kind"
             yield fields.input_for(
                 field, initial, limit=_INPUT_LIMITS.get(name, 0), required=required
             )
 
 
-def listing(found: ClusterList, offset: int = 0) -> Post:
+def listing(cluster_list: ClusterList, offset: int = 0) -> Post:
     """Return one page of the cluster list, with former clusters last."""
-    clusters = found.clusters
+    clusters = cluster_list.clusters
     active = sum(not is_former(c) for c in clusters)
-    head = f"*{count(active, 'cluster')}*{pagination.ListPage(clusters, offset).shown}"
+    head = f"*{count(active, 'cluster')}*{pagination.ListPage(clusters, offset).range_text}"
     if active < len(clusters):
         head += f", followed by {count(len(clusters) - active, 'former cluster')}"
-    if found.note:
-        head += f"\n:information_source: {found.note}"
+    if cluster_list.note:
+        head += f"\n:information_source: {cluster_list.note}"
     rows = [(c.id, _line(c)) for c in clusters]
     return registers.listing(
-        "cluster", head, rows, offset=offset, may_add=found.may_add
+        "cluster", head, rows, offset=offset, may_add=cluster_list.may_add
     )
 
 
-def card(cluster_card: ClusterCard, said: str = "") -> Post:
+def card(cluster_card: ClusterCard, prefix: str = "") -> Post:
     """Return a cluster's profile card, with its activity figures."""
     cluster = cluster_card.record
-    head = f"{said}*{name_with_acronym(cluster)}*"
+    head = f"{prefix}*{name_with_acronym(cluster)}*"
     if cluster.name_original:
         original = LANGUAGES.get(cluster.language or "", "")
         original_name = mrkdwn(cluster.name_original)
@@ -131,7 +131,7 @@ def card(cluster_card: ClusterCard, said: str = "") -> Post:
         [button("Edit", "clusters_edit", cluster.id)]
         if cluster_card.may_manage
         else [],
-        [f":bulb: {mrkdwn(tip)}" for tip in cluster_card.advice],
+        [f":bulb: {mrkdwn(tip)}" for tip in cluster_card.tips],
     )
 
 

@@ -76,7 +76,7 @@ def change(
     state: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
 ) -> View:
     """Return the role and cluster modal; ``entry`` is the current membership."""
-    membership, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
+    membership, cluster = (entry.member.membership, entry.cluster) if entry else (None, None)
     status = (
         f"currently has the role {group_labels.ROLES[membership.role]}"
         if membership
@@ -108,11 +108,11 @@ def change(
 def invite(state: MemberModalState, form: InvitationForm) -> View:
     """Return the modal for inviting a guest or editing an invitation."""
     entry = form.entry
-    membership = entry.member.place if entry else None
+    membership = entry.member.membership if entry else None
     sponsor = entry.sponsor if entry else None
     sponsors = cluster_names(form.sponsors, sponsor)
     default = next(iter(sponsors)) if len(sponsors) == 1 else None
-    last_day = (membership.expires_on if membership else None) or form.usual_end
+    last_day = (membership.expires_on if membership else None) or form.default_end
     latest = long_date(form.latest_end)
     blocks = (
         _person(state, entry),

@@ -57,7 +57,7 @@ def confirm_button(proposal: ClusterProposal) -> ButtonElement:
 
 
 def _proposal_value(proposal: ClusterProposal) -> str:
-    return f"{proposal.sig_id}:{proposal.id}:{proposal.asked_version}"
+    return f"{proposal.sig_id}:{proposal.id}:{proposal.requested_version}"
 
 
 def decided(notice: ProposalNotice) -> Post:
@@ -65,7 +65,7 @@ def decided(notice: ProposalNotice) -> Post:
     group = mrkdwn(notice.sig.name)
     if notice.proposal.state is ProposalState.ACCEPTED and notice.cluster is not None:
         text = f"*{mrkdwn(notice.cluster.name)}* now has a vote in *{group}*."
-        return paragraph(text + (" You represent it." if notice.has_voice else ""))
+        return paragraph(text + (" You represent it." if notice.has_vote else ""))
     text = (
         f"*{mrkdwn(notice.proposal.cluster.name)}* wasn't accepted as a cluster of "
         f"*{group}*. Perhaps it's listed under another name? You're still in the "
@@ -89,7 +89,7 @@ def decided_for_actor(notice: ProposalNotice) -> Post:
 def invited(notice: GuestNotice) -> Post:
     """Return a guest's invitation, with buttons for what they can do."""
     sig, entry = notice.sig, notice.entry
-    membership = entry.member.place
+    membership = entry.member.membership
     text = (
         f"*You've been invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
         f"{mrkdwn(membership.purpose)}\n{_limits(entry)}"
@@ -105,7 +105,7 @@ def invited(notice: GuestNotice) -> Post:
 def access_expiring(notice: GuestNotice) -> Post:
     """Warn a guest's sponsor that the guest's access is about to expire."""
     entry, sig = notice.entry, notice.sig
-    membership = entry.member.place
+    membership = entry.member.membership
     last_day = membership.expires_on or date.min
     affiliation = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
     text = (
@@ -120,12 +120,12 @@ def access_expiring(notice: GuestNotice) -> Post:
     return paragraph(text, extend, expire)
 
 
-def access_extended(entry: MemberEntry, *, is_longer: bool) -> Post:
+def access_extended(entry: MemberEntry, *, is_extended: bool) -> Post:
     """Confirm when a guest's access now ends."""
     guest = _who(entry.member.person.user_id)
-    last_day = long_date(entry.member.place.expires_on or date.min)
+    last_day = long_date(entry.member.membership.expires_on or date.min)
     text = f"Access for {guest} has been extended until {last_day}."
-    if not is_longer:
+    if not is_extended:
         text = f"Access for {guest} will end automatically on {last_day}."
     return paragraph(text)
 
@@ -162,7 +162,7 @@ def meetings_of(membership: Membership, default: str) -> str:
 
 
 def _limits(entry: MemberEntry) -> str:
-    membership = entry.member.place
+    membership = entry.member.membership
     until = (
         f" until {long_date(membership.expires_on)}" if membership.expires_on else ""
     )
@@ -225,7 +225,7 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         )
         return paragraph(f"{message} Type `/sig members` to see everyone.")
     page = pagination.ListPage(entries, offset, PAGE)
-    total = count(page.total, "person", "people") + page.shown
+    total = count(page.total, "person", "people") + page.range_text
     head = (
         f"*{total}* in {mrkdwn(sig.name)}. For details, type `/sig members show @name`."
     )
@@ -249,7 +249,7 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
 def card(member_card: MemberCard) -> Post:
     """Return a member's card, with the actions available to the reader."""
     entry = member_card.entry
-    membership, person = entry.member.place, entry.member.person
+    membership, person = entry.member.membership, entry.member.person
     lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
@@ -329,7 +329,7 @@ def already_in_cluster(name: str) -> Post:
 
 
 def _heading(entry: MemberEntry) -> str:
-    if entry.member.place.role is Role.EXTERNAL:
+    if entry.member.membership.role is Role.EXTERNAL:
         return "Guests"
     if entry.cluster is None:
         return "No cluster"
@@ -338,7 +338,7 @@ def _heading(entry: MemberEntry) -> str:
 
 def _line(entry: MemberEntry) -> str:
     facts = [_role(entry)] if entry.member.person.user_id else []
-    if entry.member.place.role is Role.EXTERNAL:
+    if entry.member.membership.role is Role.EXTERNAL:
         facts += filter(None, _represented(entry))
     line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
     return line if entry.member.is_active else f"{line} (account deactivated)"
@@ -347,7 +347,7 @@ def _line(entry: MemberEntry) -> str:
 def _represented(entry: MemberEntry) -> tuple[str, ...]:
     """Return a guest's affiliation, which distinguishes guests without an account."""
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
-    last_day = entry.member.place.expires_on
+    last_day = entry.member.membership.expires_on
     return (
         truncate(mrkdwn(entry.organisation), _NAME),
         truncate(mrkdwn(_kind(entry)), _KIND),
@@ -364,12 +364,12 @@ def _kind(entry: MemberEntry) -> str:
 
 
 def _role(entry: MemberEntry) -> str:
-    role = group_labels.ROLES[entry.member.place.role]
+    role = group_labels.ROLES[entry.member.membership.role]
     return f"{role}, cluster representative" if entry.is_voting else role
 
 
 def _terms(entry: MemberEntry, kind: str = "") -> list[str]:
-    membership = entry.member.place
+    membership = entry.member.membership
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "not specified"
     last_day = membership.expires_on
     return [
@@ -395,11 +395,11 @@ def _remove(entry: MemberEntry) -> ButtonElement:
         "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
     )
     return button(
-        "Remove", REMOVE, entry.member.person.id, sure=confirm, style="danger"
+        "Remove", REMOVE, entry.member.person.id, confirm=confirm, style="danger"
     )
 
 
 def _name(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
-    return f"{group_labels.ROLES[member.place.role]} (not linked to a Slack account)"
+    return f"{group_labels.ROLES[member.membership.role]} (not linked to a Slack account)"

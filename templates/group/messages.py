@@ -85,7 +85,7 @@ def conflict_warning(sig: Sig, step: int) -> str:
     )
 
 
-def offer_move(sigs: Sequence[Sig], *, may_found: bool) -> Post:
+def offer_move(sigs: Sequence[Sig], *, may_create: bool) -> Post:
     """Offer to move a group without a usable channel here, or to create a new one."""
     text = (
         "Would you like to move a group here? I can no longer post in the channel of:"
@@ -95,7 +95,7 @@ def offer_move(sigs: Sequence[Sig], *, may_found: bool) -> Post:
         for sig in sigs[:_MAX_OFFERS]
     ]
     new = row(button("Set up a new group", CREATE_GROUP), block_id="new")
-    return Post.of(text, rows, new if may_found else None)
+    return Post.of(text, rows, new if may_create else None)
 
 
 def offer_chair(sig: Sig) -> Post:

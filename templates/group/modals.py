@@ -107,7 +107,7 @@ def _holidays(codes: Iterable[str]) -> list[InputBlock]:
         COUNTRIES_BY_CONTINENT,
         [code for code in codes if code in COUNTRIES],
         placeholder=_SEARCH,
-        most=MAX_HOLIDAY_COUNTRIES,
+        max_selected=MAX_HOLIDAY_COUNTRIES,
         hint=label.hint,
     )
 

@@ -22,18 +22,18 @@ _NAME = 160
 _STEP = 200
 
 
-def listing(found: RecordList[NetworkCard], offset: int = 0) -> Post:
+def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
     """Return one page of the network list, those due a contact first."""
-    head = registers.count_heading("network", found.cards, offset)
-    if due := sum(c.is_silent for c in found.cards):
+    head = registers.count_heading("network", records.cards, offset)
+    if due := sum(c.is_contact_due for c in records.cards):
         head += f"\n:hourglass: {due} not contacted for 90 days or more."
-    rows = [(c.record.id, _line(c)) for c in found.cards]
+    rows = [(c.record.id, _line(c)) for c in records.cards]
     return registers.listing(
-        "network", head, rows, offset=offset, may_add=found.may_manage
+        "network", head, rows, offset=offset, may_add=records.may_manage
     )
 
 
-def card(network_card: NetworkCard, said: str = "") -> Post:
+def card(network_card: NetworkCard, prefix: str = "") -> Post:
     """Return a network's card with its actions."""
     network, value = network_card.record, network_card.record.id
     facts = (
@@ -58,14 +58,14 @@ def card(network_card: NetworkCard, said: str = "") -> Post:
     if network_card.may_manage:
         buttons.append(button("Edit", "networks_edit", value))
     meta = mrkdwn(" · ".join(filter(None, facts)))
-    return registers.card(f"{said}*{name_with_acronym(network)}*", meta, parts, buttons)
+    return registers.card(f"{prefix}*{name_with_acronym(network)}*", meta, parts, buttons)
 
 
 def details(
     state: RecordModalState, result: EditResult[Network], liaison: str | None
 ) -> View:
     """Return the form for adding or editing a network."""
-    *first, step, ended = registers.inputs(result.shown)
+    *first, step, ended = registers.inputs(result.form_record)
     liaison_input = forms.user_select(
         "liaison",
         "Contact person",
@@ -84,15 +84,15 @@ def contact(
         CONTACT,
         state,
         _conflict_notice(result),
-        f"When was the group last in touch with *{name_with_acronym(result.shown)}*?",
+        f"When was the group last in touch with *{name_with_acronym(result.form_record)}*?",
         forms.date_picker("day", "Date", day, required=True),
-        registers.inputs(result.shown, "next_step"),
+        registers.inputs(result.form_record, "next_step"),
         title="Log a contact",
     )
 
 
 def _line(card: NetworkCard) -> str:
-    network, icon = card.record, ":hourglass: " if card.is_silent else ""
+    network, icon = card.record, ":hourglass: " if card.is_contact_due else ""
     facts = (
         f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last(card)}"
     )
@@ -121,5 +121,5 @@ def _last(card: NetworkCard) -> str:
 
 
 def _conflict_notice(result: EditResult[Network]) -> list[Block]:
-    differs = result.stored.liaison_person_id != result.shown.liaison_person_id
+    differs = result.stored.liaison_person_id != result.form_record.liaison_person_id
     return registers.conflict_notice("network", result, *[_OTHER] if differs else [])

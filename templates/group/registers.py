@@ -49,13 +49,13 @@ def conflict_notice(
     noun: str, result: EditResult[Any], *extra_lines: str, names: Collection[str] = ()
 ) -> list[Block]:
     """Return an edit conflict notice listing the saved values that differ."""
-    if result.typed is None:
+    if result.unsaved is None:
         return []
     record, lines = type(result.stored), [_CONFLICT.format(noun)]
     for field in form_fields(record, names) if names else declared_fields(record):
         both = (
             getattr(version, field.attribute)
-            for version in (result.stored, result.typed)
+            for version in (result.stored, result.unsaved)
         )
         saved, unsaved = (fields.display_text(field, value) for value in both)
         if field.label.text and saved != unsaved:
@@ -91,7 +91,7 @@ def generic_listing(
 def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
     """Return a list heading with the record count and the range shown."""
     heading = (
-        f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).shown}"
+        f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).range_text}"
     )
     return heading if records else f"No {noun}s yet."
 
@@ -113,7 +113,7 @@ def remove(noun: str, record_id: int, said: str) -> ButtonElement:
     confirm = Confirm(
         f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Cancel"
     )
-    return button("Remove", f"{noun}s_remove", record_id, sure=confirm, style="danger")
+    return button("Remove", f"{noun}s_remove", record_id, confirm=confirm, style="danger")
 
 
 def form(
@@ -124,7 +124,7 @@ def form(
 ) -> View:
     """Return a record's form; ``asks`` replaces the default inputs."""
     title = noun.capitalize() if about.record_id else f"Add a {noun}"
-    blocks = asks or [*conflict_notice(noun, edited), *inputs(edited.shown)]
+    blocks = asks or [*conflict_notice(noun, edited), *inputs(edited.form_record)]
     view = forms.modal(f"{noun}_details", about, blocks, title=title)
     return ExpandableModal(view, type(edited.stored))
 

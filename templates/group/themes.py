@@ -35,24 +35,24 @@ _CONFLICT = (
 )
 
 
-def listing(found: RecordList[ThemeCard], offset: int = 0) -> Post:
+def listing(records: RecordList[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
-    total = len(found.cards)
-    retired = sum(bool(c.successor) for c in found.cards)
-    page_range = pagination.ListPage(found.cards, offset).shown
+    total = len(records.cards)
+    retired = sum(bool(c.successor) for c in records.cards)
+    page_range = pagination.ListPage(records.cards, offset).range_text
     head = f"*{count(total - retired, 'theme')}*{page_range}"
     if retired:
         head += f", plus {retired} merged (listed last)"
-    rows = [(c.record.id, _line(c)) for c in found.cards]
+    rows = [(c.record.id, _line(c)) for c in records.cards]
     return registers.listing(
-        "theme", head, rows, offset=offset, may_add=found.may_manage
+        "theme", head, rows, offset=offset, may_add=records.may_manage
     )
 
 
-def card(theme_card: ThemeCard, said: str = "") -> Post:
+def card(theme_card: ThemeCard, prefix: str = "") -> Post:
     """Show a theme with its actions; ``prefix`` is a confirmation shown first."""
     theme = theme_card.record
-    lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
+    lines = [f"{prefix}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
     lines += [_used(theme_card.use)]
     if theme_card.successor:
         lines.append(f"Merged into *{mrkdwn(theme_card.successor.label)}*.")
@@ -82,9 +82,9 @@ def form(
     state: RecordModalState, result: EditResult[Theme], themes: Sequence[Theme]
 ) -> View:
     """Return the form, with a warning if someone else has saved in the meantime."""
-    theme, stored = result.shown, result.stored
+    theme, stored = result.form_record, result.stored
     blocks: list[Content] = [*registers.inputs(theme)]
-    if result.typed:
+    if result.unsaved:
         text = mrkdwn(stored.description) or "_No description_"
         warning = _CONFLICT.format(label=mrkdwn(stored.label), text=text)
         blocks.insert(0, forms.note(truncate(warning, SECTION_LIMIT)))

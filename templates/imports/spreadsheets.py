@@ -26,7 +26,7 @@ _NEXT_STEPS = {
     TableKind.DATES: "See /meeting list.",
 }
 SENDING = DeliveryMessages(
-    making="Preparing the full preview…",
+    progress="Preparing the full preview…",
     done="Here's the full preview. To import the table, select *Save* in the summary.",
     refused="Slack won't let me upload the full preview here.",
     uncertain="The full preview may not have arrived. Please try again.",
@@ -51,8 +51,8 @@ def preview(
         )
     is_certain = not any(table.is_guess for table in plan.tables)
     value, style = forms.pack_metadata(source), "primary" if is_certain else None
-    save = button(f"Save {count(plan.taken, 'row')}", SAVE, value, style=style)
-    buttons = [save] if plan.taken else []
+    save = button(f"Save {count(plan.importable_count, 'row')}", SAVE, value, style=style)
+    buttons = [save] if plan.importable_count else []
     buttons += [] if is_complete else [button("Show full preview", FULL, value)]
     hint = "Nothing has been saved yet."
     if len(plan.tables) == 1:
@@ -98,7 +98,7 @@ def saved_message(plan: ImportPlan, result: ImportPlan) -> str:
     skipped_note = f", {skipped} skipped" if skipped else ""
     rows = zip(plan.rows(), result.rows(), strict=True)
     failed = _row_errors(now for before, now in rows if now.refusal != before.refusal)
-    head = f"Saved: {count(result.taken, 'row')}{skipped_note}. {next_steps}"
+    head = f"Saved: {count(result.importable_count, 'row')}{skipped_note}. {next_steps}"
     return "\n".join([head, *truncate_list(failed, _LINES)])
 
 

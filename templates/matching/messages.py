@@ -112,7 +112,7 @@ def introduction_request(request: IntroductionRequest) -> Post:
     ours = f"{OUR_VERBS[request.side]}:\n{quoted(request.own)}"
     their_heading = f"{cluster_name(other)} {VERBS[other.kind]}"
     theirs = f"*{their_heading}* ({details_line(other)}):\n{quoted(other)}"
-    status = _ANSWERS[request.standing]
+    status = _ANSWERS[request.status]
     text = f"{status} {their_heading}:\n{quoted(other)}"
     return Post.of(f"{ours}\n{theirs}", status, _buttons(request), text=text)
 
@@ -149,7 +149,7 @@ def direct_introduction(intro: DirectIntroduction) -> Post:
             f"<@{intro.other_user}>. Click their name and select *Message*. I've given "
             "them your name too."
         )
-        if intro.is_doubtful:
+        if intro.may_be_unreachable:
             headline += (
                 " Slack says one of the two accounts can't be reached. If you don't "
                 "hear back, ask in the group's channel."
@@ -166,4 +166,4 @@ def _buttons(request: IntroductionRequest) -> list[ButtonElement]:
         IntroductionStatus.WAITING: [no],
         IntroductionStatus.DECLINED: [yes],
     }
-    return by_status.get(request.standing, [])
+    return by_status.get(request.status, [])

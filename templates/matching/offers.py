@@ -92,7 +92,7 @@ class OfferModalState(ModalState):
 class OfferFormValues:
     """The form's values; ``practice`` is the label of the selected practice."""
 
-    statement: OfferInput = field(default_factory=OfferInput)
+    values: OfferInput = field(default_factory=OfferInput)
     practice: str = ""
 
 
@@ -101,17 +101,17 @@ def offer_modal(
     form: OfferFormValues,
     themes: Sequence[Theme],
     *,
-    warned: Sequence[str] = (),
+    contacts: Sequence[str] = (),
     newer: Offer | None = None,
 ) -> View:
     """Return the prefilled form, with any warnings at the top."""
-    values, labels = form.statement, {theme.slug: theme.label for theme in themes}
+    values, labels = form.values, {theme.slug: theme.label for theme in themes}
     theme = values.theme if values.theme in labels else None
     number, name = (
         values.practice_id,
         form.practice or f"Practice {values.practice_id}",
     )
-    blocks: list[Content] = [*_warnings(warned, newer)]
+    blocks: list[Content] = [*_warnings(contacts, newer)]
     if not state.offer_id:
         blocks.append(forms.radios("kind", "Type", _KINDS, values.kind, required=True))
     if themes:
@@ -142,7 +142,7 @@ def offer_modal(
             "White paper",
             _PRINT,
             _PRINT if values.may_print else (),
-            meaning=_PRINTED,
+            descriptions=_PRINTED,
         ),
     ]
     title = "Edit offer or request" if state.offer_id else "New offer or request"
@@ -153,7 +153,7 @@ def form_values(offer: Offer) -> OfferFormValues:
     """Return the form's values for editing an existing offer or request."""
     number = offer.practice_number
     return OfferFormValues(
-        statement=OfferInput(
+        values=OfferInput(
             kind=offer.kind,
             theme=offer.theme,
             text=offer.text,
@@ -170,7 +170,7 @@ def read_form_values(submitted: Mapping[str, Any]) -> OfferFormValues:
     values: dict[str, Any] = forms.read_values(submitted)
     kind, until, practice = (values.get(name) for name in ("kind", "until", "practice"))
     return OfferFormValues(
-        statement=OfferInput(
+        values=OfferInput(
             kind=OfferKind(kind) if kind else None,
             theme=values.get("theme"),
             text=values.get("text") or "",
@@ -213,23 +213,23 @@ def _warnings(contacts: Sequence[str], newer: Offer | None) -> list[str]:
 class OfferListPosition:
     """The filter and offset of the list being viewed."""
 
-    shown: OfferFilter = OfferFilter.OURS
+    filter: OfferFilter = OfferFilter.OURS
     offset: int = 0
 
 
 def listing(
-    entries: Sequence[OfferListEntry], position: OfferListPosition, *, said: str = ""
+    entries: Sequence[OfferListEntry], position: OfferListPosition, *, notice: str = ""
 ) -> Post:
     """List one page of offers and requests; ``notice`` confirms the last action."""
     page = pagination.ListPage(entries, position.offset, PAGE)
-    current = OfferListPosition(shown=position.shown, offset=page.first)
-    head = f"*{_HEADS[position.shown]}:* {_counted(page)}"
+    current = OfferListPosition(filter=position.filter, offset=page.first)
+    head = f"*{_HEADS[position.filter]}:* {_counted(page)}"
     if not entries:
         head += " Select *New* to add one."
     rows = [_row(entry, current) for entry in page.entries]
-    paging = row(*page.buttons("offer", lambda offset: f"{current.shown}:{offset}"))
-    body = _filters(position.shown), rows, paging
-    return Post.of(said, head, body, text=f"{said} {head}".strip())
+    paging = row(*page.buttons("offer", lambda offset: f"{current.filter}:{offset}"))
+    body = _filters(position.filter), rows, paging
+    return Post.of(notice, head, body, text=f"{notice} {head}".strip())
 
 
 def saved(offer: Offer) -> Post:
@@ -267,20 +267,20 @@ def reopened(offer: Offer) -> str:
 
 
 def matches(
-    offer_matches: Sequence[OfferMatch], *, offset: int = 0, said: str = ""
+    offer_matches: Sequence[OfferMatch], *, offset: int = 0, notice: str = ""
 ) -> Post:
     """List one page of matches, best first."""
     if not offer_matches:
         text = (
-            f"{said} There are no matches at the moment. Add what your cluster offers "
+            f"{notice} There are no matches at the moment. Add what your cluster offers "
             "or is looking for."
         ).strip()
         return paragraph(text, button("New offer or request", NEW))
     page = pagination.ListPage(offer_matches, offset, MATCH_PAGE)
     head = f"*Matching offers and requests:* {_counted(page)}"
     rows = [_pair(match, page.first) for match in page.entries]
-    text = f"{said} {head}".strip()
-    return Post.of(said, head, rows, page.buttons(MATCHES), text=text)
+    text = f"{notice} {head}".strip()
+    return Post.of(notice, head, rows, page.buttons(MATCHES), text=text)
 
 
 def introduction_requested(match: OfferMatch) -> str:
@@ -298,7 +298,7 @@ def introduction_requested(match: OfferMatch) -> str:
 def read_position(value: str) -> OfferListPosition:
     """Decode the list's filter and offset from a button value."""
     offer_filter, _, offset = value.partition(":")
-    return OfferListPosition(shown=OfferFilter(offer_filter), offset=int(offset))
+    return OfferListPosition(filter=OfferFilter(offer_filter), offset=int(offset))
 
 
 def read_row(value: str) -> tuple[int, OfferListPosition]:
@@ -308,7 +308,7 @@ def read_row(value: str) -> tuple[int, OfferListPosition]:
 
 
 def _value(offer_id: int, position: OfferListPosition) -> str:
-    return f"{offer_id}:{position.shown}:{position.offset}"
+    return f"{offer_id}:{position.filter}:{position.offset}"
 
 
 def _counted(page: pagination.ListPage[Any]) -> str:

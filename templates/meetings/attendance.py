@@ -51,12 +51,12 @@ def form(
     state: RecordModalState,
     sheet: AttendanceSheet,
     *,
-    typed: AttendanceRecord | None = None,
+    unsaved: AttendanceRecord | None = None,
 ) -> View:
-    """Return the attendance modal. ``typed`` is unsaved input after a conflict."""
-    marked, meeting = typed or sheet.marked, sheet.meeting
+    """Return the attendance modal. ``unsaved`` is unsaved input after a conflict."""
+    marked, meeting = unsaved or sheet.marked, sheet.meeting
     blocks: list[Content] = [f"*{meeting.ref}* {mrkdwn(meeting.title)}"]
-    if typed is not None:
+    if unsaved is not None:
         blocks.append("\n".join((_CONFLICT, *_lines(sheet))))
     elif marked != sheet.stored:
         blocks.append(_SUGGESTED)

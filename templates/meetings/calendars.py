@@ -74,14 +74,14 @@ def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
     """Show a newly created feed link, or the status of the existing feed."""
     group, value = (
         mrkdwn(calendar_feed.sig.name),
-        f"{calendar_feed.sig.id}:{calendar_feed.mark}",
+        f"{calendar_feed.sig.id}:{calendar_feed.fingerprint}",
     )
-    if not calendar_feed.mark:
+    if not calendar_feed.fingerprint:
         return paragraph(
             f"Your calendar link for *{group}* has been turned off. Type `/meeting "
             "calendar` if you need a new one."
         )
-    new = button("New link", RENEW, value, sure=_RENEW)
+    new = button("New link", RENEW, value, confirm=_RENEW)
     off = button("Turn off", SWITCH_OFF, value, style="danger")
     if calendar_feed.secret is None:
         text = (

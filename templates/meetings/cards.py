@@ -68,16 +68,16 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     return "\n".join((meetings.named(meeting), when, meetings.where(meeting)))
 
 
-def listing(found: MeetingList, *, offset: int = 0, reader: str | None = None) -> Post:
+def listing(meetings_list: MeetingList, *, offset: int = 0, reader: str | None = None) -> Post:
     """Return one page of the list. ``reader`` is the reader's time zone."""
-    page, period = pagination.ListPage(found.meetings, offset), found.which
+    page, period = pagination.ListPage(meetings_list.meetings, offset), meetings_list.filter
     return Post.of(
-        f"*{_HEADINGS[period]}:* {page.total}{page.shown}",
+        f"*{_HEADINGS[period]}:* {page.total}{page.range_text}",
         [
             pagination.row(_line(meeting, reader), SHOW, meeting.number)
             for meeting in page.entries
         ],
-        "" if page.total else _empty_text(found),
+        "" if page.total else _empty_text(meetings_list),
         page.buttons("meeting", lambda at: f"{period}:{at}", ("Back", "More")),
         [
             button(other.word, FILTERS[other], other, 0)
@@ -85,7 +85,7 @@ def listing(found: MeetingList, *, offset: int = 0, reader: str | None = None) -
             if other is not period
         ],
         button("Schedule a meeting", NEW, "new", style="primary")
-        if found.may_schedule
+        if meetings_list.may_schedule
         else None,
     )
 
@@ -135,7 +135,7 @@ def _line(meeting: Meeting, reader: str | None) -> str:
 
 
 def _empty_text(meeting_list: MeetingList) -> str:
-    if meeting_list.which is not MeetingFilter.COMING:
+    if meeting_list.filter is not MeetingFilter.COMING:
         return "There are none."
     if meeting_list.may_schedule:
         return (

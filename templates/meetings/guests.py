@@ -57,7 +57,7 @@ def listed(guest_list: EmailGuestList) -> Post:
         text = f"No one has been invited to {group} by email yet."
     rows: list[Content] = []
     for guest in guest_list.guests[:_SHOWN]:
-        end = button("Remove guest", END, guest_list.sig.id, guest.person_id, sure=_END)
+        end = button("Remove guest", END, guest_list.sig.id, guest.person_id, confirm=_END)
         rows += _line(guest), row(end, block_id=f"guest_{guest.person_id}")
     more = f"_{total - _SHOWN} more not shown._" if total > _SHOWN else ""
     invite = button("Invite by email", INVITE, guest_list.sig.id, style="primary")
@@ -81,7 +81,7 @@ def form(state: RecordModalState, options: InvitationForm) -> View:
         forms.menu("sponsor", "Inviting cluster", clusters, only, required=True),
         required("purpose", "Reason for the invitation", limit=PURPOSE_LIMIT),
         forms.date_picker(
-            "expires_on", "End date", options.usual_end, hint=end_hint, required=True
+            "expires_on", "End date", options.default_end, hint=end_hint, required=True
         ),
         forms.text(
             "meetings",

@@ -72,7 +72,7 @@ def _event(invitation: Invitation, mail_from: str | None) -> dict[str, Any]:
     return {
         "uid": normalise_line(invitation.uid),
         "sequence": invitation.sequence,
-        "dtstamp": _utc_seconds(invitation.made_at),
+        "dtstamp": _utc_seconds(invitation.created_at),
         "last-modified": _utc_seconds(invitation.changed_at),
         "dtstart": meeting.starts_at.astimezone(zone),
         "dtend": meeting.ends_at.astimezone(zone),

@@ -91,10 +91,10 @@ def series_ended(notice: SeriesAnnouncement) -> Post:
             f"({meetings.recurrence(notice.series)}) is ending."
         )
     ]
-    if notice.called_off:
-        reason = mrkdwn(notice.called_off[0].cancelled_reason)
+    if notice.cancelled:
+        reason = mrkdwn(notice.cancelled[0].cancelled_reason)
         lines += [reason] if reason else []
-        lines += ["These meetings have been cancelled:", *_listed(notice.called_off)]
+        lines += ["These meetings have been cancelled:", *_listed(notice.cancelled)]
     return _post(*lines)
 
 
@@ -163,7 +163,7 @@ def series_changed(result: SeriesChange) -> Post:
     lines = [f"Saved. The series repeats {meetings.recurrence(result.series)}."]
     if names := ", ".join(meeting.ref for meeting, _ in result.moved):
         lines.append(f"Rescheduled: {names}.")
-    if names := ", ".join(meeting.ref for meeting in result.kept):
+    if names := ", ".join(meeting.ref for meeting in result.unchanged):
         lines.append(
             f"Left as they are, because they were changed individually: {names}."
         )
@@ -172,14 +172,14 @@ def series_changed(result: SeriesChange) -> Post:
 
 def ended(result: MeetingChange, *, reader: str | None = None) -> Post:
     """Confirm the end of a series and list the cancelled meetings."""
-    if not result.called_off:
+    if not result.cancelled:
         return _post(
             "This series has already ended. Any remaining meetings are under "
             "`/meeting list`."
         )
     return _post(
         "The series has ended. These meetings have been cancelled:",
-        *_listed(result.called_off, reader),
+        *_listed(result.cancelled, reader),
     )
 
 

@@ -131,14 +131,14 @@ def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
 
 def answered(replies: RsvpView) -> Post:
     """Confirm a reply to the person who gave it."""
-    reply = own_reply(replies.own, replies.own_represented_by)
+    reply = own_reply(replies.own_reply, replies.own_represented_by)
     until = "You can change your reply until the meeting starts."
     return _status_post(f"Thank you. {reply} {until}", replies)
 
 
 def status(replies: RsvpView) -> Post:
     """Show the reader's own reply and how many clusters are expected."""
-    return _status_post(own_reply(replies.own, replies.own_represented_by), replies)
+    return _status_post(own_reply(replies.own_reply, replies.own_represented_by), replies)
 
 
 def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
@@ -148,7 +148,7 @@ def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
     if not guests:
         return paragraph(f"{title}\nNo replies yet.")
     page = pagination.ListPage(guests, offset)
-    head, lines = title + page.shown, "\n".join(map(_line, page.entries))
+    head, lines = title + page.range_text, "\n".join(map(_line, page.entries))
     paging = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
     return Post.of(head, lines, paging, text=fallback_text(head, lines))
 

@@ -91,7 +91,7 @@ def names(items: Sequence[str]) -> str:
 def consequences(preview: SuccessionPreview) -> Iterator[str]:
     """Yield one sentence for each effect of a planned change."""
     is_split = preview.kind is SuccessionKind.SPLIT
-    new, assets = names(preview.new_names), preview.stock
+    new, assets = names(preview.new_names), preview.assets
     yield _practices(preview)
     yield _votes(preview)
     if assets.people:
@@ -127,7 +127,7 @@ def consequences(preview: SuccessionPreview) -> Iterator[str]:
 
 
 def _practices(preview: SuccessionPreview) -> str:
-    number = preview.stock.practices
+    number = preview.assets.practices
     if not number:
         return "No practices are affected."
     keep = (
@@ -139,7 +139,7 @@ def _practices(preview: SuccessionPreview) -> str:
 
 
 def _votes(preview: SuccessionPreview) -> str:
-    before, after = preview.voices_before, preview.voices_after
+    before, after = preview.votes_before, preview.votes_after
     if before == after:
         return "The number of votes won't change."
     seats = "votes will become" if before > 1 else "vote will become"
@@ -147,7 +147,7 @@ def _votes(preview: SuccessionPreview) -> str:
 
 
 def _profile(preview: SuccessionPreview, *, is_split: bool, new: str) -> Iterator[str]:
-    assets = preview.stock
+    assets = preview.assets
     if preview.kind is SuccessionKind.RENAME:
         yield "Its profile, networks and hubs will be carried over."
         return
@@ -246,7 +246,7 @@ def _undo_button(succession: Succession, sig_id: int) -> ButtonElement:
         yes="Undo",
         no="Cancel",
     )
-    return button("Undo", UNDO, sig_id, succession.id, sure=confirm)
+    return button("Undo", UNDO, sig_id, succession.id, confirm=confirm)
 
 
 def _are(succession: Succession) -> str:

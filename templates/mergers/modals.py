@@ -76,7 +76,7 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
             "Type of change",
             {kind: name for kind, (name, _) in KINDS.items()},
             plan.kind,
-            meaning={kind: meaning for kind, (_, meaning) in KINDS.items()},
+            descriptions={kind: meaning for kind, (_, meaning) in KINDS.items()},
             required=True,
         ),
         forms.multi_select(
@@ -85,7 +85,7 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
             groups,
             [id_ for id_ in map(str, plan.predecessors) if id_ in active_ids],
             placeholder="Select clusters",
-            most=MAX_PREDECESSORS,
+            max_selected=MAX_PREDECESSORS,
             hint="Their earlier contributions will keep these names.",
             required=True,
         ),
@@ -95,7 +95,7 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
             groups,
             [id_ for id_ in map(str, plan.successors) if id_ in active_ids],
             placeholder="Select clusters",
-            most=MAX_PREDECESSORS,
+            max_selected=MAX_PREDECESSORS,
             hint="Leave blank if a new cluster is being created.",
         ),
         forms.text(
@@ -150,7 +150,7 @@ def step_2(
         f"*Step 2 of 2.* {headline(preview)}",
         text if utf16_length(text) <= SECTION_LIMIT else lines,
         _heir(state.plan, preview),
-        _actions(state.plan, preview.stock.actions),
+        _actions(state.plan, preview.assets.actions),
         forms.text(
             "note", "Note", state.plan.note, limit=MAX_NOTE, lines=True, hint=hint
         ),
@@ -191,7 +191,7 @@ def _boxes(
         "More open action items" if index else "Open action items to transfer",
         {str(a.number): f"{a.ref} {a.title}" for a in actions},
         {str(a.number) for a in actions if a.number not in plan.left},
-        meaning={str(a.number): a.owner for a in actions},
+        descriptions={str(a.number): a.owner for a in actions},
         hint=None if index else "Unticked items will be left without an owner.",
     )
 

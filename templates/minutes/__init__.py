@@ -149,9 +149,9 @@ def _buttons(
         yield button("Edit", EDIT, value)
         yield button("Upload text", UPLOAD, value)
         if record.meeting.status is MeetingStatus.HELD:
-            yield button("Circulate", CIRCULATE, value, sure=_CIRCULATE)
+            yield button("Circulate", CIRCULATE, value, confirm=_CIRCULATE)
     if may_approve and status is MinutesStatus.CIRCULATED:
-        yield button("Approve", APPROVE, value, sure=_APPROVE, style="primary")
+        yield button("Approve", APPROVE, value, confirm=_APPROVE, style="primary")
     if not may_write and status is MinutesStatus.CIRCULATED:
         yield from _feedback_buttons(record)
     yield button("Download", FILES, value)
@@ -245,7 +245,7 @@ def approved(record: MinutesSource) -> Post:
 
 def feedback_received(feedback: SavedFeedback) -> Post:
     """Acknowledge feedback on circulated minutes."""
-    if feedback.answer.text:
+    if feedback.feedback.text:
         return paragraph(
             "Thank you. I've passed your correction on to the minute-taker."
         )
@@ -268,15 +268,15 @@ def sending(record: MinutesSource) -> DeliveryMessages:
     """Return the progress and error messages for the download."""
     ref = record.meeting.ref
     return DeliveryMessages(
-        making=f"Preparing the minutes of {ref}…",
+        progress=f"Preparing the minutes of {ref}…",
         done=f"Here are the minutes of {ref}, as a text file and a web page.",
         refused=f"{NO_PERMISSION} files:write.",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear here, select "
             "Download again."
         ),
-        not_made=CREATION_FAILED,
-        nowhere="I can't send you direct messages, so I can't deliver the files.",
+        error_prefix=CREATION_FAILED,
+        unreachable="I can't send you direct messages, so I can't deliver the files.",
     )
 
 

@@ -88,7 +88,7 @@ def thread_header(record: MinutesSource) -> Post:
         button("Add action", ACTION, value),
         button("Agenda", AGENDA, value),
         button("Attendance", MARK, value),
-        button("End meeting", END, value, sure=_END),
+        button("End meeting", END, value, confirm=_END),
     )
 
 

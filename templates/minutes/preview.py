@@ -279,4 +279,4 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         yield button("Previous", PAGES[0], *_place(view, start - PAGE_SIZE))
     if start + PAGE_SIZE < len(draft.items):
         yield button("Next", PAGES[1], *_place(view, start + PAGE_SIZE))
-    yield button("Discard", DISCARD, *_place(view, start), sure=_DISCARD)
+    yield button("Discard", DISCARD, *_place(view, start), confirm=_DISCARD)

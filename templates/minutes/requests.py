@@ -21,18 +21,18 @@ def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     return button("Add notes", ADD, sig_id, meeting.number, style="primary")
 
 
-def request(found: MissingMinutes) -> Post:
+def request(missing: MissingMinutes) -> Post:
     """Ask the minute-taker for the notes of a past meeting."""
-    meeting, sig = found.meeting, found.sig
+    meeting, sig = missing.meeting, missing.sig
     day = long_date(meeting.starts_local.date())
     name = f"{named(meeting)} ({day}, {mrkdwn(sig.name)})"
-    lead = "There are no minutes yet for" if found.step else "Do you have notes from"
+    lead = "There are no minutes yet for" if missing.step else "Do you have notes from"
     text = (
-        f":memo: {lead} {name}{'.' if found.step else '?'}\nPaste your notes here, or "
+        f":memo: {lead} {name}{'.' if missing.step else '?'}\nPaste your notes here, or "
         "send me the Word file, the PDF or the recap from Teams or Zoom. I'll turn "
         "them into minutes and actions for you to check."
     )
-    if found.is_last:
+    if missing.is_last:
         text += " This is my last reminder."
     buttons = [add_button(sig.id, meeting)]
     if meeting.minutes_status is MinutesStatus.DRAFT:

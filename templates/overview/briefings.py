@@ -34,7 +34,7 @@ Row = tuple[str, str, str]
 
 
 def _button(sig: Sig, text: str, command: str, index: int = 0) -> ButtonElement:
-    return buttons.button(text, buttons.INTENT_ACTIONS[index], sig.id, about=command)
+    return buttons.button(text, buttons.INTENT_ACTIONS[index], sig.id, argument=command)
 
 
 def _rows(sig: Sig, rows: Iterable[Row]) -> list[Block]:
@@ -127,7 +127,7 @@ def _deadlines(
     def local(moment: datetime) -> date:
         return moment.astimezone(home.sig.zone_for(None)).date()
 
-    for survey in home.calls:
+    for survey in home.surveys:
         name = f"the survey {survey_messages.subject(survey)}"
         text = f"{name} closes" if survey.own else f"reply to {name}"
         yield survey.last_day, (text, "View", "/sig ask list")
@@ -172,7 +172,7 @@ def pending(
 
     rows: list[Row] = []
     for survey in surveys:
-        names = [survey.names.get(key, key) for key in survey.silent]
+        names = [survey.names.get(key, key) for key in survey.unanswered]
         text = missing(
             f"Survey {survey_messages.subject(survey)}", names, may_name=survey.may_lead
         )

@@ -135,7 +135,7 @@ def _choice_button(
     line = choice.wish.line
     while len(json.dumps(line)) > _VALUE:
         line = line[:-1]
-    return buttons.button(text, action_id, sig.id, about=line)
+    return buttons.button(text, action_id, sig.id, argument=line)
 
 
 def welcome(sig: Sig) -> Post:
@@ -144,12 +144,12 @@ def welcome(sig: Sig) -> Post:
 
 
 def join_prompt(
-    sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None
+    sig: Sig, *, asks_cluster: bool = False, wish: Wish | None = None
 ) -> Post:
     """Invite someone to join the group; their request is answered afterwards."""
     steps = start_hint(asks_cluster=asks_cluster)
     text = f"Hello! I look after *{mrkdwn(sig.name)}*. {steps}"
-    return paragraph(text, buttons.start(sig.id, asks.line if asks else ""))
+    return paragraph(text, buttons.start(sig.id, wish.line if wish else ""))
 
 
 def group_question(groups: Sequence[Sig], text: str) -> Post:

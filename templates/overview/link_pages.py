@@ -96,10 +96,10 @@ def settings(notice: Sequence[str], *, has_agreed: bool) -> WebPage:
 def data(choices: PrivacyChoices, stored: Sequence[str]) -> WebPage:
     """Return the page that shows a person's stored data and privacy choices."""
     yes_or_no = {"yes": "Yes", "no": "No"}
-    inputs = [WebInput(f"may_{key}", key.word, yes_or_no) for key in choices.said]
+    inputs = [WebInput(f"may_{key}", key.word, yes_or_no) for key in choices.consents]
     consents = {
         f"may_{key}": "yes" if is_given else "no"
-        for key, is_given in choices.said.items()
+        for key, is_given in choices.consents.items()
     }
     return WebPage(
         "Your data",
@@ -114,7 +114,7 @@ def data(choices: PrivacyChoices, stored: Sequence[str]) -> WebPage:
 def meeting(view: RsvpView) -> WebPage:
     """Return the RSVP page."""
     record = view.meeting
-    before = RSVP_LABELS.get(view.own or "")
+    before = RSVP_LABELS.get(view.own_reply or "")
     prompt = (
         f"You replied: {before}. Would you like to change that?"
         if before
@@ -158,10 +158,10 @@ def survey(view: SurveyView) -> WebPage:
         f"Please answer by {long_date(view.last_day)}. The group will see your answer."
     )
     buttons = {SEND: "Send", NOTHING: "Nothing this time"}
-    if not view.call.is_for_practices:
+    if not view.survey.is_for_practices:
         before = {"text": view.own.text} if view.own else {}
         inputs = [WebInput("text", "Your cluster's answer")]
-        return WebPage(view.call.text, [until], buttons, inputs, typed=before)
+        return WebPage(view.survey.text, [until], buttons, inputs, typed=before)
     inputs = [
         WebInput("title", "Title", rows=1),
         WebInput("what", "What do you do?"),
@@ -169,7 +169,7 @@ def survey(view: SurveyView) -> WebPage:
         WebInput("result", "What was the result?"),
     ]
     lines = [until, "Please don't include anything that could identify a patient."]
-    return WebPage(f"Practices about {view.call.text}", lines, buttons, inputs)
+    return WebPage(f"Practices about {view.survey.text}", lines, buttons, inputs)
 
 
 def question(
@@ -187,7 +187,7 @@ def question(
             WebInput(
                 "text",
                 form_question.label,
-                form_question.words if form_question.is_listed else None,
+                form_question.options if form_question.is_listed else None,
             )
         ],
         hidden={"name": form_question.name},
@@ -222,8 +222,8 @@ def installed(workspace: str, *, days: int) -> WebPage:
     return WebPage(f"Convenor has been added to {workspace}", [first], below=[last])
 
 
-def install_failed(message: str, *, again: str) -> WebPage:
+def install_failed(message: str, *, retry_url: str) -> WebPage:
     """Return the page shown when installation fails."""
     return WebPage(
-        "Convenor wasn't installed", [message], links={again: "Try again"}, status=400
+        "Convenor wasn't installed", [message], links={retry_url: "Try again"}, status=400
     )

@@ -36,12 +36,12 @@ _UPLOAD_FAILED = (
     "The files couldn't be uploaded to Slack. Please try again, or ask the chair."
 )
 SENDING = DeliveryMessages(
-    coming="I'll send it to you in a direct message.",
-    making="Preparing your data…",
+    started="I'll send it to you in a direct message.",
+    progress="Preparing your data…",
     done="Here's your data. Only you can see it.",
     refused=_UPLOAD_FAILED,
     uncertain=_UPLOAD_FAILED,
-    nowhere="I can't send you a direct message. Please ask the chair.",
+    unreachable="I can't send you a direct message. Please ask the chair.",
 )
 
 
@@ -54,14 +54,14 @@ def notice(
     return _post(parts, *buttons, last=f"Questions? Ask {contact}.")
 
 
-def rights_buttons(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
+def rights_buttons(sig_id: int, *, is_leader: bool) -> Sequence[ButtonElement]:
     """Return a button for each data right."""
     labels = {
         SHOW: "View my data",
         CHOOSE: "Name and consent",
         PREVIEW: "Delete my data",
     }
-    labels |= {OTHER: "Delete someone's data"} if leads else {}
+    labels |= {OTHER: "Delete someone's data"} if is_leader else {}
     return [button(label, action, sig_id) for action, label in labels.items()]
 
 
@@ -93,8 +93,8 @@ def files(group: str, personal_data: PersonalData) -> Sequence[OutgoingFile]:
 
 def choices_form(state: RecordModalState, choices: PrivacyChoices) -> View:
     """Return the name and consent modal; its metadata lists the consents offered."""
-    labels = {str(key): key.word for key in choices.said}
-    ticked = [key for key, is_given in choices.said.items() if is_given]
+    labels = {str(key): key.word for key in choices.consents}
+    ticked = [key for key, is_given in choices.consents.items() if is_given]
     blocks = (
         forms.text("name", "Your name", choices.name, limit=NAME_LIMIT),
         forms.checkboxes("consents", "I allow Convenor to", labels, ticked),
@@ -146,7 +146,7 @@ def preview(
     """Return the erasure preview with the Delete button."""
     value = json.dumps({"g": sig_id, "p": person.id, "n": names}, ensure_ascii=False)
     name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
-    erase = button("Delete", ERASE, value, sure=_CONFIRM_DELETE, style="danger")
+    erase = button("Delete", ERASE, value, confirm=_CONFIRM_DELETE, style="danger")
     return _post(parts, erase, last=f"Delete all data about {name}?")
 
 

@@ -142,15 +142,15 @@ def preview(
     )
     parts = {
         "What will be deleted": (
-            f"{_counted(erasure_preview.goes)}. Membership will end."
+            f"{_counted(erasure_preview.deleted)}. Membership will end."
         ),
         "Removed from all texts and my own messages": (
             f"Slack mentions{names}. This includes file names, but not misspellings "
             "or a first name on its own."
         ),
-        "Kept without the name": erasure_preview.stays
+        "Kept without the name": erasure_preview.retained
         and (
-            f"{_counted(erasure_preview.stays)}. Shared practices belong to their "
+            f"{_counted(erasure_preview.retained)}. Shared practices belong to their "
             "cluster, and the rest is part of the group's records. The audit log "
             "will use a pseudonym."
         ),

@@ -47,7 +47,7 @@ _NO_CLUSTERS = "There's no chart because the group has no clusters yet."
 class _Style(NamedTuple):
     """Escaping and emphasis for Slack or a terminal."""
 
-    spell: Callable[[str], str]
+    escape: Callable[[str], str]
     strong: str
     aside: str
 
@@ -90,7 +90,7 @@ def _texts(report: YearReport, style: _Style, *, limit: int) -> Iterator[str]:
 
 
 def _head(report: YearReport, style: _Style) -> str:
-    title = f"{style.spell(truncate(report.group, _NAME))} in {report.year}"
+    title = f"{style.escape(truncate(report.group, _NAME))} in {report.year}"
     until = f", up to {long_date(report.until)}" if report.until else ""
     return f"{style.strong.format(title)}{until}\n{_in_words(report)}."
 
@@ -110,10 +110,10 @@ def _in_words(report: YearReport) -> str:
 
 
 def _title(row: ClusterYear, style: _Style) -> str:
-    name = style.spell(truncate(row.name, _NAME))
+    name = style.escape(truncate(row.name, _NAME))
     if row.now_part_of:
         successors = ", ".join(
-            style.spell(truncate(name, _NAME)) for name in row.now_part_of
+            style.escape(truncate(name, _NAME)) for name in row.now_part_of
         )
         return f"{name} (now part of {successors})"
     return f"{name} (no longer active)" if row.is_former else name
@@ -241,18 +241,18 @@ def files(report: YearReport) -> FileBatch:
         description=f"The figures for {report.year} as a table.",
     )
     if not report.clusters:
-        return FileBatch(made=(table_file,), trouble=_NO_CLUSTERS)
+        return FileBatch(files=(table_file,), warning=_NO_CLUSTERS)
     try:
         image = chart(report)
     except UnavailableError as error:
-        return FileBatch(made=(table_file,), trouble=str(error))
+        return FileBatch(files=(table_file,), warning=str(error))
     chart_file = OutgoingFile(
         name=f"{name}.png",
         title=f"{title}: chart",
         content=image,
         description=alternative_text(report),
     )
-    return FileBatch(made=(table_file, chart_file))
+    return FileBatch(files=(table_file, chart_file))
 
 
 def sending(report: YearReport) -> DeliveryMessages:
@@ -263,13 +263,13 @@ def sending(report: YearReport) -> DeliveryMessages:
         f"{year}`."
     )
     return DeliveryMessages(
-        making=f"Preparing the table and chart for {year}…",
+        progress=f"Preparing the table and chart for {year}…",
         done=f"Here are the report files for {year}. Only you can see them.",
         refused=f"I'm not allowed to upload files here. {fallback}",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear, run `/sig "
             f"report {year}` again."
         ),
-        not_made=CREATION_FAILED,
-        nowhere=f"I can't send you the files by direct message. {fallback}",
+        error_prefix=CREATION_FAILED,
+        unreachable=f"I can't send you the files by direct message. {fallback}",
     )

@@ -146,7 +146,7 @@ def _open_button(record: SearchRecord) -> ButtonElement:
     is_blank = record.kind is RecordKind.MINUTES and record.status
     command = "/meeting show" if is_blank else _COMMANDS[record.kind]
     line = f"{command} {record.key or record.ref}"
-    return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, about=line)
+    return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, argument=line)
 
 
 def _marked(spans: Iterable[Span]) -> str:

@@ -242,8 +242,8 @@ def _clusters(status: GroupStatus) -> Iterator[str]:
             f"{_ADVICE_PREFIX} That's more than expected. You can change the range "
             "with `/sig setup`."
         )
-    if status.silent:
-        names = _names(cluster.name for cluster in status.silent)
+    if status.without_contributions:
+        names = _names(cluster.name for cluster in status.without_contributions)
         yield f"No practices yet from {names}."
         yield (
             f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers: "
@@ -258,12 +258,12 @@ def _networks(status: GroupStatus) -> Iterator[str]:
         yield "*Networks:* none listed."
         yield f"{_ADVICE_PREFIX} Add the ones you work with: `/sig networks`"
         return
-    if not status.quiet:
+    if not status.due_for_contact:
         yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
         return
-    names = _names(network.name for network in status.quiet)
+    names = _names(network.name for network in status.due_for_contact)
     yield (
-        f"*Networks:* {status.networks}; {len(status.quiet)} not contacted in the "
+        f"*Networks:* {status.networks}; {len(status.due_for_contact)} not contacted in the "
         f"last 90 days: {names}."
     )
     yield (
@@ -308,7 +308,7 @@ def _delivery(delivery: DeliveryStats) -> Iterator[str]:
     if delivery.waiting and delivery.waiting_since:
         since = reader_time(delivery.waiting_since)
         yield f"{count(delivery.waiting, 'message')} pending since {since}."
-    yield from map(_line, delivery.troubles)
+    yield from map(_line, delivery.problems)
     yield (
         f"{_ADVICE_PREFIX} Your Convenor administrator can find the cause with "
         "`convenor doctor`"
@@ -320,7 +320,7 @@ def _people(people: Sequence[PersonRef]) -> str:
 
 
 def _person(person: PersonRef) -> str:
-    name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.words)
+    name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.description)
     if person.expires_on is None:
         return name
     return f"{name} (last day {long_date(person.expires_on)})"
@@ -335,8 +335,8 @@ def _names(names: Iterable[str]) -> str:
 def _line(entry: DeliveryLogEntry) -> str:
     """Describe one delivery: its kind, due time and outcome."""
     subject = _KIND_LABELS.get(entry.kind, entry.kind.replace("_", " ")).capitalize()
-    if entry.about:
-        subject += f" for {entry.about}"
+    if entry.reference:
+        subject += f" for {entry.reference}"
     if entry.minutes is not None:
         subject += f" ({meetings.lead_time(entry.minutes)} before)"
     where = "to one person" if entry.is_private else "to the channel"

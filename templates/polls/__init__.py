@@ -210,7 +210,7 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     if not polls:
         return paragraph("No polls yet. The chair can start one with `/meeting poll`.")
     page, lines, rows = pagination.ListPage(polls, offset), [], []
-    head = f"*{words.count(page.total, 'poll')}*{page.shown}"
+    head = f"*{words.count(page.total, 'poll')}*{page.range_text}"
     for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
         lines.append(f"{named(poll)}\n{poll.state.word}{until}")
@@ -283,11 +283,11 @@ def _buttons(view: PollView) -> Iterator[ButtonElement]:
     if not view.may_lead or poll.is_ended:
         return
     if poll.is_open:
-        yield button("Close now", CLOSE, button_value, sure=_CLOSE)
+        yield button("Close now", CLOSE, button_value, confirm=_CLOSE)
     more = "Change deadline" if poll.is_open else "Extend deadline"
     yield button(more, DEADLINE, button_value)
     yield button("Change time zone", ZONE, button_value)
-    yield button("Cancel poll", CANCEL, button_value, sure=_CANCEL)
+    yield button("Cancel poll", CANCEL, button_value, confirm=_CANCEL)
 
 
 def _answer(view: PollView) -> Iterator[ButtonElement]:

@@ -90,7 +90,7 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
     value_of, blocks = FormReader(draft.values).raw, _details(draft)
     # Slack keeps what an input holds as long as its ids stay the same.
     fresh = f"{forms.VALUE}_{draft.generation}" if draft.generation else forms.VALUE
-    for number in range(1, draft.shown + 1):
+    for number in range(1, draft.slot_count + 1):
         day, time = f"day_{number}", f"time_{number}"
         blocks += [
             forms.date_picker(
@@ -100,7 +100,7 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
                 time, f"Option {number}: time", value_of(time), action_id=fresh
             ),
         ]
-    more = [button("Add more times", MORE, "more")] if draft.shown < MAX_SLOTS else []
+    more = [button("Add more times", MORE, "more")] if draft.slot_count < MAX_SLOTS else []
     blocks += row(button("Suggest times", SUGGEST, "suggest"), *more)
     return _new_poll_modal(state, [*blocks, _fairness(draft)])
 

@@ -86,4 +86,4 @@ def withdraw(practice: Practice) -> ButtonElement:
         no="Cancel",
         is_danger=True,
     )
-    return messages.button("Withdraw", WITHDRAW, value_of(practice), sure=question)
+    return messages.button("Withdraw", WITHDRAW, value_of(practice), confirm=question)

@@ -78,7 +78,7 @@ def stale_button(practice: Practice) -> Post:
 def card(
     practice: Practice,
     *,
-    possible: Collection[PracticeEvent] = (),
+    events: Collection[PracticeEvent] = (),
     related: Sequence[str] = (),
     has_reviewers: bool = True,
 ) -> Post:
@@ -96,7 +96,7 @@ def card(
         *_head(practice),
         [f"*{name}*\n{truncate(text, _PART)}" for name, text in sections],
         *related,
-        _actions(practice, possible, has_reviewers=has_reviewers),
+        _actions(practice, events, has_reviewers=has_reviewers),
         text=fallback_text(*lines, limit=_TEXT),
     )
 

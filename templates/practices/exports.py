@@ -84,7 +84,7 @@ def export_file(
     group: str,
     filters: PracticeFilters,
     themes: Mapping[str, str],
-    referred: Json | None = None,
+    references: Json | None = None,
 ) -> OutgoingFile:
     """Build the export file; ``themes`` maps slugs to labels.
 
@@ -94,7 +94,7 @@ def export_file(
     if kind is ExportFormat.CSV:
         content = to_csv(practices, themes)
     elif kind is ExportFormat.JSON:
-        content = to_json(practices, referred)
+        content = to_json(practices, references)
     else:
         content = to_markdown(practices, group=group, filters=filters, themes=themes)
     amount = formatting.practice_count(len(practices))
@@ -144,7 +144,7 @@ def to_markdown(
     themes: Mapping[str, str],
 ) -> bytes:
     """Return the practices as Markdown, with user text escaped."""
-    suffix = f" ({'; '.join(filters.words)})" if filters.words else ""
+    suffix = f" ({'; '.join(filters.phrases)})" if filters.phrases else ""
     parts = [
         f"# {markdown_inline(group)}",
         f"{formatting.practice_count(len(practices))}{_md(suffix)}.",
@@ -171,16 +171,16 @@ def sending(kind: ExportFormat, count: int) -> DeliveryMessages:
     """Return the progress messages for sending an export."""
     amount, file = formatting.practice_count(count), f"a {kind.word} file"
     return DeliveryMessages(
-        coming=f"I'll send you {amount} as {file} in a direct message.",
-        making=f"Exporting {amount} to {file}…",
+        started=f"I'll send you {amount} as {file} in a direct message.",
+        progress=f"Exporting {amount} to {file}…",
         done=f"Here's your export of {amount} as {file}.",
         refused=f"{NO_PERMISSION} `files:write`.",
         uncertain=(
             "Slack didn't confirm the upload. If the file hasn't arrived, try "
             f"`/practice export {kind}` again."
         ),
-        not_made="I couldn't create the file.",
-        nowhere="I can't send you direct messages, so I can't send you the file.",
+        error_prefix="I couldn't create the file.",
+        unreachable="I can't send you direct messages, so I can't send you the file.",
     )
 
 
@@ -260,11 +260,11 @@ def read(
     questions = offline_form.questions(themes)
     changes, problems = [], []
     for row in rows:
-        if row.is_old:
+        if row.is_stale:
             continue
         practice = by_ref.get(row.name)
         before = practice.content if practice else PracticeContent()
-        answers = _answers(row.said)
+        answers = _answers(row.edits)
         parsed, errors = parse_answers(answers, questions)
         problems += errors
         names = {"funding" if name.startswith("funding_") else name for name in answers}
@@ -288,7 +288,7 @@ def _in_current_wording(
     row: reimport.EditedRow, practice: Practice | None
 ) -> reimport.EditedRow:
     """Rename former headings, and drop cells that only differ by a former label."""
-    changed = {_RENAMED.get(head, head): answer for head, answer in row.said.items()}
+    changed = {_RENAMED.get(head, head): answer for head, answer in row.edits.items()}
     if practice is not None:
         stored = {"State": ("status", practice.status)} | {
             column: (name, getattr(practice.content, name))
@@ -298,7 +298,7 @@ def _in_current_wording(
             former = former_wording.OPTIONS.get(name, {}).get(str(value))
             if column in changed and changed[column].text.strip() == former:
                 del changed[column]
-    return replace(row, said=changed)
+    return replace(row, edits=changed)
 
 
 def is_json_export(data: bytes) -> bool:
@@ -367,4 +367,4 @@ def _money(answer: RawAnswer) -> Mapping[str, RawAnswer]:
         else:
             before = parts.get("funding_programme")
             parts["funding_programme"] = f"{before}, {part}" if before else part
-    return {name: RawAnswer(answer.place, text) for name, text in parts.items()}
+    return {name: RawAnswer(answer.position, text) for name, text in parts.items()}

@@ -70,12 +70,12 @@ class PracticeFormContext:
     licence: str = "CC-BY-4.0"
     declared: Declaration | None = None
     drafts: Sequence[Practice] = ()
-    is_kept: bool = False
-    beginning: PracticeContent = field(default_factory=PracticeContent)
+    is_saved: bool = False
+    defaults: PracticeContent = field(default_factory=PracticeContent)
     remarks: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    others: Sequence[str] = ()
+    conflicts: Sequence[str] = ()
     since: int = 1
-    warned: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    contacts: Mapping[str, Sequence[str]] = field(default_factory=dict)
     note: str = ""
 
 
@@ -146,7 +146,7 @@ def _themes(content: PracticeContent, context: PracticeFormContext) -> Sequence[
         options,
         [slug for slug in content.themes if slug in options],
         placeholder=None,
-        most=MAX_THEMES,
+        max_selected=MAX_THEMES,
         hint=(
             f"Select up to {MAX_THEMES}. The first determines its chapter in the "
             "white paper."

@@ -124,10 +124,10 @@ class PracticeFormValues:
     declared: Declaration | None = None
     idea: ShortFormAnswers | None = None
 
-    def onto(self, content: PracticeContent) -> PracticeContent:
+    def apply_to(self, content: PracticeContent) -> PracticeContent:
         """Return ``content`` with the fields of this step replaced."""
         if self.idea is not None:
-            return self.idea.onto(content)
+            return self.idea.apply_to(content)
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
@@ -141,16 +141,16 @@ def step_1(
 ) -> View:
     """Return the first step: what it is, where, since when."""
     first = _EDIT_NOTE.format(number=state.number) if state.number else _FIRST_NOTE
-    is_draft = context.is_kept and not state.number
+    is_draft = context.is_saved and not state.number
     blocks: list[Block] = [
         *_notices(state, context),
         note(first),
-        *([] if context.is_kept else offer_drafts(context.drafts)),
+        *([] if context.is_saved else offer_drafts(context.drafts)),
         *fields.inputs_for(STEP_1_FIELDS, content, context),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
             button("Upload description", UPLOAD),
-            *([button("Discard", DISCARD, sure=_CONFIRM_DISCARD)] if is_draft else []),
+            *([button("Discard", DISCARD, confirm=_CONFIRM_DISCARD)] if is_draft else []),
             block_id="step_1_actions",
         ),
     ]
@@ -292,17 +292,17 @@ def modal(
 def _notices(state: PracticeModalState, context: PracticeFormContext) -> list[Block]:
     """Return the notices at the top: edit conflicts, contact details, last action."""
     blocks: list[Block] = []
-    if context.others and state.practice_id is not None:
-        labels = mrkdwn(", ".join(map(formatting.field, context.others)))
+    if context.conflicts and state.practice_id is not None:
+        labels = mrkdwn(", ".join(map(formatting.field, context.conflicts)))
         value = f"{state.practice_id}:{context.since}:{state.sig_id or ''}"
         compare = button("Show changes", buttons.COMPARE, value)
         blocks.append(section(_CHANGED.format(number=state.number, fields=labels)))
         blocks += row(compare, block_id="changed_actions")
-    if context.warned:
+    if context.contacts:
         lines = [
             f"• *{mrkdwn(formatting.field(name))}*: "
             + ", ".join(mrkdwn(truncate(detail, _DETAIL)) for detail in details)
-            for name, details in context.warned.items()
+            for name, details in context.contacts.items()
         ]
         details_text = truncate("\n".join(lines), _LISTED)
         submit = "Save" if state.number else "Submit"

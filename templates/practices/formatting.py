@@ -69,7 +69,7 @@ def field_options(name: str) -> dict[str, str]:
     """Return a field's options as a mapping of value to label."""
     if name in _OFFERED:
         return {str(slug): label for slug, label in _OFFERED[name].items()}
-    return FIELDS[name].words
+    return FIELDS[name].option_labels
 
 
 def max_length(name: str) -> int:

@@ -47,8 +47,8 @@ GROUP = "group"
 SAVE_AS, SAVING = "Save as practice", "Saving the message as a draft…"
 
 SENDING = DeliveryMessages(
-    coming="I'll send you the blank form in a direct message.",
-    making="Sending you the blank form…",
+    started="I'll send you the blank form in a direct message.",
+    progress="Sending you the blank form…",
     done=(
         "Here's the blank form, as a text file and as a spreadsheet. Forward "
         "whichever suits. When it comes back, upload it here or with `/practice "
@@ -62,7 +62,7 @@ SENDING = DeliveryMessages(
         "Slack didn't confirm the upload. If the form hasn't arrived, try `/practice "
         "import` again."
     ),
-    nowhere=(
+    unreachable=(
         "I can't send you direct messages, so I can't send you the form. Ask your "
         "Convenor administrator, who can create it with `convenor practice form`."
     ),
@@ -112,7 +112,7 @@ def preview(name: str, form: ParsedForm, file: ImportTarget) -> Post:
             f"{READ_AS}{index}",
             _value(file._replace(page=encoding.page)),
         )
-        for index, encoding in enumerate(form.ways)
+        for index, encoding in enumerate(form.encodings)
     ]
     if form.is_valid:
         actions = [button("Import", CONFIRM_IMPORT, _value(file), style="primary")]
@@ -134,12 +134,12 @@ def read_file(value: str) -> ImportTarget:
     )
 
 
-def imported(practices: Sequence[Practice], *, were_there: bool) -> Post:
+def imported(practices: Sequence[Practice], *, is_repeat: bool) -> Post:
     """Confirm that drafts were imported, each with a button to continue it."""
     amount = "1 draft has" if len(practices) == 1 else f"{len(practices)} drafts have"
     them = "them" if len(practices) > 1 else "it"
     head = f"*{amount} been saved.* Only you can see {them}. "
-    if were_there:
+    if is_repeat:
         head = f"*{amount} already been imported* from this file. "
     head += (
         "Select *Continue* to check the text and confirm that it may be shared and "
@@ -181,7 +181,7 @@ def plain_text(name: str, form: ParsedForm) -> str:
             else ""
         )
         lines.append(f"  {title}{needs}")
-    if form.ways:
+    if form.encodings:
         lines.append(
             "  The file's character encoding is unclear. Choose the correct spelling:"
         )
@@ -214,7 +214,7 @@ def _line(practice: ParsedPractice) -> str:
 
 
 def _next(form: ParsedForm) -> list[str]:
-    if form.ways:
+    if form.encodings:
         return [
             (
                 "I can't tell which character encoding this file uses. Which spelling "

@@ -50,7 +50,7 @@ def listing(
     offset: int = 0,
 ) -> Post:
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
-    criteria, count = truncate(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
+    criteria, count = truncate(mrkdwn("; ".join(filters.phrases)), _TITLE), len(practices)
     if not practices and not criteria:
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
@@ -62,7 +62,7 @@ def listing(
         return paragraph(f"*No practices* match {criteria}.{rest}")
     page = pagination.ListPage(practices, offset)
     scope = f" of {total}: {criteria}" if criteria else ""
-    head = f"*{formatting.practice_count(count)}*{scope}{page.shown}."
+    head = f"*{formatting.practice_count(count)}*{scope}{page.range_text}."
     rows = [_row(practice, themes) for practice in page.entries]
     paging = page.buttons(
         "practice",

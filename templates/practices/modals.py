@@ -75,7 +75,7 @@ def duplicate_modal(
             "What would you like to do?",
             options,
             None,
-            meaning=descriptions,
+            descriptions=descriptions,
             required=True,
         ),
         row(messages.button("Back to my draft", TO_FIRST), block_id="alike_actions"),

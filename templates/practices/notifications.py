@@ -156,11 +156,11 @@ def superseded(practice: Practice) -> Post:
 
 
 def accepted_for_actor(
-    practice: Practice, *, asked: PracticeLabel | None = None
+    practice: Practice, *, requested: PracticeLabel | None = None
 ) -> Post:
     """Confirm an acceptance to the decision-maker, who chose ``requested``."""
     kind = f" as {practice.label.word}" if practice.label else ""
-    if asked is not None and asked is not practice.label:
+    if requested is not None and requested is not practice.label:
         return paragraph(
             f"{named(practice)} has already been accepted{kind}, so nothing has "
             "changed."

@@ -132,7 +132,7 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
         return replace(question, help=formatting.field_hint(name), limit=LIMITS[name])
     if name == "themes":
         return replace(
-            question, kind=AnswerKind.CHOICES, limit=MAX_THEMES, words=themes
+            question, kind=AnswerKind.CHOICES, limit=MAX_THEMES, options=themes
         )
     return replace(
         question,
@@ -140,7 +140,7 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
         if isinstance(kind, MultiChoiceField)
         else AnswerKind.CHOICE,
         help=_HINTS.get(name, ""),
-        words=formatting.field_options(name),
+        options=formatting.field_options(name),
         is_listed=name not in {"language", "country"},
     )
 
@@ -153,7 +153,7 @@ def _money(field: FieldSpec) -> FormQuestion:
     )
     if field.attribute == "currency":
         return replace(
-            question, kind=AnswerKind.CHOICE, words=CURRENCIES, is_listed=False
+            question, kind=AnswerKind.CHOICE, options=CURRENCIES, is_listed=False
         )
     if isinstance(kind, ShortText):
         help_text = f"Up to {kind.limit} characters."

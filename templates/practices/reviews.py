@@ -237,7 +237,7 @@ class ReviewFormValues:
     values: Mapping[str, Any] = field(default_factory=dict)
     parts: Sequence[str] | None = None
 
-    def onto(self, opinion: Opinion) -> Opinion:
+    def apply_to(self, opinion: Opinion) -> Opinion:
         """Return ``opinion`` with this step's values, keeping earlier remarks."""
         if self.parts is None:
             return replace(opinion, **self.values)

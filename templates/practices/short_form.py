@@ -63,10 +63,10 @@ def view(
     licence: str,
     details: PracticeContent | None = None,
     drafts: Sequence[Practice] = (),
-    warned: Mapping[str, Sequence[str]] | None = None,
+    contact_details: Mapping[str, Sequence[str]] | None = None,
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file."""
-    contacts = dict.fromkeys(chain.from_iterable((warned or {}).values()))
+    contacts = dict.fromkeys(chain.from_iterable((contact_details or {}).values()))
     contacts_text = truncate(", ".join(map(mrkdwn, contacts)), _SHOWN)
     blocks = (
         _CONTACT_DETAILS.format(contacts_text) if contacts else "",
@@ -207,7 +207,7 @@ def _permission(idea: ShortFormAnswers, licence: str) -> Block:
         "White paper",
         {MAY_PRINT: label},
         [MAY_PRINT] if idea.may_print else [],
-        meaning={MAY_PRINT: _DECLARATION},
+        descriptions={MAY_PRINT: _DECLARATION},
         hint=_NOTE,
     )
 

@@ -73,9 +73,9 @@ def recommendation_list(
             "recommend`."
         )
     page = pagination.ListPage(views, offset)
-    head = f"*{count(page.total, 'recommendation')}*{page.shown}"
+    head = f"*{count(page.total, 'recommendation')}*{page.range_text}"
     rows = [
-        pagination.row(_line(view), SHOW, view.proposed.recommendation.number)
+        pagination.row(_line(view), SHOW, view.record.recommendation.number)
         for view in page.entries
     ]
     text = fallback_text(head, *map(_line, page.entries), limit=TEXT)
@@ -84,7 +84,7 @@ def recommendation_list(
 
 def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
-    record, head = view.proposed, heading(view.proposed)
+    record, head = view.record, heading(view.record)
     return Post.of(
         "\n".join([head, *_facts(view)]),
         "\n".join(_reply_lines(view)) if record.round else "",
@@ -96,7 +96,7 @@ def card(view: RecommendationView) -> Post:
 
 def round_opened(view: RecommendationView) -> Post:
     """Ask the clusters in the channel, without revealing individual replies."""
-    record = view.proposed
+    record = view.record
     head = f"*Does your cluster support this recommendation?* {heading(record)}"
     lines = [head, *summary_lines(record), _deadline_line(view), _RULES]
     return Post.of("\n".join(lines), _reply_buttons(record), text=head)
@@ -104,15 +104,15 @@ def round_opened(view: RecommendationView) -> Post:
 
 def reminder(view: RecommendationView) -> Post:
     """Remind the channel once before the deadline, without naming anyone."""
-    head = f"*Two days left to reply:* {heading(view.proposed)}"
-    replies = count(len(view.tally.said), "cluster")
+    head = f"*Two days left to reply:* {heading(view.record)}"
+    replies = count(len(view.tally.replies), "cluster")
     text = f"{head}\nReplies so far: {replies}. {_deadline_line(view)} {_RULES}"
-    return Post.of(text, _reply_buttons(view.proposed), text=head)
+    return Post.of(text, _reply_buttons(view.record), text=head)
 
 
 def round_adopted(view: RecommendationView) -> Post:
     """Announce that a recommendation was adopted without objections."""
-    record, tally = view.proposed, view.tally
+    record, tally = view.record, view.tally
     decision = record.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
@@ -124,7 +124,7 @@ def round_adopted(view: RecommendationView) -> Post:
 
 def round_disputed(view: RecommendationView) -> Post:
     """Announce that there were objections, which leaves the next step to the chair."""
-    record, tally = view.proposed, view.tally
+    record, tally = view.record, view.tally
     return paragraph(
         f"{heading(record)}\nThe consultation has closed and "
         f"{count(len(tally.against), 'cluster')} objected. The chair will look for "
@@ -135,7 +135,7 @@ def round_disputed(view: RecommendationView) -> Post:
 
 def decision_announcement(view: RecommendationView) -> Post:
     """Announce the chair's decision and its reason."""
-    record = view.proposed
+    record = view.record
     text = f"{heading(record)}\nIt has been *{record.status}*"
     if record.other:
         into = "into" if record.status is RecommendationStatus.MERGED else "by"
@@ -147,8 +147,8 @@ def decision_announcement(view: RecommendationView) -> Post:
 
 def reply_confirmation(result: RecommendationResult) -> Post:
     """Confirm a cluster's reply, or ask again if the recommendation has changed."""
-    current, own = result.standing, result.standing.mine
-    if not result.is_done:
+    current, own = result.view, result.view.own_stance
+    if not result.is_saved:
         text = (
             f":warning: {describe_changes(result, since='you were asked')} {_NOT_SAVED}"
         )
@@ -156,17 +156,17 @@ def reply_confirmation(result: RecommendationResult) -> Post:
     stance = _STANCE_PHRASES[own.stance] if own else "hasn't replied"
     name = mrkdwn(current.names.get(own.cluster, "Your cluster")) if own else ""
     text = (
-        f"Thanks. {name} {stance} ({current.proposed.ref}). {_deadline_line(current)}"
+        f"Thanks. {name} {stance} ({current.record.ref}). {_deadline_line(current)}"
     )
     return paragraph(f"{text} You can change yours until then.")
 
 
 def saved_confirmation(view: RecommendationView) -> Post:
     """Confirm a new or edited recommendation, and explain the next step."""
-    head = f"Saved as *{view.proposed.ref}*."
-    if not view.proposed.is_open:
+    head = f"Saved as *{view.record.ref}*."
+    if not view.record.is_open:
         next_step = "The next draft will use it."
-    elif view.may_rule:
+    elif view.may_decide:
         next_step = "It will be in the paper once it's adopted."
     else:
         next_step = "The chair will review it and may consult the clusters."
@@ -175,7 +175,7 @@ def saved_confirmation(view: RecommendationView) -> Post:
 
 def proposal_notice(view: RecommendationView) -> Post:
     """Notify a chair of a new recommendation, or the group of a reworded one."""
-    record = view.proposed
+    record = view.record
     if record.status is RecommendationStatus.ADOPTED:
         head = f"An editor has reworded {heading(record)}"
     else:
@@ -202,18 +202,18 @@ def read_button(value: str) -> tuple[int, int, str]:
 
 
 def _line(view: RecommendationView) -> str:
-    record = view.proposed
+    record = view.record
     text = heading(record)
     if record.round is not None and record.round.is_open:
         text += f" · {count(len(view.tally.said), 'answer')}"
         text += f" · closes {reader_time(record.round.closes_at)}"
-    if view.may_answer and view.mine is None:
+    if view.may_answer and view.own_stance is None:
         text += " · *your cluster hasn't replied*"
     return text
 
 
 def _facts(view: RecommendationView) -> Iterator[str]:
-    record, value = view.proposed, view.proposed.recommendation
+    record, value = view.record, view.record.recommendation
     yield from summary_lines(record)
     if value.horizon:
         horizon = recommendation_labels.HORIZONS.get(value.horizon, value.horizon)
@@ -245,7 +245,7 @@ def _reply_lines(view: RecommendationView) -> Iterator[str]:
         clusters = [
             mrkdwn(view.names.get(reply.cluster, reply.cluster))
             + (f" ({mrkdwn(truncate(reply.reason, LINE * 2))})" if reply.reason else "")
-            for reply in tally.said
+            for reply in tally.replies
             if reply.stance is stance
         ]
         if clusters:
@@ -255,7 +255,7 @@ def _reply_lines(view: RecommendationView) -> Iterator[str]:
 
 
 def _deadline_line(view: RecommendationView) -> str:
-    consultation = view.proposed.round
+    consultation = view.record.round
     if consultation is None:
         return "The clusters haven't been consulted yet."
     if consultation.is_open:
@@ -275,13 +275,13 @@ def _reply_buttons(record: RecommendationRecord) -> list[Block]:
 
 
 def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:
-    record, value = view.proposed, _value(view.proposed)
+    record, value = view.record, _value(view.record)
     if view.may_edit:
         yield button("Edit", EDIT, value)
-    if not view.may_rule:
+    if not view.may_decide:
         return
     if record.has_open_round:
-        yield button("Close consultation", END, value, sure=_CONFIRM_CLOSE)
+        yield button("Close consultation", END, value, confirm=_CONFIRM_CLOSE)
     elif record.is_open:
         yield button("Consult clusters…", ASK, value, style="primary")
         yield button("Adopt…", ADOPT, value)

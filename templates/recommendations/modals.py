@@ -99,7 +99,7 @@ def describe_changes(
     result: RecommendationResult, *, since: str = "you opened this form"
 ) -> str:
     """Describe what has changed since the user last saw the recommendation."""
-    ref = result.standing.proposed.ref
+    ref = result.view.record.ref
     fields_changed = common_words.series([facet.word for facet in result.changed])
     suffix = f": {fields_changed}" if fields_changed else ""
     return f"{ref} has changed since {since}{suffix}."
@@ -141,7 +141,7 @@ def conflict_modal(
     view: Mapping[str, Any], result: RecommendationResult
 ) -> dict[str, Any]:
     """Return the submitted modal with a warning that someone else has edited it."""
-    record = result.standing.proposed
+    record = result.view.record
     text = (
         f"{describe_changes(result)} Your entries are still here. Check the current "
         f"version with /whitepaper recommend {record.ref}, or save again to "
@@ -159,14 +159,14 @@ def step_modal(
     state: RecordModalState,
     record: RecommendationRecord,
     *,
-    typed: FormValues = NO_LABELS,
+    values: FormValues = NO_LABELS,
     outdated: RecommendationResult | None = None,
 ) -> View:
     """Return the consultation, objection or decision modal for a callback id.
 
     It shows the recommendation, preceded by any changes since the modal was opened.
     """
-    form = FormReader(typed)
+    form = FormReader(values)
     blocks: list[Content] = ["\n".join((heading(record), *summary_lines(record)))]
     if outdated is not None:
         blocks.insert(0, _OUTDATED.format(describe_changes(outdated)))
@@ -180,7 +180,7 @@ def step_modal(
         title = submit = "Object"
         blocks.append(_reason("What would need to change?", form))
         blocks.append(
-            forms.checkboxes(PRINT, "In the paper", _PRINTED, typed.get(PRINT) or ())
+            forms.checkboxes(PRINT, "In the paper", _PRINTED, values.get(PRINT) or ())
         )
     else:
         title, reason_label = _TITLES[STATUS_BY_MODAL[name]]

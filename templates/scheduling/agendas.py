@@ -71,14 +71,14 @@ _STATE_PREFIXES = {
 }
 
 
-def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
-    """Show one page of an agenda. ``said`` is an escaped confirmation shown on top."""
+def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
+    """Show one page of an agenda. ``notice`` is an escaped confirmation shown on top."""
     page, number = (
         pagination.ListPage(_all_items(agenda), offset),
         agenda.meeting.number,
     )
-    head = f"{_STALE if agenda.is_stale else said}\n{_head(agenda)}".lstrip()
-    lines = [head, "\n".join(_standing_items(agenda))] if agenda.openings else [head]
+    head = f"{_STALE if agenda.is_stale else notice}\n{_head(agenda)}".lstrip()
+    lines = [head, "\n".join(_standing_items(agenda))] if agenda.standing else [head]
     content: list[Content] = [*lines]
     for item in page.entries:
         lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
@@ -107,13 +107,13 @@ def saved(agenda: Agenda) -> Post:
             "until it's accepted."
         )
     return listing(
-        agenda, offset=len(_all_items(agenda)), said=confirmation
+        agenda, offset=len(_all_items(agenda)), notice=confirmation
     )  # the last page
 
 
 def _all_items(agenda: Agenda) -> list[AgendaItem]:
     deferred = rules.in_state(agenda.meeting, AgendaState.DEFERRED)
-    return [*agenda.points, *agenda.proposed, *deferred]
+    return [*agenda.accepted, *agenda.proposed, *deferred]
 
 
 def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonElement]:
@@ -122,15 +122,15 @@ def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonEle
     if agenda.may_order and is_deferred and agenda.is_correctable:
         yield button("Mark as covered", FINISH, value)
     is_proposed = item.state is AgendaState.PROPOSED
-    may_edit = agenda.may_order or (is_proposed and item.id in agenda.own)
+    may_edit = agenda.may_order or (is_proposed and item.id in agenda.own_item_ids)
     if is_deferred or not (agenda.is_open and may_edit):
         return
     if not is_proposed:
         if agenda.is_running and item.state is AgendaState.ACCEPTED:
             yield button("Done", FINISH, value)
-        if item != agenda.points[0]:
+        if item != agenda.accepted[0]:
             yield button("Move up", UP, value)
-        if item != agenda.points[-1]:
+        if item != agenda.accepted[-1]:
             yield button("Move down", DOWN, value)
     elif agenda.may_order:
         yield button("Accept", ACCEPT, value, style="primary")
@@ -145,7 +145,7 @@ def posted(agenda: Agenda) -> Post:
     """Render the agenda of an upcoming meeting for the channel."""
     lines = [
         *_standing_items(agenda),
-        *(_item_line(agenda, item) for item in agenda.points),
+        *(_item_line(agenda, item) for item in agenda.accepted),
     ]
     lines = lines or ["No agenda items yet. You can propose one below."]
     if agenda.proposed:
@@ -189,7 +189,7 @@ def _head(agenda: Agenda) -> str:
 def _item_line(agenda: Agenda, item: AgendaItem) -> str:
     """Return an agenda item as one line, numbered if it has been accepted."""
     position, is_done = (
-        rules.position_of(agenda.points, item.id),
+        rules.position_of(agenda.accepted, item.id),
         item.state is AgendaState.DONE,
     )
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
@@ -210,7 +210,7 @@ def _item_line(agenda: Agenda, item: AgendaItem) -> str:
 
 def _standing_items(agenda: Agenda) -> Iterator[str]:
     """Yield the standing items, with titles only for readers who may see them."""
-    for item in agenda.openings:
+    for item in agenda.standing:
         heading, titles = _standing_item(item)
         yield "\n".join(
             [f"{heading}, {item.minutes} min", *(titles if agenda.is_full else ())]

@@ -267,7 +267,7 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
                 if code in countries
             ],
             placeholder="Type to search",
-            most=rules.MAX_COUNTRIES,
+            max_selected=rules.MAX_COUNTRIES,
         ),
         forms.menu(
             "on_holiday",

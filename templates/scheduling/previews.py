@@ -44,7 +44,7 @@ def schedule_preview(state: MeetingModalState, preview: Schedule) -> View:
     if preview.series is None:
         reason = FormReader(state.typed).raw("reason")
         note = forms.text("reason", "Note to attendees", reason, limit=REASON_LIMIT)
-        blocks += [_occurrence(preview.turns[0], preview.people), note]
+        blocks += [_occurrence(preview.occurrences[0], preview.people), note]
     else:
         blocks += [*_dates(preview.series, preview), _ahead(state, preview.series)]
     return _modal(PREVIEW, state, blocks)
@@ -80,12 +80,12 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
         yield (
             ":bulb: To meet every month, go back and select “Monthly by last weekday”."
         )
-    meeting = sum(slot.moment is not None for slot in preview.turns)
+    meeting = sum(slot.moment is not None for slot in preview.occurrences)
     heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
     yield f"*{heading}*, with members' local times:"
-    for slot in preview.turns[:_SHOWN]:
+    for slot in preview.occurrences[:_SHOWN]:
         yield _occurrence(slot, preview.people)
-    if any(slot.fate is OccurrenceOutcome.ASKS for slot in preview.turns):
+    if any(slot.outcome is OccurrenceOutcome.ASKS for slot in preview.occurrences):
         yield forms.note(
             "I'll ask you about each public holiday when that meeting is scheduled."
         )
@@ -96,7 +96,7 @@ def _effects(preview: SeriesChange) -> Iterable[str]:
         if slot.moment is not None:
             new = meetings.local_time(slot.moment.starts_local, slot.moment.zone)
             yield f"{meeting.ref}: {meetings.local_start(meeting)} → {new}"
-    for meeting in preview.kept:
+    for meeting in preview.unchanged:
         reason = {
             MeetingStatus.CANCELLED: "it has been cancelled",
             MeetingStatus.HELD: "it has already taken place",
@@ -140,9 +140,9 @@ def _occurrence(occurrence: Occurrence, people: Mapping[str, int]) -> str:
 
 def _skip_reason(occurrence: Occurrence) -> str:
     day, month = occurrence.occurs_on, MONTHS[occurrence.occurs_on.month - 1]
-    if occurrence.fate is OccurrenceOutcome.NO_SUCH_DAY:
+    if occurrence.outcome is OccurrenceOutcome.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
-    if occurrence.fate is OccurrenceOutcome.SKIPPED_MONTH:
+    if occurrence.outcome is OccurrenceOutcome.SKIPPED_MONTH:
         return f"{meetings.day(day)}: no meeting in {month}."
     holidays = meetings.holidays(occurrence.holidays)
     return f"{meetings.day(day)}: no meeting (public holiday: {holidays})."
@@ -151,10 +151,10 @@ def _skip_reason(occurrence: Occurrence) -> str:
 def _warnings(occurrence: Occurrence, moment: ZonedTime) -> Iterable[str]:
     """Yield warnings about holidays, weekends and daylight saving changes."""
     local, holidays = moment.starts_local, meetings.holidays(occurrence.holidays)
-    if occurrence.fate is OccurrenceOutcome.MEETS_LATER:
+    if occurrence.outcome is OccurrenceOutcome.MEETS_LATER:
         day = meetings.day(occurrence.occurs_on)
         yield f"Moved from {day} (public holiday: {holidays})."
-    elif occurrence.fate is OccurrenceOutcome.ASKS:
+    elif occurrence.outcome is OccurrenceOutcome.ASKS:
         yield f"Public holiday: {holidays}. I'll ask you what to do."
     elif local.weekday() >= _SATURDAY:
         yield f"This is a {WEEKDAYS[local.weekday()]}."

@@ -20,9 +20,9 @@ _TITLE = 60
 
 def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     """Return the chart, if available, and the table; none for a survey of practices."""
-    if view.call.is_for_practices or not view.said:
+    if view.survey.is_for_practices or not view.answers:
         return ()
-    name, title = f"answers-{view.call.id}", truncate(view.call.text, _TITLE)
+    name, title = f"answers-{view.survey.id}", truncate(view.survey.text, _TITLE)
     table_file = OutgoingFile(
         name=f"{name}.csv",
         title=f"{title} (table)",
@@ -69,7 +69,7 @@ def chart(view: SurveyView) -> bytes:
         unit=" %",
     )
     return charts.bar_charts(
-        view.call.text,
+        view.survey.text,
         response_count(view),
         names=[name for name, _ in shares],
         panels=[panel],

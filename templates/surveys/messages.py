@@ -52,12 +52,12 @@ _CONFIRM_WITHDRAW = Confirm(
 
 def value(view: SurveyView) -> str:
     """Return a button value that identifies the survey and its group."""
-    return f"{view.call.id}:{view.sig_id}"
+    return f"{view.survey.id}:{view.sig_id}"
 
 
 def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
-    effort = _EFFORT[view.call.is_for_practices]
+    effort = _EFFORT[view.survey.is_for_practices]
     text = (
         f"*A question for your cluster:*\n{_quoted(view)}\n{effort} Please answer by "
         f"{closing_date(view)}."
@@ -90,7 +90,7 @@ def card(view: SurveyView) -> Post:
     """Show a survey to one reader; everyone sees the results once it has closed."""
     head = f"{subject(view)}\n{status_line(view)}"
     answers: Content = f"Your cluster's answer: {_own(view)}" if view.own else ""
-    if view.may_lead or not view.is_open or view.call.is_for_practices:
+    if view.may_lead or not view.is_open or view.survey.is_for_practices:
         answers = _result_lines(view)
     return Post.of(head, answers, _buttons(view))
 
@@ -106,7 +106,7 @@ def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:
         )
         for view in page.entries
     ]
-    head = f"*{count(page.total, 'survey')}*{page.shown}"
+    head = f"*{count(page.total, 'survey')}*{page.range_text}"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
@@ -142,8 +142,8 @@ def progress(view: SurveyView) -> Block:
 
 def subject(view: SurveyView) -> str:
     """Return the escaped question or theme."""
-    text = truncate(mrkdwn(view.call.text), _QUESTION)
-    return f"Practices about {text}" if view.call.is_for_practices else f"“{text}”"
+    text = truncate(mrkdwn(view.survey.text), _QUESTION)
+    return f"Practices about {text}" if view.survey.is_for_practices else f"“{text}”"
 
 
 def closing_date(view: SurveyView) -> str:
@@ -153,7 +153,7 @@ def closing_date(view: SurveyView) -> str:
 
 def status_line(view: SurveyView) -> str:
     """Describe the response count and the closing date."""
-    if view.call.is_withdrawn:
+    if view.survey.is_withdrawn:
         return "This survey has been withdrawn."
     if view.is_open:
         return f"{response_count(view)} Open until {closing_date(view)}."
@@ -162,14 +162,14 @@ def status_line(view: SurveyView) -> str:
 
 def response_count(view: SurveyView) -> str:
     """Describe how many clusters have answered."""
-    return f"{len(view.said)} of {count(view.seats, 'cluster')} answered."
+    return f"{len(view.answers)} of {count(view.cluster_count, 'cluster')} answered."
 
 
 def _quoted(view: SurveyView) -> str:
-    text = truncate(mrkdwn(view.call.text), _QUESTION)
+    text = truncate(mrkdwn(view.survey.text), _QUESTION)
     return (
         f">Do you have a practice to share about {text}?"
-        if view.call.is_for_practices
+        if view.survey.is_for_practices
         else f">{text}"
     )
 
@@ -180,7 +180,7 @@ def _nothing(view: SurveyView) -> ButtonElement:
 
 def _answer(view: SurveyView) -> ButtonElement:
     """Return the button that opens the practice form or the answer form."""
-    if view.call.is_for_practices:
+    if view.survey.is_for_practices:
         return button("Share a practice", SHARE, value(view), style="primary")
     if view.own is not None:
         return button("Change answer", ANSWER, value(view))
@@ -201,18 +201,18 @@ def _result_lines(view: SurveyView) -> list[str]:
     if lines and long_lines:
         lines.append("*Longer answers*")
     result = (
-        _practice_lines(view) if view.call.is_for_practices else [*lines, *long_lines]
+        _practice_lines(view) if view.survey.is_for_practices else [*lines, *long_lines]
     )
     return pack_lines(result)[:_BLOCKS]
 
 
 def _practice_lines(view: SurveyView) -> Iterator[str]:
     """Yield the practices shared, then the clusters with nothing to share."""
-    for practice in view.call.practices:
+    for practice in view.survey.practices:
         by = f" ({mrkdwn(view.names[practice.cluster])})" if practice.cluster else ""
         yield f"• *{practice.ref}* {mrkdwn(practice.title)}{by}"
-    shared = {practice.cluster for practice in view.call.practices}
-    others = [answer.cluster for answer in view.said if answer.cluster not in shared]
+    shared = {practice.cluster for practice in view.survey.practices}
+    others = [answer.cluster for answer in view.answers if answer.cluster not in shared]
     if others:
         yield f"_{NO_ANSWER_LABEL}:_ {', '.join(_respondents(view, others))}"
 
@@ -228,9 +228,9 @@ def _line(view: SurveyView, group: AnswerGroup) -> str:
 
 
 def _respondents(view: SurveyView, clusters: Iterable[str]) -> Iterator[str]:
-    people = {answer.cluster: answer.person_id for answer in view.said}
+    people = {answer.cluster: answer.person_id for answer in view.answers}
     for key in clusters:
-        account = view.named.get(people[key] or 0)
+        account = view.accounts.get(people[key] or 0)
         by = f": <@{account}>" if account else ""
         yield f"{mrkdwn(view.names.get(key, key))}{by}"
 
@@ -240,9 +240,9 @@ def _buttons(view: SurveyView) -> Iterator[ButtonElement]:
         yield _answer(view)
     if view.is_waiting:
         yield _nothing(view)
-    if not view.may_lead or view.call.is_withdrawn:
+    if not view.may_lead or view.survey.is_withdrawn:
         return
     if view.is_open:
-        yield button("Close survey", END, value(view), sure=_CONFIRM_CLOSE)
+        yield button("Close survey", END, value(view), confirm=_CONFIRM_CLOSE)
     yield button("Extend deadline", EXTEND, value(view))
-    yield button("Withdraw survey", WITHDRAW, value(view), sure=_CONFIRM_WITHDRAW)
+    yield button("Withdraw survey", WITHDRAW, value(view), confirm=_CONFIRM_WITHDRAW)

@@ -83,17 +83,17 @@ def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
 def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
     """Return the preview of the survey and its recipients."""
     contacts = [
-        (name, f"<@{account}>") for name, account in draft.asked.items() if account
+        (name, f"<@{account}>") for name, account in draft.recipients.items() if account
     ]
     contacts += [(name, "by email") for name in draft.by_mail]
     recipients = [
         f"• {mrkdwn(truncate(name, _NAME))}: {contact}" for name, contact in contacts
     ]
-    unreachable = [name for name in draft.asked if name not in dict(contacts)]
+    unreachable = [name for name in draft.recipients if name not in dict(contacts)]
     until = long_date(draft.last_day)
     head = f"Each of these people will be asked privately to answer by {until}:"
-    prefix = "Practices about " if draft.call.is_for_practices else ""
-    lines = [f">{prefix}{mrkdwn(draft.call.text)}", head, *recipients]
+    prefix = "Practices about " if draft.survey.is_for_practices else ""
+    lines = [f">{prefix}{mrkdwn(draft.survey.text)}", head, *recipients]
     names = ", ".join(mrkdwn(truncate(name, _NAME)) for name in unreachable)
     warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
@@ -105,7 +105,7 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for answering on behalf of a cluster."""
     own, name_option = view.own, {NAMED: "Show my name next to the answer"}
     blocks = (
-        f"*{mrkdwn(view.call.text)}*",
+        f"*{mrkdwn(view.survey.text)}*",
         forms.text(
             "text",
             "Your cluster's answer",

@@ -83,30 +83,30 @@ def command_button(
 ) -> ButtonElement:
     """Return a button that runs a command for a group."""
     action, style = home_buttons.INTENT_ACTIONS[0], "primary" if main else None
-    return home_buttons.button(label, action, sig_id, about=command, style=style)
+    return home_buttons.button(label, action, sig_id, argument=command, style=style)
 
 
-def check_report(readiness: Readiness, *, most: int = FULL_REPORT) -> Post:
+def check_report(readiness: Readiness, *, limit: int = FULL_REPORT) -> Post:
     """Return the editor's check as a message."""
-    findings = blocks(readiness, most=most)
+    findings = blocks(readiness, limit=limit)
     if not findings:
         return paragraph("*Editor's check:* I found nothing to fix.")
     head = "*Editor's check*, most important first:"
-    lines = [text for text, _ in _items(readiness)][:most]
+    lines = [text for text, _ in _items(readiness)][:limit]
     return Post.of(head, findings, text=fallback_text(head, *lines))
 
 
-def blocks(readiness: Readiness, *, most: int) -> list[Block]:
+def blocks(readiness: Readiness, *, limit: int) -> list[Block]:
     """Return the first findings, each with a button that fixes it."""
     items = [*_items(readiness)]
-    rows = [section(text, fix) for text, fix in items[:most]]
-    if len(items) <= most:
+    rows = [section(text, fix) for text, fix in items[:limit]]
+    if len(items) <= limit:
         return blocks_of(rows)
-    if most < FULL_REPORT:
+    if limit < FULL_REPORT:
         return blocks_of(
             rows, command_button("Show more", "/whitepaper check", readiness.sig_id)
         )
-    more = f"{len(items) - most} more will appear as you fix these."
+    more = f"{len(items) - limit} more will appear as you fix these."
     return blocks_of(rows, forms.note(more))
 
 

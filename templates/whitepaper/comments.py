@@ -82,9 +82,9 @@ def overview(comments_overview: CommentsOverview) -> Post:
     """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
     lines += [f"• {_open_until(period)}" for period in comments_overview.windows]
-    if not comments_overview.windows:
+    if not comments_overview.periods:
         lines.append("No comment period is open, but comments are welcome at any time.")
-    end_buttons = map(_end, comments_overview.windows[:1])
+    end_buttons = map(_end, comments_overview.periods[:1])
     rows = [
         pagination.row(
             f"{title_of(stored)}: {total}"
@@ -109,7 +109,7 @@ def overview(comments_overview: CommentsOverview) -> Post:
 def _end(period: CommentPeriod) -> ButtonElement:
     text = "Later comments will be considered for the next edition."
     confirm = Confirm("End the comment period?", text, "End now", "Keep open")
-    return button("End comment period", END, period.id, sure=confirm)
+    return button("End comment period", END, period.id, confirm=confirm)
 
 
 def _open_until(period: CommentPeriod) -> str:
@@ -121,21 +121,21 @@ def _open_until(period: CommentPeriod) -> str:
 
 def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
     """Show one page of the comments on a section that the reader may see."""
-    part = comments.kept.section
+    part = comments.stored.section
     head = f"*Comments on {mrkdwn(part.title)}*"
-    if comments.window is not None and not comments.is_late:
-        head += f"\nOpen until {reader_time(comments.window.closes_at)}."
+    if comments.period is not None and not comments.is_late:
+        head += f"\nOpen until {reader_time(comments.period.closes_at)}."
     if comments.is_late:
         head += f"\n{_LATE}"
-    page = pagination.ListPage(comments.said, offset)
+    page = pagination.ListPage(comments.entries, offset)
     blocks: list[Content] = (
-        [] if comments.said else ["There are no comments to show yet."]
+        [] if comments.entries else ["There are no comments to show yet."]
     )
     for entry in page.entries:
         blocks.append(_comment(entry))
         if comments.may_answer:
             blocks += row(button("Reply", ANSWER, entry.comment.id))
-    blocks += row(*page.buttons(FEATURE, lambda at: f"{comments.kept.id}:{at}"))
+    blocks += row(*page.buttons(FEATURE, lambda at: f"{comments.stored.id}:{at}"))
     if comments.may_comment:
         position_button = button("Our cluster's position", POSITION, part.id)
         blocks += (
@@ -148,10 +148,10 @@ def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
 def _comment(entry: CommentView) -> str:
     comment = entry.comment
     kind = "Position of " if comment.is_position else ""
-    facts = [f"*{kind}{mrkdwn(entry.by)}*", STATES[comment.state]]
+    facts = [f"*{kind}{mrkdwn(entry.author)}*", STATES[comment.state]]
     if comment.is_late:
         facts.append("late")
-    if entry.taken_up:
+    if entry.is_consolidated:
         facts.append("included in the cluster's position")
     lines = [" · ".join(facts), truncate(mrkdwn(comment.text), _SHOWN)]
     if comment.proposal:
@@ -181,17 +181,17 @@ def _fields(text: str, proposal: str) -> list[Block]:
 
 def position(state: RecordModalState, view: PositionView) -> View:
     """Return the modal for a cluster's position, with its members' comments."""
-    saved, comment = view.comment, view.refused or view.comment
+    saved, comment = view.comment, view.unsaved or view.comment
     head = (
-        f"{title_of(view.kept)}\nThis is the joint position of "
+        f"{title_of(view.stored)}\nThis is the joint position of "
         f"{mrkdwn(view.cluster)}. Anyone in your cluster can edit it."
     )
     texts = [head, _LATE] if view.is_late else [head]
-    if view.refused:
+    if view.unsaved:
         both = "\n".join(filter(None, [saved.text, saved.proposal]))
         texts += [_CONFLICT, mrkdwn(both)]
     options = {
-        str(entry.comment.id): plain(f"{entry.by}: {_gist(entry.comment)}", 75)
+        str(entry.comment.id): plain(f"{entry.author}: {_gist(entry.comment)}", 75)
         for entry in view.colleagues[-90:]
     }
     chosen = [str(number) for number in comment.consolidates if str(number) in options]
@@ -207,12 +207,12 @@ def _gist(comment: Comment) -> str:
     return " ".join((comment.text or comment.proposal).split())
 
 
-def answer(state: RecordModalState, section: StoredSection, said: CommentView) -> View:
+def answer(state: RecordModalState, section: StoredSection, entry: CommentView) -> View:
     """Return the modal for replying to a comment."""
-    comment = said.comment
+    comment = entry.comment
     blocks = (
         title_of(section),
-        _comment(said),
+        _comment(entry),
         forms.menu("state", "Status", _CHOICES, comment.state, required=True),
         forms.text(
             "answer",
@@ -260,7 +260,7 @@ def comment_saved(comment: Comment, section: StoredSection) -> Post:
 def position_saved(view: PositionView) -> Post:
     """Confirm a position."""
     text = (
-        f"The position of {mrkdwn(view.cluster)} on {title_of(view.kept)} has been "
+        f"The position of {mrkdwn(view.cluster)} on {title_of(view.stored)} has been "
         "saved."
     )
     return paragraph(f"{text}\n{_LATE}" if view.is_late else text)
@@ -293,9 +293,9 @@ def period_announcement(notice: CommentPeriodNotice) -> Post:
         "cluster can also submit one joint position. Later comments will be "
         "considered for the next edition."
     )
-    if notice.window.note:
-        text += f"\n{mrkdwn(notice.window.note)}"
-    return paragraph(text, _choose_section(notice.window.sig_id))
+    if notice.period.note:
+        text += f"\n{mrkdwn(notice.period.note)}"
+    return paragraph(text, _choose_section(notice.period.sig_id))
 
 
 def _choose_section(sig_id: int) -> ButtonElement:
@@ -307,7 +307,7 @@ def reminder(notice: CommentPeriodNotice) -> Post:
     return paragraph(
         f":hourglass: The comment period for {_about(notice)} ends on "
         f"{_until(notice)}, with {count(notice.comments, 'comment')} so far.",
-        _choose_section(notice.window.sig_id),
+        _choose_section(notice.period.sig_id),
     )
 
 
@@ -319,7 +319,7 @@ def _about(notice: CommentPeriodNotice) -> str:
 
 def _until(notice: CommentPeriodNotice) -> str:
     """Return the last day in the group's time zone; midnight ends the day before."""
-    local = notice.window.closes_at.astimezone(ZoneInfo(notice.zone))
+    local = notice.period.closes_at.astimezone(ZoneInfo(notice.zone))
     last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
     return f"{long_date(last)} ({mrkdwn(notice.zone)})"
 

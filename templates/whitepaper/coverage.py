@@ -38,7 +38,7 @@ _WARNINGS = {
 }
 
 SENDING = DeliveryMessages(
-    making="Creating the coverage charts…",
+    progress="Creating the coverage charts…",
     done="Here are the coverage charts.",
     refused=(
         "I'm not allowed to upload files here, so I can't send the charts. "
@@ -135,14 +135,14 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
     After a concurrent edit it keeps the user's selection and shows the current roles
     above it.
     """
-    derived = _listed(roles.counted) if roles.counted else "none yet"
+    derived = _listed(roles.derived) if roles.derived else "none yet"
     subject = "Your roles" if roles.is_own else f"Roles for <@{roles.user_id}>"
     options = {str(role): role.word for role in CreditRole}
-    chosen = roles.roles if roles.refused is None else roles.refused
+    chosen = roles.roles if roles.unsaved is None else roles.unsaved
     hint = "Leave empty for no roles."
     blocks = (
         ""
-        if roles.refused is None
+        if roles.unsaved is None
         else _CONFLICT.format(_listed(roles.roles) or "no roles"),
         f"{subject}, based on activity in the group: {derived}.\n{_HOW}",
         forms.multi_select(ROLES, "Roles", options, map(str, chosen), hint=hint),

@@ -171,8 +171,8 @@ def export_result(
     edition: Edition,
     form: ExportFormat,
     *,
-    upload: UploadOutcome,
-    written: ExportedFile,
+    outcome: UploadOutcome,
+    exported: ExportedFile,
 ) -> Post:
     """Report the upload's result and any characters that had to be replaced."""
     results = {
@@ -186,7 +186,7 @@ def export_result(
             "If it's missing, please try again."
         ),
     }
-    return paragraph(results[upload] + _replaced(written.replaced))
+    return paragraph(results[outcome] + _replaced(exported.replaced))
 
 
 def export_failed(edition: Edition, form: ExportFormat, sentence: str) -> Post:

@@ -45,7 +45,7 @@ def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
         )
         return paragraph(text)
     page = pagination.ListPage(editions, offset)
-    head = f"*White paper history*: {count(page.total, 'edition')}{page.shown}"
+    head = f"*White paper history*: {count(page.total, 'edition')}{page.range_text}"
     hint = (
         "Compare two editions with `/whitepaper diff 0.1 0.2`, or download one with "
         "`/whitepaper export pdf 0.2`."
@@ -82,7 +82,7 @@ def comparison_progress(changes: EditionDiff) -> DeliveryMessages:
     """Return the progress messages for sending the comparison."""
     title = f"Changes from {changes.old} to {changes.new}"
     return DeliveryMessages(
-        making=f"{title}: preparing the comparison…",
+        progress=f"{title}: preparing the comparison…",
         done=f"{title}: here's the full comparison.",
         refused="I'm not allowed to upload files here, so I can't send the comparison.",
         uncertain=(
@@ -103,7 +103,7 @@ def status(readiness: Readiness) -> Post:
     return Post.of(
         "\n".join(lines),
         pack_lines(rows),
-        checks.blocks(readiness, most=checks.PREVIEW),
+        checks.blocks(readiness, limit=checks.PREVIEW),
         _next_step(readiness),
         _next_buttons(readiness),
         text=lines[0],
@@ -121,7 +121,7 @@ def publish_confirmation(
             mrkdwn(stored.section.title) for stored in readiness.not_agreed
         )
         lines.append(f"Not marked as agreed yet: {truncate(names, _WORDS)}")
-    findings = [*checks.blocks(readiness, most=_SHOWN * 2), *pending]
+    findings = [*checks.blocks(readiness, limit=_SHOWN * 2), *pending]
     if readiness.is_blocked:
         after = "You can publish once the :warning: items have been resolved."
         return Post.of(head, findings, "\n".join([*lines, after]))
@@ -134,7 +134,7 @@ def publish_confirmation(
     )
     label = "Publish" if is_clean else "Publish anyway"
     value = forms.pack_metadata({"g": sig_id})
-    publish = button(label, PUBLISH, value, style="primary", sure=confirm)
+    publish = button(label, PUBLISH, value, style="primary", confirm=confirm)
     return Post.of(head, findings, "\n".join(lines), publish)
 
 
@@ -277,7 +277,7 @@ def _next_buttons(readiness: Readiness) -> Iterator[ButtonElement]:
         steps, INTENT_ACTIONS, strict=True
     ):
         if permission in readiness.allowed:
-            yield home_button(label, action_id, readiness.sig_id, about=command)
+            yield home_button(label, action_id, readiness.sig_id, argument=command)
 
 
 def _blocked_next_step(readiness: Readiness) -> str:

@@ -53,7 +53,7 @@ def change_counts(plan: PaperImportPlan) -> str:
     suggested = sum(bool(edit.by) for edit in plan.generated)
     counts = (
         (new, "new section", "new sections"),
-        (len(plan.taken) - new, "changed section", "changed sections"),
+        (len(plan.clean_edits) - new, "changed section", "changed sections"),
         (len(plan.conflicts), "conflict", "conflicts"),
         (bool(plan.title or plan.subtitle), "new title", ""),
         (bool(plan.unplaced), "piece of unplaced text", ""),
@@ -72,22 +72,22 @@ def change_counts(plan: PaperImportPlan) -> str:
     return ", ".join(["no changed sections", *parts] if plan.changes_nothing else parts)
 
 
-def lines(plan: PaperImportPlan, *, most: int | None = None) -> Iterator[str]:
+def lines(plan: PaperImportPlan, *, limit: int | None = None) -> Iterator[str]:
     """Yield the changes and losses, at most ``limit`` of each kind."""
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
     yield from (f"• {_section(edit)}" for edit in plan.bodies)
-    if plan.order and sum(bool(edit.chapter) for edit in plan.taken) > 1:
+    if plan.order and sum(bool(edit.chapter) for edit in plan.clean_edits) > 1:
         yield "• These sections will be in the same order as in the file."
     if plan.unplaced:
         yield f"• Kept as unplaced text: {_quoted(plan.unplaced)}"
     notes = [*map(_generated, plan.generated)]
-    yield from (f"• {note}" for note in truncate_list(notes, most or len(notes)))
+    yield from (f"• {note}" for note in truncate_list(notes, limit or len(notes)))
     if plan.losses:
         yield "Not imported exactly as in the file:"
     for kind in LossKind:
         if losses := [loss for loss in plan.losses if loss.kind == kind]:
-            yield f"• {_losses(losses, most or len(losses))}"
+            yield f"• {_losses(losses, limit or len(losses))}"
 
 
 def _section(edit: BodyEdit) -> str:

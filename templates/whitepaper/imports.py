@@ -75,13 +75,13 @@ def upload_modal(*, channel: str | None, sig_id: int) -> View:
 
 
 def preview(
-    name: str, plan: PaperImportPlan, target: ImportTarget, *, is_again: bool = False
+    name: str, plan: PaperImportPlan, target: ImportTarget, *, is_refreshed: bool = False
 ) -> Post:
     """Show a file's changes, with buttons to import or discard them."""
     head = f"*{mrkdwn(truncate(name, _EXCERPT))}*{previews.summary(plan)}."
-    if is_again:
+    if is_refreshed:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
-    lines = [mrkdwn(line) for line in previews.lines(plan, most=_SHOWN)]
+    lines = [mrkdwn(line) for line in previews.lines(plan, limit=_SHOWN)]
     if plan.changes_nothing:
         lines.append("There's nothing to import.")
     if plan.conflicts:
@@ -114,7 +114,7 @@ def import_result(
             "delete it before you publish."
         )
         steps.append(_command("Edit unplaced text", "edit unplaced", 1, target))
-    if plan.taken or plan.unplaced or plan.title:
+    if plan.clean_edits or plan.unplaced or plan.title:
         text += " It will be in the next draft."
         steps.insert(0, _command("Create draft", "draft", 0, target))
     save_prompt = (
@@ -158,16 +158,16 @@ def conflict_list(conflicts: Sequence[Conflict], sig_id: int) -> Post:
 
 
 def conflict_modal(
-    view: ConflictView, *, channel: str | None, sig_id: int, typed: str | None = None
+    view: ConflictView, *, channel: str | None, sig_id: int, own_text: str | None = None
 ) -> View:
     """Return the modal that compares two versions and asks which to keep.
 
     ``own_text`` is the user's text, if the modal is shown again because the section has
     changed.
     """
-    conflict, current, is_in_paper = view.conflict, view.current, bool(view.kept)
+    conflict, current, is_in_paper = view.conflict, view.current, bool(view.stored)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
-    blocks: list[Content] = ["" if typed is None else _CHANGED]
+    blocks: list[Content] = ["" if own_text is None else _CHANGED]
     blocks.append(_conflict_reason(conflict, is_in_paper=is_in_paper))
     blocks.append(f"```{_difference(current, conflict.edited)}```")
     options: dict[str, str] = {ConflictSide.STORED: "The version in Slack (-)"}
@@ -175,14 +175,14 @@ def conflict_modal(
         options[ConflictSide.FROM_FILE] = "The version in the file (+)"
     if is_in_paper and fits:
         options[ConflictSide.MINE] = "My own text (below)"
-    chosen = ConflictSide.STORED if typed is None else [*options][-1]
+    chosen = ConflictSide.STORED if own_text is None else [*options][-1]
     blocks.append(
         forms.radios(
             CHOICE, "Which version do you want to keep?", options, chosen, required=True
         )
     )
     if ConflictSide.MINE in options:
-        text = conflict.edited if typed is None else typed
+        text = conflict.edited if own_text is None else own_text
         hint = (
             "Used if you select “My own text”. It starts as a copy of the file's "
             "version."
@@ -204,7 +204,7 @@ def read_resolution(view: Mapping[str, Any]) -> ConflictResolution:
     state, values = RecordModalState.read(view), forms.read_values(view)
     return ConflictResolution(
         conflict_id=state.record_id,
-        pick=ConflictSide(str(values.get(CHOICE))),
+        side=ConflictSide(str(values.get(CHOICE))),
         base_revision=state.version,
         body=str(values.get(BODY) or ""),
     )
@@ -263,7 +263,7 @@ def _conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Conte
 def _command(text: str, words: str, index: int, target: ImportTarget) -> ButtonElement:
     command = f"/whitepaper {words}"
     return buttons.button(
-        text, buttons.INTENT_ACTIONS[index], target.sig_id, about=command
+        text, buttons.INTENT_ACTIONS[index], target.sig_id, argument=command
     )
 
 

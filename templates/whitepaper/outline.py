@@ -90,14 +90,14 @@ _ROWS = 40
 def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
     """List the sections by page, with the chair's outline buttons."""
     page = pagination.ListPage(view.cards, offset)
-    head = f"*White paper outline*: {count(page.total, 'section')}{page.shown}"
-    if unowned := sum(card.kept.needs_owner for card in view.cards):
+    head = f"*White paper outline*: {count(page.total, 'section')}{page.range_text}"
+    if unowned := sum(card.stored.needs_owner for card in view.cards):
         head += f"\n:bust_in_silhouette: Sections without an owner: {unowned}"
     lines = [_line(card, at) for at, card in enumerate(page.entries, page.first + 1)]
     pairs = zip(lines, page.entries, strict=True)
     return Post.of(
         head,
-        [pagination.row(line, SHOW, card.kept.id) for line, card in pairs],
+        [pagination.row(line, SHOW, card.stored.id) for line, card in pairs],
         row(*page.buttons(FEATURE)),
         [_outline_buttons(view), forms.note(_TEMPLATES)] if view.may_change else None,
         text=fallback_text(head, *lines),
@@ -105,7 +105,7 @@ def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
 
 
 def _line(card: SectionCard, position: int | None = None) -> str:
-    part = card.kept.section
+    part = card.stored.section
     number, lock_icon = (
         f"{position}. " if position else "",
         " :lock:" if part.locked else "",
@@ -127,7 +127,7 @@ def _outline_buttons(outline: OutlineView) -> Iterator[ButtonElement]:
         yield button(
             text,
             action_id,
-            sure=Confirm(f"{text}?", _SWITCH_WARNING, "Use outline", "Cancel"),
+            confirm=Confirm(f"{text}?", _SWITCH_WARNING, "Use outline", "Cancel"),
         )
     if outline.removed:
         yield button(f"Removed sections ({len(outline.removed)})", REMOVED)
@@ -146,28 +146,28 @@ def state_of(part: Section) -> str:
 
 
 def _owner(card: SectionCard) -> str:
-    if card.kept.has_lost_owner:
+    if card.stored.has_lost_owner:
         return ":warning: needs a new owner"
     if card.owner:
         return mrkdwn(card.owner)
-    return "needs an owner" if card.kept.needs_owner else ""
+    return "needs an owner" if card.stored.needs_owner else ""
 
 
 def section_card(
-    card: SectionCard, outline: OutlineView, *, said: str = "", waiting: int = 0
+    card: SectionCard, outline: OutlineView, *, notice: str = "", open_comments: int = 0
 ) -> Post:
     """Show a section and the reader's actions, below an optional ``notice``."""
-    positions = {other.kept.id: at for at, other in enumerate(outline.cards, start=1)}
-    position = positions.get(card.kept.id)
+    positions = {other.stored.id: at for at, other in enumerate(outline.cards, start=1)}
+    position = positions.get(card.stored.id)
     head = _line(card, position)
-    if said:
-        head = f"{mrkdwn(said)}\n{head}"
-    if card.kept.section.is_removed:
+    if notice:
+        head = f"{mrkdwn(notice)}\n{head}"
+    if card.stored.section.is_removed:
         head += (
             "\nThis section has been removed from the paper. Its text has been kept."
         )
-    if waiting:
-        head += f"\n:speech_balloon: Comments waiting for a reply: {waiting}"
+    if open_comments:
+        head += f"\n:speech_balloon: Comments waiting for a reply: {open_comments}"
     management = _management_buttons(card, position, is_leader=outline.may_change)
     return Post.of(
         head, row(*_text_buttons(card)), management, text=fallback_text(head)
@@ -175,7 +175,7 @@ def section_card(
 
 
 def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
-    part, value = card.kept.section, card.kept.id
+    part, value = card.stored.section, card.stored.id
     if card.may_write and part.is_protected and not (part.is_removed or part.locked):
         yield button("Edit text", WRITE, value, style="primary")
     yield button("Text and history", HISTORY, value)
@@ -185,11 +185,11 @@ def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
 def _management_buttons(
     card: SectionCard, position: int | None, *, is_leader: bool
 ) -> Iterator[ButtonElement]:
-    part, value = card.kept.section, card.kept.id
+    part, value = card.stored.section, card.stored.id
     if part.is_removed:
         yield from [button("Restore section", RESTORE, value)] if is_leader else ()
         return
-    for state in next_states(card.kept) if card.may_write else ():
+    for state in next_states(card.stored) if card.may_write else ():
         word = "Reopen" if part.state is SectionState.AGREED else _STEP[state]
         if is_leader or state is not SectionState.AGREED:
             yield button(word, STEP[state], value, part.revision)
@@ -222,7 +222,7 @@ def new_section_modal(
     blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
     if standard := {
         section.key: f"{section.title} ({_MODE[section.mode]})"
-        for section in options.known
+        for section in options.standard
     }:
         label = "Standard section"
         blocks.append(forms.menu("known", label, standard, None))
@@ -252,7 +252,7 @@ def new_section_modal(
 
 def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
     """Return the modal for a section's settings."""
-    part, stored = settings.kept.section, settings.kept
+    part, stored = settings.stored.section, settings.stored
     blocks: list[Content] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Content", MODES, part.mode, required=True),

@@ -78,14 +78,14 @@ def edit_modal(
     *,
     unsaved: UnsavedText | None,
     is_stale: bool,
-    composed: str = "",
+    default_text: str = "",
 ) -> View:
     """Return the modal for editing a section, with any unsaved text restored.
 
     ``is_stale`` means someone else has saved since, so their text is shown too.
     ``default_text`` is printed while the section is empty.
     """
-    body = unsaved.body if unsaved else stored_section.body or composed
+    body = unsaved.body if unsaved else stored_section.body or default_text
     reason = unsaved.reason if unsaved else ""
     title = truncate(mrkdwn(stored_section.section.title), TITLE_LIMIT)
     blocks: list[Content] = [f"*{title}*"]
@@ -98,7 +98,7 @@ def edit_modal(
                 stored_section.body,
                 "The section has been edited since. Current version:",
             )
-    elif composed:
+    elif default_text:
         blocks.append(forms.note(_DEFAULT_TEXT_NOTICE))
     hint = "Shown in the section's history."
     blocks += [
@@ -137,7 +137,7 @@ def _rich(parts: Iterable[RichTextElementParts.Text]) -> RichTextBlock:
 
 def fits(view: SectionEditView) -> bool:
     """Whether the text fits into a Slack input field."""
-    body = view.unsaved.body if view.unsaved else view.kept.body
+    body = view.unsaved.body if view.unsaved else view.stored.body
     return utf16_length(body) <= FORM_LIMIT
 
 
@@ -153,7 +153,7 @@ def too_long(stored_section: StoredSection) -> Post:
 
 def saved(result: SectionSaveResult) -> Post:
     """Confirm a saved text, with any warnings for its author."""
-    part = result.kept.section
+    part = result.stored.section
     title, state = mrkdwn(part.title), STATES[part.state]
     lines = [f"*{title}* has been saved as revision {part.revision}. Status: {state}."]
     if result.was_agreed:
@@ -162,24 +162,24 @@ def saved(result: SectionSaveResult) -> Post:
             "until the chair marks it as agreed again."
         )
     lines += [
-        f":warning: {mrkdwn(warning)}" for warning in describe_gaps(result.remarks)
+        f":warning: {mrkdwn(warning)}" for warning in describe_gaps(result.warnings)
     ]
-    value = f"{result.kept.id}:{part.revision}"
+    value = f"{result.stored.id}:{part.revision}"
     return paragraph(
         "\n".join(lines),
-        button("Edit text", WRITE, result.kept.id),
+        button("Edit text", WRITE, result.stored.id),
         button("Show changes", DIFF, value),
     )
 
 
 def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
     """Show a section's text and one page of its revisions, newest first."""
-    part = section_history.kept.section
+    part = section_history.stored.section
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(section_history.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
     page = pagination.ListPage(section_history.revisions, offset)
     rows = [_revision(section_history, revision) for revision in page.entries]
-    paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.kept.id}:{at}"))
+    paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.stored.id}:{at}"))
     return Post.of(
         head,
         _body(section_history),
@@ -191,8 +191,8 @@ def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
 
 
 def _body(history: SectionHistory) -> Content:
-    body = history.kept.body
-    if not history.kept.section.is_protected:
+    body = history.stored.body
+    if not history.stored.section.is_protected:
         return [
             forms.note(
                 "This section is filled in automatically from the group's records."
@@ -208,7 +208,7 @@ def _body(history: SectionHistory) -> Content:
 
 
 def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
-    part, value = history.kept.section, history.kept.id
+    part, value = history.stored.section, history.stored.id
     if history.may_write and part.is_protected and not part.locked:
         yield button("Edit text", WRITE, value)
     if history.unsaved is not None:
@@ -220,7 +220,7 @@ def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
 def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
     author, newest = (
         history.authors.get(revision.author_id or 0, ""),
-        history.kept.section.revision,
+        history.stored.section.revision,
     )
     facts = [
         f"*Revision {revision.number}*",
@@ -228,7 +228,7 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
         mrkdwn(author),
     ]
     lines = [" · ".join(filter(None, facts)), mrkdwn(revision.reason)]
-    value = f"{history.kept.id}:{revision.number}"
+    value = f"{history.stored.id}:{revision.number}"
     buttons = [button("Show changes", DIFF, value)]
     if history.may_write and revision.number != newest:
         buttons.append(button("Restore", RESTORE, value, newest))
@@ -237,9 +237,9 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
 
 def difference(diff: RevisionDiff) -> Post:
     """Show a revision's diff: deletions struck through, additions in bold."""
-    head = f"{title_of(diff.kept)}: changes in revision {diff.revision.number}"
+    head = f"{title_of(diff.stored)}: changes in revision {diff.revision.number}"
     changes = [
-        segment for segment in diff.pieces if segment.change is not DiffKind.SAME
+        segment for segment in diff.segments if segment.change is not DiffKind.SAME
     ]
     if not changes:
         return paragraph(f"{head}: none.")
@@ -252,7 +252,7 @@ def difference(diff: RevisionDiff) -> Post:
     )
     note = forms.note("~removed~   *added*")
     return Post.of(
-        head, note, _rich(_diff_elements(diff.pieces)), text=fallback_text(head, words)
+        head, note, _rich(_diff_elements(diff.segments)), text=fallback_text(head, words)
     )
 
 
@@ -274,7 +274,7 @@ def _diff_elements(
 
 def restored(result: SectionSaveResult, number: int) -> Post:
     """Confirm that an older revision has been restored."""
-    part = result.kept.section
+    part = result.stored.section
     return paragraph(
         f"*{mrkdwn(part.title)}*: revision {number} has been restored as revision "
         f"{part.revision}. The previous text is still in the history."
@@ -314,14 +314,14 @@ def file_progress(stored_section: StoredSection) -> DeliveryMessages:
         "Slack didn't confirm the upload. If the file is missing, please try again."
     )
     return DeliveryMessages(
-        making=f"Sending {title} as a file…",
+        progress=f"Sending {title} as a file…",
         done=done,
         refused=(
             f"I'm not allowed to upload files here, so I can't send {title}. You'll "
             f"find it in {draft}"
         ),
         uncertain=f"{done}\n{unsure}",
-        nowhere=(
+        unreachable=(
             "I can't send you a direct message, and files in a channel aren't "
             f"private. You'll find the text in {draft}"
         ),

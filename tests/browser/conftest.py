@@ -96,10 +96,10 @@ class Pool:
         context = self._browser.new_context(**options)
         context.set_default_timeout(Playground.patience * 1000)
         context.on("weberror", lambda error: self._problems.append(str(error.error)))
-        context.on("console", self._note)
+        context.on("console", self._record_error)
         return context
 
-    def _note(self, message: ConsoleMessage) -> None:
+    def _record_error(self, message: ConsoleMessage) -> None:
         # A stopped demo is unreachable, which the page reports itself.
         if message.type == "error" and "net::ERR_" not in message.text:
             self._problems.append(message.text)

@@ -198,8 +198,8 @@ def test_edited_word_file_is_imported(sign_in, demo_dir):
     secretariat = sign_in("Secretariat")
     paper = demo_dir / "white-paper-0.1.docx"
     word = WordEditor(paper.read_bytes())
-    word.write("for one practice a year.", " This one is mine.")
-    paper.write_bytes(word.saved())
+    word.append("for one practice a year.", " This one is mine.")
+    paper.write_bytes(word.save())
 
     secretariat.get_by_label("Attach files").set_input_files(paper)
     preview = said(secretariat, "1 changed section")

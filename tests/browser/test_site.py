@@ -23,7 +23,7 @@ def folder(tmp_path_factory):
         documents.build_draft(corpus_snapshot(), as_of=AS_OF),
     )
     page = link_pages.data(
-        PrivacyChoices(name="", said={Consent.REMINDERS: True}), ["A line"]
+        PrivacyChoices(name="", consents={Consent.REMINDERS: True}), ["A line"]
     )
     with_errors = replace(page, errors={"name": "Please write it."}, whose="the office")
     write_all(

@@ -20,7 +20,7 @@ def test_rolling_update(deployment, request):
     old = [
         deployment.start(request.config.getoption("--before") or ROOT) for _ in range(2)
     ]
-    with deployment.people_write():
+    with deployment.users_submitting():
         for bot in old:
             deployment.start()
             deployment.wait_for_more()
@@ -33,9 +33,9 @@ def test_rolling_update(deployment, request):
 
 def test_database_outage(deployment):
     bots = deployment.start(), deployment.start()
-    with deployment.people_write():
+    with deployment.users_submitting():
         deployment.wait_for_more()
-        with deployment.database_away():
+        with deployment.database_down():
             wait_for(lambda: not any(map(is_ready, bots)))
             deployment.slack.wait_until(
                 lambda: deployment.refusals or deployment.slack.said("database")
@@ -51,7 +51,7 @@ def test_database_outage(deployment):
 )
 def test_full_disk(deployment):
     bot = deployment.start()
-    with deployment.people_write():
+    with deployment.users_submitting():
         deployment.wait_for_more()
         with deployment.disk_full(bot):
             wait_for(
@@ -65,8 +65,8 @@ def test_full_disk(deployment):
 
 def test_kills_while_slack_is_slow_and_failing(deployment, kills):
     bots = [deployment.start(), deployment.start()]
-    deployment.slack_misbehaves(0.05)
-    with deployment.people_write(pause=0):
+    deployment.inject_slack_faults(0.05)
+    with deployment.users_submitting(pause=0):
         for _ in range(kills // 5):
             deployment.wait_for_more()
             bots.pop(0).kill()
@@ -85,7 +85,7 @@ def test_shutdown_during_upload_posts_file_once(deployment):
     day = f"{system_clock().date() + timedelta(days=30)}"
     meeting = typed(Scene(None), "", days=0, day=day)
     creation.schedule(
-        deployment.database, system_clock, chair, nonce="a", typed=meeting
+        deployment.database, system_clock, chair, nonce="a", values=meeting
     )
     slack.wait_until(
         lambda: [upload for upload in [*slack.site.uploads.values()] if upload.received]

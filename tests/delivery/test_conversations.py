@@ -40,7 +40,7 @@ def accepted(database, clock, worker):
             clock,
             caller=caller,
             nonce=kind,
-            statement=a_statement(kind=kind, text="Test <beds> & @channel"),
+            values=a_statement(kind=kind, text="Test <beds> & @channel"),
         )
     (match,) = matching.matches(database, clock, caller=seeker)
     need_id, offer_id = match.pair.need.id, match.pair.offer.id

@@ -65,7 +65,7 @@ def test_periodic_jobs_wait_for_interval_unless_clock_goes_back(sqlite_database)
     clock = iter(moments)
     jobs = PeriodicJobs(sqlite_database, lambda: next(clock))
 
-    counts = [len(list(jobs.when_due())) for _ in moments]
+    counts = [len(list(jobs.due_tasks())) for _ in moments]
 
     assert [bool(count) for count in counts] == [True, False, True]
 
@@ -103,7 +103,7 @@ def test_groups_are_processed_in_batches(sqlite_database, clock):
 
     for _ in range(2):
         clock.later(minutes=1)
-        for task in jobs.when_due():
+        for task in jobs.due_tasks():
             task()
         with sqlite_database.read() as session:
             planned.append(len({*session.exec(select(OutboxRow.sig_id))}))

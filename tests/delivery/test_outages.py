@@ -45,7 +45,7 @@ def group(database, practice):
 def see(database, clock, status):
     channel_state = ChannelState(status=status)
     setup.record_state(
-        database, clock, team_id=TEAM, channel_id=CHANNEL, sighting=channel_state
+        database, clock, team_id=TEAM, channel_id=CHANNEL, state=channel_state
     )
 
 

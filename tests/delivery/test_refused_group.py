@@ -24,7 +24,7 @@ def quiet_group(group):
 
 def assert_whole(report):
     """Assert that nothing is lost, duplicated, unreported, leaked or still pending."""
-    assert report.lost == report.doubled == report.untold == report.leaked == []
+    assert report.lost == report.duplicated == report.unreported == report.leaked == []
     assert report.waiting == []
 
 

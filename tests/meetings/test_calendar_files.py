@@ -110,8 +110,8 @@ def test_file_is_posted_in_announcement_thread(slack, group, worker, database):
     ((file, thread),) = uploads(slack)
     assert (file.name, thread) == ("M-1.ics", notice.ts)
     client = Client()
-    client.take(slack.person("UMEMBER").download(file))
-    assert client.shown == [meeting.starts_at]
+    client.receive(slack.person("UMEMBER").download(file))
+    assert client.start_times == [meeting.starts_at]
     assert states(database) == [MessageState.SENT]
     assert slack.complaints == []
 
@@ -125,16 +125,16 @@ def test_move_and_cancel_files_update_client(slack, group, worker, clock):
     moved = group.move(meeting, in_days(12))
     worker.deliver_due()
     for file, _ in uploads(slack):
-        client.take(member.download(file))
-    assert client.shown == [moved.starts_at, other.starts_at]
+        client.receive(member.download(file))
+    assert client.start_times == [moved.starts_at, other.starts_at]
     clock.later(hours=1)
 
     group.cancel(meeting)
     worker.deliver_due()
 
     for file, _ in uploads(slack):
-        client.take(member.download(file))
-    assert client.shown == [other.starts_at]
+        client.receive(member.download(file))
+    assert client.start_times == [other.starts_at]
     assert len(client.entries) == 2
     assert [file.name for file, _ in uploads(slack)] == [
         "M-1.ics",
@@ -209,8 +209,8 @@ def test_superseded_file_is_not_sent(slack, group, worker, database, clock):
 
     ((file, _),) = uploads(slack)
     client = Client()
-    client.take(slack.person("UMEMBER").download(file))
-    assert client.shown == [moved.starts_at]
+    client.receive(slack.person("UMEMBER").download(file))
+    assert client.start_times == [moved.starts_at]
     assert states(database) == [MessageState.CANCELLED, MessageState.SENT]
 
 
@@ -238,7 +238,7 @@ def test_requested_file_includes_new_agenda(slack, group, worker, database, cloc
     files = dm_files(slack)
     assert len(files) == 2
     for file in reversed(files):  # the old one, opened late, changes nothing
-        client.take(slack.person("UMEMBER").download(file))
+        client.receive(slack.person("UMEMBER").download(file))
     (entry,) = client.entries.values()
     assert "Imaging at night" in entry["DESCRIPTION"]
 

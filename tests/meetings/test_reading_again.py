@@ -27,7 +27,7 @@ def entry(zone, attendee="", **changes):
         meeting=meeting,
         sig=SIG,
         uid=f"{zone}@example.eu",
-        made_at=NOW,
+        created_at=NOW,
         changed_at=NOW,
         attendee=attendee,
     )

@@ -118,7 +118,7 @@ def test_mpim_message_event_requires_subscription(slack, client):
 def test_page_names_mpim_after_other_members(slack, client):
     opened(client)
 
-    screen = UserScreen(slack, None, slack.person("UMEMBER"), "").shown(
+    screen = UserScreen(slack, None, slack.person("UMEMBER"), "").to_json(
         thread="", last=1
     )
 

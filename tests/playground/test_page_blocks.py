@@ -41,7 +41,7 @@ def drawn(block: dict, **surface: Any) -> DomElement:
         places={"C1": "#one", "D1": "App"},
         zone=BRUSSELS,
     )
-    (tree,) = blocks.draw([block], Surface(prefix="p", reader=ctx, **surface))
+    (tree,) = blocks.draw([block], Surface(prefix="p", ctx=ctx, **surface))
     assert isinstance(tree, DomElement)
     return tree
 
@@ -260,7 +260,7 @@ def test_suggestion_button_selects_its_option():
         block = in_form(kind)
         initial = current if kind == "external_select" else [current]
         surface = Surface(
-            prefix="", reader=RenderContext(), values=state(kind, initial)
+            prefix="", ctx=RenderContext(), values=state(kind, initial)
         )
         widget = fields.SurfaceElement(block, block["element"], surface)
 
@@ -276,7 +276,7 @@ def test_add_and_drop_apply_to_current_selection():
     kind, first, second = "multi_external_select", option("One"), option("Two")
     block = in_form(kind)
     surface = Surface(
-        prefix="", reader=RenderContext(), values=state(kind, [first, second])
+        prefix="", ctx=RenderContext(), values=state(kind, [first, second])
     )
     widget = fields.SurfaceElement(block, block["element"], surface)
 

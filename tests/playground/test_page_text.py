@@ -140,7 +140,7 @@ def test_invalid_date_shows_fallback(stamp):
     ],
 )
 def test_ago_token_gives_relative_time(seconds, expected):
-    assert READER.date(NOON + seconds, "{ago}") == expected
+    assert READER.format_date(NOON + seconds, "{ago}") == expected
 
 
 def test_unknown_zone_falls_back_to_utc():

@@ -208,7 +208,7 @@ def test_unregistered_shortcut_is_refused(slack):
 
 
 def test_messages_tab_can_be_read_only(slack):
-    slack.installation.takes_messages = False
+    slack.installation.accepts_messages = False
     chair = slack.person("UCHAIR")
     direct = slack.workspace.direct_channel("UCHAIR").id
 

@@ -166,6 +166,6 @@ def test_user_action_on_server_thread_raises(slack):
         except RuntimeError as error:
             errors.append(error)
 
-    slack._wire.call(act)
+    slack._server.call(act)
     slack.wait_until(lambda: errors)
     assert "own thread" in str(errors[0])

@@ -27,21 +27,21 @@ class Office:
     """A group with a meeting, and helpers for its action items."""
 
     def __init__(self, database):
-        self.hall = a_hall(database)
+        self.meeting = a_hall(database)
         self.database = database
-        self.sig = self.hall.sig
+        self.sig = self.meeting.sig
 
     def do(self, use_case, name, **arguments):
-        return self.hall.do(use_case, name, **arguments)
+        return self.meeting.do(use_case, name, **arguments)
 
     def key(self, name):
         with self.database.read() as session:
             parties = directory(session, self.sig.id)
-        return parties.people[self.hall.people[name].person.id]
+        return parties.people[self.meeting.people[name].person.id]
 
     def add(self, title="Send the figures", owner="member", *, source=None, **changes):
         """Store an action item; its owner is a person, a cluster's key or None."""
-        is_person = owner in self.hall.people
+        is_person = owner in self.meeting.people
         action = ActionItem(
             number=0,
             title=title,
@@ -55,7 +55,7 @@ class Office:
         with self.database.read() as session:
             return actions.find(session, self.sig.id, number)
 
-    def told(self, kind=None):
+    def notifications(self, kind=None):
         """Return the queued notifications as key verbs and recipient accounts."""
         with self.database.read() as session:
             rows = session.exec(select(OutboxRow).order_by(OutboxRow.id)).all()

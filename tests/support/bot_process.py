@@ -10,7 +10,7 @@ ASKED = "Slack asks."
 
 class Telling(metrics.InFlight):
     @contextmanager
-    def one(self):
+    def track(self):
         with super().one():
             print(ASKED, flush=True)  # noqa: T201 - the test waits for it
             yield

@@ -31,7 +31,7 @@ class Client:
     def __init__(self):
         self.entries = {}
 
-    def take(self, data):
+    def receive(self, data):
         calendar = parse(data)
         for event in calendar.walk("VEVENT"):
             uid = str(event["UID"])
@@ -42,10 +42,10 @@ class Client:
     def subscribe(self, data):
         """Replace all events with those of a feed."""
         self.entries.clear()
-        self.take(data)
+        self.receive(data)
 
     @property
-    def shown(self):
+    def start_times(self):
         """The start times of the events that are not cancelled, in UTC."""
         return sorted(
             event.start.astimezone(UTC)

@@ -87,7 +87,7 @@ class Group:
             caller=a_caller(self.database, self.sig, role, by),
             number=meeting.number,
             nonce=title,
-            typed=values,
+            values=values,
         )
 
     def _change(self, meeting, kind, **changes):

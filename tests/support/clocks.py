@@ -17,7 +17,7 @@ class Clock:
     def __call__(self):
         return self.moment
 
-    def later(self, **time):
+    def advance(self, **time):
         """Advance the clock by ``days``, ``minutes`` and so on."""
         self.moment += timedelta(**time)
 
@@ -31,6 +31,6 @@ class RunningClock:
     def __call__(self):
         return system_clock() + self.ahead
 
-    def later(self, **time):
+    def advance(self, **time):
         """Advance the clock."""
         self.ahead += timedelta(**time)

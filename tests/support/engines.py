@@ -14,10 +14,10 @@ class Engines:
     """
 
     def __init__(self) -> None:
-        self._known: dict[tuple[str, Clock], sa.Engine] = {}
+        self._cache: dict[tuple[str, Clock], sa.Engine] = {}
 
     def open(self, url: str, *, clock: Clock = system_clock) -> Database:
         """Return the database at a URL with its current contents."""
-        if (url, clock) not in self._known:
-            self._known[url, clock] = open_database(url, clock=clock)._engine
-        return Database(self._known[url, clock])
+        if (url, clock) not in self._cache:
+            self._cache[url, clock] = open_database(url, clock=clock)._engine
+        return Database(self._cache[url, clock])

@@ -142,7 +142,7 @@ def _to_do(kind: MessageKind) -> Say:
             person_id = scene.callers["member"].person.id
             new = ActionItem(
                 number=0,
-                title=scene.say("Ask the ministry"),
+                title=scene.mark("Ask the ministry"),
                 owner=directory(session, sig.id).people[person_id],
                 due_on=TODAY,
             )
@@ -359,7 +359,7 @@ def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
             sigs.save(session, replace(sig, state=state, is_shared=True))
             status = PersonState.LEFT if kind is K.CHAIR_GONE else PersonState.ACTIVE
             for person in members.roster(session, scene.sig.id):
-                if person.place.role is Role.CHAIR:
+                if person.membership.role is Role.CHAIR:
                     members.save_person(session, replace(person.person, state=status))
         message = build(scene)
         post = RENDERERS[kind](scene.database, message)

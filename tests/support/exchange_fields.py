@@ -58,7 +58,7 @@ def page():
 
 def _table(path, record):
     fields = list(_fields(record))
-    defaults = schema_of(record).usual
+    defaults = schema_of(record).defaults
     yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
     for field in fields:
         is_required = defaults.get(field.attribute, field.default) is MISSING

@@ -61,7 +61,7 @@ def a_member(person_id, role=Role.MEMBER, cluster_id=None, **person):
     """Return a member; a higher id means that they joined later."""
     return Member(
         person=Person(id=person_id, team_id="T1", user_id=f"U{person_id}", **person),
-        place=Membership(
+        membership=Membership(
             sig_id=1, person_id=person_id, role=role, cluster_id=cluster_id
         ),
         joined_at=NOW + timedelta(minutes=person_id),

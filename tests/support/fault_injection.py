@@ -46,7 +46,7 @@ class Site:
         return bot
 
     @contextmanager
-    def people_write(self, pause=0.1):
+    def users_submitting(self, pause=0.1):
         """Have users share practices continuously until the block exits."""
         stop = threading.Event()
 
@@ -88,15 +88,15 @@ class Site:
         enough = len(self.accepted) + count
         wait_for(lambda: len(self.accepted) >= enough)
 
-    def ask(self, query):
+    def query(self, query):
         with self.database.read() as session:
             return session.scalars(sa.text(query)).all()
 
     def outcome(self):
         """Wait for the last announcement; return the lost and duplicated counts."""
         unsent = "state IN ('pending', 'claimed') AND recipient = 'CSIG'"
-        wait_for(lambda: not self.ask(f"SELECT id FROM outbox WHERE {unsent}"))  # noqa: S608
-        stored = Counter(self.ask("SELECT title FROM practice_revision"))
+        wait_for(lambda: not self.query(f"SELECT id FROM outbox WHERE {unsent}"))  # noqa: S608
+        stored = Counter(self.query("SELECT title FROM practice_revision"))
         seen = (
             message.text
             for message in self.slack.person("UCHAIR").messages(CHANNEL)
@@ -112,13 +112,13 @@ class Site:
         print(f"{len(counts)} accepted, {retries}, {lost} lost, {duplicated} doubled")  # noqa: T201
         return lost, duplicated
 
-    def slack_misbehaves(self, share):
+    def inject_slack_faults(self, share):
         self.slack.faults.latency(0.1)
         self.slack.faults.refuse_some(share, errors=lambda _: PASSING)
         self.slack.faults.lose_answers(share)
 
     @contextmanager
-    def database_away(self):
+    def database_down(self):
         """Drop all PostgreSQL connections and refuse new ones."""
         url = sa.make_url(self.url)
         allow = f"ALTER DATABASE {url.database} ALLOW_CONNECTIONS"

@@ -69,10 +69,10 @@ def answers_of(content):
             value = getattr(content, question.name)
         if isinstance(value, tuple):
             answers[question.name] = "\n".join(
-                question.words.get(item, item) for item in value
+                question.options.get(item, item) for item in value
             )
         elif value is not None:
             text = str(value)
             is_choice = question.kind is AnswerKind.CHOICE
-            answers[question.name] = question.words[text] if is_choice else text
+            answers[question.name] = question.options[text] if is_choice else text
     return {name: text for name, text in answers.items() if text}

@@ -174,7 +174,7 @@ def screen(database, user="UCALLER", now=NOW):
 def shown(state, notice=""):
     """Return the Home tab with *More* expanded, validated against Slack's rules."""
     if state.home is not None:
-        state = replace(state, home=replace(state.home, is_unfolded=True))
+        state = replace(state, home=replace(state.home, is_expanded=True))
     view = page.view(state, notice=notice).to_dict()
     playground_validation.check_view(view, kind="home")
     assert len(view["blocks"]) <= NEVER_MORE

@@ -60,7 +60,7 @@ def free_port():
         return sock.getsockname()[1]
 
 
-NOWHERE = MailServer(host="127.0.0.1", port=free_port(), is_implicit=False)
+NOWHERE = MailServer(host="127.0.0.1", port=free_port(), implicit_tls=False)
 
 
 def rows(database):

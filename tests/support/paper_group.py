@@ -26,7 +26,7 @@ class Desk:
     def do(self, use_case, caller=None, **arguments):
         return self.group.do(use_case, caller or self.editor, **arguments)
 
-    def kept(self, key):
+    def stored(self, key):
         with self.group.database.read() as session:
             return next(
                 stored
@@ -35,7 +35,7 @@ class Desk:
             )
 
     def body(self, key):
-        return self.kept(key).body
+        return self.stored(key).body
 
     def bodies(self):
         """Return all user-written text, by section."""
@@ -48,7 +48,7 @@ class Desk:
             }
 
     def write(self, key, body):
-        stored = self.kept(key)
+        stored = self.stored(key)
         with self.group.database.begin() as session:
             return sections.write(
                 session,
@@ -60,9 +60,9 @@ class Desk:
                 now=self.group.clock(),
             )
 
-    def change(self, key, **values):
+    def update_section(self, key, **values):
         with self.group.database.begin() as session:
-            sections.update(session, self.kept(key), **values)
+            sections.update(session, self.stored(key), **values)
 
     def draft(self):
         """Create and store an edition, and return its Markdown."""
@@ -70,20 +70,20 @@ class Desk:
         edition = documents.build_draft(snapshot, as_of=as_of).edition
         return self.do(whitepaper.save_edition, edition=edition).markdown
 
-    def look(self, markdown, caller=None, name="draft.md"):
+    def preview_import(self, markdown, caller=None, name="draft.md"):
         data = markdown.encode()
         return self.do(
             whitepaper_imports.preview_import, caller, file_name=name, data=data
         )
 
-    def take(self, preview, caller=None):
+    def apply_import(self, preview, caller=None):
         return self.do(
             whitepaper_imports.apply_import, caller, import_id=preview.import_id
         )
 
-    def bring(self, markdown, caller=None):
+    def import_draft(self, markdown, caller=None):
         """Preview an edited draft and confirm the import."""
-        return self.take(self.look(markdown, caller), caller)
+        return self.apply_import(self.preview_import(markdown, caller), caller)
 
 
 def a_desk(database):

@@ -40,25 +40,25 @@ class Hand:
     """One user's interactions, each with a timeout for the response."""
 
     def __init__(self, simulation, name):
-        self.living = simulation
+        self.simulation = simulation
         self.person = simulation.slack.person(simulation.scene.account(name))
 
-    def type(self, command, text):
+    def command(self, command, text):
         self.person.command(command, text, channel=CHANNEL)
-        self.living.settle()
+        self.simulation.settle()
 
-    def send(self, **values):
+    def submit(self, **values):
         """Fill in and submit the open form."""
         self.person.fill(values)
         self.person.submit()
-        self.living.settle()
+        self.simulation.settle()
 
-    def unfold(self, label):
+    def expand(self, label):
         """Press a button in the open form, to expand it."""
         if self.person.view is None:
             raise ClientRefusalError("no form is open")
         self.person.press(self.person.view, label)
-        self.living.settle()
+        self.simulation.settle()
 
     def press(self, label):
         """Press a button of the newest message that has it."""
@@ -67,7 +67,7 @@ class Hand:
         if not matching:
             raise ClientRefusalError(f"nothing says {label}")
         self.person.press(max(matching, key=lambda message: message.ts), label)
-        self.living.settle()
+        self.simulation.settle()
 
 
 def captions(message):
@@ -79,61 +79,61 @@ def captions(message):
 
 def practice(simulation):
     user = Hand(simulation, "author")
-    user.type("/practice", "")
-    user.unfold("More questions")
-    user.send(**(STEP_1 | {"themes": ["first"]}))
-    user.send(**STEP_2)
+    user.command("/practice", "")
+    user.expand("More questions")
+    user.submit(**(STEP_1 | {"themes": ["first"]}))
+    user.submit(**STEP_2)
 
 
 def idea(simulation):
     user = Hand(simulation, "author")
-    user.type("/practice", "")
-    user.send(what="Nurses call patients at home", result="Fewer visits")
+    user.command("/practice", "")
+    user.submit(what="Nurses call patients at home", result="Fewer visits")
 
 
 def poll(simulation):
     chair = Hand(simulation, "chair")
-    chair.type("/meeting", "poll")
-    chair.unfold("More options")
-    chair.send(**POLL)
-    simulation.convenor._delivery.deliver_due()
+    chair.command("/meeting", "poll")
+    chair.expand("More options")
+    chair.submit(**POLL)
+    simulation.convenor._slack_outbox.deliver_due()
     member = Hand(simulation, "member")
     member.press("Vote")
-    member.send()
+    member.submit()
 
 
 def question(simulation):
     """Run a survey whose results are announced while Slack is still failing."""
     chair = Hand(simulation, "chair")
-    chair.type("/sig", "ask What would help you?")
-    chair.send(until="2026-11-22")
-    chair.send()
-    simulation.convenor._delivery.deliver_due()
+    chair.command("/sig", "ask What would help you?")
+    chair.submit(until="2026-11-22")
+    chair.submit()
+    simulation.convenor._slack_outbox.deliver_due()
     member = Hand(simulation, "member")
     member.press("Answer")
-    member.send(text="Money")
+    member.submit(text="Money")
 
 
 def schedule(simulation):
     chair = Hand(simulation, "chair")
-    chair.type("/meeting", "schedule")
-    chair.send(**SERIES)
-    chair.send()
+    chair.command("/meeting", "schedule")
+    chair.submit(**SERIES)
+    chair.submit()
 
 
 def action(simulation):
     user = Hand(simulation, "member")
-    user.type("/action", "@member send the list by 3 December 2027")
+    user.command("/action", "@member send the list by 3 December 2027")
     user.press("Save")
 
 
 def draft(simulation):
-    Hand(simulation, "chair").type("/whitepaper", "draft")
+    Hand(simulation, "chair").command("/whitepaper", "draft")
 
 
 def canvas(simulation):
     simulation.slack.installation.scopes |= {"canvases:write"}
-    Hand(simulation, "chair").type("/whitepaper", "export canvas")
+    Hand(simulation, "chair").command("/whitepaper", "export canvas")
 
 
 def free_canvas(simulation):
@@ -149,7 +149,7 @@ def upload(simulation):
     )
     simulation.settle()
     user.press("Import")
-    user.type("/action", "export")
+    user.command("/action", "export")
 
 
 def home(simulation):

@@ -51,24 +51,24 @@ class Board:
         self.moment = NOW
         key = ("board", channel, *cast.items())
         self.sig, people = copies.filled(
-            database, key, lambda: self._found(channel, cast)
+            database, key, lambda: self._seed(channel, cast)
         )
         self.people = dict(people)
         self.submitted = 0
 
-    def _found(self, channel, cast):
+    def _seed(self, channel, cast):
         with self.database.begin() as session:
             sig = sigs.add(session, Sig(name=channel))
             themes.ensure_themes(session, sig.id, DEFAULT_THEMES)
             self.sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
         return self.sig, {
-            name: self._seat(name, *position) for name, position in cast.items()
+            name: self._add_member(name, *position) for name, position in cast.items()
         }
 
     def clock(self):
         return self.moment
 
-    def _seat(self, name, role, country):
+    def _add_member(self, name, role, country):
         membership = {}
         if country:
             membership["cluster_id"] = a_cluster(self.database, self.sig.id, country)
@@ -113,12 +113,12 @@ class Board:
             self.clock,
             caller=self.people[name],
             practice_id=practice.id,
-            revision=revision or self.now(practice).revision,
+            revision=revision or self.reload(practice).revision,
             change=lambda before: replace(before, **changes),
             declaration=declaration,
         )
 
-    def take_up(self, name, practice):
+    def start_review(self, name, practice):
         return reviews.take_up(
             self.database,
             self.clock,
@@ -126,7 +126,7 @@ class Board:
             practice_id=practice.id,
         )
 
-    def give(self, name, task, opinion, *, needed=2):
+    def submit_review(self, name, task, opinion, *, needed=2):
         return reviews.give(
             self.database,
             self.clock,
@@ -137,9 +137,9 @@ class Board:
         )
 
     def review(self, name, practice, opinion, *, needed=2):
-        return self.give(name, self.take_up(name, practice), opinion, needed=needed)
+        return self.submit_review(name, self.start_review(name, practice), opinion, needed=needed)
 
-    def decide(self, use_case, name, practice, **arguments):
+    def run(self, use_case, name, practice, **arguments):
         return use_case(
             self.database,
             self.clock,
@@ -148,7 +148,7 @@ class Board:
             **arguments,
         )
 
-    def now(self, practice):
+    def reload(self, practice):
         """Return the practice as its author sees it."""
         caller = self.people["author"]
         return practices.find(

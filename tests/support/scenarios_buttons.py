@@ -45,7 +45,7 @@ class Floor:
     scene: Scene
 
     @property
-    def bound(self) -> Listeners:
+    def listeners(self) -> Listeners:
         """Return the names of all listeners registered by any feature."""
         app = App(token="xoxb-none", token_verification_enabled=False)
         return features.register(app, self.convenor.deps)
@@ -91,7 +91,7 @@ class Floor:
     def buttons(self) -> dict[str, list[Pressed]]:
         """Return where each button was seen, and with which values."""
         buttons: dict[str, list[Pressed]] = {}
-        for body in self._shown():
+        for body in self._published():
             view = body if body.get("type") == "modal" else None
             for element in _elements(body):
                 pressed = Pressed(str(element.get("value") or ""), view)
@@ -102,10 +102,10 @@ class Floor:
 
     def views(self) -> dict[str, Json]:
         """Return a form of each kind that was seen."""
-        bodies = [body for body in self._shown() if body.get("type") == "modal"]
+        bodies = [body for body in self._published() if body.get("type") == "modal"]
         return {body["callback_id"]: body for body in bodies}
 
-    def _shown(self) -> list[Json]:
+    def _published(self) -> list[Json]:
         return [item.body for item in self.slack.workspace.published]
 
     # Forged interactions that Slack's client would not allow
@@ -122,19 +122,19 @@ class Floor:
             message = self._first_message(person)
             payload = payloads.message_action(site, person.user, message, action)
         else:
-            view = self._held(person, pressed.view)
+            view = self._forge_modal(person, pressed.view)
             payload = payloads.view_action(site, person.user, view, action)
         self._send(payload)
 
     def forge_submission(self, person, view: Json) -> Json:
         """Submit a form that was opened for someone else."""
-        modal = self._held(person, view)
+        modal = self._forge_modal(person, view)
         payload = payloads.view_submission(self.slack.site, person.user, modal)
         return self._send(payload)
 
     def forge_query(self, person, action_id: str, view: Json) -> Json:
         """Request the options of a menu that the user was never shown."""
-        modal, ids = self._held(person, view), ("forged", action_id)
+        modal, ids = self._forge_modal(person, view), ("forged", action_id)
         payload = payloads.suggestion(
             self.slack.site, person.user, modal, ids=ids, value="e"
         )
@@ -166,7 +166,7 @@ class Floor:
         assert delivery.acked, (payload, delivery.failure)
         return delivery.answer or {}
 
-    def _held(self, person, body: Json) -> SlackView:
+    def _forge_modal(self, person, body: Json) -> SlackView:
         """Return a forged modal that the bot did not open for this user."""
         workspace = self.slack.workspace
         view = workspace.new_view(person.id, body | {"title": FORGED})
@@ -178,7 +178,7 @@ class Floor:
     def _first_message(self, person) -> SlackMessage:
         return self.slack.workspace.visible_to(person.id, CHANNEL)[0]
 
-    def answers(self, person) -> list[str]:
+    def private_replies(self, person) -> list[str]:
         """Return the user's private replies, oldest first."""
         workspace = self.slack.workspace
         with workspace.look():  # avoid copying: the channel holds many messages
@@ -190,23 +190,23 @@ class Floor:
             direct = workspace.direct_channel(person.id).messages.values()
             return [m.text for m in (*here, *direct)]
 
-    def told(self, person, send: Callable[[], object]) -> list[str]:
+    def replies_to(self, person, send: Callable[[], object]) -> list[str]:
         """Perform a request as a user and return the private reply.
 
         The reply is a message or a notice at the top of the open form.
         """
-        before = len(self.answers(person))
+        before = len(self.private_replies(person))
         send()
 
         def new_replies() -> list[str]:
-            return [*self.answers(person)[before:], *_problems(person.view)]
+            return [*self.private_replies(person)[before:], *_problems(person.view)]
 
         sentences = self.slack.wait_until(new_replies)
         with self.slack.workspace.change():
             self.slack.workspace.stack(person.id).clear()
         return sentences
 
-    def opened(self, people: Collection[str]) -> list[Json]:
+    def opened_forms(self, people: Collection[str]) -> list[Json]:
         """Return the forms that the bot has opened or updated.
 
         Excludes forged forms and those that only explain a refusal.

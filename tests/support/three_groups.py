@@ -38,14 +38,14 @@ _Owners = dict[tuple[str, int], int]
 def three(database) -> tuple[Scene, Scene, Scene]:
     """Build the groups and add the marker word to any text that lacks it."""
     scenes = (
-        build(Scene(database, word="alphaword"), "Group"),
+        build(Scene(database, marker="alphaword"), "Group"),
         build(
-            Scene(database, word="bravoword", channel="CBRAVO", prefix="UB"),
+            Scene(database, marker="bravoword", channel="CBRAVO", prefix="UB"),
             "Second group",
         ),
-        build(Scene(database, word="charlieword", team=ELSEWHERE), "Group"),
+        build(Scene(database, marker="charlieword", team=ELSEWHERE), "Group"),
     )
-    words = {scene.sig.id: scene.word for scene in scenes}
+    words = {scene.sig.id: scene.marker for scene in scenes}
     with database.begin() as session:
         connection = session.connection()
         for table, row, sig_id in owned(connection):
@@ -60,7 +60,7 @@ def unmarked(database, scene: Scene) -> set[str]:
         for table, row, sig_id in owned(session.connection()):
             for column in _texts(table):
                 name = f"{table.name}.{column.name}"
-                is_marked = scene.word in json.dumps(row[column.name])
+                is_marked = scene.marker in json.dumps(row[column.name])
                 if sig_id == scene.sig.id:
                     seen[name] = seen.get(name, False) or is_marked
     return {name for name, is_marked in seen.items() if not is_marked}

@@ -165,7 +165,7 @@ class WordBuilder:
         mark = f'<w:{kind}Reference w:id="{self.notes}"/>'
         return f"<w:r><w:rPr>{properties}</w:rPr>{mark}</w:r>"
 
-    def saved(self, *blocks, after=None):
+    def save(self, *blocks, after=None):
         """Return the file with blocks at its end, or after a paragraph's text."""
         text = self.files["word/document.xml"].decode()
         at = text.rindex("<w:sectPr")
@@ -183,7 +183,7 @@ def without_bookmarks(content):
     word = WordBuilder(content)
     main = word.files["word/document.xml"]
     word.files["word/document.xml"] = re.sub(rb"<w:bookmark[^>]*>", b"", main)
-    return word.saved()
+    return word.save()
 
 
 def _list(list_id, levels):

@@ -33,7 +33,7 @@ class WordEditor:
             paragraph for paragraph in self.paragraphs if words in paragraph.text
         )
 
-    def write(self, words, text):
+    def append(self, words, text):
         """Append text to the paragraph that contains these words."""
         self.find(words).add_run(text)
 
@@ -78,7 +78,7 @@ class WordEditor:
     def comment(self, words, text, *, author):
         self.document.add_comment(self.find(words).runs, text=text, author=author)
 
-    def edit_somewhere(self, rng, sentence):
+    def edit_randomly(self, rng, sentence):
         """Insert a sentence or delete a paragraph; return the removed text."""
         paragraph = rng.choice(self.paragraphs)
         before = paragraph.text
@@ -95,7 +95,7 @@ class WordEditor:
             return before + sentence
         return ""
 
-    def saved(self):
+    def save(self):
         output = BytesIO()
         self.document.save(output)
         return output.getvalue()

@@ -65,9 +65,9 @@ def erasing(folder, _rounds):
         )
         section = sections.list_sections(session, scene.sig.id)[1]
         for number in range(2500):
-            store_comment(own, section, said=("A comment.", ""), nonce=f"own{number}")
+            store_comment(own, section, content=("A comment.", ""), nonce=f"own{number}")
             store_comment(
-                other, section, said=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
+                other, section, content=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
             )
             own.send(MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}")
     subject = {"person_id": own.actor_id}

@@ -97,7 +97,7 @@ BT /F 10 Tf 50 580 Td (- Fewer calls) Tj ET BT /F 10 Tf 300 20 Td (1) Tj ET
 class Target(NamedTuple):
     sample: str
     parse: Callable[[bytes], object]
-    usual: int = 15_000  # characters
+    typical_size: int = 15_000  # characters
 
 
 def as_text(parse):
@@ -198,7 +198,7 @@ def read_notes(data):
 
 def word_return():
     markdown = paper("One *paragraph*.\n\n- An item\n\n| a | b |\n|---|---|\n| 1 | 2 |")
-    read = partial(apply_word_edits, markdown=markdown, sent=parse_original(markdown))
+    read = partial(apply_word_edits, markdown=markdown, original=parse_original(markdown))
     return packed(render_docx(markdown).content, MAIN, read)
 
 

@@ -41,11 +41,11 @@ def fill(scene, file):
     snapshot, missing = walking.Stage(scene, file), empty(scene.database)
     for name, use_case in walking.use_cases().items():
         for role in ("chair", "member") if "privacy" not in name else ():
-            if not isinstance(TABLE[name][0].asks, Helper | Step):
-                walking.outcome(use_case, TABLE[name][0], snapshot.set(), role)
-            if snapshot.is_touched() and (remaining := empty(scene.database)) < missing:
+            if not isinstance(TABLE[name][0].rule, Helper | Step):
+                walking.outcome(use_case, TABLE[name][0], snapshot.reset(), role)
+            if snapshot.is_dirty() and (remaining := empty(scene.database)) < missing:
                 snapshot, missing = walking.Stage(scene, file), remaining
-    fill_the_rest(snapshot.set())
+    fill_the_rest(snapshot.reset())
     return empty(scene.database)
 
 
@@ -56,7 +56,7 @@ def fill_the_rest(scene):
         "member",
         form="meeting",
         view="V1",
-        typed={"title": {"value": "Réunion"}},
+        values={"title": {"value": "Réunion"}},
     )
     scene.do(privacy.erase, "chair", person_id=scene.callers["observer"].person.id)
     with scene.database.begin() as session:

@@ -83,8 +83,8 @@ class Outcome:
     refused: int
     states: Counter
     lost: list[str]
-    doubled: list[str]
-    untold: list[str]
+    duplicated: list[str]
+    unreported: list[str]
     waiting: list[str]
     leaked: list[str]
     notices: int
@@ -98,8 +98,8 @@ class Outcome:
                 f"{self.calls} calls, {self.refused} of them refused",
                 f"messages: {states}",
                 f"lost without a word: {self.lost or 'none'}",
-                f"posted twice: {self.doubled or 'none'}",
-                f"failed, and nobody was told: {self.untold or 'none'}",
+                f"posted twice: {self.duplicated or 'none'}",
+                f"failed, and nobody was told: {self.unreported or 'none'}",
                 f"still waiting at the end: {self.waiting or 'none'}",
                 f"notices to those who lead: {self.notices}",
                 f"commands typed: {self.typed}, without an answer: {self.unanswered}",
@@ -122,16 +122,16 @@ class Life:
 
     def __post_init__(self):
         for pool in self.convenor._pools:
-            pool.submit = partial(self._begin, pool.submit)
+            pool.submit = partial(self._track, pool.submit)
 
-    def _begin(self, submit, *args, **kwargs):
+    def _track(self, submit, *args, **kwargs):
         self.work.append(submit(*args, **kwargs))
         return self.work[-1]
 
     def pass_time(self, *, step=timedelta(hours=3), plans=True, **time):
         """Run the due work at each step; without ``plans``, schedule nothing new."""
         end = self.clock() + timedelta(**time)
-        run_due = self.convenor.tick if plans else self.convenor._delivery.deliver_due
+        run_due = self.convenor.tick if plans else self.convenor._slack_outbox.deliver_due
         while self.clock() < end:
             self.clock.moment += step
             run_due()
@@ -147,11 +147,11 @@ class Life:
         self.typed += 1
         self.unanswered += len(published) == before
 
-    def see_channel(self):
+    def mark_channel_open(self):
         """Tell the bot that the channel is available, as an event or restart would."""
         deps, state = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
         setup.record_state(
-            deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, sighting=state
+            deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, state=state
         )
 
     def open_home(self, name):
@@ -167,7 +167,7 @@ class Life:
         """Wait until the bot has finished all requests and background work."""
         count = -1
         while True:
-            self.slack._wire.run(asyncio.sleep(0))  # events are now in flight
+            self.slack._server.run(asyncio.sleep(0))  # events are now in flight
             deliveries = self.slack.deliveries[:]
             for delivery in deliveries:
                 delivery.wait()
@@ -197,8 +197,8 @@ class Life:
                 for row in sent
                 if _is_post(row) and row.recipient != "" and not posted[row.key]
             ],
-            doubled=[key for key, count in posted.items() if count > 1],
-            untold=[
+            duplicated=[key for key, count in posted.items() if count > 1],
+            unreported=[
                 f"{row.key}: {row.reason}"
                 for row in rows
                 if row.state is MessageState.FAILED
@@ -274,7 +274,7 @@ def life(path, scene):
         identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
         identity.bot_id = slack.workspace.bot_id
         convenor._is_identified = True
-        slack.courier._carrier = Direct(convenor.slack)
+        slack.courier._transport = Direct(convenor.slack)
         try:
             yield Life(slack, convenor, scene, clock)
         finally:
@@ -302,7 +302,7 @@ def refused_scene(bot, scene, *, share, seed):
     play(bot, scene)
     bot.pass_time(days=2, step=timedelta(hours=8), plans=False)
     bot.slack.faults.clear()
-    bot.see_channel()
+    bot.mark_channel_open()
     calls = len(bot.slack.calls)
     bot.pass_time(days=9, step=timedelta(days=1), plans=False)
     return calls, bot.outcome()
@@ -319,12 +319,12 @@ def refused_days(bot, *, days, share, seed):
 
     bot.slack.faults.refuse_some(share, seed=seed, errors=errors)
     for day in range(days):
-        bot.see_channel()
+        bot.mark_channel_open()
         bot.type(rng.choice(names), TYPED[day % len(TYPED)])
         bot.open_home(rng.choice(names))
         bot.pass_time(days=1)
     bot.slack.faults.clear()
-    bot.see_channel()
+    bot.mark_channel_open()
     # Transient failures are over after a day; batched notices go out within a week.
     bot.pass_time(days=9, step=timedelta(hours=12))
     return bot.outcome()

@@ -57,22 +57,22 @@ COUNTRIES = ("EE", "DK", "PT", "BE", "AT")
 class Process:
     """A bot and the groups that it serves."""
 
-    this = None
+    current = None
 
     def __init__(self, settings):
         self.clock = Clock()
         self.bot = composition.build(load(None, **settings), clock=self.clock)
-        self.db, self.given = self.bot.deps.db, self.bot.deps.given
-        self.groups, self.later = {}, defaultdict(list)
-        Process.this = self
+        self.db, self.given = self.bot.deps.db, self.bot.deps.db_and_clock
+        self.groups, self.deferred = {}, defaultdict(list)
+        Process.current = self
         gc.freeze()
 
     @classmethod
     def do(cls, moment, step, *args):
-        cls.this.clock.moment = moment
-        return step(cls.this, *args)
+        cls.current.clock.moment = moment
+        return step(cls.current, *args)
 
-    def found(self, number):
+    def create_group(self, number):
         """Create a group with a monthly meeting."""
         channel, people = f"C{number:06}", self.groups.setdefault(number, [])
         with self.db.begin() as session:
@@ -82,20 +82,20 @@ class Process:
             cluster = a_cluster(self.db, sig.id, country)
             people.append(a_caller(self.db, sig, role, user, cluster_id=cluster))
         series = typed(Scene(None), "", days=7 + number % 21, repeats="weekday")
-        creation_service.schedule(*self.given, people[0], nonce=channel, typed=series)
+        creation_service.schedule(*self.given, people[0], nonce=channel, values=series)
 
     def people(self, week):
         for number, people in self.groups.items():
             self.act(people, week + number)
 
     def planning(self):
-        for job in self.bot._periodic_jobs.works(
+        for job in self.bot._periodic_jobs.tasks(
             [members[0].sig for members in self.groups.values()]
         ):
             job()
 
     def delivery(self):
-        return self.bot._delivery.deliver_due()
+        return self.bot._slack_outbox.deliver_due()
 
     def act(self, people, week):
         caller, nonce = people[week % len(people)], f"{people[0].sig.id}.{week}"
@@ -108,23 +108,23 @@ class Process:
                 action_commands.done,
                 *self.given,
                 caller,
-                number=saved.shown.action.number,
+                number=saved.view.action.number,
             )
             if week % 8 == 0:
                 finish()
             else:
-                self.later[caller.sig.id, week + 2].append(finish)
+                self.deferred[caller.sig.id, week + 2].append(finish)
         if week % 13 == 0:
             idea = ShortFormAnswers(
                 what=f"Heart checks {nonce}", where="A clinic", result="412"
             )
             shared = practices.share(*self.given, caller, nonce=nonce, idea=idea)
-            self.later[caller.sig.id, week + 2].append(
+            self.deferred[caller.sig.id, week + 2].append(
                 partial(self.answer, caller, shared.id)
             )
         if caller.sig.id % 10:
             self.write_minutes(people[0])
-            for task in self.later.pop((caller.sig.id, week), ()):
+            for task in self.deferred.pop((caller.sig.id, week), ()):
                 task()
 
     def answer(self, caller, practice_id):
@@ -155,26 +155,26 @@ class Simulation:
         self.seconds, self.posted, self.calls = Counter(), Counter(), 0
         self.peak = (0, 0.0)
 
-    def found(self, groups):
+    def create_groups(self, groups):
         for number, process in zip(range(groups), cycle(self.processes)):
             self.slack.workspace.add_channel(id=f"C{number:06}")
             for country in COUNTRIES:
                 self.slack.workspace.add_user(id=f"U{number}{country}")
-            process.submit(Process.do, self.clock(), Process.found, number).result()
+            process.submit(Process.do, self.clock(), Process.create_group, number).result()
 
     def week(self, number):
         end = self.clock() + timedelta(weeks=1)
-        self.everywhere(Process.people, number)
-        self.everywhere(Process.planning)
+        self.run_in_all(Process.people, number)
+        self.run_in_all(Process.planning)
         while (moment := self.next_moment()) and moment < end:
             self.clock.moment = max(moment, self.clock() + timedelta(seconds=1))
             before = self.seconds["delivery"]
-            count = sum(self.everywhere(Process.delivery))
+            count = sum(self.run_in_all(Process.delivery))
             self.peak = max(self.peak, (count, self.seconds["delivery"] - before))
         self.clock.moment = end
         self.count()
 
-    def everywhere(self, step, *args):
+    def run_in_all(self, step, *args):
         start, call = time.perf_counter(), (Process.do, self.clock(), step, *args)
         futures = [process.submit(*call) for process in self.processes]
         results = [future.result() for future in futures]
@@ -236,7 +236,7 @@ def simulate(url, *, groups, weeks, processes=2, minutes=math.inf):
         ]
         db = stack.enter_context(closing(open_database(url)))
         year = Simulation(slack, db, clock, bots)
-        year.found(groups)
+        year.create_groups(groups)
         for number in range(weeks):
             year.week(number)
             print(f"week {number + 1}: {year.seconds.total():.0f} s", flush=True)

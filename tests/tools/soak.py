@@ -48,7 +48,7 @@ def make_trouble(deployment, seconds):
         time.sleep(100)
         if number % 3 == 2:
             deployment.slack.sockets.drop()
-        with (deployment.database_away, deployment.disk_full, nullcontext)[
+        with (deployment.database_down, deployment.disk_full, nullcontext)[
             number % 3
         ]():
             time.sleep(10)
@@ -112,8 +112,8 @@ def main():
         ThreadPoolExecutor() as pool,
     ):
         bot, seconds = deployment.start(), minutes * 60
-        deployment.slack_misbehaves(0.02)
-        with deployment.people_write(pause=20):
+        deployment.inject_slack_faults(0.02)
+        with deployment.users_submitting(pause=20):
             commands, faults = (
                 pool.submit(task, deployment, seconds)
                 for task in (type_commands, make_trouble)

@@ -26,7 +26,7 @@ def write(scene):
     """Propose two recommendations as the chair, and start a consultation on one."""
     proposals = [
         scene.do(
-            recommendations.propose, "chair", nonce=f"advice{index}", typed=typed(scene)
+            recommendations.propose, "chair", nonce=f"advice{index}", values=typed(scene)
         ).proposed
         for index in range(2)
     ]

@@ -19,7 +19,7 @@ class Asks:
 
     permissions: tuple[Permission, ...]
 
-    def lets(self, caller: Caller) -> bool:
+    def allows(self, caller: Caller) -> bool:
         return any(
             may(caller.actor, permission, today=TODAY)
             for permission in self.permissions
@@ -37,21 +37,21 @@ class Theirs(Asks):
     named. A guest whose access has expired is not.
     """
 
-    words: str = ""
+    reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, caller: Caller) -> bool:
-        return has_access(caller) and (not self.permissions or super().lets(caller))
+    def allows(self, caller: Caller) -> bool:
+        return has_access(caller) and (not self.permissions or super().allows(caller))
 
 
 @dataclass(frozen=True)
 class Everybody(Asks):
     """Everyone is allowed, even after their access expires; ``reason`` says why."""
 
-    words: str = ""
+    reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
@@ -63,28 +63,28 @@ class Sifts(Asks):
     permissions.
     """
 
-    words: str = ""
-    shows: str = ""
+    reason: str = ""
+    restricted: str = ""
 
-    def lets(self, caller: Caller) -> bool:
+    def allows(self, caller: Caller) -> bool:
         return has_access(caller)
 
     def problem(self, caller: Caller, result: object) -> str | None:
-        is_shown, is_allowed = self.shows in repr(result), super().lets(caller)
+        is_shown, is_allowed = self.restricted in repr(result), super().allows(caller)
         if is_shown is is_allowed:
             return None
-        return f"shows {self.shows!r}" if is_shown else f"hides {self.shows!r}"
+        return f"shows {self.restricted!r}" if is_shown else f"hides {self.restricted!r}"
 
 
 @dataclass(frozen=True)
 class Answers(Asks):
     """The use case is a permission check that returns a boolean."""
 
-    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
     def problem(self, caller: Caller, result: object) -> str | None:
-        return None if bool(result) is super().lets(caller) else f"says {result}"
+        return None if bool(result) is super().allows(caller) else f"says {result}"
 
 
 @dataclass(frozen=True)
@@ -94,10 +94,10 @@ class Helper(Asks):
     It receives neither the database nor a transaction.
     """
 
-    words: str = ""
+    reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
@@ -108,10 +108,10 @@ class Step(Asks):
     It takes the use case's transaction, so it cannot be called on its own.
     """
 
-    words: str = ""
+    reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def lets(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
         return True
 
 
@@ -137,7 +137,7 @@ class Case:
     group-specific arguments are not confidential, so another group may send them.
     """
 
-    asks: Asks
+    rule: Asks
     arguments: Arguments = _none
     shared: str = ""
 

@@ -111,9 +111,9 @@ def _people(scene, session):
     ids.proposal = _proposal(scene, session, "newcomer")
     ids.declined = _proposal(scene, session, "latecomer")
     former = _seat(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
-    ids.gone = former.person.id
+    ids.obsolete = former.person.id
     chair = scene.callers["chair"].person.id
-    member_rows.end(session, scene.sig.id, ids.gone, by=chair, now=NOW)
+    member_rows.end(session, scene.sig.id, ids.obsolete, by=chair, now=NOW)
 
 
 def _proposal(scene, session, name) -> int:

@@ -23,5 +23,5 @@ def typed(scene, email=EMAIL):
 
 def write(scene):
     """Invite the guest to the upcoming meeting."""
-    guest = scene.do(guests.invite, "chair", typed=typed(scene))
+    guest = scene.do(guests.invite, "chair", values=typed(scene))
     scene.ids.mail_guest = guest.person_id

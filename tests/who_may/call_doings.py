@@ -12,5 +12,5 @@ def write(scene) -> None:
         survey = scene.do(surveys.ask, "chair", nonce=f"call-{name}", values=values)
         setattr(scene.ids, f"call_{name}", survey.call.id)
         answer = {"text": scene.say("Money"), "name": ["named"]}
-        scene.do(surveys.answer, "author", call_id=survey.call.id, values=answer)
-    scene.do(surveys.end, "chair", call_id=scene.ids.call_over)
+        scene.do(surveys.answer, "author", survey_id=survey.call.id, values=answer)
+    scene.do(surveys.end, "chair", survey_id=scene.ids.call_over)

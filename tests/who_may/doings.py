@@ -100,8 +100,8 @@ def _practices(scene):
 def _states(scene):
     """Create practices in states that need no action but can be commented on."""
     ids = scene.ids
-    ids.taken_up = _submitted(scene, "taken up")
-    scene.do(reviews.take_up, "reviewer", practice_id=ids.taken_up)
+    ids.is_consolidated = _submitted(scene, "taken up")
+    scene.do(reviews.take_up, "reviewer", practice_id=ids.is_consolidated)
     ids.withdrawn = _submitted(scene, "withdrawn")
     task = scene.do(reviews.take_up, "reviewer", practice_id=ids.withdrawn)
     ids.review_over = task.review.id
@@ -226,7 +226,7 @@ def _history(scene):
     """Create history that can be undone: one merger of each kind."""
     ids = scene.ids
     merger = SuccessionPlan(
-        predecessors=(ids.ends, ids.ends_too),
+        predecessors=(ids.expires, ids.ends_too),
         new=(scene.say("Cluster merged"),),
         country="EE",
         effective_on=TODAY,

@@ -67,7 +67,7 @@ def _comments(scene):
         comment_periods.open_period,
         "chair",
         nonce=f"{scene.prefix}window",
-        typed={"until": "2030-01-01", "note": scene.say("Please")},
+        values={"until": "2030-01-01", "note": scene.say("Please")},
     )
     ids.comment_period = window.id
     comment = scene.do(
@@ -75,7 +75,7 @@ def _comments(scene):
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}comment",
-        typed={"text": scene.say("A comment")},
+        values={"text": scene.say("A comment")},
     )
     ids.comment = comment.id
     answered = scene.do(
@@ -83,14 +83,14 @@ def _comments(scene):
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}answered",
-        typed={"text": scene.say("Another comment")},
+        values={"text": scene.say("Another comment")},
     )
     scene.do(
         comments.answer,
         "chair",
         comment_id=answered.id,
         version=1,
-        typed={"state": "accepted", "answer": scene.say("Yes")},
+        values={"state": "accepted", "answer": scene.say("Yes")},
     )
     ids.comment_answered = answered.id
     record = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept

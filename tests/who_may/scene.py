@@ -29,7 +29,7 @@ class Scene:
     """A group, its members as callers, and the ids of its records."""
 
     database: object
-    word: str = "scene"
+    marker: str = "scene"
     team: str = TEAM
     channel: str = "CSIG"
     prefix: str = "U"
@@ -37,8 +37,8 @@ class Scene:
     callers: dict[str, Caller] = field(default_factory=dict)
     ids: SimpleNamespace = field(default_factory=SimpleNamespace)
 
-    def say(self, text: str) -> str:
-        return f"{text} {self.word}"
+    def mark(self, text: str) -> str:
+        return f"{text} {self.marker}"
 
     def account(self, name: str) -> str:
         return f"{self.prefix}{name.upper()}"
@@ -47,7 +47,7 @@ class Scene:
         caller = self.callers[name]
         return use_case(self.database, clock, caller=caller, **arguments)
 
-    def mine(self, kind: str, caller: Caller) -> int | str:
+    def own_id(self, kind: str, caller: Caller) -> int | str:
         """Return the id of a caller's own record: "draft", "practice", ..."""
         return getattr(self.ids, f"{kind}_of")[caller.person.user_id]
 

@@ -52,7 +52,7 @@ def write(scene):
         "chair",
         number=last,
         version=1,
-        typed={"reason": scene.say("It is over")},
+        values={"reason": scene.say("It is over")},
     )
     christmas = {"day": "2027-12-25", "holiday_countries": ["BE"], "on_holiday": "ask"}
     ids.on_holiday, ids.on_holiday_id, _ = _schedule(
@@ -65,7 +65,7 @@ def _schedule(scene, name, *, days, repeats="once", **changes):
         creation.schedule,
         "chair",
         nonce=scene.say(name),
-        typed=typed(scene, name, days=days, repeats=repeats, **changes),
+        values=typed(scene, name, days=days, repeats=repeats, **changes),
     )
     first = scheduled.meetings[0]
     return first.number, first.id, scheduled.series.id if scheduled.series else None
@@ -80,7 +80,7 @@ def _move(scene, number, **changes):
         "chair",
         number=number,
         version=meeting.version,
-        typed=meeting_form_values(meeting) | {"reason": scene.say("Why")} | changes,
+        values=meeting_form_values(meeting) | {"reason": scene.say("Why")} | changes,
     )
 
 
@@ -90,5 +90,5 @@ def _cancel(scene, number):
         "chair",
         number=number,
         version=1,
-        typed={"reason": scene.say("Why")},
+        values={"reason": scene.say("Why")},
     )

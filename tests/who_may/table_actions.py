@@ -28,7 +28,7 @@ def nobodys(name="action_open", **extra):
 
 
 def a_message(_scene, _caller):
-    message = SourceMessage(line="Go on", whole="Go on", written_at=NOW)
+    message = SourceMessage(line="Go on", text="Go on", written_at=NOW)
     return {"said": message, "source": "new"}
 
 
@@ -48,8 +48,8 @@ ACTIONS: Table = {
     "actions.commands.start": (
         *nobodys(),
         Case(
-            Theirs(words="an action item of their own", permissions=(WORK,)),
-            lambda scene, caller: {"number": scene.mine("action", caller)},
+            Theirs(reason="an action item of their own", permissions=(WORK,)),
+            lambda scene, caller: {"number": scene.own_id("action", caller)},
         ),
     ),
     "actions.commands.reopen": nobodys("action_done"),

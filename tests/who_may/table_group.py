@@ -92,7 +92,7 @@ MEMBERS: Table = {
         asks(READ_GROUP, arguments=lambda _scene, _caller: {"permission": READ_GROUP}),
     ),
     "group.callers.require_access": (
-        Case(Theirs(words="whether their own access is over")),
+        Case(Theirs(reason="whether their own access is over")),
     ),
     "group.members.commands.role_form": (
         asks(
@@ -105,7 +105,7 @@ MEMBERS: Table = {
         asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
     ),
     "group.members.commands.require_leavable": (
-        Case(Everybody(words="nobody is kept in a group")),
+        Case(Everybody(reason="nobody is kept in a group")),
     ),
     "group.members.commands.change": (
         asks(
@@ -122,7 +122,7 @@ MEMBERS: Table = {
         asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
     ),
     "group.members.commands.leave": (
-        Case(Everybody(words="nobody is kept in a group")),
+        Case(Everybody(reason="nobody is kept in a group")),
     ),
     "group.members.commands.restore": (
         asks(MANAGE_MEMBERS, arguments=one("person_id", "gone")),

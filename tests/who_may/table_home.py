@@ -5,9 +5,9 @@ from bot.domain.common.permissions import Permission
 from who_may.asking import Case, Sifts, Table, Theirs, asks
 from who_may.table_practices import SHOWS
 
-_TYPED = Theirs(words="what one types oneself into a form of the group")
+_TYPED = Theirs(reason="what one types oneself into a form of the group")
 _INBOX = Sifts(
-    (Permission.ACCEPT_PRACTICE,), shows="About waiting", words="what one may decide"
+    (Permission.ACCEPT_PRACTICE,), restricted="About waiting", reason="what one may decide"
 )
 
 HOME: Table = {
@@ -30,7 +30,7 @@ HOME: Table = {
     "inbox.read": (Case(_INBOX),),
     "overview.home.read": (
         Case(
-            Theirs(words="one's own things of the group"),
+            Theirs(reason="one's own things of the group"),
             lambda _scene, _caller: {"places": {}},
         ),
     ),

@@ -60,7 +60,7 @@ MATCHING: Table = {
     ),
     "matching.offers.of_practice": (
         Case(
-            Sifts((READ_GROUP,), shows="Test beds", words="nothing for externals"),
+            Sifts((READ_GROUP,), restricted="Test beds", reason="nothing for externals"),
             one("practice_id", "accepted"),
         ),
     ),

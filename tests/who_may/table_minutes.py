@@ -188,6 +188,6 @@ NOTES: Table = {
     "minutes.notes.threads.save_replies": (
         asks(WRITE, arguments=named("circulated_meeting", replies=())),
     ),
-    "group.owners.accounts": (Case(Theirs(words="who is in their group")),),
+    "group.owners.accounts": (Case(Theirs(reason="who is in their group")),),
 }
 MINUTES: Table = HOLDING | DECIDING | WRITING_MINUTES | NOTES

@@ -10,8 +10,8 @@ from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import a_text
 
 MANAGE, DRAFT = Permission.MANAGE_MEMBERS, Permission.DRAFT_WHITEPAPER
-RIGHT = Everybody(words="their own data is theirs after their last day too")
-ADDRESS = Theirs(words="their own address")
+RIGHT = Everybody(reason="their own data is theirs after their last day too")
+ADDRESS = Theirs(reason="their own address")
 
 
 def given(**arguments):
@@ -60,12 +60,12 @@ OWN: Table = {
     "email.outlook.begin_page": (asks(Permission.CHANGE_GROUP),),
     "email.outlook.own_page": (asks(Permission.CHANGE_GROUP),),
     "group.setup.channels.free_channel": (
-        Case(Theirs(words="the channel that they are in")),
+        Case(Theirs(reason="the channel that they are in")),
     ),
     "imports.table_plans.plan": (
         Case(
             Theirs(
-                words="it saves nothing, and refuses each row that they may not save"
+                reason="it saves nothing, and refuses each row that they may not save"
             ),
             given(
                 tables=tables_of(b"Task;Due\nWrite;15.3.2027"),

@@ -18,7 +18,7 @@ def conflict(scene, _):
 
 def chosen(scene, _):
     pick = ConflictResolution(
-        conflict_id=scene.ids.conflict, pick=ConflictSide.STORED, base_revision=0
+        conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
     )
     return {"chosen": pick}
 

@@ -54,7 +54,7 @@ def answered(scene, _):
 
 
 def theirs(arguments):
-    return Case(Theirs(permissions=(WRITE,), words="a section of theirs"), arguments)
+    return Case(Theirs(permissions=(WRITE,), reason="a section of theirs"), arguments)
 
 
 WINDOW = {"nonce": "new", "typed": {"until": "2030-01-01"}}
@@ -68,7 +68,7 @@ PAPER_WRITING: Table = {
     "whitepaper.outline.update_title": (
         asks(
             OUTLINE,
-            arguments=lambda scene, _: {"typed": {"title": scene.say("A title")}},
+            arguments=lambda scene, _: {"typed": {"title": scene.mark("A title")}},
         ),
     ),
     "whitepaper.outline.move": (

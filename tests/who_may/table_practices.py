@@ -19,9 +19,9 @@ ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
 WITHDRAW, REVIEW = Permission.WITHDRAW_PRACTICE, Permission.REVIEW_PRACTICE
 SUPERSEDE, DRAFT = Permission.SUPERSEDE_PRACTICE, Permission.DRAFT_WHITEPAPER
 # A practice that only the group's members may read.
-SHOWS = Sifts((READ,), shows="About accepted", words="what the caller may read")
+SHOWS = Sifts((READ,), restricted="About accepted", reason="what the caller may read")
 OWN = "the caller's own practice"
-MINE = Theirs((Permission.SUBMIT_PRACTICE,), words="the caller's own idea")
+MINE = Theirs((Permission.SUBMIT_PRACTICE,), reason="the caller's own idea")
 
 
 def about(key, **extra):
@@ -113,7 +113,7 @@ READING: Table = {
     "practices.lists.suggested": (asks(READ),),
     "practices.queries.read": (
         asks(READ, arguments=about("accepted")),
-        Case(Theirs(words=OWN), own()),
+        Case(Theirs(reason=OWN), own()),
     ),
     "practices.queries.find": (
         asks(
@@ -123,19 +123,19 @@ READING: Table = {
             },
         ),
     ),
-    "practices.queries.mine": (Case(Theirs(words="what the caller wrote")),),
+    "practices.queries.mine": (Case(Theirs(reason="what the caller wrote")),),
     "practices.queries.listed": (Case(SHOWS),),
     "practices.queries.may_read": (Case(Answers((READ,)), value("accepted")),),
     "practices.queries.may_edit": (Case(Answers((ACCEPT,)), value("waiting")),),
-    "practices.queries.possible": (Case(Helper(words="tells which buttons to show")),),
+    "practices.queries.possible": (Case(Helper(reason="tells which buttons to show")),),
     "practices.queries.require_own": (
-        Case(Helper(words="lets pass whose draft it is")),
+        Case(Helper(reason="lets pass whose draft it is")),
     ),
     "practices.queries.of_group": (
-        Case(Helper(words="lets pass what is of the group")),
+        Case(Helper(reason="lets pass what is of the group")),
     ),
     "practices.queries.reach_of": (
-        Case(Helper(words="tells which states the caller reads")),
+        Case(Helper(reason="tells which states the caller reads")),
     ),
     "practices.notifications.refresh": (asks(READ, arguments=value("accepted")),),
 }
@@ -159,7 +159,7 @@ WRITING: Table = {
         asks(ACCEPT, arguments=lambda scene, _: {"revisions": {scene.ids.waiting: 1}}),
     ),
     "practices.reviews.has_reviewers": (
-        Case(Theirs(words="a fact about one's own group")),
+        Case(Theirs(reason="a fact about one's own group")),
     ),
     "practices.imports.import_form": (
         asks(SUBMIT, arguments=lambda scene, _: {"reading": read(scene)}),
@@ -173,26 +173,26 @@ WRITING: Table = {
     ),
     "practices.decisions.withdraw": (
         asks(WITHDRAW, arguments=about("accepted")),
-        Case(Theirs(words=OWN), own()),
+        Case(Theirs(reason=OWN), own()),
     ),
     "practices.decisions.discard": (
         Case(
-            Theirs(words="the caller's own draft"),
-            lambda scene, caller: {"nonce": scene.mine("draft", caller)},
+            Theirs(reason="the caller's own draft"),
+            lambda scene, caller: {"nonce": scene.own_id("draft", caller)},
         ),
     ),
     "practices.decisions.supersede": (asks(SUPERSEDE, arguments=supersession),),
     "practices.edits.resume": (
         asks(ACCEPT, arguments=about("edited")),
-        Case(Theirs((SUBMIT,), words=OWN), own()),
+        Case(Theirs((SUBMIT,), reason=OWN), own()),
     ),
     "practices.edits.keep_edit": (
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
-        Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
+        Case(Theirs((SUBMIT,), reason=OWN), own(revision=1, change=shorter)),
     ),
     "practices.edits.edit": (
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
-        Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
+        Case(Theirs((SUBMIT,), reason=OWN), own(revision=1, change=shorter)),
     ),
     "practices.drafts.become_version": (
         asks(
@@ -200,8 +200,8 @@ WRITING: Table = {
             arguments=lambda scene, caller: draft(scene, caller, scene.ids.waiting),
         ),
         Case(
-            Theirs((SUBMIT,), words=OWN),
-            lambda scene, caller: draft(scene, caller, scene.mine("practice", caller)),
+            Theirs((SUBMIT,), reason=OWN),
+            lambda scene, caller: draft(scene, caller, scene.own_id("practice", caller)),
         ),
     ),
     "practices.drafts.submission_warnings": (
@@ -211,7 +211,7 @@ WRITING: Table = {
     ),
     "practices.drafts.edit_warnings": (
         asks(ACCEPT, arguments=about("waiting", change=shorter)),
-        Case(Theirs((SUBMIT,), words=OWN), own(change=shorter)),
+        Case(Theirs((SUBMIT,), reason=OWN), own(change=shorter)),
     ),
     "practices.drafts.idea_warnings": (asks(SUBMIT, arguments=idea),),
     "practices.short_form.share": (

@@ -27,7 +27,7 @@ RECOMMENDATIONS: Table = {
     ),
     "recommendations.citing_practice": (
         Case(
-            Sifts((READ,), shows="Let vouchers cross", words="nothing for externals"),
+            Sifts((READ,), restricted="Let vouchers cross", reason="nothing for externals"),
             lambda scene, _: {"practice": scene.ids.number_of[scene.ids.accepted]},
         ),
     ),

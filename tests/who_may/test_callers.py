@@ -21,7 +21,7 @@ from who_may.scene import EXPIRED, clock
 
 @pytest.fixture
 def scene(snapshot):
-    return snapshot.set()
+    return snapshot.reset()
 
 
 def origin(scene, name, **changes):

@@ -95,7 +95,7 @@ def ask(clock, caller):
         ),
         pytest.param(
             read_all,
-            Case(Sifts((MERGE,), words="what one may read", shows="secret")),
+            Case(Sifts((MERGE,), reason="what one may read", restricted="secret")),
             ["member: shows 'secret'"],
             id="not sifting",
         ),
@@ -104,13 +104,13 @@ def ask(clock, caller):
         ),
         pytest.param(
             silent,
-            Case(Helper(words="only looks at values")),
+            Case(Helper(reason="only looks at values")),
             ["is no helper: it is given the database"],
             id="no helper",
         ),
         pytest.param(
             silent,
-            Case(Step(words="a part of another one")),
+            Case(Step(reason="a part of another one")),
             ["is no step: it does not take the transaction of a use case"],
             id="no step",
         ),
@@ -124,7 +124,7 @@ def test_own_data_rule_excludes_expired_guest(snapshot):
     def checks_access(clock, caller):
         require_access(clock, caller)
 
-    case, roles = Case(Theirs(words="their own")), (Role.EXTERNAL.value, EXPIRED)
+    case, roles = Case(Theirs(reason="their own")), (Role.EXTERNAL.value, EXPIRED)
 
     assert walking.problems(checks_access, case, snapshot, roles) == []
     assert walking.problems(silent, case, snapshot, roles) == [f"{EXPIRED} got through"]
@@ -134,7 +134,7 @@ def test_missing_stale_and_empty_entries_are_reported():
     use_cases = {"new.one": silent, "old.one": asking, "third.one": ask}
     table = {
         "old.one": (asks(),),
-        "third.one": (Case(Theirs(words=" ")),),
+        "third.one": (Case(Theirs(reason=" ")),),
         "gone.one": (asks(MERGE),),
     }
 
@@ -159,10 +159,10 @@ def test_all_use_cases_are_discovered():
 
 
 def test_snapshot_reset_undoes_changes(snapshot):
-    silent(snapshot.set().database, walking.clock, caller=_chair(snapshot))
+    silent(snapshot.reset().database, walking.clock, caller=_chair(snapshot))
     assert snapshot.changes() == ["audit_event"]
 
-    snapshot.set()
+    snapshot.reset()
 
     assert snapshot.changes() == []
     assert walking.dump(snapshot.scene.database) == snapshot.rows

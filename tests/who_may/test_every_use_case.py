@@ -29,7 +29,7 @@ def test_every_permission_is_used():
         permission
         for cases in TABLE.values()
         for case in cases
-        for permission in case.asks.permissions
+        for permission in case.rule.permissions
     }
 
     assert used == set(Permission)
@@ -51,8 +51,8 @@ def test_refusals_change_nothing_on_postgresql(postgresql_url):
         for name, cases in TABLE.items()
         for case in cases
         for role in (EXPIRED, "observer")
-        if not isinstance(case.asks, Helper | Step)
-        and not case.asks.lets(scene.callers[role])
+        if not isinstance(case.rule, Helper | Step)
+        and not case.rule.allows(scene.callers[role])
         and not walking.is_refused(USE_CASES[name], case, scene, role)
     ]
 

@@ -13,8 +13,8 @@ NOTED = Path(__file__).with_name("queries.json")
 
 
 def counted(snapshot, use_case, case):
-    scene = snapshot.set()
-    caller = next(member for member in scene.callers.values() if case.asks.lets(member))
+    scene = snapshot.reset()
+    caller = next(member for member in scene.callers.values() if case.asks.allows(member))
     arguments = case.arguments(scene, caller)
     with queries.noted(scene.database) as statements:
         walking.call(use_case, scene, caller, arguments)
@@ -25,7 +25,7 @@ def test_statement_counts_do_not_exceed_recorded_counts(snapshot):
     counts = {
         name: counted(snapshot, use_case, TABLE[name][0])
         for name, use_case in sorted(walking.use_cases().items())
-        if not isinstance(TABLE[name][0].asks, Helper | Step)
+        if not isinstance(TABLE[name][0].rule, Helper | Step)
     }
     if os.environ.get("UPDATE_GOLDEN"):
         NOTED.write_text(json.dumps(counts, indent=0) + "\n", "utf-8")

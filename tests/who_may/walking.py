@@ -86,16 +86,16 @@ def unnamed(names: Collection[str], table: Table) -> list[str]:
 
 
 def _is_silent(case: Case) -> bool:
-    reason = getattr(case.asks, "words", "")
-    return not (case.asks.permissions or reason.strip())
+    reason = getattr(case.rule, "words", "")
+    return not (case.rule.permissions or reason.strip())
 
 
 def misplaced(function: UseCase, case: Case) -> str | None:
     """Return the problem, if any, with a function declared to need no access check."""
     parameters = set(inspect.signature(function).parameters) & {"db", "session"}
-    if isinstance(case.asks, Helper) and parameters:
+    if isinstance(case.rule, Helper) and parameters:
         return "is no helper: it is given the database"
-    if isinstance(case.asks, Step) and parameters != {"session"}:
+    if isinstance(case.rule, Step) and parameters != {"session"}:
         return "is no step: it does not take the transaction of a use case"
     return None
 
@@ -136,30 +136,30 @@ class Stage:
     def __post_init__(self) -> None:
         self.rows = dump(self.scene.database)
         self._file = sqlite3.connect(self.path)
-        self._kept = sqlite3.connect(":memory:")
-        self._file.backup(self._kept)
-        self._seen = self._version()
+        self._backup = sqlite3.connect(":memory:")
+        self._file.backup(self._backup)
+        self._clean_version = self._version()
 
-    def set(self) -> Scene:
+    def reset(self) -> Scene:
         """Reset the scene and return it."""
-        if self.is_touched():
-            self._kept.backup(self._file)
-            self._seen = self._version()
+        if self.is_dirty():
+            self._backup.backup(self._file)
+            self._clean_version = self._version()
         return self.scene
 
-    def is_touched(self) -> bool:
+    def is_dirty(self) -> bool:
         """Return whether SQLite has recorded a commit since the last reset."""
-        return self._version() != self._seen
+        return self._version() != self._clean_version
 
     def changes(self) -> list[str]:
         """Return the tables that have changed."""
-        if not self.is_touched():
+        if not self.is_dirty():
             return []
         return changed(self.rows, dump(self.scene.database))
 
     def close(self) -> None:
         self._file.close()
-        self._kept.close()
+        self._backup.close()
         self.scene.database.close()
 
     def _version(self) -> int:
@@ -199,20 +199,20 @@ def problems(
 ) -> list[str]:
     """Return a use case's violations: callers wrongly allowed or denied."""
     results = [misplaced(function, case)]
-    if not isinstance(case.asks, Helper | Step):
+    if not isinstance(case.rule, Helper | Step):
         results += [_problem(function, case, snapshot, name) for name in names]
     return [result for result in results if result]
 
 
 def _problem(function: UseCase, case: Case, snapshot: Stage, name: str) -> str | None:
-    scene = snapshot.set()
+    scene = snapshot.reset()
     caller = scene.callers[name]
-    is_allowed = case.asks.lets(caller)
+    is_allowed = case.rule.allows(caller)
     result, error = outcome(function, case, scene, name)
     if is_allowed and error:
         return f"{name} is allowed and was refused: {error!r}"
     if is_allowed:
-        problem = case.asks.problem(caller, result)
+        problem = case.rule.problem(caller, result)
         return f"{name}: {problem}" if problem else None
     if error is None:
         return f"{name} got through"

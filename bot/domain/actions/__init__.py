@@ -109,7 +109,7 @@ class ActionItem:
         return references | {"section": self.section} if self.section else references
 
     @property
-    def place(self) -> tuple[bool, date, int]:
+    def sort_key(self) -> tuple[bool, date, int]:
         """The sort key: open actions by due date, then undated ones, then the rest."""
         return not self.is_open, self.due_on or date.max, self.number
 
@@ -142,8 +142,8 @@ class ActionItem:
 class ActionView:
     """An action item with its owners resolved for display.
 
-    ``owner`` is a job title or name, or empty if unassigned. ``helpers`` are the
-    co-owners' names and ``helper_user_ids`` their Slack ids, in the same order.
+    ``owner`` is a job title or name, or empty if unassigned. ``co_owner_names`` are the
+    co-owners' names and ``co_owner_user_ids`` their Slack ids, in the same order.
     ``people`` and ``clusters`` are the ids of the owner and co-owners, owner first. For
     ``copies``, see ``collapse_copies``.
     """
@@ -153,8 +153,8 @@ class ActionView:
     sig_id: int = 0
     owner: str = ""
     owner_user_id: str | None = None
-    helpers: tuple[str, ...] = ()
-    helper_user_ids: tuple[str | None, ...] = ()
+    co_owner_names: tuple[str, ...] = ()
+    co_owner_user_ids: tuple[str | None, ...] = ()
     people: tuple[int, ...] = ()
     clusters: tuple[int, ...] = ()
     copies: tuple["ActionView", ...] = ()

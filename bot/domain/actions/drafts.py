@@ -115,19 +115,19 @@ class ActionFormOptions:
 class ActionProposal:
     """The interpretation of a typed line, shown for confirmation.
 
-    ``draft`` has no date if ``when`` is ambiguous. ``whole`` is the title including the
+    ``draft`` has no date if ``when`` is ambiguous. ``full_title`` is the title including the
     date phrase, and ``is_sure`` means that a word such as "by" marks that phrase as a
-    date. ``concerns`` are keyed by Slack user id. ``unknown`` is an @name that matches
+    date. ``warnings`` are keyed by Slack user id. ``unknown`` is an @name that matches
     no one.
     """
 
     draft: ActionDraft
-    whole: str
+    full_title: str
     today: date
     when: DateReading | None = None
     cluster: str = ""
     meeting: Meeting | None = None
-    concerns: Mapping[str, AssigneeWarning] = field(default_factory=dict)
+    warnings: Mapping[str, AssigneeWarning] = field(default_factory=dict)
     unknown: str = ""
     is_sure: bool = True
     ambiguous: OwnerMatch | None = None
@@ -137,9 +137,9 @@ class ActionProposal:
 class SavedAction:
     """A saved action item. ``is_new`` is False if the request was a repeat."""
 
-    shown: ActionView
+    view: ActionView
     is_new: bool = True
-    told: int = 0
+    notified: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -182,7 +182,7 @@ def mentioned_user_ids(line: str) -> tuple[str, ...]:
 
 
 def read(
-    typed: str,
+    line: str,
     *,
     clusters: Collection[Cluster] = (),
     members: Collection[Member] = (),
@@ -193,10 +193,10 @@ def read(
 
     ``names`` maps Slack user ids to display names. "I" and "me" mean ``author``.
     """
-    typed = normalise(typed)
-    if author and (myself := _MYSELF.match(typed)):
-        typed = f"<@{author}> {typed[myself.end() :]}"
-    user_ids, rest = _leading(typed)
+    line = normalise(line)
+    if author and (myself := _MYSELF.match(line)):
+        line = f"<@{author}> {line[myself.end() :]}"
+    user_ids, rest = _leading(line)
     if user_ids:
         first, *others = user_ids
         unmatched = _NAME.match(rest)
@@ -207,7 +207,7 @@ def read(
             co_owners=tuple(others),
             unknown=unmatched[1] if unmatched else "",
         )
-    return _by_name(_text(typed, names), OwnerIndex(members, clusters))
+    return _by_name(_text(line, names), OwnerIndex(members, clusters))
 
 
 def _leading(line: str) -> tuple[tuple[str, ...], str]:
@@ -250,7 +250,7 @@ def _by_name(text: str, index: OwnerIndex) -> ParsedActionLine:
     if not all(
         co_owners
     ):  # only people can be co-owners, so keep the other names in the title
-        names = ", ".join(match.written for match in others)
+        names = ", ".join(match.text for match in others)
         title, co_owners = f"{title} (with {names})", ()
     return ParsedActionLine(
         title=title,
@@ -296,14 +296,14 @@ def parse_day(phrase: str, *, today: date, name: str) -> date | None:
 class SourceMessage:
     """A Slack message that is being saved as an action item.
 
-    ``line`` is its leading mentions and first line, in Slack markup. ``whole`` is its
-    full decoded text. ``named`` and ``author`` are Slack user ids.
+    ``line`` is its leading mentions and first line, in Slack markup. ``text`` is its
+    full decoded text. ``mentions`` and ``author`` are Slack user ids.
     """
 
     line: str
-    whole: str
+    text: str
     written_at: datetime
-    named: tuple[str, ...] = ()
+    mentions: tuple[str, ...] = ()
     author: str | None = None
     permalink: str = ""
 
@@ -312,25 +312,25 @@ class SourceMessage:
 class ParsedDueDate:
     """The due date found in a line.
 
-    ``was`` is the date meant when the line was written, if that has passed and the
+    ``original_day`` is the date meant when the line was written, if that has passed and the
     phrase was reinterpreted from today.
     """
 
-    found: dates.DueDateMatch
-    was: date | None = None
+    match: dates.DueDateMatch
+    original_day: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MessageDraft:
-    """A draft made from a message. ``known`` is the action already saved from it.
+    """A draft made from a message. ``existing`` is the action already saved from it.
 
-    ``until`` is the due date found, for the user to confirm. The draft only has a date
+    ``due`` is the due date found, for the user to confirm. The draft only has a date
     if the phrase is unambiguous.
     """
 
     draft: ActionDraft
-    until: ParsedDueDate
-    known: ActionDetails | None = None
+    due: ParsedDueDate
+    existing: ActionDetails | None = None
 
 
 def mentioned(message: Mapping[str, Any]) -> tuple[str, ...]:
@@ -358,9 +358,9 @@ def parse_message(
     first = next((line for line in rest.splitlines() if line.strip()), "")
     return SourceMessage(
         line=f"{' '.join(front.split())} {first.strip()}".strip(),
-        whole=normalise(decode_slack(raw)),
+        text=normalise(decode_slack(raw)),
         written_at=datetime.fromtimestamp(float(message["ts"]), UTC),
-        named=mentioned(message),
+        mentions=mentioned(message),
         author=str(message["user"]) if message.get("user") else None,
         permalink=permalink,
     )
@@ -378,21 +378,21 @@ def find_due_date(
     first = dates.find(title, written)
     reading = first.reading
     if reading is None or isinstance(reading, InvalidDate):
-        return ParsedDueDate(found=first)
+        return ParsedDueDate(match=first)
     days = reading.days if isinstance(reading, AmbiguousDate) else (reading.day,)
     future_days = tuple(day for day in days if day >= today.day)
     if future_days:
         if isinstance(reading, AmbiguousDate):
             reading = replace(reading, days=future_days)
-        return ParsedDueDate(found=replace(first, reading=reading))
+        return ParsedDueDate(match=replace(first, reading=reading))
     was, from_today = days[-1], dates.find(title, today)
     past = PastDate(day=was, words=reading.words)
     if not isinstance(from_today.reading, ExactDate):
-        return ParsedDueDate(found=replace(first, reading=from_today.reading or past))
+        return ParsedDueDate(match=replace(first, reading=from_today.reading or past))
     day = from_today.reading.day
     if (day.month, day.day) == (was.month, was.day):
-        return ParsedDueDate(found=replace(first, reading=replace(past, instead=day)))
-    return ParsedDueDate(found=from_today, was=was)
+        return ParsedDueDate(match=replace(first, reading=replace(past, instead=day)))
+    return ParsedDueDate(match=from_today, original_day=was)
 
 
 def _token(match: re.Match[str], names: Callable[[str], str | None]) -> str:

@@ -32,15 +32,15 @@ class ActionFilter:
     actions.
     """
 
-    which: ActionStatusFilter = ActionStatusFilter.OPEN
+    status: ActionStatusFilter = ActionStatusFilter.OPEN
     meeting: int | None = None
     cluster: str = ""
     is_mine: bool = False
 
     @property
-    def typed(self) -> str:
+    def as_text(self) -> str:
         """The filter as it is typed after `/action list`."""
-        parts = [self.which.value]
+        parts = [self.status.value]
         if self.meeting is not None:
             parts.append(f"meeting {label(RecordKind.MEETING, self.meeting)}")
         if self.cluster:
@@ -59,7 +59,7 @@ def read_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
         word = words.pop(0)
         lowered = word.lower()
         if lowered in {*ActionStatusFilter}:
-            filters = replace(filters, which=ActionStatusFilter(lowered))
+            filters = replace(filters, status=ActionStatusFilter(lowered))
         elif is_reference(word, RecordKind.MEETING):
             filters = replace(filters, meeting=parse(word, RecordKind.MEETING))
         elif lowered == "meeting" and words:
@@ -75,9 +75,9 @@ def matches(action: ActionItem, filters: ActionFilter, *, today: date) -> bool:
     """Whether an action item matches the status and meeting filters."""
     if filters.meeting is not None and action.meeting != filters.meeting:
         return False
-    if filters.which is ActionStatusFilter.OVERDUE:
+    if filters.status is ActionStatusFilter.OVERDUE:
         return action.is_overdue(today)
-    return filters.which is ActionStatusFilter.ALL or action.is_open
+    return filters.status is ActionStatusFilter.ALL or action.is_open
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,16 +107,16 @@ class OpenActions:
 class ActionList:
     """A filtered list of action items. ``today`` is in the group's time zone."""
 
-    found: Sequence[ActionView]
-    chosen: ActionFilter
+    actions: Sequence[ActionView]
+    filters: ActionFilter
     today: date
     sig_id: int
     cluster: str = ""
 
     @property
-    def work(self) -> OpenActions:
+    def open_actions(self) -> OpenActions:
         """The open actions in the list."""
-        actions = tuple(view.action for view in self.found if view.action.is_open)
+        actions = tuple(view.action for view in self.actions if view.action.is_open)
         return OpenActions(actions=actions, today=self.today)
 
 
@@ -151,12 +151,12 @@ def to_carry_over(
 def to_report(
     actions: Iterable[ActionItem],
     *,
-    heard: Mapping[int, date],
+    reported_on: Mapping[int, date],
     last: date | None,
 ) -> tuple[ActionItem, ...]:
     """Return the actions completed since the last meeting and not yet reported.
 
-    ``heard`` maps action ids to the date they were reported. ``last`` is the date of
+    ``reported_on`` maps action ids to the date they were reported. ``last`` is the date of
     the last meeting held; anything completed earlier is left out, even if it was
     imported later.
     """
@@ -166,7 +166,7 @@ def to_report(
         if action.status is ActionStatus.DONE
         and action.done_on is not None
         and (last is None or action.done_on >= last)
-        and (action.id not in heard or action.done_on > heard[action.id])
+        and (action.id not in reported_on or action.done_on > reported_on[action.id])
     ]
     return tuple(sorted(completed, key=lambda action: (action.done_on, action.number)))
 

@@ -61,12 +61,12 @@ class ReminderTask:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionReminder:
-    """The data for an action reminder. ``is_waiting`` is False once it is obsolete."""
+    """The data for an action reminder. ``is_current`` is False once it is obsolete."""
 
     sig: Sig
-    shown: ActionView
+    view: ActionView
     today: date
-    is_waiting: bool = True
+    is_current: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,8 +90,8 @@ def owns(task: ReminderTask, member: Member) -> bool:
     """Whether this person owns the action, directly or as a cluster representative."""
     if task.owner_person_id is not None:
         return task.owner_person_id == member.person.id
-    cluster = member.place.cluster_id
-    is_representative = can_represent_cluster(member.place.role)
+    cluster = member.membership.cluster_id
+    is_representative = can_represent_cluster(member.membership.role)
     return (
         is_representative and cluster is not None and cluster == task.owner_cluster_id
     )
@@ -103,7 +103,7 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     False if their account is deactivated, their guest access has expired or the group
     has lost its channel.
     """
-    is_active = member.is_in_slack and not has_expired(member.place, day)
+    is_active = member.is_in_slack and not has_expired(member.membership, day)
     return is_active and sig.state is SigState.ACTIVE
 
 
@@ -183,7 +183,7 @@ def _delivery_window(day: date, sig: Sig, zone: ZoneInfo) -> tuple[datetime, dat
 
     It opens at 9:00 or when quiet hours end, and closes when they start or at midnight.
     """
-    begin = sig.when_awake(datetime.combine(day, _MORNING, zone), zone.key)
+    begin = sig.after_quiet_hours(datetime.combine(day, _MORNING, zone), zone.key)
     if begin.astimezone(zone).date() != day:
         # Quiet hours run from the morning onwards, so send before they start.
         begin = datetime.combine(day, sig.quiet_until, zone).astimezone(UTC)

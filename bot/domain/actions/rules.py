@@ -72,12 +72,12 @@ class ActionChange(StrEnum):
 
 
 class ActionTransition(NamedTuple):
-    """A transition's target and sources. ``words`` completes "It can't be …"."""
+    """A transition's target and sources. ``participle`` completes "It can't be …"."""
 
     to: ActionStatus
     sources: Collection[ActionStatus]
     verb: ActionChange
-    words: str
+    participle: str
 
 
 _OPEN, _DOING = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
@@ -142,7 +142,7 @@ def apply_event(
     transition = TRANSITIONS[event]
     if action.status is transition.to:
         return action
-    _require(action, transition.words, is_possible=action.status in transition.sources)
+    _require(action, transition.participle, is_possible=action.status in transition.sources)
     is_done, is_over = transition.to is _DONE, transition.to in FINISHED
     reason = None
     if transition.to in {_BLOCKED, _CANCELLED}:
@@ -257,7 +257,7 @@ def still_applies(action: ActionItem, verb: ActionChange) -> bool:
 class ActionNotification:
     """The data for a change notification. ``by_user_id`` made the change."""
 
-    shown: ActionView
+    view: ActionView
     verb: ActionChange
     today: date
     by_user_id: str | None = None
@@ -270,7 +270,7 @@ class ActionResult:
     ``by`` is then the job title or name of the person who had already made the change.
     """
 
-    shown: ActionView
+    view: ActionView
     today: date
     is_new: bool = True
     by: str = ""
@@ -282,14 +282,14 @@ class ActionDetails:
     """An action item with its linked records.
 
     ``meeting`` is its own meeting or that of its decision. ``section`` is a section's
-    title. ``may_work`` says whether the reader may update the action.
+    title. ``may_update`` says whether the reader may update the action.
     """
 
-    shown: ActionView
+    view: ActionView
     today: date
-    may_work: bool
+    may_update: bool
     meeting: Meeting | None = None
-    point: AgendaItem | None = None
+    agenda_item: AgendaItem | None = None
     decision: RecordedDecision | None = None
     practice: Practice | None = None
     section: str = ""
@@ -300,13 +300,13 @@ class ActionDetails:
 class RelatedRecords:
     """The decisions and action items linked to a record.
 
-    ``points`` maps a meeting's agenda item ids to their titles.
+    ``agenda_titles`` maps a meeting's agenda item ids to their titles.
     """
 
     actions: Sequence[ActionView]
     decisions: Sequence[RecordedDecision]
     today: date
-    points: Mapping[int, str] = field(default_factory=dict)
+    agenda_titles: Mapping[int, str] = field(default_factory=dict)
 
 
 def verb_of(values: Mapping[str, Any]) -> ActionChange:

@@ -98,8 +98,8 @@ class Decoded:
     """
 
     text: str
-    way: EncodingCandidate | None = None
-    ways: tuple[EncodingCandidate, ...] = ()
+    code_page: EncodingCandidate | None = None
+    candidates: tuple[EncodingCandidate, ...] = ()
 
 
 def decode(
@@ -135,7 +135,7 @@ def decode(
     if len(_CONTROL.findall(sample)) > _MAX_CONTROL_RATIO * len(sample) + 4:
         raise _file_error(f"This isn't a text file. {hint}")
     text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
-    return Decoded(text=text.removeprefix("\ufeff"), way=decoded.way, ways=decoded.ways)
+    return Decoded(text=text.removeprefix("\ufeff"), code_page=decoded.code_page, candidates=decoded.candidates)
 
 
 def decode_unambiguous(data: bytes, hint: str) -> str:
@@ -145,7 +145,7 @@ def decode_unambiguous(data: bytes, hint: str) -> str:
         InvalidInputError: The file is not text, or its encoding is ambiguous.
     """
     decoded = decode(data, hint)
-    if decoded.ways:
+    if decoded.candidates:
         words = " or ".join(f"“{candidate.word}”" for candidate in decoded.ways)
         raise _file_error(f"I can't tell whether this file says {words}. {hint}")
     return decoded.text
@@ -203,7 +203,7 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
     as_western = sample.decode("cp1252", "replace")
     if not _count_oddities(as_western) and _LETTER.search(as_western) is None:
         text = data.decode("cp1252", "replace")
-        return Decoded(text=text, way=EncodingCandidate("cp1252", _bare(as_western)))
+        return Decoded(text=text, code_page=EncodingCandidate("cp1252", _bare(as_western)))
     if not candidates:
         raise _file_error(f"I can't read the characters in this file. {hint}")
     ranked = sorted((*score, decoded) for decoded, score in candidates.items())
@@ -218,9 +218,9 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
                 EncodingCandidate(page, word),
                 EncodingCandidate(other, other_word),
             )
-            return Decoded(text=text, way=ambiguous[0], ways=ambiguous)
+            return Decoded(text=text, code_page=ambiguous[0], candidates=ambiguous)
     return Decoded(
-        text=text, way=EncodingCandidate(page, _bare(decoded.partition(" ")[0]))
+        text=text, code_page=EncodingCandidate(page, _bare(decoded.partition(" ")[0]))
     )
 
 

@@ -17,19 +17,19 @@ class FilePosition(NamedTuple):
 class RawAnswer(NamedTuple):
     """A raw answer and its position."""
 
-    place: FilePosition
+    position: FilePosition
     text: str
 
 
 class FileProblem(NamedTuple):
     """An error in a file: its position, the question's label and a message."""
 
-    place: FilePosition
+    position: FilePosition
     field: str
-    said: str
+    message: str
 
     def __str__(self) -> str:
         """Return the message, prefixed with its position."""
-        position = str(self.place) if self.place.line else ""
+        position = str(self.position) if self.position.line else ""
         where = ", ".join(filter(None, (position, self.field)))
-        return f"{where}: {self.said}" if where else self.said
+        return f"{where}: {self.message}" if where else self.message

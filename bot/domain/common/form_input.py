@@ -61,13 +61,13 @@ class FormReader:
         """Read multi-line text."""
         return self._text(name, normalise(self.raw(name)), limit, missing)
 
-    def lines(self, name: str, *, most: int, limit: int) -> tuple[str, ...]:
+    def lines(self, name: str, *, max_lines: int, limit: int) -> tuple[str, ...]:
         """Read a list with one entry per line, dropping duplicates."""
         lines = (normalise_line(line) for line in self.raw(name).splitlines())
         entries = tuple(dict.fromkeys(filter(None, lines)))
-        if len(entries) > most:
+        if len(entries) > max_lines:
             self.add_error(
-                name, f"You've entered {len(entries)} lines; the limit is {most}."
+                name, f"You've entered {len(entries)} lines; the limit is {max_lines}."
             )
         for number, entry in enumerate(entries, start=1):
             if len(entry) > limit:
@@ -81,7 +81,7 @@ class FormReader:
         self, name: str, allowed: Collection[str], *, missing: str = ""
     ) -> str | None:
         """Read a single-select value."""
-        value = self._given(name, self.raw(name), missing)
+        value = self._check_required(name, self.raw(name), missing)
         if value is not None and value not in allowed:
             self.add_error(name, "Please select an option from the list.")
         return value
@@ -143,7 +143,7 @@ class FormReader:
 
     def day(self, name: str, *, missing: str = "") -> date | None:
         """Read an ISO date."""
-        text = self._given(name, self.raw(name), missing)
+        text = self._check_required(name, self.raw(name), missing)
         if not text:
             return None
         day = first_day(text)
@@ -152,7 +152,7 @@ class FormReader:
             return None
         return day
 
-    def clock(self, name: str, error: str) -> time | None:
+    def time_of_day(self, name: str, error: str) -> time | None:
         """Read a time of day; ``error`` is the message for invalid input."""
         if match := re.fullmatch(r"\d\d:\d\d", self.raw(name).strip(), re.ASCII):
             with suppress(ValueError):
@@ -160,7 +160,7 @@ class FormReader:
         self.add_error(name, error)
         return None
 
-    def address(self, name: str, current: str | None) -> str | None:
+    def url(self, name: str, current: str | None) -> str | None:
         """Read a URL, adding https:// if omitted; ``current`` is always accepted."""
         text = normalise_line(self.raw(name))
         if not text or text == current:
@@ -192,9 +192,9 @@ class FormReader:
     def _text(self, name: str, value: str, limit: int, missing: str) -> str | None:
         if message := length_error(value, limit):
             self.add_error(name, message)
-        return self._given(name, value, missing)
+        return self._check_required(name, value, missing)
 
-    def _given(self, name: str, value: str, missing: str) -> str | None:
+    def _check_required(self, name: str, value: str, missing: str) -> str | None:
         if not value and missing:
             self.add_error(name, missing)
         return value or None
@@ -209,14 +209,14 @@ def read_form(form: FormReader, record: R, *names: str) -> R:
     for field in form_fields(type(record), names):
         current = getattr(record, field.attribute)
         value = _read(form, field, current)
-        empty = current if field.is_needed else field.default
+        empty = current if field.is_required else field.default
         changes[field.attribute] = empty if value is None else value
     return replace(record, **changes)  # type: ignore[type-var]
 
 
 def _read(form: FormReader, field: FieldSpec, current: Any) -> Any:
     name, kind = field.attribute, field.kind
-    offered = COUNTRIES if isinstance(kind, Country) else field.words
+    offered = COUNTRIES if isinstance(kind, Country) else field.option_labels
     offered = LANGUAGES if kind == LANGUAGE else offered
     if offered:
         return form.choice(name, {*offered, current or ""})
@@ -224,13 +224,13 @@ def _read(form: FormReader, field: FieldSpec, current: Any) -> Any:
         case Day():
             return form.day(name)
         case UrlField() | ShortText(link=True):
-            return form.address(name, current)
+            return form.url(name, current)
         case IntegerField():
             return form.count(name)
         case Amount():
             return form.number(name, kind.high)
     read = form.text if isinstance(kind, LongText) else form.line
-    return (form.title if field.is_needed else read)(name, kind.limit)
+    return (form.title if field.is_required else read)(name, kind.limit)
 
 
 def is_address(url: str) -> bool:

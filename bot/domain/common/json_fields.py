@@ -64,11 +64,11 @@ class ParseContext:
 
     today: date
     problems: list[str] = field(default_factory=list)
-    doubts: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
     known: defaultdict[str, dict[str, Any]] = field(
         default_factory=lambda: defaultdict(dict)
     )
-    points: dict[int, int] = field(default_factory=dict)
+    agenda_sizes: dict[int, int] = field(default_factory=dict)
     seen: set[Hashable] = field(default_factory=set)
 
 
@@ -78,8 +78,8 @@ class ObjectReader:
     def __init__(
         self, raw: Any, context: ParseContext, *, record: str = "", path: str = ""
     ) -> None:
-        self.scene, self.record, self.path = context, record, path
-        self.wrong: set[str] = set()
+        self.context, self.record, self.path = context, record, path
+        self.invalid: set[str] = set()
         self.raw: dict[str, Any] = raw if isinstance(raw, dict) else {}
         if not isinstance(raw, dict):
             self.add_error("", _TYPE_ERRORS[dict])
@@ -92,15 +92,15 @@ class ObjectReader:
 
     def add_error(self, name: str, reason: str) -> None:
         """Record an error for a field."""
-        self.wrong.add(name)
+        self.invalid.add(name)
         path = f"{self.path}{name}".rstrip(".")
         message = ": ".join(filter(None, (self.record, path, reason)))
-        self.scene.problems.append(message)
+        self.context.problems.append(message)
 
     def add_errors(self, problems: Mapping[str, str]) -> None:
         """Record errors, skipping fields that already have one."""
         for name, reason in problems.items():
-            if not self.wrong & {name, ""}:
+            if not self.invalid & {name, ""}:
                 self.add_error(name, reason)
 
     def check_unique(
@@ -117,7 +117,7 @@ class ObjectReader:
         """
         for name in later:
             begins, ends = getattr(record, first), getattr(record, name)
-            if begins and ends and ends < begins and not self.wrong & {first, name}:
+            if begins and ends and ends < begins and not self.invalid & {first, name}:
                 self.add_error(name, ENDS_BEFORE_START)
 
     def has(self, name: str) -> bool:
@@ -154,7 +154,7 @@ class ObjectReader:
 
     def _inner(self, raw: Any, name: str) -> "ObjectReader":
         path = f"{self.path}{name}."
-        return ObjectReader(raw, self.scene, record=self.record, path=path)
+        return ObjectReader(raw, self.context, record=self.record, path=path)
 
 
 def short_id(key: str) -> str:
@@ -211,7 +211,7 @@ def _lines(reader: ObjectReader, name: str, kind: TextList) -> tuple[str, ...]:
 
 def _address(reader: ObjectReader, name: str, _kind: UrlField) -> str:
     form = FormReader({name: _text(reader, name, ShortText())})
-    address = form.address(name, None) or ""
+    address = form.url(name, None) or ""
     reader.add_errors(form.problems)
     return address
 
@@ -261,7 +261,7 @@ def _references(
 
 
 def _resolve(reader: ObjectReader, name: str, to: str, key: str) -> Any:
-    target = reader.scene.known[to].get(key)
+    target = reader.context.known[to].get(key)
     if target is None:
         reader.add_error(name, f"Unknown reference: {short_id(key)}.")
     return target
@@ -269,8 +269,8 @@ def _resolve(reader: ObjectReader, name: str, to: str, key: str) -> Any:
 
 def _code(raw: str, kind: PatternText) -> str:
     code = raw if kind.exact else normalise_line(raw)
-    if not re.fullmatch(kind.form, code, re.ASCII):
-        raise ValueError(kind.says)
+    if not re.fullmatch(kind.pattern, code, re.ASCII):
+        raise ValueError(kind.error)
     return code
 
 
@@ -317,7 +317,7 @@ def _moment(raw: str, kind: Timestamp | WallTime) -> datetime:
 def _clock(raw: str, kind: TimeOfDay) -> time | None:
     with suppress(ValueError):
         return time.fromisoformat(raw) if raw else None
-    raise ValueError(kind.says)
+    raise ValueError(kind.error)
 
 
 # Scalar kinds: the parser, which raises ValueError with a user-facing message, and the

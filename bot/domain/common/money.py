@@ -119,13 +119,13 @@ class Money(NamedTuple):
     currencies: tuple[str, ...] = ()
 
 
-def read(typed: str, country: str | None = None) -> Money:
+def read(text: str, country: str | None = None) -> Money:
     """Parse an amount; ``country`` resolves ambiguous currencies such as "kr".
 
     Raises:
         ValueError: With a message for the user that says what to enter instead.
     """
-    line = normalise_line(typed)
+    line = normalise_line(text)
     figure = _FIGURE.search(line)
     before, after = (
         (line[: figure.start()], line[figure.end() :]) if figure else ("", "")

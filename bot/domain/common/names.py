@@ -160,18 +160,18 @@ def similar(text: str, candidates: Iterable[str]) -> list[str]:
     return [names[key] for key in get_close_matches(target, names, n=3, cutoff=_CLOSE)]
 
 
-def slug(text: str, limit: int, between: str = "-") -> str:
+def slug(text: str, limit: int, separator: str = "-") -> str:
     """Return a lower-case ASCII slug for a new record."""
-    words = _BETWEEN.sub(between, anyascii(_without_accents(text)).lower())
-    return words[:limit].strip(between)
+    words = _BETWEEN.sub(separator, anyascii(_without_accents(text)).lower())
+    return words[:limit].strip(separator)
 
 
-def unique_slug(slug: str, taken: Collection[str], between: str = "-") -> str:
+def unique_slug(slug: str, taken: Collection[str], separator: str = "-") -> str:
     """Return the slug, with a numeric suffix if it is already taken."""
     candidate, number = slug, 1
     while candidate in taken:
         number += 1
-        candidate = f"{slug}{between}{number}"
+        candidate = f"{slug}{separator}{number}"
     return candidate
 
 

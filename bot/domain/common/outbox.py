@@ -214,7 +214,7 @@ class DeliveryLogEntry:
     due_at: datetime
     is_private: bool
     sent_at: datetime | None = None
-    about: str = ""
+    reference: str = ""
     minutes: int | None = None
     reason: str = ""
 

@@ -70,7 +70,7 @@ class PrivacyChoices:
     """A person's name and their answer to each consent that applies to them."""
 
     name: str
-    said: Mapping[Consent, bool]
+    consents: Mapping[Consent, bool]
 
 
 # Rows as plain values, grouped by user-facing category name.
@@ -81,8 +81,8 @@ PersonalData = Mapping[str, Sequence[Mapping[str, Any]]]
 class ErasurePreview:
     """The effect of erasing a person, as row counts by category name."""
 
-    goes: Mapping[str, int]
-    stays: Mapping[str, int]
+    deleted: Mapping[str, int]
+    retained: Mapping[str, int]
     names: Sequence[str]
     published: Sequence[str]
     is_elsewhere: bool
@@ -96,7 +96,7 @@ class PersonIdentifiers:
     names: Sequence[str] = field(default=(), repr=False)
 
     @cached_property
-    def _found(self) -> re.Pattern[str]:
+    def _pattern(self) -> re.Pattern[str]:
         names = sorted(filter(None, map(clean, self.names)), key=len, reverse=True)
         spellings = [spelling for name in names for spelling in _spellings(name)]
         if self.account:
@@ -106,20 +106,20 @@ class PersonIdentifiers:
         mention = rf"<@{account}(?:\|[^<>]*)?>|" if self.account else ""
         return re.compile(mention + pattern, re.IGNORECASE)
 
-    def taken_out(self, value: Any, replacement: str = REDACTED) -> Any:
+    def redact(self, value: Any, replacement: str = REDACTED) -> Any:
         """Redact the person from a string, or from a list or dict of strings.
 
         Old text may have decomposed accents. A string with no match is returned
         unchanged.
         """
         if isinstance(value, str):
-            redacted, count = self._found.subn(replacement, normalize("NFC", value))
+            redacted, count = self._pattern.subn(replacement, normalize("NFC", value))
             return redacted if count else value
         if isinstance(value, list):
-            return [self.taken_out(item, replacement) for item in value]
+            return [self.redact(item, replacement) for item in value]
         if isinstance(value, dict):
             return {
-                key: self.taken_out(item, replacement) for key, item in value.items()
+                key: self.redact(item, replacement) for key, item in value.items()
             }
         return value
 
@@ -182,5 +182,5 @@ class Erasure:
 
     id: int
     team_id: str | None
-    signs: PersonIdentifiers
-    places: Mapping[str, str]
+    identifiers: PersonIdentifiers
+    cursors: Mapping[str, str]

@@ -75,8 +75,8 @@ class PatternText:
     With ``exact``, surrounding whitespace is also invalid.
     """
 
-    form: str
-    says: str = "This code isn't in the right format."
+    pattern: str
+    error: str = "This code isn't in the right format."
     exact: bool = False
 
 
@@ -176,7 +176,7 @@ class WallTime:
 class TimeOfDay:
     """A time of day; ``error`` is the message for invalid input."""
 
-    says: str = "Enter a time such as 14:00."
+    error: str = "Enter a time such as 14:00."
 
 
 @dataclass(frozen=True, slots=True)
@@ -309,7 +309,7 @@ class FieldSpec:
         return isinstance(self.kind, ShortText) and self.kind.when
 
     @property
-    def words(self) -> dict[str, str]:
+    def option_labels(self) -> dict[str, str]:
         """The field's options, as labels by value."""
         offers = self.label.offers or getattr(self.kind, "of", None)
         if not (isinstance(offers, type) and issubclass(offers, LabelledEnum)):
@@ -317,7 +317,7 @@ class FieldSpec:
         return {str(option): option.word for option in offers}
 
     @property
-    def is_needed(self) -> bool:
+    def is_required(self) -> bool:
         """Whether the field is required."""
         return self.default is MISSING
 
@@ -351,7 +351,7 @@ def form_options(record: type[Any]) -> Mapping[str, FormOptions]:
     By default, a labelled field comes first if it is required.
     """
     labelled = {
-        spec.attribute: FormOptions(first=spec.is_needed)
+        spec.attribute: FormOptions(first=spec.is_required)
         for spec in declared_fields(record)
         if spec.label.text
     }

@@ -31,16 +31,16 @@ class EditedRow:
     """A row's edited cells by column; a new record has no ``name`` yet."""
 
     name: str
-    place: FilePosition
-    said: Mapping[str, RawAnswer]
-    was: Cells
-    is_old: bool = False
+    position: FilePosition
+    edits: Mapping[str, RawAnswer]
+    original: Cells
+    is_stale: bool = False
 
     def cells(self, columns: Collection[str]) -> Mapping[str, tuple[str, str]]:
         """Return the old and new values of the edited cells in these columns."""
         return {
-            header: (self.was.get(header, ""), answer.text)
-            for header, answer in self.said.items()
+            header: (self.original.get(header, ""), answer.text)
+            for header, answer in self.edits.items()
             if header in columns
         }
 
@@ -93,31 +93,31 @@ def read(
     """
     decoded = decode(data, _SAVE_AS)
     candidates = [_rows(decoded.text, columns, exported)]
-    for page in CODE_PAGES if decoded.way else ():
+    for page in CODE_PAGES if decoded.code_page else ():
         with suppress(InvalidInputError):
             text = decode(data, _SAVE_AS, page=page).text
             candidates.append(_rows(text, columns, exported))
-    return min(candidates, key=lambda rows: sum(len(row.said) for row in rows))
+    return min(candidates, key=lambda rows: sum(len(row.edits) for row in rows))
 
 
 def _rows(
     text: str, columns: Sequence[str], exported: Mapping[str, Cells]
 ) -> Sequence[EditedRow]:
     table = tables.read(text, lambda name: name.strip() in columns)
-    if table.broken is not None:
+    if table.broken_row is not None:
         message = (
-            f"A quotation mark is missing in or after row {table.broken + 1}. "
+            f"A quotation mark is missing in or after row {table.broken_row + 1}. "
             f"{_SAVE_AS}"
         )
         raise InvalidInputError({"file": message})
-    headers = [line[table.names].strip() if line else "" for line in table.rows]
+    headers = [line[table.label_column].strip() if line else "" for line in table.rows]
     if columns[0] not in headers:
         message = (
             f"The “{columns[0]}” column is missing. I need it to identify each row."
         )
         raise InvalidInputError({"file": message})
     rows: dict[str, EditedRow] = {}
-    for at in range(table.names + 1, max(map(len, table.rows))):
+    for at in range(table.label_column + 1, max(map(len, table.rows))):
         cells = {
             header: RawAnswer(
                 FilePosition(at + 1, table.cell(index, at)), unguarded(line[at])
@@ -131,7 +131,7 @@ def _rows(
             row = _row(cells, columns[0], exported)
             if row.name in rows:
                 raise InvalidInputError({"file": f"{row.name} appears twice."})
-            rows[row.name or str(row.place)] = row
+            rows[row.name or str(row.position)] = row
     return [*rows.values()]
 
 
@@ -149,15 +149,15 @@ def _row(
     version = cells.get(VERSION, RawAnswer(position, "")).text.strip()
     return EditedRow(
         name=name,
-        place=position,
-        said={
+        position=position,
+        edits={
             header: answer
             for header, answer in cells.items()
             if header not in {first, VERSION}
             and not _is_same(answer.text, unguarded(cell(before.get(header, ""))))
         },
-        was=before,
-        is_old=bool(name and version) and version != before[VERSION],
+        original=before,
+        is_stale=bool(name and version) and version != before[VERSION],
     )
 
 
@@ -179,13 +179,13 @@ def ignored_edit_notes(
     """Explain which edits are ignored; ``elsewhere`` says where to make them."""
     notes = []
     for row in rows:
-        others = [header for header in row.said if header not in importable]
-        if row.is_old and len(others) < len(row.said):
+        others = [header for header in row.edits if header not in importable]
+        if row.is_stale and len(others) < len(row.edits):
             notes.append(
                 f"{row.name} has changed since this spreadsheet was exported, so I've "
                 "skipped it. Export a new spreadsheet to edit it."
             )
-        elif row.name and others and not row.is_old:
+        elif row.name and others and not row.is_stale:
             notes.append(
                 f"{row.name}: changes to {', '.join(others)} weren't imported; "
                 f"{elsewhere}"

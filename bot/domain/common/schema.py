@@ -80,8 +80,8 @@ class Schema(NamedTuple):
     for text). ``order`` is the order of the keys.
     """
 
-    usual: Mapping[str, Any]
-    written: Sequence[tuple[str, str, Any, Writer | None]]
+    defaults: Mapping[str, Any]
+    writers: Sequence[tuple[str, str, Any, Writer | None]]
     order: Sequence[str]
 
 
@@ -147,7 +147,7 @@ def customise_export(_record: Any, json: Json) -> Json:
 
 def read(record: type[R], given: ObjectReader) -> R:
     """Parse an object into a record, recording any errors."""
-    values, raw = dict(schema_of(record).usual), given.raw
+    values, raw = dict(schema_of(record).defaults), given.raw
     for spec in declared_fields(record):
         default = values[spec.attribute]
         if default is MISSING or raw.get(spec.name) is not None:
@@ -194,7 +194,7 @@ def _records(reader: ObjectReader, name: str, kind: NestedRecords) -> tuple[Any,
 _READ: Mapping[type, Callable[[ObjectReader, str, Any], Any]] = {
     **READERS,
     Inline: lambda given, _, kind: read(kind.of, given),
-    Numbered: lambda given, _, of: given.scene.known[of.kind].get(given.identifier, 0),
+    Numbered: lambda given, _, of: given.context.known[of.kind].get(given.identifier, 0),
     NestedRecord: _record,
     NestedRecords: _records,
 }
@@ -204,7 +204,7 @@ def serialise(record: Any, keys: RecordIds) -> Json:
     """Serialise a record, omitting default values."""
     schema = schema_of(type(record))
     data: Json = {}
-    for attribute, name, omitted, write in schema.written:
+    for attribute, name, omitted, write in schema.writers:
         current = getattr(record, attribute)
         if omitted is MISSING or current != omitted:
             value = write(current, keys) if write and current is not None else current
@@ -301,7 +301,7 @@ def warn_unknown(
     reader: ObjectReader, record: type[Any], subject: str, *others: str
 ) -> None:
     """Record a warning for each undeclared key, which may be a typo."""
-    reader.scene.doubts.extend(
+    reader.context.warnings.extend(
         f"{subject}: unknown field {name}."
         for name in _unknown(reader, record, *others)
     )

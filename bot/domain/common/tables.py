@@ -35,14 +35,14 @@ class DelimitedTable:
     """
 
     rows: Sequence[Sequence[str]]
-    names: int = 0
-    met: int = 0
-    broken: int | None = None
-    is_turned: bool = False
+    label_column: int = 0
+    label_count: int = 0
+    broken_row: int | None = None
+    is_transposed: bool = False
 
     def cell(self, row: int, column: int) -> str:
         """Return a cell's spreadsheet coordinate in the file, such as C5."""
-        if self.is_turned:
+        if self.is_transposed:
             row, column = column, row
         letters = ""
         column += 1
@@ -56,7 +56,7 @@ def read(text: str, is_name: Callable[[str], bool]) -> DelimitedTable:
     """Parse a table with the separator that yields the most recognised labels."""
     text, separators = _bare(text)
     candidates = (_table(text, separator, is_name) for separator in separators)
-    return max(candidates, key=lambda table: table.met)
+    return max(candidates, key=lambda table: table.label_count)
 
 
 def candidate_parses(text: str) -> Iterator[Sequence[Sequence[str]]]:
@@ -97,9 +97,9 @@ def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Delimit
     row, row_count = _most_labels(sample, is_name)
     if row_count > max(count, 1):
         return DelimitedTable(
-            rows=_transposed(rows), names=row, met=row_count, is_turned=True
+            rows=_transposed(rows), label_column=row, label_count=row_count, is_transposed=True
         )
-    return DelimitedTable(rows=rows, names=column, met=count, broken=broken)
+    return DelimitedTable(rows=rows, label_column=column, label_count=count, broken_row=broken)
 
 
 def _transposed(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:

@@ -26,5 +26,5 @@ class EmailContent:
     sig: Sig
     to: Mailbox
     purpose: LinkPurpose
-    matters: Sequence[EmailRequest]
+    requests: Sequence[EmailRequest]
     outlook: Outlook | None = None

@@ -18,7 +18,7 @@ class MailServer:
 
     host: str
     port: int
-    is_implicit: bool
+    implicit_tls: bool
     user: str = ""
     password: str = field(default="", repr=False)
 
@@ -50,7 +50,7 @@ def read_server(url: str) -> MailServer:
     return MailServer(
         host=parts.hostname,
         port=port or _PORTS[parts.scheme],
-        is_implicit=parts.scheme == "smtps",
+        implicit_tls=parts.scheme == "smtps",
         user=unquote(user),
         password=unquote(password),
     )

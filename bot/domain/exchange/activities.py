@@ -115,7 +115,7 @@ def _validate_action(action: ActionRecord, reader: ObjectReader) -> ActionRecord
         reader.add_error("point", "An agenda item also requires a meeting.")
     elif action.point:
         check_agenda_position(
-            reader, action.point, reader.scene.points.get(action.meeting or 0, 0)
+            reader, action.point, reader.context.agenda_sizes.get(action.meeting or 0, 0)
         )
     if len({carry.meeting for carry in action.carries}) < len(action.carries):
         reader.add_error("carried", "A meeting appears twice.")
@@ -281,17 +281,17 @@ field_order(SeriesRecord, "id")
 @validate_record.register
 def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord:
     reject_unknown(reader, SeriesRecord)
-    if series.replaces and ("series", series.replaces) not in reader.scene.seen:
+    if series.replaces and ("series", series.replaces) not in reader.context.seen:
         reader.add_errors({"replaces": "No earlier series in the file has this id."})
-    reader.scene.seen.add(("series", series.key))
-    required = () if "cadence" in reader.wrong else _REQUIRED_BY_CADENCE[series.cadence]
+    reader.context.seen.add(("series", series.key))
+    required = () if "cadence" in reader.invalid else _REQUIRED_BY_CADENCE[series.cadence]
     reader.add_errors(
         {name: "This is missing." for name in required if not reader.has(name)}
     )
     # A series that was ended or changed from its first meeting ends the day before it
     # starts.
     first, last = series.starts_on, series.ends_on
-    if "starts_on" in reader.wrong or not last or (first - last).days != 1:
+    if "starts_on" in reader.invalid or not last or (first - last).days != 1:
         reader.check_order(series, "starts_on", "ends_on")
     if not set(series.holiday_countries) <= set(holidays.countries()):
         reason = "Public holidays aren't available for one of these countries."

@@ -74,7 +74,7 @@ def check_agenda_position(
 def _from_point(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
     if value.meeting:
         check_agenda_position(
-            reader, value.point, reader.scene.points.get(value.meeting, 0)
+            reader, value.point, reader.context.agenda_sizes.get(value.meeting, 0)
         )
     return value
 

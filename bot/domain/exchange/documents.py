@@ -81,7 +81,7 @@ class ExchangeEntry(Generic[T]):
     value: T
     extra: Mapping[str, Any] = field(default_factory=dict)
 
-    def written(self, keys: RecordIds) -> Json:
+    def to_json(self, keys: RecordIds) -> Json:
         """Serialise the entry to JSON values."""
         extra = dict(self.extra)
         if isinstance(self.value, PracticeRecord):
@@ -131,7 +131,7 @@ class ExchangeDocument:
             for record in records
         }
 
-    def known(self, name: str) -> dict[Any, ExchangeEntry[Any]]:
+    def by_identity(self, name: str) -> dict[Any, ExchangeEntry[Any]]:
         """Return a list's entries by identity; people lists are searched together."""
         names = PEOPLE if name in PEOPLE else (name,)
         entries = (entry for part in names for entry in self.lists.get(part, ()))
@@ -141,7 +141,7 @@ class ExchangeDocument:
         self, name: str, group: "ExchangeDocument"
     ) -> Iterator[tuple[ExchangeEntry[Any], ExchangeEntry[Any] | None]]:
         """Yield each entry of a list with the group's matching entry, if any."""
-        stored = group.known(name)
+        stored = group.by_identity(name)
         for entry in self.lists.get(name, ()):
             yield entry, stored.get(identity(entry.value))
 
@@ -169,7 +169,7 @@ def write(document: ExchangeDocument) -> Json:
     keys = keys_of(document)
     file = {"schema_version": SCHEMA_VERSION, **document.extra}
     for name in PARTS:
-        records = [entry.written(keys) for entry in document.lists.get(name, ())]
+        records = [entry.to_json(keys) for entry in document.lists.get(name, ())]
         if records or name not in _OMITTED_IF_EMPTY:
             file[name] = as_part(name, records)
     return file

@@ -207,10 +207,10 @@ def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
             "approval.revision", "The minutes have no revision with this number."
         )
     occurrence = meeting.series, meeting.occurs_on
-    if meeting.series and occurrence in reader.scene.seen:
+    if meeting.series and occurrence in reader.context.seen:
         reason = f"{meeting.series} already has a meeting on that day."
         reader.add_error("occurs_on", reason)
-    reader.scene.seen.add(occurrence)
+    reader.context.seen.add(occurrence)
     if len(meeting.guests) > MAX_GUESTS:
         reader.add_error("guests", f"List no more than {MAX_GUESTS} guests.")
     return replace(
@@ -228,7 +228,7 @@ def _start(meeting: Meeting, reader: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
-    is_valid = reader.wrong.isdisjoint({"starts_local", "tz", "starts_utc"})
+    is_valid = reader.invalid.isdisjoint({"starts_local", "tz", "starts_utc"})
     if reader.has("starts_utc") and is_valid and meeting.starts_at != derived:
         reason = f"{local:%Y-%m-%dT%H:%M} in {zone} is {derived:%Y-%m-%dT%H:%MZ}."
         reader.add_error("starts_utc", reason)

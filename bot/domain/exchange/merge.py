@@ -96,7 +96,7 @@ def _redirector(
 
     def successor_of(key: str | None) -> Any:
         """Return a cluster's current successor, or the cluster itself after a split."""
-        return lineage.voice(key) or key if key else key
+        return lineage.vote_holder(key) or key if key else key
 
     def redirect(value: Any) -> Any:
         if has_merged and isinstance(value, _WITH_THEMES):
@@ -112,7 +112,7 @@ def _records_after_import(
     name: str, document: ExchangeDocument, group: ExchangeDocument
 ) -> list[Any]:
     """Return the records that a list will contain after the import."""
-    stored, imported = group.known(name), document.known(name)
+    stored, imported = group.by_identity(name), document.by_identity(name)
     return [entry.value for key, entry in stored.items() if key not in imported] + [
         merge_record(entry.value, stored[key].value) if key in stored else entry.value
         for key, entry in imported.items()
@@ -200,8 +200,8 @@ def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
         name: str, new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
     ) -> bool:
         # A person who has moved to another list counts as changed.
-        imported = new.written(after), type(new.value)
-        stored = old and (old.written(before), type(old.value))
+        imported = new.to_json(after), type(new.value)
+        stored = old and (old.to_json(before), type(old.value))
         return differs(
             name, imported[0]["id"] if name in LISTS else name, imported, stored
         )

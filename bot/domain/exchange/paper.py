@@ -68,7 +68,7 @@ from bot.domain.whitepaper.sections import (
 
 # Comments generated from an edited draft have the prefix "edit:". No other colon is
 # allowed: the keys of cluster positions contain database ids, which are not portable.
-_COMMENT = PatternText(rf"(edit:)?{KEY.form}", KEY.says)
+_COMMENT = PatternText(rf"(edit:)?{KEY.pattern}", KEY.error)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -143,7 +143,7 @@ def read(
         )
     known_keys = {*PARTS, "schema_version"}
     extra = {name: storable(v) for name, v in top.raw.items() if name not in known_keys}
-    return ExchangeDocument(lists=entries, extra=extra), (), tuple(context.doubts)
+    return ExchangeDocument(lists=entries, extra=extra), (), tuple(context.warnings)
 
 
 def _with_referenced_entries(raw: Json, group: ExchangeDocument) -> Json:
@@ -161,7 +161,7 @@ def _with_referenced_entries(raw: Json, group: ExchangeDocument) -> Json:
     for name in ("sources", "themes", "networks", "clusters"):
         entries, others = result.get(name) or [], referenced.get(name)
         if isinstance(entries, list) and isinstance(others, list):
-            existing = {*group.known(name), *(_key(entry, "id") for entry in entries)}
+            existing = {*group.by_identity(name), *(_key(entry, "id") for entry in entries)}
             new = [entry for entry in others if _key(entry, "id") not in existing]
             result |= {name: [*entries, *new]} if new else {}
     return result
@@ -173,7 +173,7 @@ def _with_sources(top: ObjectReader) -> Json:
     if sources is None:
         return {name: value for name, value in top.raw.items() if name != "sources"}
     readers = (
-        (key, ObjectReader(source, top.scene, record=f"sources {short_id(key)}"))
+        (key, ObjectReader(source, top.context, record=f"sources {short_id(key)}"))
         for key, source in sources.items()
     )
     return top.raw | {"sources": [{"id": key, **reader.raw} for key, reader in readers]}
@@ -188,7 +188,7 @@ def _records(top: ObjectReader, name: str) -> list[ObjectReader]:
         suffix = f" {short_id(key)}" if isinstance(key, str) else ""
         # Sources have no index: the file keys them by name.
         record = f"{name}{suffix}" if name == "sources" else f"{name}[{index}]{suffix}"
-        readers.append(ObjectReader(value, top.scene, record=record))
+        readers.append(ObjectReader(value, top.context, record=record))
     return readers
 
 
@@ -197,7 +197,7 @@ def _fill_omitted(raw: Json, group: ExchangeDocument) -> Json:
     keys, filled = keys_of(group), dict(raw)
     for name in raw.keys() & PARTS.keys() - {SERIES}:
         stored = []
-        for entry in group.known(name).values():
+        for entry in group.by_identity(name).values():
             stored.append(data := serialise(entry.value, keys))
             if name in PEOPLE and type(entry.value) is not PARTS[name]:
                 for field in _LIST_SPECIFIC_FIELDS:
@@ -250,12 +250,12 @@ def _index_identifiers(
     known = context.known
     for kind, name in NUMBERED.items():
         _assign_numbers(context, kind, lists[name], group)
-    context.points.update({m.number: len(m.agenda) for m in group.all(MeetingRecord)})
+    context.agenda_sizes.update({m.number: len(m.agenda) for m in group.all(MeetingRecord)})
     decisions = []
     for meeting in lists[_MEETINGS]:
         agenda = meeting.raw.get("agenda")
         number = known[RecordKind.MEETING].get(meeting.identifier, 0)
-        context.points[number] = len(agenda) if isinstance(agenda, list) else 0
+        context.agenda_sizes[number] = len(agenda) if isinstance(agenda, list) else 0
         decisions += meeting.objects("decisions")
     _assign_numbers(
         context, RecordKind.DECISION, [*decisions, *lists["decisions"]], group
@@ -267,12 +267,12 @@ def _index_identifiers(
         for name in names:
             _report_duplicates(lists[name], seen)
             identifiers = filter(None, (reader.identifier for reader in lists[name]))
-            known[target] |= {key: key for key in (*group.known(name), *identifiers)}
+            known[target] |= {key: key for key in (*group.by_identity(name), *identifiers)}
     known["party"] = known["person"] | known["cluster"]
     offers = duplicates(reader.identifier for reader in lists["offers"])
     context.seen.update((DUPLICATE, key) for key in offers)
     _report_duplicates(lists["calls"], {})
-    people = group.known("members")
+    people = group.by_identity("members")
     for reader in lists["clusters"]:
         if reader.identifier in people:
             reader.add_error(

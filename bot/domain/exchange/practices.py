@@ -126,7 +126,7 @@ def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     warn_unknown(reader, PracticeRecord, name, "licence")
     if practice.accepted and (text := reader.child("accepted_text")):
         warn_unknown(text, PracticeContent, name)
-    stored = reader.scene.known[MADE_HERE].get(reader.identifier)
+    stored = reader.context.known[MADE_HERE].get(reader.identifier)
     if stored and _is_another(practice, stored):
         number = practice.number
         reason = (

@@ -121,7 +121,7 @@ def _validate_network(network: NetworkRecord, reader: ObjectReader) -> NetworkRe
     # Clear the website, because the form skips validation of unchanged values.
     parsed = read_form(form, replace(network, website=None))
     if contact:
-        networks.read_contact(form, network, today=reader.scene.today)
+        networks.read_contact(form, network, today=reader.context.today)
     if problem := form.problems.get("day"):
         reader.add_errors({"last_contact_on": problem})
     reader.add_errors(_errors_for(form, _DETAILS))
@@ -144,7 +144,7 @@ def _validate_cluster(cluster: Cluster, reader: ObjectReader) -> Cluster:
         form,
         cluster_profiles.read_basics(form, base),
         networks=(),
-        today=reader.scene.today,
+        today=reader.context.today,
     )
     reader.add_errors(_errors_for(form, _PROFILE))
     edition = cluster.nuts_version if cluster.nuts else None
@@ -169,8 +169,8 @@ def _validate_succession(succession: Succession, reader: ObjectReader) -> Succes
     if not reader.has("made_at"):
         made_at = datetime.combine(succession.effective_on, time(), UTC)
         succession = replace(succession, made_at=made_at)
-    nonce, known = succession.nonce, reader.scene.known[SUCCESSION]
-    if (SUCCESSION, nonce) in reader.scene.seen:
+    nonce, known = succession.nonce, reader.context.known[SUCCESSION]
+    if (SUCCESSION, nonce) in reader.context.seen:
         reader.add_error("id", f"{nonce} appears twice.")
     elif nonce in known:
         stored = known[nonce]
@@ -181,7 +181,7 @@ def _validate_succession(succession: Succession, reader: ObjectReader) -> Succes
         lineage = Lineage(tuple(known.values()))
         problem = shape_problem(succession.kind, _pairs(succession), lineage)
         reader.add_errors({"parts": problem} if problem else {})
-    reader.scene.seen.add((SUCCESSION, nonce))
+    reader.context.seen.add((SUCCESSION, nonce))
     known[nonce] = succession
     return succession
 
@@ -202,12 +202,12 @@ def _merge_succession(new: Succession, old: Succession) -> Succession:
 
 @validate_record.register
 def _validate_offer(offer: OfferRecord, reader: ObjectReader) -> OfferRecord:
-    today = reader.scene.today
-    if (DUPLICATE, offer.nonce) in reader.scene.seen:
+    today = reader.context.today
+    if (DUPLICATE, offer.nonce) in reader.context.seen:
         reader.add_error("id", f"{short_id(offer.nonce)} appears twice.")
     if offer.stated_on > today:
         reader.add_errors({"stated_on": "This date is in the future."})
-    elif not reader.wrong:
+    elif not reader.invalid:
         # Files may contain expired offers, whereas the form validates against the day
         # of submission.
         day = max(offer.stated_on, min(offer.until, today))

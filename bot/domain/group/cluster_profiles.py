@@ -152,7 +152,7 @@ class ClusterCard(RecordCard[Cluster]):
     networks: tuple[Network, ...]
     people: int
     practices: int
-    advice: tuple[str, ...]
+    tips: tuple[str, ...]
 
 
 def read_basics(form: FormReader, cluster: Cluster) -> Cluster:
@@ -173,7 +173,7 @@ def read_profile(
         "established": form.year("established", today=today),
         "members_as_of": form.partial_date("members_as_of", today=today),
         "s3_priorities": form.lines(
-            "s3_priorities", most=MAX_PRIORITIES, limit=_PRIORITY
+            "s3_priorities", max_lines=MAX_PRIORITIES, limit=_PRIORITY
         ),
         "strategy_period": _period(form),
         "hubs": _hubs(form),
@@ -307,7 +307,7 @@ def _period(form: FormReader) -> str | None:
 
 def _hubs(form: FormReader) -> tuple[Hub, ...]:
     hubs = []
-    for number, line in enumerate(form.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
+    for number, line in enumerate(form.lines("hubs", max_lines=MAX_HUBS, limit=_HUB), 1):
         city, _, region = (part.strip() for part in line.rpartition(","))
         if not (city and nuts.is_code(region)):
             # There is no table of region names, so a name stays part of the place.

@@ -47,7 +47,7 @@ class InvitationForm:
     """
 
     sponsors: Sequence[Cluster]
-    usual_end: date
+    default_end: date
     latest_end: date
     entry: MemberEntry | None = None
 
@@ -109,7 +109,7 @@ def read_terms(
 
 def is_sponsor(reader: Member, guest: Membership) -> bool:
     """Return whether a member may manage a guest, as sponsor, inviter or leader."""
-    membership = reader.place
+    membership = reader.membership
     is_own = membership.cluster_id is not None and (
         membership.cluster_id == guest.sponsor_cluster_id
     )
@@ -140,7 +140,7 @@ def expiry_recipients(
     """
     everyone, sponsor = tuple(members), guest.sponsor_cluster_id
     inviters = [m for m in everyone if m.person.id == guest.invited_by]
-    sponsors = [m for m in everyone if sponsor and m.place.cluster_id == sponsor]
+    sponsors = [m for m in everyone if sponsor and m.membership.cluster_id == sponsor]
     return tuple(
         first_by_role(inviters, set(Role) - {Role.EXTERNAL})
         or first_by_role(sponsors, REPRESENTATIVE_ROLES)
@@ -152,7 +152,7 @@ def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     """Return when to warn, in UTC: the reader's morning, a week before expiry."""
     zone = person.zone or sig.zone
     morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
-    return sig.when_awake(morning, zone)
+    return sig.after_quiet_hours(morning, zone)
 
 
 def _meetings(form: FormReader) -> tuple[int, ...] | None:

@@ -43,10 +43,10 @@ class SignedLink(NamedTuple):
     purpose: LinkPurpose
     sig_id: int
     person_id: int
-    about: int
-    ends: int
+    record_id: int
+    expires: int
 
-    def signed(self, secret: str) -> str:
+    def sign(self, secret: str) -> str:
         """Return the signed URL token (HMAC-SHA-256, RFC 2104)."""
         payload = "-".join(map(str, self))
         signature = hmac.digest(secret.encode(), payload.encode(), "sha256").hex()
@@ -68,7 +68,7 @@ class EmailRequest(NamedTuple):
 
     purpose: LinkPurpose
     until: datetime
-    about: int = 0
+    record_id: int = 0
     title: str = ""
 
 
@@ -83,15 +83,15 @@ class Mailbox:
 
     def link(self, request: EmailRequest) -> str:
         """Return the signed token for responding to a request."""
-        membership, expires = self.member.place, request.until
+        membership, expires = self.member.membership, request.until
         expires += timedelta() if request.purpose is LinkPurpose.DATA else GRACE
         payload = (
             membership.sig_id,
             membership.person_id,
-            request.about,
+            request.record_id,
             int(expires.timestamp()),
         )
-        return SignedLink(request.purpose, *payload).signed(self.secret)
+        return SignedLink(request.purpose, *payload).sign(self.secret)
 
     def unsubscribe_token(self, now: datetime) -> str:
         """Return the token for the unsubscribe link at the foot of each email."""
@@ -101,8 +101,8 @@ class Mailbox:
 
     def accepts_token(self, token: str, link: SignedLink, now: datetime) -> bool:
         """Return whether a token was signed for this mailbox and has not expired."""
-        is_authentic = hmac.compare_digest(token, link.signed(self.secret))
-        return is_authentic and now.timestamp() < link.ends
+        is_authentic = hmac.compare_digest(token, link.sign(self.secret))
+        return is_authentic and now.timestamp() < link.expires
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -46,7 +46,7 @@ class ClusterProposal:
     version: int = 1
 
     @property
-    def asked_version(self) -> int:
+    def requested_version(self) -> int:
         """The version when confirmation was requested; deciding increments it."""
         return self.version if self.state is ProposalState.OPEN else self.version - 1
 
@@ -56,7 +56,7 @@ class Member:
     """A person together with their membership of one group."""
 
     person: Person
-    place: Membership
+    membership: Membership
     joined_at: datetime
 
     @property
@@ -115,7 +115,7 @@ class ProposalNotice:
     sig: Sig
     proposal: ClusterProposal
     proposer: Person
-    has_voice: bool = False
+    has_vote: bool = False
     cluster: Cluster | None = None
     decided_by: Person | None = None
 
@@ -157,8 +157,8 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
     """
     candidates: dict[int, list[Member]] = {}
     for member in members:
-        cluster = member.place.cluster_id
-        if cluster and member.is_active and can_represent_cluster(member.place.role):
+        cluster = member.membership.cluster_id
+        if cluster and member.is_active and can_represent_cluster(member.membership.role):
             candidates.setdefault(cluster, []).append(member)
     return {
         key: min(people, key=_precedence).person.id
@@ -174,7 +174,7 @@ def reachable_representatives(members: Iterable[Member]) -> Mapping[int, Member]
 
 
 def _precedence(member: Member) -> tuple[int, datetime, int]:
-    rank = {Role.MEMBER: 0, Role.ALTERNATE: 2}.get(member.place.role, 1)
+    rank = {Role.MEMBER: 0, Role.ALTERNATE: 2}.get(member.membership.role, 1)
     return rank, member.joined_at, member.person.id
 
 
@@ -185,7 +185,7 @@ def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
     the chair or secretariat reassigns it.
     """
     has_member = any(
-        m.place.cluster_id == cluster_id and m.place.role is Role.MEMBER
+        m.membership.cluster_id == cluster_id and m.membership.role is Role.MEMBER
         for m in members
         if m.is_active
     )
@@ -208,7 +208,7 @@ def first_by_role(
     """Return the reachable people in the first set of roles that has any."""
     reachable = [m for m in members if m.is_in_slack]
     tiers = (
-        [m.person for m in reachable if m.place.role in roles] for roles in role_sets
+        [m.person for m in reachable if m.membership.role in roles] for roles in role_sets
     )
     return next(filter(None, tiers), [])
 
@@ -252,7 +252,7 @@ def read_proposed(form: FormReader) -> ProposedCluster:
     name = form.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     country = form.choice("country", COUNTRIES, missing="Please select a country.")
     return ProposedCluster(
-        name=name, country=country or "", website=form.address("website", None)
+        name=name, country=country or "", website=form.url("website", None)
     )
 
 

@@ -154,7 +154,7 @@ class Sig:
         except InvalidInputError:  # Slack may know zones that this system does not
             return ZoneInfo(self.zone)
 
-    def when_awake(self, moment: datetime, zone: str | None) -> datetime:
+    def after_quiet_hours(self, moment: datetime, zone: str | None) -> datetime:
         """Return ``moment`` in UTC, deferred to the end of quiet hours if within them.
 
         Quiet hours may span midnight, and equal times disable them. The comparison uses

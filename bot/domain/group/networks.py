@@ -28,7 +28,7 @@ class NetworkCard(RecordCard[Network]):
         return is_ended(self.record, self.today)
 
     @property
-    def is_silent(self) -> bool:
+    def is_contact_due(self) -> bool:
         """Whether the network is due a contact."""
         return needs_contact(self.record, self.today)
 

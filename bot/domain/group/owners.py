@@ -78,7 +78,7 @@ class OwnerMatch:
     ``is_partial`` is set if it matches only part of a cluster's name.
     """
 
-    written: str
+    text: str
     candidates: tuple[Owner, ...] = ()
     is_all: bool = False
     is_partial: bool = False
@@ -121,19 +121,19 @@ class OwnerIndex:
         """Return who one name means. "Anna (THC)" picks the Anna of that cluster."""
         text = text.strip()
         if len(text) > MAX_NAME:
-            return OwnerMatch(written=text)
+            return OwnerMatch(text=text)
         if means_everyone(text):
-            return OwnerMatch(written=text, is_all=True)
-        owners = next(filter(None, self._readings(text)), [])
+            return OwnerMatch(text=text, is_all=True)
+        owners = next(filter(None, self._candidates(text)), [])
         if not owners and (match := _BRACKETS.fullmatch(text)):
             owners = list(self.attendee(match[1], match[2]).candidates)
         if owners:
-            return OwnerMatch(written=text, candidates=tuple(owners))
+            return OwnerMatch(text=text, candidates=tuple(owners))
         words = name_words(text)
         owners = self._owners(
             (), (c for c in self._clusters.values() if _is_part_of(words, c))
         )
-        return OwnerMatch(written=text, candidates=tuple(owners), is_partial=True)
+        return OwnerMatch(text=text, candidates=tuple(owners), is_partial=True)
 
     def resolve_each(self, text: str) -> tuple[OwnerMatch, ...]:
         """Resolve one or several owners; "Health & Care Cluster" stays one name."""
@@ -155,7 +155,7 @@ class OwnerIndex:
             # A full name matches even if the organisation differs.
             by_full_name = owners if len(name_words(name)) > 1 else []
             owners = colleagues or by_full_name or [Owner(cluster=clusters[0])]
-        return OwnerMatch(written=name.strip(), candidates=tuple(owners))
+        return OwnerMatch(text=name.strip(), candidates=tuple(owners))
 
     def split_line(self, line: str) -> tuple[tuple[OwnerMatch, ...], str]:
         """Split "Anna and THC to send the slides" into its owners and the task.
@@ -177,7 +177,7 @@ class OwnerIndex:
         exact = (split for split in splits if not any(m.is_partial for m in split[0]))
         return next(exact, splits[-1] if splits else ((), line))
 
-    def _readings(self, text: str) -> Iterator[list[Owner]]:
+    def _candidates(self, text: str) -> Iterator[list[Owner]]:
         """Yield the candidates of each way to read a name, the most exact first."""
         words = name_words(text)
         if not words:
@@ -201,7 +201,7 @@ class OwnerIndex:
         yield self._owners(
             member
             for member in self._members
-            if (role := _ROLES.get(member.place.role))
+            if (role := _ROLES.get(member.membership.role))
             and role.fullmatch(" ".join(words))
         )
         letters = "".join(words)
@@ -223,7 +223,7 @@ class OwnerIndex:
         self, members: Iterable[Member], clusters: Iterable[Cluster] = ()
     ) -> list[Owner]:
         people = [
-            Owner(person=m.person, cluster=self._clusters.get(m.place.cluster_id or 0))
+            Owner(person=m.person, cluster=self._clusters.get(m.membership.cluster_id or 0))
             for m in members
         ]
         return people + [Owner(cluster=cluster) for cluster in clusters]

@@ -36,12 +36,12 @@ class EditResult(Generic[T]):
     """
 
     stored: T
-    typed: T | None = None
+    unsaved: T | None = None
 
     @property
-    def shown(self) -> T:
+    def form_record(self) -> T:
         """The version to show in the form."""
-        return self.stored if self.typed is None else self.typed
+        return self.stored if self.unsaved is None else self.unsaved
 
 
 def find(kind: str, text: str, candidates: Collection[tuple[str, str, T]]) -> T:

@@ -121,7 +121,7 @@ def _read(form: FormReader, name: str) -> Any:
         case IntegerField(high=high):
             return _number(form, name, high)
         case TimeOfDay(says=message):
-            return form.clock(name, message)
+            return form.time_of_day(name, message)
         case TextList():
             return _countries(form, name)
     if problem := _menu_error(name, form.raw(name)):
@@ -189,10 +189,10 @@ class FirstSteps:
 
     has_meeting: bool = True
     has_invited: bool = True
-    has_asked: bool = True
+    has_survey: bool = True
     has_cluster: bool = True
 
     @property
     def is_done(self) -> bool:
         """Whether to hide the checklist; a chair need not represent a cluster."""
-        return self.has_meeting and self.has_invited and self.has_asked
+        return self.has_meeting and self.has_invited and self.has_survey

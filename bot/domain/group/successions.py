@@ -139,25 +139,25 @@ class Lineage:
         """Return whether the cluster has a successor."""
         return self.end_of(key) is not None
 
-    def voice(self, key: str) -> str | None:
+    def vote_holder(self, key: str) -> str | None:
         """Return the key of the cluster that now holds this cluster's vote.
 
         This is None after a split, as there is no single successor.
         """
-        last, is_split = self._last(key, date.max)
+        last, is_split = self._latest(key, date.max)
         return None if is_split else last
 
-    def voices(self, keys: Iterable[str]) -> frozenset[str]:
+    def vote_holders(self, keys: Iterable[str]) -> frozenset[str]:
         """Return the clusters that now hold these clusters' votes."""
-        return frozenset(filter(None, map(self.voice, keys)))
+        return frozenset(filter(None, map(self.vote_holder, keys)))
 
     def vote_holders_on(self, keys: Iterable[str], day: date) -> frozenset[str]:
         """Return who held these clusters' votes on a day; a split one keeps its own."""
-        return frozenset(self._last(key, day)[0] for key in keys)
+        return frozenset(self._latest(key, day)[0] for key in keys)
 
     def name_on(self, key: str, day: date) -> str:
         """Return a cluster's name on a day; a split cluster keeps its own."""
-        return self.name(self._last(key, day)[0])
+        return self.name(self._latest(key, day)[0])
 
     def name(self, key: str) -> str:
         """Return a cluster's name without any remark."""
@@ -184,13 +184,13 @@ class Lineage:
         """Return a cluster's name followed by its succession remark."""
         return f"{self.name(key)} {self.remark(key)}".rstrip()
 
-    def followers(self, key: str) -> tuple[str, ...]:
+    def descendants(self, key: str) -> tuple[str, ...]:
         """Return a cluster's successors in chronological order."""
         return tuple(other for step in self._steps(key) for other in step.successors)
 
     def ancestors(self, key: str) -> frozenset[str]:
         """Return all direct and indirect predecessors of a cluster."""
-        return transitive_closure(self._before(key), self._before)
+        return transitive_closure(self._predecessors(key), self._predecessors)
 
     def beginning_of(self, key: str) -> Succession | None:
         """Return the latest succession in which the cluster is a successor."""
@@ -207,11 +207,11 @@ class Lineage:
             and touched & {*other.predecessors, *other.successors}
         )
 
-    def _before(self, key: str) -> list[str]:
+    def _predecessors(self, key: str) -> list[str]:
         steps = (s for s in self.successions if key in s.successors)
         return [other for step in steps for other in step.predecessors]
 
-    def _last(self, key: str, day: date) -> tuple[str, bool]:
+    def _latest(self, key: str, day: date) -> tuple[str, bool]:
         """Return a cluster's latest successor on a day, and whether that was split."""
         for step in self._steps(key):
             if step.effective_on > day:
@@ -316,14 +316,14 @@ class DependentKind(Enum):
 class Dependent:
     """Items of one kind created after a succession, with their ``names`` if any."""
 
-    holding: DependentKind
+    kind: DependentKind
     count: int
     names: Sequence[str] = ()
 
     @property
-    def words(self) -> str:
+    def description(self) -> str:
         """A description such as ``2 new practices (P-7, P-9)``."""
-        one, many = self.holding.value
+        one, many = self.kind.value
         text = f"{self.count} {one if self.count == 1 else many}"
         if not self.names:
             return text
@@ -335,7 +335,7 @@ def undo_obstacle(dependents: Sequence[Dependent]) -> str:
     """Return why a succession cannot be undone, or an empty string."""
     if not dependents:
         return ""
-    summary = ", ".join(dependent.words for dependent in dependents)
+    summary = ", ".join(dependent.description for dependent in dependents)
     return (
         f"This can no longer be undone, because newer records depend on it: {summary}."
     )

@@ -44,11 +44,11 @@ def read(row: RowReader, *, zone: str) -> dict[str, str]:
         start.zone or "m" in row[source].lower()
     )
     if is_night or (source == "time" and start.rest):
-        row.doubt(source, f"was read as {start.hours[0]:%H:%M}")
+        row.warn(source, f"was read as {start.hours[0]:%H:%M}")
     wall = datetime.combine(day, start.hours[0])
     local = times.in_zone(wall, start.zone or _zone(row, source), zone)
     if local != wall:
-        row.doubts.append(
+        row.warnings.append(
             f"{wall:%H:%M} in the spreadsheet's time zone is {local:%H:%M} in the "
             "group's"
         )
@@ -70,7 +70,7 @@ def _days(row: RowReader) -> tuple[date, date]:
         raise InvalidInputError({"day": "Add a date, such as 15 March 2027."})
     ends = row.days("end_day")
     if row["end_day"] and not ends:
-        row.doubt("end_day", "isn't a date")
+        row.warn("end_day", "isn't a date")
     return days[0], max((*days, *ends))
 
 
@@ -82,7 +82,7 @@ def _zone(row: RowReader, source: str) -> tzinfo | None:
         )
     if row["zone"]:
         return zone
-    lines = (line for line in row.table.around if _ABOUT_TIMES.search(folded(line)))
+    lines = (line for line in row.table.context if _ABOUT_TIMES.search(folded(line)))
     texts = (row.table.heading(source), *lines)
     return next(filter(None, (timezones.zone_in(text[:200]) for text in texts)), None)
 
@@ -96,14 +96,14 @@ def _minutes(
     if end and last > start.date() and total < _DAY:  # it ends after midnight
         return length or total
     if last > start.date():
-        row.doubts.append(
+        row.warnings.append(
             f"it runs until {last:%-d %B}, but only the first day will be saved"
         )
     between = times.minutes_between((start.time(), end)) if end else None
     if (end or row["end_time"]) and not between:
-        row.doubts.append("the end time isn't after the start time and will be ignored")
+        row.warnings.append("the end time isn't after the start time and will be ignored")
     if length and between and length != between:
-        row.doubt(
+        row.warn(
             "duration", "doesn't match the end time, so the end time will be ignored"
         )
     return length or between
@@ -115,28 +115,28 @@ def _duration(row: RowReader) -> int | None:
         text += " min"
     length = times.parse_minutes(text)
     if text and not length:
-        row.doubt("duration", "isn't a duration and will be ignored")
+        row.warn("duration", "isn't a duration and will be ignored")
     return length
 
 
 def _venue(row: RowReader) -> dict[str, str]:
     """Return the format, location and join link, or nothing if the row has none."""
-    place, link = row["place"], row.address("link")
+    place, link = row["place"], row.url("link")
     if folded(place) in {"tbc", "tbd", "tba"}:
-        row.doubt("place", "isn't a confirmed location")
+        row.warn("place", "isn't a confirmed location")
         place = ""
     label, target = label_and_link(place)
     if target and not (_ONLINE.search(folded(label)) or _CALL.match(target)):
         place = label if _is_physical(label) else place  # a map, not a call
-        row.doubts += [f"the link on “{label}” will be ignored"] * (place == label)
+        row.warnings += [f"the link on “{label}” will be ignored"] * (place == label)
     if (url_match := _URL.search(place)) and not link:
         place, link = place.replace(url_match[0], "").strip(" ,;:"), url_match[1]
-    elif not link and (link := row.address("place")):
+    elif not link and (link := row.url("place")):
         place = ""
-    if row["link"] and not row.address("link"):
+    if row["link"] and not row.url("link"):
         is_hint = not place and _ONLINE.search(folded(row["link"]))
         place = row["link"] if is_hint else place
-        row.doubt("link", "isn't a valid link")
+        row.warn("link", "isn't a valid link")
     # Calendars export the join link inside the description.
     matches = (_CALL.search(cell) for _, cell in row.row.others)
     link = link or next((match[0] for match in matches if match), "")

@@ -115,7 +115,7 @@ class OfferInput:
     practice_id: int | None = None
     may_print: bool = False
 
-    def onto(self, offer: Offer) -> Offer:
+    def apply_to(self, offer: Offer) -> Offer:
         """Return ``offer`` with these values, which must have been validated."""
         return replace(
             offer,
@@ -245,7 +245,7 @@ class Introduction:
             updated = replace(self, offer_answer=yes)
         return replace(updated, introduced_at=now) if updated.is_agreed else updated
 
-    def ask(
+    def with_contacts(
         self, *, need_person_id: int | None, offer_person_id: int | None
     ) -> "Introduction":
         """Return a copy with the current contacts, dropping a former one's answer."""
@@ -261,7 +261,7 @@ class Introduction:
             offer_answer=self.offer_answer if is_same_offer else None,
         )
 
-    def standing(
+    def status_for(
         self, side: OfferKind, *, is_open: bool, is_reachable: bool
     ) -> IntroductionStatus:
         """Return the status as one side sees it.

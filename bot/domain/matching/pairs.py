@@ -88,15 +88,15 @@ def is_same_party(first: Offer, second: Offer, successors: ClusterSuccessors) ->
 
 
 def match_pair(
-    first: Offer, second: Offer, *, day: date, known: ClusterSuccessors
+    first: Offer, second: Offer, *, day: date, successors: ClusterSuccessors
 ) -> OfferPair | None:
     """Return the two as a pair, in either order, or None if they do not match."""
     if {first.kind, second.kind} != {OfferKind.NEED, OfferKind.OFFER}:
         return None
     need, offer = (first, second) if first.kind is OfferKind.NEED else (second, first)
-    if not all(_is_alive(offer, day, known) for offer in (need, offer)):
+    if not all(_is_alive(offer, day, successors) for offer in (need, offer)):
         return None
-    if is_same_party(need, offer, known):
+    if is_same_party(need, offer, successors):
         return None
     is_same_theme = need.theme is not None and need.theme == offer.theme
     score = text_similarity(need.text, offer.text)
@@ -106,14 +106,14 @@ def match_pair(
 
 
 def pairs(
-    candidates: Iterable[Offer], *, day: date, known: ClusterSuccessors
+    candidates: Iterable[Offer], *, day: date, successors: ClusterSuccessors
 ) -> tuple[OfferPair, ...]:
     """Return all matches: same theme first, then by similarity, then newest."""
-    active = [offer for offer in candidates if _is_alive(offer, day, known)]
+    active = [offer for offer in candidates if _is_alive(offer, day, successors)]
     needs = [offer for offer in active if offer.kind is OfferKind.NEED]
     offers = [offer for offer in active if offer.kind is OfferKind.OFFER]
     matches = (
-        match_pair(need, offer, day=day, known=known)
+        match_pair(need, offer, day=day, successors=successors)
         for need in needs
         for offer in offers
     )
@@ -174,7 +174,7 @@ class IntroductionRequest:
     side: OfferKind
     own: Offer
     other: Offer
-    standing: IntroductionStatus
+    status: IntroductionStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -198,4 +198,4 @@ class DirectIntroduction:
     own: Offer
     other: Offer
     other_user: str | None
-    is_doubtful: bool
+    may_be_unreachable: bool

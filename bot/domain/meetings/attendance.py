@@ -97,7 +97,7 @@ def read(
             absent=tuple(absent),
             external_present=form.choices("externals", externals),
         ),
-        guests=form.lines("guests", most=MAX_GUESTS, limit=GUEST_LIMIT),
+        guests=form.lines("guests", max_lines=MAX_GUESTS, limit=GUEST_LIMIT),
     )
 
 

@@ -44,7 +44,7 @@ class CalendarMethod(StrEnum):
 class Invitation:
     """A meeting as a calendar event.
 
-    ``uid`` never changes. ``made_at`` is the file's creation time for an invitation and
+    ``uid`` never changes. ``created_at`` is the file's creation time for an invitation and
     the last change for a feed. ``changed_at`` is the last change to any of its content.
     ``attendee`` is the recipient of an email invitation; without one, the event is
     published and requests no reply.
@@ -53,7 +53,7 @@ class Invitation:
     meeting: Meeting
     sig: Sig
     uid: str
-    made_at: datetime
+    created_at: datetime
     changed_at: datetime
     attendee: str = ""
 
@@ -111,11 +111,11 @@ class CalendarFileRequest:
 class CalendarFeed:
     """A person's calendar feed. ``secret`` is only set just after it is created.
 
-    ``mark`` distinguishes this feed from earlier ones, and is empty if there is none.
+    ``fingerprint`` distinguishes this feed from earlier ones, and is empty if there is none.
     """
 
     sig: Sig
-    mark: str = ""
+    fingerprint: str = ""
     secret: str | None = field(default=None, repr=False)
 
 

@@ -85,7 +85,7 @@ class VoteTally:
         return dict(zip(VoteChoice, keys, strict=True))
 
     @property
-    def voices(self) -> tuple[str, ...]:
+    def voters(self) -> tuple[str, ...]:
         """The keys of all clusters that voted."""
         return (*self.in_favour, *self.against, *self.abstain)
 
@@ -149,7 +149,7 @@ class DecisionView:
     """
 
     recorded: RecordedDecision
-    counted: VoteTally
+    tally: VoteTally
     names: Mapping[str, str]
     count: QuorumCount
 
@@ -315,13 +315,13 @@ def withdraw(decision: Decision, *, on: date) -> Decision:
     return replace(decision, status=DecisionStatus.REJECTED, decided_on=on)
 
 
-def reword(decision: Decision, typed: FormValues) -> Decision:
+def reword(decision: Decision, values: FormValues) -> Decision:
     """Correct a decision's wording without changing its outcome.
 
     Raises:
         InvalidInputError: The text is empty or too long.
     """
-    form = FormReader(typed)
+    form = FormReader(values)
     text, dissent = _wording(form)
     form.raise_errors()
     return replace(decision, text=text, dissent=dissent)

@@ -78,12 +78,12 @@ _CADENCES = {
 class Schedule:
     """A meeting and its recurrence. ``series`` is None for a one-off meeting.
 
-    ``turns`` are the next occurrences. ``people`` counts members by time zone, for the
+    ``occurrences`` are the next occurrences. ``people`` counts members by time zone, for the
     preview.
     """
 
     meeting: Meeting
-    turns: tuple[Occurrence, ...]
+    occurrences: tuple[Occurrence, ...]
     series: Series | None = None
     people: Mapping[str, int] = field(default_factory=dict)
 
@@ -137,11 +137,11 @@ def is_rescheduled(meeting: Meeting, existing: Meeting) -> bool:
 
 
 def read_meeting(
-    form: FormReader, *, now: datetime, known: Meeting | None = None
+    form: FormReader, *, now: datetime, existing: Meeting | None = None
 ) -> Schedule:
     """Parse one meeting's time and location, recording problems on ``form``.
 
-    ``known`` is the meeting being edited, which may keep a start in the past.
+    ``existing`` is the meeting being edited, which may keep a start in the past.
     """
     zone = form.raw("zone")
     if not zones.is_known(zone):
@@ -149,7 +149,7 @@ def read_meeting(
         zone = "UTC"
     zone = zones.zone_of(zone).key  # the zone's current name
     day = form.day("day", missing="Please select a date.")
-    clock = form.clock("time", _NO_TIME)
+    clock = form.time_of_day("time", _NO_TIME)
     wall = datetime.combine(day or date(2000, 1, 1), clock or time())
     moment = zones.resolve(wall, zone)
     title = form.line("title", TITLE_LIMIT, missing="Please enter a title.")
@@ -159,17 +159,17 @@ def read_meeting(
         "zone": zone,
         "duration_minutes": _number(form, "duration", DURATION, message),
         "mode": _chosen(form, "mode", MeetingFormat.ONLINE).value,
-        "join_url": form.address("join_url", known.join_url if known else None) or "",
+        "join_url": form.url("join_url", existing.join_url if existing else None) or "",
         "place": form.line("place", PLACE_LIMIT) or "",
     }
-    meeting = replace(known, **details) if known else new_meeting(**details)
-    if day and clock and (known is None or is_rescheduled(meeting, known)):
+    meeting = replace(existing, **details) if existing else new_meeting(**details)
+    if day and clock and (existing is None or is_rescheduled(meeting, existing)):
         _check_future(form, moment, now=now)
     on = moment.starts_local.date()
     occurrence = Occurrence(
-        occurs_on=on, fate=OccurrenceOutcome.MEETS, moment=moment, wall=wall
+        occurs_on=on, outcome=OccurrenceOutcome.MEETS, moment=moment, wall=wall
     )
-    return Schedule(meeting=meeting, turns=(occurrence,))
+    return Schedule(meeting=meeting, occurrences=(occurrence,))
 
 
 def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
@@ -192,7 +192,7 @@ def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
         ),
         starts_on=day,
         ends_on=_last_day(form, day),
-        local_time=form.clock("time", _NO_TIME) or time(),
+        local_time=form.time_of_day("time", _NO_TIME) or time(),
         skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
         on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),

@@ -91,10 +91,10 @@ def forecast(
     ``clusters`` are the keys of the active clusters. If a cluster's members reply
     differently, attending beats maybe and maybe beats not attending.
     """
-    seats = lineage.voices(clusters)
+    seats = lineage.vote_holders(clusters)
     replies: dict[str, set[Rsvp]] = {voice: set() for voice in seats}
     for reply in answers:
-        voice = lineage.voice(reply.cluster) if reply.cluster else None
+        voice = lineage.vote_holder(reply.cluster) if reply.cluster else None
         if voice in replies:
             replies[voice].add(reply.answer)
     coming = frozenset(voice for voice, rsvps in replies.items() if rsvps & _COMING)
@@ -121,8 +121,8 @@ def count_quorum(
     ``clusters`` are the keys of the active clusters. One that attended but is no longer
     active had a seat at the time, so it is counted.
     """
-    attended = lineage.voices(present)
-    seats = lineage.voices(clusters) | attended
+    attended = lineage.vote_holders(present)
+    seats = lineage.vote_holders(clusters) | attended
     return QuorumCount(
         present=attended, seats=len(seats), needed=quorum_size(len(seats), percent)
     )

@@ -141,7 +141,7 @@ class Occurrence:
     """
 
     occurs_on: date
-    fate: OccurrenceOutcome
+    outcome: OccurrenceOutcome
     moment: ZonedTime | None = None
     wall: datetime | None = None
     holidays: tuple[Holiday, ...] = ()
@@ -235,9 +235,9 @@ def start_earlier(series: Series, *, before: int, after: datetime) -> Series:
 
 def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
     if not exists:
-        return Occurrence(occurs_on=day, fate=OccurrenceOutcome.NO_SUCH_DAY)
+        return Occurrence(occurs_on=day, outcome=OccurrenceOutcome.NO_SUCH_DAY)
     if day.month in series.skip_months:
-        return Occurrence(occurs_on=day, fate=OccurrenceOutcome.SKIPPED_MONTH)
+        return Occurrence(occurs_on=day, outcome=OccurrenceOutcome.SKIPPED_MONTH)
     holidays = holiday_rules.on(day, series.holiday_places)
     on, outcome = day, OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
     if holidays and series.on_holiday is not OnHoliday.ASK:
@@ -247,12 +247,12 @@ def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
         fits = reached == 1 and on.month not in series.skip_months
         if series.on_holiday is OnHoliday.SKIP or not fits:
             return Occurrence(
-                occurs_on=day, fate=OccurrenceOutcome.HOLIDAY, holidays=holidays
+                occurs_on=day, outcome=OccurrenceOutcome.HOLIDAY, holidays=holidays
             )
     wall = datetime.combine(on, series.local_time)
     moment = resolve(wall, series.zone)
     return Occurrence(
-        occurs_on=day, fate=outcome, moment=moment, wall=wall, holidays=holidays
+        occurs_on=day, outcome=outcome, moment=moment, wall=wall, holidays=holidays
     )
 
 

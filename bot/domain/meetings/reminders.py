@@ -170,7 +170,7 @@ def notes_requests(
         return
     end = meeting.ends_at
     later = (_working_morning(sig, zone, end + delay, 1) for delay in _NOTES_REMINDERS)
-    times = (sig.when_awake(end, zone), *later, end + _NOTES_EXPIRE)
+    times = (sig.after_quiet_hours(end, zone), *later, end + _NOTES_EXPIRE)
     for step, (due, until) in enumerate(pairwise(times)):
         key = f"meeting:{meeting.id}:notes:{int(end.timestamp())}:{step}:{reader_id}"
         yield PlannedMessage(key=key, due_at=due, not_after=until)
@@ -194,4 +194,4 @@ def _working_morning(
     day = moment.astimezone(clock).date()
     while day.weekday() >= _SATURDAY:
         day += timedelta(days=step)
-    return sig.when_awake(datetime.combine(day, _MORNING, clock), zone)
+    return sig.after_quiet_hours(datetime.combine(day, _MORNING, clock), zone)

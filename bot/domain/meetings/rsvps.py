@@ -33,14 +33,14 @@ class RsvpView:
     """A meeting's RSVPs, limited to what the reader may see.
 
     ``names`` maps cluster keys to names and is empty if the reader may not see them.
-    ``own`` is None until the reader replies. ``others`` counts attendees who represent
+    ``own_reply`` is None until the reader replies. ``others`` counts attendees who represent
     no cluster.
     """
 
     meeting: Meeting
     forecast: AttendanceForecast
     names: dict[str, str] = field(default_factory=dict)
-    own: Rsvp | None = None
+    own_reply: Rsvp | None = None
     own_represented_by: str = ""
     guests: tuple[PersonReply, ...] = ()
     others: int = 0
@@ -75,10 +75,10 @@ def require_open(meeting: Meeting, *, now: datetime) -> None:
     )
 
 
-def parse_substitute(text: str, *, person: str | None, own: str | None) -> str:
+def parse_substitute(text: str, *, person: str | None, own_user_id: str | None) -> str:
     """Return the substitute as a Slack mention or as free text.
 
-    ``own`` is the Slack user id of the person replying.
+    ``own_user_id`` is the Slack user id of the person replying.
 
     Raises:
         InvalidInputError: It is empty, too long or the person replying.
@@ -87,7 +87,7 @@ def parse_substitute(text: str, *, person: str | None, own: str | None) -> str:
     if person and name:
         raise InvalidInputError({"represented_by": _ONE})
     user_id = person or account_of(name)
-    if user_id is not None and user_id == own:
+    if user_id is not None and user_id == own_user_id:
         raise InvalidInputError({"person" if person else "represented_by": _YOU})
     if user_id is not None:
         return f"<@{user_id}>"

@@ -31,7 +31,7 @@ class HolidayChoice(LabelledEnum):
 class MeetingList:
     """A list of meetings, nearest to now first."""
 
-    which: MeetingFilter
+    filter: MeetingFilter
     meetings: tuple[Meeting, ...]
     may_schedule: bool = False
 
@@ -62,7 +62,7 @@ class MeetingChange:
     """The result of changing a meeting.
 
     ``is_stale`` means that someone else edited it after the modal was opened, so
-    nothing was saved. ``is_new`` means that this request changed it. ``called_off``
+    nothing was saved. ``is_new`` means that this request changed it. ``cancelled``
     holds the meetings cancelled by ending its series.
     """
 
@@ -70,7 +70,7 @@ class MeetingChange:
     series: Series | None = None
     is_stale: bool = False
     is_new: bool = False
-    called_off: tuple[Meeting, ...] = ()
+    cancelled: tuple[Meeting, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,7 +85,7 @@ class SeenVersions:
 class SeriesChange:
     """The effect of changing a series, as a preview or after saving.
 
-    ``placed`` pairs each meeting of the old rule, in order, with its occurrence in the
+    ``pairs`` pairs each meeting of the old rule, in order, with its occurrence in the
     new one. An unchanged meeting also uses up an occurrence, so that none takes place
     twice. ``seen`` holds the versions this is based on. ``is_stale`` means that someone
     else edited the series or meeting, so nothing was saved. ``people`` counts members
@@ -93,38 +93,38 @@ class SeriesChange:
     """
 
     series: Series
-    turns: tuple[Occurrence, ...] = ()
-    placed: tuple[tuple[Meeting, Occurrence | None], ...] = ()
+    occurrences: tuple[Occurrence, ...] = ()
+    pairs: tuple[tuple[Meeting, Occurrence | None], ...] = ()
     people: Mapping[str, int] = field(default_factory=dict)
     seen: SeenVersions = SeenVersions()
     is_stale: bool = False
 
     @property
-    def kept(self) -> list[Meeting]:
+    def unchanged(self) -> list[Meeting]:
         """The unchanged meetings: individually rescheduled, cancelled or held."""
-        return [m for m, _ in self.placed if m.moved_from or not m.is_upcoming]
+        return [m for m, _ in self.pairs if m.moved_from or not m.is_upcoming]
 
     @property
     def moved(self) -> list[tuple[Meeting, Occurrence]]:
         """The meetings that follow the new rule, each with its occurrence."""
-        return [(m, slot) for m, slot in self.placed if slot and m not in self.kept]
+        return [(m, slot) for m, slot in self.pairs if slot and m not in self.unchanged]
 
     @property
     def surplus(self) -> list[Meeting]:
         """The meetings that have no occurrence in the new rule."""
-        return [m for m, slot in self.placed if not slot and m not in self.kept]
+        return [m for m, slot in self.pairs if not slot and m not in self.unchanged]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeriesAnnouncement:
     """The data for an announcement about a series.
 
-    ``meetings`` are upcoming, and ``called_off`` were cancelled by ending the series.
+    ``meetings`` are upcoming, and ``cancelled`` were cancelled by ending the series.
     """
 
     series: Series
     meetings: tuple[Meeting, ...] = ()
-    called_off: tuple[Meeting, ...] = ()
+    cancelled: tuple[Meeting, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -61,7 +61,7 @@ class MinutesCoverage:
     decision: int = 0
     action: int = 0
 
-    def goes_beyond(self, other: "MinutesCoverage") -> bool:
+    def exceeds(self, other: "MinutesCoverage") -> bool:
         """Whether this covers any record that the other does not."""
         return any(map(operator.gt, astuple(self), astuple(other)))
 
@@ -193,7 +193,7 @@ class MinutesSource:
 class SavedFeedback:
     """Saved feedback. ``is_new`` is False if it repeats earlier feedback."""
 
-    answer: MinutesFeedback
+    feedback: MinutesFeedback
     is_new: bool
 
 

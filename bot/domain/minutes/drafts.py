@@ -78,7 +78,7 @@ class NotesDraft:
         """Whether it comes from an attendance report or a transcript."""
         return self.kind is not TextKind.NOTES
 
-    def ticked(self, ticks: Mapping[int, bool]) -> "NotesDraft":
+    def with_ticks(self, ticks: Mapping[int, bool]) -> "NotesDraft":
         """Return a copy with items ticked or unticked by index."""
         items = (
             replace(item, selected=ticks.get(index, item.selected))

@@ -34,7 +34,7 @@ class Digest:
     reviews: tuple[Practice, ...] = ()
     polls: tuple[Poll, ...] = ()
     rounds: tuple[RecommendationRecord, ...] = ()
-    calls: tuple[SurveyView, ...] = ()
+    surveys: tuple[SurveyView, ...] = ()
     meeting: Meeting | None = None
     sections: tuple[Section, ...] = ()
     missed: Meeting | None = None
@@ -43,7 +43,7 @@ class Digest:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to report."""
-        requests = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
+        requests = (self.reviews, self.polls, self.rounds, self.surveys, self.sections)
         return not (self.actions or any(requests)) and not (
             self.meeting or self.missed or self.inbox
         )

@@ -64,12 +64,12 @@ class HomePage(Generic[T]):
         return SIZES[self.part]
 
     @property
-    def before(self) -> int | None:
+    def previous_offset(self) -> int | None:
         """The offset of the previous page, if there is one."""
         return max(0, self.offset - self.size) if self.offset else None
 
     @property
-    def after(self) -> int | None:
+    def next_offset(self) -> int | None:
         """The offset of the next page, if there is one."""
         end = self.offset + self.size
         return end if end < self.total else None
@@ -132,10 +132,10 @@ class NextMeeting:
 
     meeting: Meeting
     forecast: AttendanceForecast = field(default_factory=AttendanceForecast)
-    own: Rsvp | None = None
-    own_represented_by: str = ""
+    reply: Rsvp | None = None
+    represented_by: str = ""
 
-    def is_in_danger(self, now: datetime) -> bool:
+    def is_quorum_at_risk(self, now: datetime) -> bool:
         """Whether a vote's quorum is out of reach, or missing a few days before."""
         if (
             not (self.forecast.seats and has_vote(self.meeting))
@@ -181,19 +181,19 @@ class Home:
     rounds: HomePage[RecommendationRecord]
     sections: HomePage[OwnSection]
     edition: LastEdition | None
-    calls: tuple[SurveyView, ...] = ()
-    holes: ChairAlerts | None = None
+    surveys: tuple[SurveyView, ...] = ()
+    alerts: ChairAlerts | None = None
     inbox: Inbox = field(default_factory=Inbox)
     first_steps: FirstSteps = field(default_factory=FirstSteps)
     may_submit: bool = False
     may_record: bool = False
     has_finished: bool = False
-    is_unfolded: bool = False
+    is_expanded: bool = False
 
     @property
     def unanswered(self) -> tuple[SurveyView, ...]:
         """The surveys that the user's cluster has yet to answer."""
-        return tuple(survey for survey in self.calls if survey.is_waiting)
+        return tuple(survey for survey in self.surveys if survey.is_waiting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -223,6 +223,6 @@ class HomeScreen:
     sig: Sig | None = None
     home: Home | None = None
     asks_cluster: bool = False
-    refused: str = ""
+    denial: str = ""
     tab: HomeTabState | None = None
     event: int = 0

@@ -66,7 +66,7 @@ class DeliveryStats:
     waiting: int = 0
     waiting_since: datetime | None = None
     reasons: tuple[tuple[str, int], ...] = ()
-    troubles: tuple[DeliveryLogEntry, ...] = ()
+    problems: tuple[DeliveryLogEntry, ...] = ()
 
     @property
     def is_healthy(self) -> bool:
@@ -79,7 +79,7 @@ class PersonRef:
     """A person, identified by Slack id or else by a description of their role."""
 
     user_id: str | None = None
-    words: str = ""
+    description: str = ""
     expires_on: date | None = None
 
 
@@ -113,9 +113,9 @@ class GroupStatus:
     edition: LastEdition | None
     missing: tuple[Gap, ...]
     clusters: tuple[Cluster, ...]
-    silent: tuple[Cluster, ...]
+    without_contributions: tuple[Cluster, ...]
     networks: int
-    quiet: tuple[Network, ...]
+    due_for_contact: tuple[Network, ...]
     leaders: LeaderStatus | None = None
 
     @property

@@ -136,7 +136,7 @@ class Poll:
         return self.state is PollState.OPEN
 
     @property
-    def stale(self) -> str:
+    def conflict_message(self) -> str:
         """The error message for a conflicting edit."""
         return (
             f"Someone else has just changed {self.ref}. Check it with /meeting poll "
@@ -211,11 +211,11 @@ def tally(
     lineage: Lineage,
 ) -> PollTally:
     """Count the ballots; ``clusters`` are the keys of the group's active ones."""
-    seats = lineage.voices(clusters)
+    seats = lineage.vote_holders(clusters)
     best: dict[tuple[int, str], PollAnswer] = {}
     for vote in sorted(ballots, key=lambda vote: [*PollAnswer].index(vote.answer)):
-        voice = vote.speaks_for and lineage.voice(vote.speaks_for)
-        if voice in seats and vote.cluster and voice == lineage.voice(vote.cluster):
+        voice = vote.speaks_for and lineage.vote_holder(vote.speaks_for)
+        if voice in seats and vote.cluster and voice == lineage.vote_holder(vote.cluster):
             best.setdefault((vote.slot_id, voice), vote.answer)
 
     def count(slot: Slot) -> SlotCount:

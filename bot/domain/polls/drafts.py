@@ -36,14 +36,14 @@ _CLOSES = "17:00"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PollDraft:
-    """The poll form's input so far, with fields for ``shown`` slots.
+    """The poll form's input so far, with fields for ``slot_count`` slots.
 
     ``generation`` counts how often times have been suggested. ``zones`` counts the
     voters by time zone.
     """
 
     values: FormValues
-    shown: int = _SHOWN
+    slot_count: int = _SHOWN
     generation: int = 0
     zones: Mapping[str, int] = field(default_factory=dict)
 
@@ -59,10 +59,10 @@ class PollDraft:
         return int(value) if value in map(str, DURATIONS) else DEFAULT_MINUTES
 
     @property
-    def empty(self) -> list[int]:
+    def empty_slots(self) -> list[int]:
         """The numbers of the slots that are still empty."""
         filled = _filled_slots(FormReader(self.values))
-        return [number for number in range(1, self.shown + 1) if number not in filled]
+        return [number for number in range(1, self.slot_count + 1) if number not in filled]
 
     def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
         """Return the local and UTC time of a date and a time field, if both are set."""
@@ -71,7 +71,7 @@ class PollDraft:
 
     def times(self) -> Iterator[tuple[datetime, datetime]]:
         """Yield the local and UTC time of each complete slot."""
-        numbers = range(1, self.shown + 1)
+        numbers = range(1, self.slot_count + 1)
         return filter(None, (self.moment(f"day_{n}", f"time_{n}") for n in numbers))
 
 
@@ -103,8 +103,8 @@ def form_values(poll: Poll) -> dict[str, str]:
 
 def with_more(draft: PollDraft) -> PollDraft:
     """Add fields for more slots, up to the maximum."""
-    count = draft.shown + _MORE if draft.shown else _SHOWN
-    return replace(draft, shown=min(count, MAX_SLOTS))
+    count = draft.slot_count + _MORE if draft.slot_count else _SHOWN
+    return replace(draft, slot_count=min(count, MAX_SLOTS))
 
 
 def with_suggestions(
@@ -114,8 +114,8 @@ def with_suggestions(
 
     Suggestions start the day after the deadline. ``zone`` is the fallback time zone.
     """
-    draft = draft if draft.empty else with_more(draft)
-    empty, entered = draft.empty, dict(draft.times())
+    draft = draft if draft.empty_slots else with_more(draft)
+    empty, entered = draft.empty_slots, dict(draft.times())
     poll_zone = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
     suggestions = suggest_times(
@@ -147,7 +147,7 @@ def read_poll(values: FormValues, *, now: datetime) -> Poll:
         "minutes", [str(length) for length in DURATIONS], missing=_CHOOSE
     )
     mode = form.choice("mode", [*MeetingFormat], missing=_CHOOSE)
-    link = form.address("join_url", None)
+    link = form.url("join_url", None)
     place = form.line("place", ADDRESS_LIMIT)
     zone = _zone(form)
     slots = _slots(form, zone, now) if zone else ()
@@ -288,7 +288,7 @@ def _wall_time(
         if day is not None or hour:
             form.add_error(time_field if day else day_field, _HALF)
         return None
-    clock = form.clock(time_field, "Enter a time, such as 14:00.")
+    clock = form.time_of_day(time_field, "Enter a time, such as 14:00.")
     if clock is None:
         return None
     local = datetime.combine(day, clock)

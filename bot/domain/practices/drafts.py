@@ -97,9 +97,9 @@ def is_from_text(draft: Practice) -> bool:
     return (draft.nonce or "").startswith(_FROM_TEXT)
 
 
-def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
+def nonce_of_file(content: str, *, person_id: int, position: int) -> str:
     """Return a nonce that maps the same file from the same person to one draft."""
-    return _hashed("file", content, str(person_id), str(place))
+    return _hashed("file", content, str(person_id), str(position))
 
 
 def mentioned(message: Json) -> tuple[str, ...]:

@@ -66,7 +66,7 @@ class PracticeFilters:
         return " ".join(parts)
 
     @property
-    def words(self) -> tuple[str, ...]:
+    def phrases(self) -> tuple[str, ...]:
         """The filters as readable phrases."""
         parts = (
             ("theme", list(self.themes.values())),

@@ -80,7 +80,7 @@ class PracticeTransition:
 
     sources: frozenset[PracticeStatus]
     target: PracticeStatus
-    done: str
+    participle: str
     verb: str
     by_author: bool = False
     permission: Permission | None = None
@@ -92,14 +92,14 @@ class PracticeEvent(Enum):
     SHARE = PracticeTransition(
         sources=frozenset({_S.DRAFT}),
         target=_S.IDEA,
-        done="shared as an idea",
+        participle="shared as an idea",
         verb="shared",
         by_author=True,
     )
     COMPLETE = PracticeTransition(
         sources=frozenset({_S.IDEA}),
         target=_S.IDEA,
-        done="completed",
+        participle="completed",
         verb="completed",
         by_author=True,
         permission=Permission.ACCEPT_PRACTICE,
@@ -107,28 +107,28 @@ class PracticeEvent(Enum):
     SUBMIT = PracticeTransition(
         sources=frozenset({_S.DRAFT, _S.IDEA}),
         target=_S.SUBMITTED,
-        done="submitted",
+        participle="submitted",
         verb="submitted",
         by_author=True,
     )
     TAKE_UP = PracticeTransition(
         sources=frozenset({_S.SUBMITTED}),
         target=_S.UNDER_REVIEW,
-        done="reviewed",
+        participle="reviewed",
         verb="took up",
         permission=Permission.REVIEW_PRACTICE,
     )
     ASK = PracticeTransition(
         sources=frozenset({_S.UNDER_REVIEW}),
         target=_S.CHANGES_REQUESTED,
-        done="sent back for changes",
+        participle="sent back for changes",
         verb="asked for changes",
         permission=Permission.REVIEW_PRACTICE,
     )
     RESUBMIT = PracticeTransition(
         sources=frozenset({_S.CHANGES_REQUESTED}),
         target=_S.SUBMITTED,
-        done="changed",
+        participle="changed",
         verb="resubmitted",
         by_author=True,
         permission=Permission.ACCEPT_PRACTICE,
@@ -136,34 +136,34 @@ class PracticeEvent(Enum):
     ACCEPT = PracticeTransition(
         sources=frozenset({_S.UNDER_REVIEW}),
         target=_S.ACCEPTED,
-        done="accepted",
+        participle="accepted",
         verb="accepted",
         permission=Permission.REVIEW_PRACTICE,
     )
     RULE = PracticeTransition(
         sources=IN_REVIEW,
         target=_S.ACCEPTED,
-        done="accepted",
+        participle="accepted",
         verb="ruled",
         permission=Permission.ACCEPT_PRACTICE,
     )
     REJECT = PracticeTransition(
         sources=BEING_REVISED,
         target=_S.REJECTED,
-        done="rejected",
+        participle="rejected",
         verb="rejected",
         permission=Permission.REJECT_PRACTICE,
     )
     PUBLISH = PracticeTransition(
         sources=frozenset({_S.ACCEPTED}),
         target=_S.PUBLISHED,
-        done="published",
+        participle="published",
         verb="published",
     )
     EDIT = PracticeTransition(
         sources=IN_REVIEW | DECIDED,
         target=_S.SUBMITTED,
-        done="changed",
+        participle="changed",
         verb="edited",
         by_author=True,
         permission=Permission.ACCEPT_PRACTICE,
@@ -171,7 +171,7 @@ class PracticeEvent(Enum):
     WITHDRAW = PracticeTransition(
         sources=frozenset(_S) - {_S.DRAFT, _S.WITHDRAWN},
         target=_S.WITHDRAWN,
-        done="withdrawn",
+        participle="withdrawn",
         verb="withdrew",
         by_author=True,
         permission=Permission.WITHDRAW_PRACTICE,
@@ -179,7 +179,7 @@ class PracticeEvent(Enum):
     SUPERSEDE = PracticeTransition(
         sources=DECIDED,
         target=_S.SUPERSEDED,
-        done="replaced",
+        participle="replaced",
         verb="superseded",
         permission=Permission.SUPERSEDE_PRACTICE,
     )
@@ -200,7 +200,7 @@ def next_status(
             refers to the practice as ``name``.
     """
     if not is_possible(event, status):
-        message = f"{name} is {status.word}, so it can't be {event.value.done} now."
+        message = f"{name} is {status.word}, so it can't be {event.value.participle} now."
         raise InvalidTransitionError(message)
     return event.value.target
 

@@ -61,7 +61,7 @@ class ShortFormAnswers:
             document=document,
         )
 
-    def onto(self, content: PracticeContent) -> PracticeContent:
+    def apply_to(self, content: PracticeContent) -> PracticeContent:
         """Return the content with these answers applied, keeping its other fields.
 
         Without a title, the first line is used as one. A result that is too long for

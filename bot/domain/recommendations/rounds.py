@@ -117,7 +117,7 @@ class RoundTally:
     silent: tuple[str, ...] = ()
 
     @property
-    def said(self) -> tuple[ClusterStance, ...]:
+    def replies(self) -> tuple[ClusterStance, ...]:
         """All replies, one per voting cluster."""
         return (*self.support, *self.live_with, *self.against)
 
@@ -145,14 +145,14 @@ class RecommendationView:
     the meeting that adopted it. Individual positions are shown only to the group.
     """
 
-    proposed: RecommendationRecord
+    record: RecommendationRecord
     tally: RoundTally
     names: dict[str, str] = field(default_factory=dict)
     author: str = ""
-    mine: ClusterStance | None = None
+    own_stance: ClusterStance | None = None
     meeting: int | None = None
     may_edit: bool = False
-    may_rule: bool = False
+    may_decide: bool = False
     may_answer: bool = False
 
 
@@ -202,8 +202,8 @@ class RecommendationResult:
     ``changed`` then lists the differences, where known.
     """
 
-    standing: RecommendationView
-    is_done: bool = True
+    view: RecommendationView
+    is_saved: bool = True
     changed: tuple[Facet, ...] = ()
 
 
@@ -241,10 +241,10 @@ def tally_round(
 
 def _current_voters(key: str, lineage: Lineage) -> frozenset[str]:
     """Return the clusters that now vote for this one: several after a split."""
-    voter = lineage.voice(key)
+    voter = lineage.vote_holder(key)
     if voter is not None:
         return frozenset({voter})
-    after = (_current_voters(follower, lineage) for follower in lineage.followers(key))
+    after = (_current_voters(follower, lineage) for follower in lineage.descendants(key))
     return frozenset().union(*after)
 
 
@@ -265,7 +265,7 @@ def _is_replaced(
 ) -> bool:
     """Whether a successor of the cluster has replied since."""
     change = lineage.end_of(position.cluster)
-    if change is None or other.cluster not in lineage.followers(position.cluster):
+    if change is None or other.cluster not in lineage.descendants(position.cluster):
         return False
     return other.said_at > max(position.said_at, change.made_at)
 

@@ -99,15 +99,15 @@ class EditionDiff:
     new: str
     changes: tuple[PartChange, ...] = ()
 
-    def of(self, *kinds: PartKind) -> tuple[PartChange, ...]:
+    def of_kind(self, *kinds: PartKind) -> tuple[PartChange, ...]:
         """Return the changes of parts of these kinds."""
         return tuple(change for change in self.changes if change.part.kind in kinds)
 
     @property
     def summary(self) -> str:
         """A short summary for the list of editions."""
-        numbered = self.of(PartKind.PRACTICE, PartKind.RECOMMENDATION)
-        handwritten = self.of(PartKind.WRITTEN)
+        numbered = self.of_kind(PartKind.PRACTICE, PartKind.RECOMMENDATION)
+        handwritten = self.of_kind(PartKind.WRITTEN)
         lists = {
             "New": [change for change in numbered if change.is_new],
             "Removed": [change for change in numbered if change.is_removed],

@@ -93,7 +93,7 @@ class Comment:
         """Whether this is a cluster's joint position."""
         return self.kind is CommentKind.POSITION
 
-    def said(self, *, is_late: bool) -> Self:
+    def with_initial_state(self, *, is_late: bool) -> Self:
         """Return the comment in its initial state; a late one is deferred."""
         state = CommentState.KEPT if is_late else CommentState.OPEN
         return replace(self, is_late=is_late, state=state)
@@ -131,10 +131,10 @@ class CommentView:
     """
 
     comment: Comment
-    by: str
+    author: str
     is_mine: bool = False
     is_ours: bool = False
-    taken_up: bool = False
+    is_consolidated: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -150,7 +150,7 @@ class CommentReplyNotice:
 class CommentPeriodNotice:
     """The data for announcing a comment period, with its sections' titles."""
 
-    window: CommentPeriod
+    period: CommentPeriod
     titles: tuple[str, ...]
     zone: str
     comments: int = 0
@@ -163,9 +163,9 @@ class SectionComments:
     ``is_late`` means new comments are too late for this edition.
     """
 
-    kept: StoredSection
-    said: tuple[CommentView, ...]
-    window: CommentPeriod | None
+    stored: StoredSection
+    entries: tuple[CommentView, ...]
+    period: CommentPeriod | None
     is_late: bool
     may_comment: bool
     may_answer: bool
@@ -177,7 +177,7 @@ class CommentsOverview:
     """The total and unanswered comment counts of each section."""
 
     sections: tuple[tuple[StoredSection, int, int], ...]
-    windows: tuple[CommentPeriod, ...]
+    periods: tuple[CommentPeriod, ...]
     may_open: bool
     sig_id: int = 0
 
@@ -189,9 +189,9 @@ class PositionView:
     ``unsaved`` is a version that was not saved because a colleague saved first.
     """
 
-    kept: StoredSection
+    stored: StoredSection
     cluster: str
     comment: Comment
     colleagues: tuple[CommentView, ...]
     is_late: bool
-    refused: Comment | None = None
+    unsaved: Comment | None = None

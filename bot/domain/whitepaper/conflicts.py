@@ -105,18 +105,18 @@ class ConflictView:
     """A conflict and its section as it is now, or None if that was removed."""
 
     conflict: Conflict
-    kept: StoredSection | None
-    is_settled: bool = False
+    stored: StoredSection | None
+    is_resolved: bool = False
 
     @property
     def revision(self) -> int:
         """The revision that the chosen text replaces."""
-        return self.kept.section.revision if self.kept else 0
+        return self.stored.section.revision if self.stored else 0
 
     @property
     def current(self) -> str:
         """The section's current text."""
-        return self.kept.body if self.kept else self.conflict.current
+        return self.stored.body if self.stored else self.conflict.current
 
 
 class ConflictSide(StrEnum):
@@ -135,7 +135,7 @@ class ConflictResolution:
     """
 
     conflict_id: int
-    pick: ConflictSide
+    side: ConflictSide
     base_revision: int
     body: str = ""
 
@@ -151,9 +151,9 @@ class ConflictResolution:
             ConflictSide.FROM_FILE: view.conflict.edited,
         }
         is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
-        if is_own and self.pick in texts:
+        if is_own and self.side in texts:
             raise InvalidInputError({"choice": _WOULD_BE_LOST})
-        return texts.get(self.pick, self.body)
+        return texts.get(self.side, self.body)
 
 
 def plan_hash(plan: PaperImportPlan) -> str:

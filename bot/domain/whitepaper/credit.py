@@ -56,11 +56,11 @@ class Contributor:
     has_drafted: bool = False
     has_edited: bool = False
     has_reviewed: bool = False
-    has_kept_minutes: bool = False
-    corrected: frozenset[CreditRole] | None = None
+    has_taken_minutes: bool = False
+    override: frozenset[CreditRole] | None = None
     version: int = 0
 
-    def counted(self, attributed: Collection[int]) -> frozenset[CreditRole]:
+    def derived_roles(self, attributed: Collection[int]) -> frozenset[CreditRole]:
         """Return the roles derived from the person's activity.
 
         ``attributed`` are the practices that are printed with attribution.
@@ -69,7 +69,7 @@ class Contributor:
             CreditRole.WRITING_DRAFT: self.has_drafted,
             CreditRole.WRITING_EDITING: self.has_edited,
             CreditRole.VALIDATION: self.has_reviewed,
-            CreditRole.PROJECT_ADMINISTRATION: self.has_kept_minutes,
+            CreditRole.PROJECT_ADMINISTRATION: self.has_taken_minutes,
         }
         roles = {role for role, applies in activity.items() if applies}
         if self.role in _BY_GROUP_ROLE:
@@ -80,7 +80,7 @@ class Contributor:
 
     def roles(self, attributed: Collection[int]) -> frozenset[CreditRole]:
         """Return the overridden roles if there are any, otherwise the derived ones."""
-        return self.counted(attributed) if self.corrected is None else self.corrected
+        return self.derived_roles(attributed) if self.override is None else self.override
 
 
 def sort_roles(roles: Collection[str]) -> tuple[CreditRole, ...]:
@@ -98,8 +98,8 @@ class ContributorRoles:
 
     person_id: int
     user_id: str
-    counted: tuple[CreditRole, ...]
+    derived: tuple[CreditRole, ...]
     roles: tuple[CreditRole, ...]
     is_own: bool
     version: int = 0
-    refused: tuple[CreditRole, ...] | None = None
+    unsaved: tuple[CreditRole, ...] | None = None

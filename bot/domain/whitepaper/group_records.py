@@ -44,7 +44,7 @@ def cluster_profiles(
     names = {network.slug: network.name for network in snapshot.networks}
     numbers = defaultdict[str | None, list[int]](list)
     for key, practices in _by_cluster(snapshot, printed).items():
-        numbers[snapshot.lineage.voice(key)] += practices
+        numbers[snapshot.lineage.vote_holder(key)] += practices
     return tuple(
         ClusterProfile(
             cluster=cluster,
@@ -62,7 +62,7 @@ def chairing_cluster(snapshot: Snapshot) -> Cluster | None:
     chairs = (
         person.cluster for person in snapshot.contributors if person.role is Role.CHAIR
     )
-    keys = {snapshot.lineage.voice(key) for key in chairs if key}
+    keys = {snapshot.lineage.vote_holder(key) for key in chairs if key}
     return next((cluster for cluster in snapshot.current if cluster.key in keys), None)
 
 
@@ -182,7 +182,7 @@ def contributions(
     profiles, so they are not counted.
     """
     present = (
-        snapshot.lineage.voices(meeting.attendance.present) for meeting in snapshot.held
+        snapshot.lineage.vote_holders(meeting.attendance.present) for meeting in snapshot.held
     )
     attended = Counter(key for keys in present for key in keys)
     evidence = [frozenset(item.evidence) for item in snapshot.adopted]
@@ -220,7 +220,7 @@ def credit_entries(
             roles[profile.cluster.key] |= PRACTICE_AUTHOR_ROLES
     for contributor in snapshot.contributors:
         organisation = (
-            snapshot.lineage.voice(contributor.cluster) if contributor.cluster else None
+            snapshot.lineage.vote_holder(contributor.cluster) if contributor.cluster else None
         )
         if contributor.role is Role.EXTERNAL:
             organisation = _EXTERNAL

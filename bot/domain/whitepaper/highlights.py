@@ -67,7 +67,7 @@ def ranked_results(boxes: Sequence[CaseBox]) -> list[QuotedResult]:
 
 
 def strongest(
-    ranked: Sequence[QuotedResult], *, language: str, most: int
+    ranked: Sequence[QuotedResult], *, language: str, limit: int
 ) -> list[QuotedResult]:
     """Return the top results in the paper's language, spread across countries."""
     firsts = {result.box.content.country: result for result in reversed(ranked)}
@@ -77,7 +77,7 @@ def strongest(
     readable = (
         result for result in by_country if not prose.is_foreign(result.quote, language)
     )
-    return [*islice(readable, most)]
+    return [*islice(readable, limit)]
 
 
 def _quote(box: CaseBox) -> str:

@@ -65,12 +65,12 @@ class Manuscript:
     subtitle: str = ""
     preamble: str = ""
 
-    def stored(self) -> bytes:
+    def to_json(self) -> bytes:
         """Serialise the manuscript for storage until the import is confirmed."""
         return json.dumps(asdict(self), ensure_ascii=False).encode()
 
     @classmethod
-    def from_stored(cls, data: bytes) -> Self | None:
+    def from_json(cls, data: bytes) -> Self | None:
         """Deserialise a manuscript, or return None if the data is an edited draft."""
         if not data.startswith(_STORED.encode()):
             return None

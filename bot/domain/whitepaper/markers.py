@@ -48,12 +48,12 @@ class Region:
     line: int = 0
 
     @property
-    def is_composed(self) -> bool:
+    def has_default_text(self) -> bool:
         """Whether an exported region holds the default text of an empty section."""
         return bool(self.body) and self.sha == short_sha("")
 
     @property
-    def marked(self) -> str:
+    def with_markers(self) -> str:
         """The body between its markers."""
         begin = f"sig:begin {self.key} rev={self.revision} sha={self.sha}"
         return f"<!-- {begin} -->\n{self.body}\n<!-- sig:end {self.key} -->"
@@ -68,7 +68,7 @@ def with_section_markers(section: Section) -> str:
     """Return the section's body between its markers."""
     body = section.body or ""
     key, revision = section.key, section.revision
-    return Region(key=key, revision=revision, sha=short_sha(body), body=body).marked
+    return Region(key=key, revision=revision, sha=short_sha(body), body=body).with_markers
 
 
 def contains_marker(body: str) -> bool:
@@ -143,7 +143,7 @@ class EditedDraft:
 class _SectionMarker(NamedTuple):
     """A marker at offset ``start``; the next line begins at ``after``."""
 
-    said: str
+    content: str
     start: int
     after: int
     line: int
@@ -249,7 +249,7 @@ def _pairs(
     problems, pairs = [], list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]()
     open_marker: tuple[_SectionMarker, re.Match[str]] | None = None
     for marker in markers:
-        begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
+        begin, end = _BEGIN.fullmatch(marker.content), _END.fullmatch(marker.content)
         where, content = f"Line {marker.line}:", f"“{marker.said[:60]}”"
         if not begin and not end:
             problems.append(f"{where} this marker has been changed: {content}.")

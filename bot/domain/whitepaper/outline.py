@@ -239,7 +239,7 @@ class SectionCard:
     ``is_overdue`` means it is past its due date and not agreed.
     """
 
-    kept: StoredSection
+    stored: StoredSection
     owner: str
     may_write: bool
     is_overdue: bool
@@ -258,7 +258,7 @@ class OutlineView:
 class SectionSettings:
     """The data for a section's settings modal; ``user_id`` is its owner's."""
 
-    kept: StoredSection
+    stored: StoredSection
     clusters: tuple[Cluster, ...]
     user_id: str | None = None
 
@@ -267,7 +267,7 @@ class SectionSettings:
 class NewSectionOptions:
     """The options for a new section: standard sections, and positions."""
 
-    known: tuple[Section, ...]
+    standard: tuple[Section, ...]
     sections: tuple[StoredSection, ...]
 
 

@@ -59,8 +59,8 @@ class _OpenListItem:
     """An open list item: its source columns, and its text's column in the output."""
 
     column: int
-    text: int
-    inside: int
+    text_column: int
+    output_indent: int
     sign: str
     marker: str
     is_pasted: bool
@@ -70,47 +70,47 @@ class _OpenListItem:
 class _PasteConverter:
     source: Sequence[str]
     depth: int = 0
-    made: list[str] = field(default_factory=list)
+    output: list[str] = field(default_factory=list)
     items: list[_OpenListItem] = field(default_factory=list)
 
     def lines(self) -> list[str]:
         at = 0
         while at < len(self.source):
             at = self._read(at)
-        return self.made
+        return self.output
 
     def _read(self, at: int) -> int:
         """Convert the block that starts at a line, and return the next line's index."""
         line = self.source[at].expandtabs(_TAB)
         text, column = self.source[at].strip(), len(line) - len(line.lstrip(" "))
         if not text:
-            self.made.append("")
+            self.output.append("")
             return at + 1
         if _FENCE.match(text):
-            return self._fenced(at, column)
+            return self._add_fence(at, column)
         if text[0] == ">" and self.depth < _DEEPEST_QUOTE:
-            return self._quoted(at, column)
+            return self._add_quote(at, column)
         rows, end = _table_at(self.source, at)
         if rows:
-            self._table(rows)
+            self._add_table(rows)
             return end
-        if self._is_item(at, text, column):
+        if self._try_add_item(at, text, column):
             return at + 1
         if _RULE.fullmatch(text) and column < _CODE:
             if text[0] != "=":
                 self.items.clear()
-            self.made.append(line)
-        elif self._is_apart(at, text):
-            self.made += ["", text] if self._runs_on() else [text]
+            self.output.append(line)
+        elif self._is_paragraph_indent(at, text):
+            self.output += ["", text] if self._follows_text() else [text]
         elif self._is_code(line, column):
-            self.made.append(line)
+            self.output.append(line)
         else:
-            self._text(at, text, column)
+            self._add_text(at, text, column)
         return at + 1
 
     # --- Lists ---
 
-    def _is_item(self, at: int, text: str, column: int) -> bool:
+    def _try_add_item(self, at: int, text: str, column: int) -> bool:
         match = _ITEM.match(text)
         if match is None or _RULE.fullmatch(text):
             match = _AMBIGUOUS_ITEM.match(text)
@@ -119,34 +119,34 @@ class _PasteConverter:
         is_pasted = bool(match["foreign"] or match.groupdict().get("letter"))
         if not self.items and not is_pasted:
             is_code = column >= _CODE and self.source[at][0] != "\t"
-            is_wrapped = match["number"] and match["number"] != "1" and self._runs_on()
+            is_wrapped = match["number"] and match["number"] != "1" and self._follows_text()
             if is_code or (is_wrapped and not self._has_sibling(at, match)):
                 return False
-        if match["number"] not in {None, "1"} and self._runs_on() and not self.items:
-            self.made.append("")  # or it would continue the paragraph above
+        if match["number"] not in {None, "1"} and self._follows_text() and not self.items:
+            self.output.append("")  # or it would continue the paragraph above
         words = text[match.end() :]
         start = column + len(text) - len(words)
-        before = self._opened(match, column, start, is_pasted=is_pasted)
-        self.made.append(before + words)
+        before = self._open_item(match, column, start, is_pasted=is_pasted)
+        self.output.append(before + words)
         return True
 
-    def _opened(
+    def _open_item(
         self, match: re.Match[str], column: int, start: int, *, is_pasted: bool
     ) -> str:
         """Open a list item and return its indented marker."""
         sign = match["dot"] or match[0].strip()[:1]
-        sibling = self._sibling(column, sign, is_pasted=is_pasted)
+        sibling = self._close_to_sibling(column, sign, is_pasted=is_pasted)
         marker = f"{int(match['number'])}{match['dot']}" if match["number"] else sign
         if not match["number"] and not match["markdown"]:
             marker = "-"
             if sibling is not None and sibling.marker in {"*", "+"}:
                 marker = sibling.marker
-        margin = self.items[-1].inside if self.items else 0
+        margin = self.items[-1].output_indent if self.items else 0
         inside = margin + len(marker) + 1
         self.items.append(_OpenListItem(column, start, inside, sign, marker, is_pasted))
         return f"{' ' * margin}{marker} "
 
-    def _sibling(
+    def _close_to_sibling(
         self, column: int, sign: str, *, is_pasted: bool
     ) -> _OpenListItem | None:
         """Close the items that end here, and return the previous sibling."""
@@ -182,31 +182,31 @@ class _PasteConverter:
 
     # --- Text ---
 
-    def _text(self, at: int, text: str, column: int) -> None:
+    def _add_text(self, at: int, text: str, column: int) -> None:
         """Add a paragraph line at the right indent."""
-        if self._runs_on() and self.made[-1].lstrip()[:1] == "|" and "|" not in text:
-            self.made.append("")  # or it would become a table row
-        is_new = not self._runs_on() or _BLOCK.match(text)
+        if self._follows_text() and self.output[-1].lstrip()[:1] == "|" and "|" not in text:
+            self.output.append("")  # or it would become a table row
+        is_new = not self._follows_text() or _BLOCK.match(text)
         if self.items and not is_new and self._ends_list(text, column):
-            self.made.append("")
+            self.output.append("")
             is_new = True
         if is_new:
             self._close(column)
         elif self._is_labelled(at):
-            self.made[-1] = self.made[-1].rstrip().removesuffix("\\") + "\\"
+            self.output[-1] = self.output[-1].rstrip().removesuffix("\\") + "\\"
         margin = 0
         if self.items:
             last = self.items[-1]
-            margin = last.inside + (max(0, column - last.text) if is_new else 0)
+            margin = last.output_indent + (max(0, column - last.text_column) if is_new else 0)
         elif is_new:
             margin = min(column, _CODE - 1)
         # Two trailing spaces are a hard line break.
         end = "  " if self.source[at].endswith("  ") else ""
-        self.made.append(" " * margin + text + end)
+        self.output.append(" " * margin + text + end)
 
     def _ends_list(self, text: str, column: int) -> bool:
         """Whether a line starts a new paragraph, as in word processors."""
-        last, before = self.items[-1], self.made[-1].strip()
+        last, before = self.items[-1], self.output[-1].strip()
         is_next = not text[0].islower() and len(before) < _LONG
         return last.is_pasted and is_next and column <= self.items[0].column
 
@@ -218,10 +218,10 @@ class _PasteConverter:
             _label(self.source[index].strip()) == kind for index in neighbours
         )
 
-    def _runs_on(self) -> bool:
-        return bool(self.made and self.made[-1].strip())
+    def _follows_text(self) -> bool:
+        return bool(self.output and self.output[-1].strip())
 
-    def _is_apart(self, at: int, text: str) -> bool:
+    def _is_paragraph_indent(self, at: int, text: str) -> bool:
         """Whether a line's leading tab is a paragraph indent."""
         is_indented = self.source[at][0] == "\t" and not self.items
         return is_indented and _is_prose(text)
@@ -230,43 +230,43 @@ class _PasteConverter:
         """Whether an indented line is code rather than prose, as in a quoted email."""
         if self.items or column < _CODE:
             return False
-        before = self.made[-1] if self.made else ""
+        before = self.output[-1] if self.output else ""
         return (not before.strip() and not _is_prose(line)) or before[:_CODE].isspace()
 
     # --- Multi-line blocks ---
 
-    def _fenced(self, at: int, column: int) -> int:
+    def _add_fence(self, at: int, column: int) -> int:
         self._close(column)
-        margin = " " * (self.items[-1].inside if self.items else min(column, 3))
+        margin = " " * (self.items[-1].output_indent if self.items else min(column, 3))
         opening = _FENCE.match(self.source[at].strip())
         fence = opening["fence"] if opening else ""
         for index in range(at, len(self.source)):
             line = self.source[index].expandtabs(_TAB)
             indent = min(column, len(line) - len(line.lstrip(" ")))
-            self.made.append(margin + line[indent:])
+            self.output.append(margin + line[indent:])
             if index > at and re.fullmatch(rf"{fence}{fence[0]}*", line.strip()):
                 return index + 1
         return len(self.source)
 
-    def _quoted(self, at: int, column: int) -> int:
+    def _add_quote(self, at: int, column: int) -> int:
         end = _skip_while(self.source, at, lambda line: line.lstrip()[:1] == ">")
         self._close(column)
-        margin = " " * (self.items[-1].inside if self.items else 0)
+        margin = " " * (self.items[-1].output_indent if self.items else 0)
         inner = [re.sub(r"^\s*> ?", "", line) for line in self.source[at:end]]
-        self.made += [
+        self.output += [
             f"{margin}> {line}"
             for line in _PasteConverter(inner, self.depth + 1).lines()
         ]
         return end
 
-    def _table(self, rows: TableRows) -> None:
+    def _add_table(self, rows: TableRows) -> None:
         """Add a table in standard pipe syntax."""
         self.items.clear()
-        if self._runs_on():
-            self.made.append("")
+        if self._follows_text():
+            self.output.append("")
         cells = [[cell.strip().replace("|", "\\|") for cell in row] for row in rows]
         cells.insert(1, ["---"] * len(rows[0]))
-        self.made += [*(f"| {' | '.join(row)} |" for row in cells), ""]
+        self.output += [*(f"| {' | '.join(row)} |" for row in cells), ""]
 
 
 def _are_consecutive(first: re.Match[str], second: re.Match[str], step: int) -> bool:

@@ -90,7 +90,7 @@ class GeneratedEdit:
     by: str = ""
     said: str = ""
 
-    def below(self, anchors: Iterable[str]) -> Self:
+    def past_headings(self, anchors: Iterable[str]) -> Self:
         """Return this location advanced past the headings with these ids."""
         anchor, section = self.anchor, self.section
         for anchor in anchors:
@@ -118,7 +118,7 @@ class PaperImportPlan:
     order: tuple[str, ...] = ()
 
     @property
-    def taken(self) -> tuple[BodyEdit, ...]:
+    def clean_edits(self) -> tuple[BodyEdit, ...]:
         """The edits that apply cleanly."""
         return tuple(edit for edit in self.bodies if edit.fate.is_clean)
 
@@ -140,7 +140,7 @@ class _EditorQuirks:
     strips: bool
     wraps: bool
 
-    def same(self, before: str, after: str) -> bool:
+    def are_equal(self, before: str, after: str) -> bool:
         """Whether two texts differ only by these side effects."""
         if before == after:
             return True
@@ -148,7 +148,7 @@ class _EditorQuirks:
             return _words(before) == _words(after)
         return self.strips and _stripped(before) == _stripped(after)
 
-    def undone(self, before: str, after: str) -> str:
+    def restore_spaces(self, before: str, after: str) -> str:
         """Restore the trailing spaces of unedited lines.
 
         Two trailing spaces are a line break in Markdown, so they matter.
@@ -186,9 +186,9 @@ def plan_import(
     by_key = {section.key: section for section in sections}
     pairs = zip(incoming.bodies, regions, strict=True)
     edits = [
-        _body_edit(region, quirks.undone(region.body, body.body), by_key.get(body.key))
+        _body_edit(region, quirks.restore_spaces(region.body, body.body), by_key.get(body.key))
         for body, region in pairs
-        if not quirks.same(region.body, body.body)
+        if not quirks.are_equal(region.body, body.body)
     ]
     generated, added = [], []
     unplaced_text = (by_key[UNPLACED].body or "") if UNPLACED in by_key else ""
@@ -200,7 +200,7 @@ def plan_import(
         elif change.text not in unplaced_text:
             added.append(change.text)
     # An empty section always shows its default text.
-    with_default = {region.key for region in regions if region.is_composed}
+    with_default = {region.key for region in regions if region.has_default_text}
     emptied = [
         edit for edit in edits if edit.key in with_default and not edit.edited.strip()
     ]
@@ -318,7 +318,7 @@ def _words(text: str) -> list[list[str]]:
 
 def _body_edit(region: Region, edited: str, section: Section | None) -> BodyEdit:
     current = (section.body or "") if section else region.body
-    if region.is_composed and not current.strip():
+    if region.has_default_text and not current.strip():
         current = region.body
     merged = merge(region.body, current, edited)
     outcome = _merge_outcome(region.body, current, merged, section)
@@ -362,10 +362,10 @@ def _edits_outside_regions(
     """Yield the edits and added blocks outside the editable regions."""
     location = GeneratedEdit()
     for text, exported in zip(edited, before, strict=True):
-        if not quirks.same(exported, text.text):
+        if not quirks.are_equal(exported, text.text):
             old, new = _blocks(exported, 1), _blocks(text.text, text.line)
             yield from _changes(old, new, location)
-        location = location.below(_ANCHOR.findall(exported))
+        location = location.past_headings(_ANCHOR.findall(exported))
 
 
 def _changes(
@@ -377,7 +377,7 @@ def _changes(
         if start == end:
             yield from new[new_start:new_end]
             continue
-        location = location.below(
+        location = location.past_headings(
             _ANCHOR.findall("\n".join(_lines(old[seen : start + 1])))
         )
         seen = start + 1

@@ -173,7 +173,7 @@ def is_storable(body: str) -> bool:
     )
 
 
-def require_writable(section: Section, *, leads: bool = False) -> None:
+def require_writable(section: Section, *, is_leader: bool = False) -> None:
     """Check that a section accepts new text.
 
     ``is_leader`` means the user can change the outline, which affects the message.
@@ -184,15 +184,15 @@ def require_writable(section: Section, *, leads: bool = False) -> None:
     problem = None
     if section.is_removed:
         problem = _REMOVED.format(
-            "You can restore it" if leads else "The chair can restore it"
+            "You can restore it" if is_leader else "The chair can restore it"
         )
     elif section.locked:
         hint = (
-            "You can unlock it" if leads else "The chair or secretariat can unlock it"
+            "You can unlock it" if is_leader else "The chair or secretariat can unlock it"
         )
         problem = _LOCKED.format(hint)
     elif section.mode is SectionMode.GENERATED:
-        problem = _GENERATED.format("change" if leads else "ask the chair to change")
+        problem = _GENERATED.format("change" if is_leader else "ask the chair to change")
     if problem is not None:
         raise InvalidTransitionError(f"{section.title} {problem}")
 
@@ -258,7 +258,7 @@ def _listed(sections: Sequence[StoredSection]) -> str:
 class SectionEditView:
     """A section to edit, with any unsaved text of the user's."""
 
-    kept: StoredSection
+    stored: StoredSection
     unsaved: UnsavedText | None = None
 
 
@@ -269,10 +269,10 @@ class SectionSaveResult:
     ``was_agreed`` means the previous text had been agreed.
     """
 
-    kept: StoredSection
-    refused: UnsavedText | None = None
+    stored: StoredSection
+    unsaved: UnsavedText | None = None
     was_agreed: bool = False
-    remarks: tuple[Gap, ...] = ()
+    warnings: tuple[Gap, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -282,7 +282,7 @@ class SectionHistory:
     ``unsaved`` is the reader's own unsaved text.
     """
 
-    kept: StoredSection
+    stored: StoredSection
     owner: str
     revisions: tuple[Revision, ...]
     authors: Mapping[int, str]
@@ -294,6 +294,6 @@ class SectionHistory:
 class RevisionDiff:
     """The diff between a revision and the previous one."""
 
-    kept: StoredSection
+    stored: StoredSection
     revision: Revision
-    pieces: tuple[DiffSegment, ...]
+    segments: tuple[DiffSegment, ...]

@@ -203,7 +203,7 @@ def former_cluster_note(practice: Practice, snapshot: Snapshot) -> str:
     if cluster is None or not lineage.has_ended(cluster.key):
         return ""
     organisation = practice.content.organisation.casefold()
-    followers = lineage.followers(cluster.key)
+    followers = lineage.descendants(cluster.key)
     if any(lineage.name(key).casefold() in organisation for key in followers):
         return ""
     return lineage.historic_name(cluster.key)

@@ -78,7 +78,7 @@ def _render_part(part: str | Region, blocks: Sequence[str]) -> str:
     if isinstance(part, str):
         return text
     is_same = text.split() == part.body.split()
-    return (part if is_same else replace(part, body=text)).marked
+    return (part if is_same else replace(part, body=text)).with_markers
 
 
 def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:

@@ -47,7 +47,7 @@ def call(sim: SimulatorContext, name: str, *, token: str | None, args: Args) -> 
         raise SlackError("unknown_method", req_method=name)
     credentials = token, args.text("code"), args.text("refresh_token")
     sim = next(
-        (other for other in sim.neighbours if other.installation.knows(*credentials)),
+        (other for other in sim.neighbours if other.installation.has_credential(*credentials)),
         sim,
     )
     if name == "oauth.v2.access":
@@ -55,7 +55,7 @@ def call(sim: SimulatorContext, name: str, *, token: str | None, args: Args) -> 
     oauth.check_token(sim, token, is_app_level=name == _APP_LEVEL)
     method = METHODS[name]
     sim.require(*_scopes(sim, method.scope, args))
-    args.require(*method.needs)
+    args.require(*method.required)
     with sim.workspace.look():
         return {"ok": True, **_HANDLERS[name](sim, args)}
 

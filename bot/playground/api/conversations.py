@@ -23,7 +23,7 @@ def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
     Raises:
         SlackError: `invalid_cursor` or `invalid_limit`.
     """
-    limit = args.number("limit", 100, most=1000)
+    limit = args.number("limit", 100, maximum=1000)
     try:
         decoded = base64.b64decode(args.text("cursor"), validate=True).decode()
         start = int(decoded.split(":")[1]) if decoded else 0

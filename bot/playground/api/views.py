@@ -16,7 +16,7 @@ def open_view(sim: SimulatorContext, args: Args) -> Json:
     body = _view(sim, args, kind="modal")
     trigger = sim.triggers.use(args.text("trigger_id"))
     view = sim.workspace.new_view(trigger.user, body)
-    if trigger.is_of_submission:
+    if trigger.from_submission:
         # As on mobile, the call succeeds but no modal appears
         # (https://github.com/slackapi/bolt-python/issues/481).
         sim.complaints.append("views.open: the trigger belongs to a submitted modal")

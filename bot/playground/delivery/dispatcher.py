@@ -35,25 +35,25 @@ class DeliveryAttempt:
     failure: str = ""
     answer: Json | None = None
     late: bool = False
-    retry_unwanted: bool = False
+    no_retry: bool = False
     seconds: float = 0.0
-    _settled: threading.Event = field(default_factory=threading.Event)
+    _finished: threading.Event = field(default_factory=threading.Event)
 
     @property
     def acked(self) -> bool:
         """Whether the bot acknowledged in time."""
         return self.state == "acked"
 
-    def settle(self, answer: Json) -> None:
+    def acknowledge(self, answer: Json) -> None:
         """Record a timely acknowledgement."""
         self.state, self.answer = "acked", answer
-        self._settled.set()
+        self._finished.set()
 
     def fail(self, failure: str) -> None:
         """Record a failure and its reason."""
         self.failure = failure
         self.state = "timed_out" if failure == TIMEOUT else "failed"
-        self._settled.set()
+        self._finished.set()
 
     async def expect(self, future: asyncio.Future[Json | str], seconds: float) -> None:
         """Wait up to `seconds` for the bot's response or a failure reason."""
@@ -61,23 +61,23 @@ class DeliveryAttempt:
         await asyncio.wait({future}, timeout=seconds)
         if not future.done():
             self.fail(TIMEOUT)
-            future.add_done_callback(self._note_late)
+            future.add_done_callback(self._record_late)
         elif isinstance(result := future.result(), str):
             self.fail(result)
         else:
             self.seconds = time.monotonic() - start
-            self.settle(result)
+            self.acknowledge(result)
 
-    def _note_late(self, future: asyncio.Future[Json | str]) -> None:
+    def _record_late(self, future: asyncio.Future[Json | str]) -> None:
         if not future.cancelled() and isinstance(result := future.result(), dict):
             self.answer, self.late = result, True
 
     def wait(self, timeout: float | None = None) -> bool:
         """Wait for the attempt to end, and return whether it was acknowledged."""
-        self._settled.wait(timeout)
+        self._finished.wait(timeout)
         return self.acked
 
-    def again(self) -> "DeliveryAttempt":
+    def next_attempt(self) -> "DeliveryAttempt":
         """Return the next attempt to deliver the same payload."""
         return DeliveryAttempt(
             kind=self.kind,
@@ -90,7 +90,7 @@ class DeliveryAttempt:
 class PayloadTransport(Protocol):
     """A transport to the bot: Socket Mode or signed HTTP."""
 
-    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit, part of the contract
+    async def send(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit, part of the contract
         """Send a payload and record the outcome on the delivery."""
 
 
@@ -110,15 +110,15 @@ class PayloadDispatcher:
         on_change: Callable[[], None],
     ) -> None:
         self.deliveries: list[DeliveryAttempt] = []
-        self._carrier = transport
-        self._wire = server
+        self._transport = transport
+        self._server = server
         self._faults = faults
-        self._changed = on_change
+        self._on_change = on_change
 
     def interact(self, kind: str, payload: Json) -> DeliveryAttempt:
         """Deliver a command or interaction and block until it is acknowledged."""
         delivery = DeliveryAttempt(kind=kind, payload=payload)
-        self._wire.run(self._attempt(delivery))
+        self._server.run(self._attempt(delivery))
         return delivery
 
     def notify(self, payload: Json) -> DeliveryAttempt:
@@ -127,30 +127,30 @@ class PayloadDispatcher:
         Returns the first attempt immediately.
         """
         delivery = DeliveryAttempt(kind=EVENT, payload=payload)
-        self._wire.spawn(self._insist(delivery))
+        self._server.spawn(self._deliver_with_retries(delivery))
         return delivery
 
     def redeliver(self, delivery: DeliveryAttempt) -> DeliveryAttempt:
         """Deliver the same payload once more and wait for the ack."""
-        retry = delivery.again()
-        self._wire.run(self._attempt(retry))
+        retry = delivery.next_attempt()
+        self._server.run(self._attempt(retry))
         return retry
 
-    async def _insist(self, delivery: DeliveryAttempt) -> None:
+    async def _deliver_with_retries(self, delivery: DeliveryAttempt) -> None:
         await self._attempt(delivery)
         for delay in self.retry_delays:
-            if delivery.acked or delivery.retry_unwanted:
+            if delivery.acked or delivery.no_retry:
                 return
-            await self._wire.pause(delay)
-            delivery = delivery.again()
+            await self._server.pause(delay)
+            delivery = delivery.next_attempt()
             await self._attempt(delivery)
 
     async def _attempt(self, delivery: DeliveryAttempt) -> None:
         self.deliveries.append(delivery)
-        sends = [self._carrier.carry(delivery, self.timeout)]
+        sends = [self._transport.send(delivery, self.timeout)]
         if self._faults.take("duplicate"):
             duplicate = DeliveryAttempt(kind=delivery.kind, payload=delivery.payload)
             self.deliveries.append(duplicate)
-            sends.append(self._carrier.carry(duplicate, self.timeout))
+            sends.append(self._transport.send(duplicate, self.timeout))
         await asyncio.gather(*sends)
-        self._changed()
+        self._on_change()

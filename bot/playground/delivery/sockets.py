@@ -27,13 +27,13 @@ class SocketModeTransport:
     def __init__(
         self, server: LoopbackServer, workspace: SimulatedWorkspace, faults: Faults
     ) -> None:
-        self.lines: list[WebSocket] = []
+        self.connections: list[WebSocket] = []
         self._faults = faults
-        self._wire = server
-        self._space = workspace
+        self._server = server
+        self._workspace = workspace
         self._tickets: set[str] = set()
-        self._waiting: dict[str, asyncio.Future[Json | str]] = {}
-        self._turn = itertools.count()
+        self._pending_acks: dict[str, asyncio.Future[Json | str]] = {}
+        self._round_robin = itertools.count()
         self._deaf: list[WebSocket] = []
         self._retiring: list[WebSocket] = []
 
@@ -43,8 +43,8 @@ class SocketModeTransport:
         """Return a single-use WebSocket URL."""
         ticket = secrets.token_hex(16)
         self._tickets.add(ticket)
-        host = self._wire.url.replace("http", "ws", 1)
-        return f"{host}/link/?ticket={ticket}&app_id={self._space.app_id}"
+        host = self._server.url.replace("http", "ws", 1)
+        return f"{host}/link/?ticket={ticket}&app_id={self._workspace.app_id}"
 
     async def endpoint(self, websocket: WebSocket) -> None:
         """Serve one connection until either side ends it."""
@@ -55,28 +55,28 @@ class SocketModeTransport:
             await websocket.close()  # before accepting: HTTP 403
             return
         await websocket.accept()
-        if len(self.lines) >= MAX_CONNECTIONS:
-            await self._say_disconnect(websocket, "too_many_websockets")
+        if len(self.connections) >= MAX_CONNECTIONS:
+            await self._send_disconnect(websocket, "too_many_websockets")
             await websocket.close(NORMAL)
             return
         await websocket.send_text(json.dumps(self._hello()))
-        self.lines.append(websocket)
-        self._space.touch()
+        self.connections.append(websocket)
+        self._workspace.touch()
         while self._retiring:
             await self._retiring.pop().close(GOING_AWAY)
         try:
             async for ack in websocket.iter_json():
                 # An ack is accepted on any connection.
-                if future := self._waiting.pop(ack.get("envelope_id", ""), None):
+                if future := self._pending_acks.pop(ack.get("envelope_id", ""), None):
                     future.set_result(ack.get("payload") or {})
         finally:
-            self._forget(websocket)
+            self._unregister(websocket)
 
     def _hello(self) -> Json:
         return {
             "type": "hello",
-            "num_connections": len(self.lines) + 1,
-            "connection_info": {"app_id": self._space.app_id},
+            "num_connections": len(self.connections) + 1,
+            "connection_info": {"app_id": self._workspace.app_id},
             "debug_info": {
                 "host": "playground",
                 "build_number": 1,
@@ -84,26 +84,26 @@ class SocketModeTransport:
             },
         }
 
-    def _forget(self, connection: WebSocket) -> None:
-        if connection in self.lines:
-            self.lines.remove(connection)
-            self._space.touch()
+    def _unregister(self, connection: WebSocket) -> None:
+        if connection in self.connections:
+            self.connections.remove(connection)
+            self._workspace.touch()
 
     # Delivering
 
-    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
+    async def send(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Send an envelope over one connection and wait for its ack."""
-        if not self.lines:
+        if not self.connections:
             delivery.fail(CONNECTION)
             return
-        connection = self.lines[next(self._turn) % len(self.lines)]
-        response = self._waiting[delivery.id] = asyncio.Future()
+        connection = self.connections[next(self._round_robin) % len(self.connections)]
+        response = self._pending_acks[delivery.id] = asyncio.Future()
         try:
             if connection not in self._deaf:
                 await connection.send_text(json.dumps(self._envelope(delivery)))
         except (WebSocketDisconnect, RuntimeError):  # disconnected during the send
-            self._forget(connection)
-            self._waiting.pop(delivery.id).set_result(CONNECTION)
+            self._unregister(connection)
+            self._pending_acks.pop(delivery.id).set_result(CONNECTION)
         await delivery.expect(response, timeout)
 
     def _envelope(self, delivery: DeliveryAttempt) -> Json:
@@ -122,41 +122,41 @@ class SocketModeTransport:
 
     def drop(self, *, reset: bool = False) -> None:
         """Close every connection, either cleanly or with a TCP reset."""
-        self._wire.run(self._drop(reset=reset))
+        self._server.run(self._drop(reset=reset))
 
     def refresh(self) -> None:
         """Ask the bot to open new connections, then close the old ones."""
-        self._wire.run(self._refresh())
+        self._server.run(self._refresh())
 
     def deafen(self) -> None:
         """Drop all traffic in both directions while TCP stays connected."""
-        for connection in self.lines:
+        for connection in self.connections:
             self._deaf.append(connection)
-            self._wire.call(self._wire.deafen, connection.client)
+            self._server.call(self._server.deafen, connection.client)
 
     def mend(self) -> None:
         """Undo `deafen`; traffic sent in the meantime is lost."""
         while self._deaf:
-            if (connection := self._deaf.pop()) in self.lines:
-                self._wire.call(self._wire.mend, connection.client)
+            if (connection := self._deaf.pop()) in self.connections:
+                self._server.call(self._server.mend, connection.client)
 
     async def _drop(self, *, reset: bool) -> None:
-        for connection in list(self.lines):
-            self._forget(connection)
+        for connection in list(self.connections):
+            self._unregister(connection)
             if reset:
-                self._wire.cut(connection.client, reset=True)
+                self._server.abort(connection.client, reset=True)
             else:
                 await connection.close(GOING_AWAY)
 
     async def _refresh(self) -> None:
         # A retiring connection gets no more payloads, and is closed once its
         # replacement connects.
-        self._retiring += self.lines
+        self._retiring += self.connections
         for connection in self._retiring:
-            await self._say_disconnect(connection, "refresh_requested")
-            self._forget(connection)
+            await self._send_disconnect(connection, "refresh_requested")
+            self._unregister(connection)
 
-    async def _say_disconnect(self, connection: WebSocket, reason: str) -> None:
+    async def _send_disconnect(self, connection: WebSocket, reason: str) -> None:
         message = {"type": "disconnect", "reason": reason}
         await connection.send_text(
             json.dumps(message | {"debug_info": {"host": "playground"}})

@@ -33,17 +33,17 @@ class HttpTransport:
     """Posts every payload to the bot's request URL."""
 
     url: str
-    wire: LoopbackServer
+    server: LoopbackServer
     app: AppInstallation
     now: Callable[[], float]
 
-    async def carry(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
+    async def send(self, delivery: DeliveryAttempt, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Post a payload and wait for the response."""
         loop = asyncio.get_running_loop()
-        future = loop.run_in_executor(self.wire.pool, self._post, delivery)
+        future = loop.run_in_executor(self.server.pool, self._post, delivery)
         await delivery.expect(future, timeout)
 
-    def is_answering(self) -> bool:
+    def is_reachable(self) -> bool:
         """Send a `url_verification` challenge and check that the bot echoes it."""
         payload = {"type": "url_verification", "challenge": "playground-challenge"}
         response = self._post(DeliveryAttempt(kind=EVENT, payload=payload))
@@ -53,7 +53,7 @@ class HttpTransport:
         """Return the bot's response, or Slack's failure reason."""
         text, headers = _encoded(delivery)
         body, target = text.encode(), urlsplit(self.url)
-        headers |= self._signed(body)
+        headers |= self._signature_headers(body)
         try:
             with closing(
                 HTTPConnection(target.netloc, timeout=_RESPONSE_TIMEOUT)
@@ -64,14 +64,14 @@ class HttpTransport:
         except (OSError, HTTPException):
             return CONNECTION
         if delivery.state == "pending":
-            delivery.retry_unwanted = reply.getheader("x-slack-no-retry") == "1"
+            delivery.no_retry = reply.getheader("x-slack-no-retry") == "1"
         return (
             _parse_response(response_body)
             if reply.status == HTTPStatus.OK
             else HTTP_ERROR
         )
 
-    def _signed(self, body: bytes) -> dict[str, str]:
+    def _signature_headers(self, body: bytes) -> dict[str, str]:
         timestamp = str(int(self.now()))
         base = b"v0:" + timestamp.encode() + b":" + body
         digest = hmac.digest(self.app.signing_secret.encode(), base, "sha256").hex()

@@ -141,7 +141,7 @@ class _PageEndpoints:
         self._features = features
         self._files = {p.name: p for p in _FOLDER.iterdir() if p.suffix in _MEDIA_TYPES}
         # A separate limiter, so that long polls cannot starve actions of threads.
-        self._waiting = anyio.CapacityLimiter(_WAITING_THREADS)
+        self._poll_limiter = anyio.CapacityLimiter(_WAITING_THREADS)
 
     async def static(self, request: Request) -> Response:
         """Serve a static file."""
@@ -155,11 +155,11 @@ class _PageEndpoints:
         """Long-poll until the screen differs from the one that the page has."""
         last_digest = request.query_params.get("since", "")
         deadline = time.monotonic() + WAIT_SECONDS
-        screen = await run_in_threadpool(self._look, request)
+        screen = await run_in_threadpool(self._render_state, request)
         async with anyio.create_task_group() as tasks:
             tasks.start_soon(_cancel_on_disconnect, request, tasks.cancel_scope)
             while screen["digest"] == last_digest and time.monotonic() < deadline:
-                screen = await self._nap(request, screen)
+                screen = await self._poll(request, screen)
             tasks.cancel_scope.cancel()
         return JSONResponse(screen)
 
@@ -169,14 +169,14 @@ class _PageEndpoints:
             body = json.loads(await request.body())
             if not isinstance(body, dict):
                 raise MalformedError("the request must be an object")
-            outcome = await run_in_threadpool(self._act, request, body)
+            outcome = await run_in_threadpool(self._perform, request, body)
         except ValueError as error:  # MalformedError or invalid JSON
             return PlainTextResponse(str(error), HTTPStatus.BAD_REQUEST)
         return JSONResponse(outcome)
 
     async def download(self, request: Request) -> Response:
         """Serve a file that is shared with the user."""
-        person = self._acting(request)
+        person = self._current_user(request)
         file = self._slack.workspace.files.get(request.path_params["file"])
         if file is None:
             raise _not_found("file")
@@ -193,28 +193,28 @@ class _PageEndpoints:
         }
         return Response(data, media_type=file.mimetype, headers=headers)
 
-    async def _nap(self, request: Request, screen: Json) -> Json:
+    async def _poll(self, request: Request, screen: Json) -> Json:
         version = screen["version"]
         current = await to_thread.run_sync(
             self._slack.workspace.wait_for_change,
             version,
             _POLL_SECONDS,
             abandon_on_cancel=True,
-            limiter=self._waiting,
+            limiter=self._poll_limiter,
         )
         if current == version:
             return screen
-        return await run_in_threadpool(self._look, request)
+        return await run_in_threadpool(self._render_state, request)
 
-    def _look(self, request: Request) -> Json:
+    def _render_state(self, request: Request) -> Json:
         # Read the version first, so that a concurrent change triggers another poll.
         version = self._slack.workspace.version
         query, screen = request.query_params, start_page(self._slack)
         last = query.get("last", "")[:5]
         # The URL may be from an earlier demo; then the user picker is shown.
         with suppress(HTTPException):
-            person, place = self._acting(request), query.get("place", "")
-            screen |= UserScreen(self._slack, self._features, person, place).shown(
+            person, place = self._current_user(request), query.get("place", "")
+            screen |= UserScreen(self._slack, self._features, person, place).to_json(
                 thread=query.get("thread", ""),
                 last=int(last) if last.isdecimal() else _DEFAULT_MESSAGE_COUNT,
             )
@@ -222,13 +222,13 @@ class _PageEndpoints:
         digest = hashlib.sha256(encoded).hexdigest()[:16]
         return screen | {"version": version, "digest": digest}
 
-    def _act(self, request: Request, body: Json) -> Json:
-        person, place = self._acting(request), request.query_params.get("place", "")
+    def _perform(self, request: Request, body: Json) -> Json:
+        person, place = self._current_user(request), request.query_params.get("place", "")
         action = PageAction(self._slack, self._features, person, place, body)
         outcome = perform(action, request.path_params["verb"])
-        return {"outcome": outcome, "state": self._look(request)}
+        return {"outcome": outcome, "state": self._render_state(request)}
 
-    def _acting(self, request: Request) -> SimulatedUser:
+    def _current_user(self, request: Request) -> SimulatedUser:
         user = self._slack.workspace.users.get(request.query_params.get("me", ""))
         if user is None or not is_selectable(user):
             raise _not_found("person")

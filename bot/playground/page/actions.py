@@ -82,13 +82,13 @@ class PageAction(UserScreen):
                 return view
         raise ClientRefusalError("that form has been closed")
 
-    def entry(self, target: Target) -> SurfaceElement:
+    def widget(self, target: Target) -> SurfaceElement:
         """Return the target element and its current value."""
         values = self.person.chosen(target)
-        surface = Surface(prefix="", reader=self.reader, values=values)
+        surface = Surface(prefix="", ctx=self.ctx, values=values)
         return SurfaceElement(*find_field(blocks_of(target), self.field()), surface)
 
-    def entered(self) -> Target:
+    def apply_values(self) -> Target:
         """Apply the page's form values and return the target."""
         self.enter(target := self.target())
         return target
@@ -107,16 +107,16 @@ class PageAction(UserScreen):
                 continue  # the bot has just removed it
             try:
                 value = parse_value(
-                    by_ids[ids], item.get("value"), zone=self.reader.zone
+                    by_ids[ids], item.get("value"), zone=self.ctx.zone
                 )
                 if by_ids[ids]["type"] == "rich_text_input":
-                    value = self._written(target, ids, value)
+                    value = self._parse_rich_text(target, ids, value)
                 self.person.enter(target, ids, value)
             except ClientRefusalError as error:
                 errors[ids[0]] = _sentence(error)
         return errors
 
-    def _written(self, target: Target, ids: tuple[str, str], text: str | None) -> Any:
+    def _parse_rich_text(self, target: Target, ids: tuple[str, str], text: str | None) -> Any:
         """Parse typed rich text, or return the stored value if it is unchanged.
 
         Re-parsing unchanged text would turn literal formatting characters into
@@ -176,17 +176,17 @@ def _send(action: PageAction) -> ActionOutcome:
 
 
 def _press(action: PageAction) -> ActionOutcome:
-    target = action.entered()
+    target = action.apply_values()
     block_id, action_id = action.field()
     value = action.optional("value")
     return action.person.press(target, action_id, value=value, block_id=block_id)
 
 
 def _choose(action: PageAction) -> ActionOutcome:
-    target = action.entered()
-    widget = action.entry(target)
+    target = action.apply_values()
+    widget = action.widget(target)
     value = parse_value(
-        widget.element, changed(widget, action.body), zone=action.reader.zone
+        widget.element, changed(widget, action.body), zone=action.ctx.zone
     )
     return action.person.choose(target, action.field(), value)
 
@@ -208,13 +208,13 @@ def _close(action: PageAction) -> ActionOutcome:
 
 
 def _options(action: PageAction) -> list[Tree]:
-    target = action.entered()
+    target = action.apply_values()
     options = action.person.options(action.field(), action.text("query"), target=target)
-    return suggestions(action.entry(target), options)
+    return suggestions(action.widget(target), options)
 
 
 def _attach(action: PageAction) -> ActionOutcome:
-    target = action.entered()
+    target = action.apply_values()
     files = [_attached_file(action, item) for item in action.items("files")]
     return action.person.choose(target, action.field(), files)
 

@@ -21,7 +21,7 @@ def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
 
 def home(view: Json, ctx: RenderContext) -> Json:
     """Render a Home tab."""
-    surface = Surface(prefix=view["id"], reader=ctx, values=view["state"]["values"])
+    surface = Surface(prefix=view["id"], ctx=ctx, values=view["state"]["values"])
     tree = el("div", draw(view["blocks"], surface), data_target=_target(view))
     return {"id": view["id"], "tree": tree}
 
@@ -31,7 +31,7 @@ def modal(
 ) -> Json:
     """Render the top modal of a stack that is `depth` deep."""
     surface = Surface(
-        prefix=view["id"], reader=ctx, values=view["state"]["values"], errors=errors
+        prefix=view["id"], ctx=ctx, values=view["state"]["values"], errors=errors
     )
     title = el("h2", plain(view["title"]), id="modal-title", tabindex=-1, dir="auto")
     close = json.dumps({"verb": "close", "all": True})
@@ -87,7 +87,7 @@ def _unknown(kind: str) -> Tree:
 
 
 def _text_paragraph(text_object: Json, surface: Surface) -> Tree:
-    return paragraph(text.text(text_object, surface.reader))
+    return paragraph(text.text(text_object, surface.ctx))
 
 
 def _section(block: Json, surface: Surface) -> Child:
@@ -127,7 +127,7 @@ def _table(block: Json, surface: Surface) -> Child:
     def cell(row: int, column: int, value: Json) -> Tree:
         align = (settings[column] or {}).get("align") if column < len(settings) else ""
         rich = value["type"] == "rich_text"
-        content = text.rich_text(value, surface.reader) if rich else str(value["text"])
+        content = text.rich_text(value, surface.ctx) if rich else str(value["text"])
         scope = None if row else "col"
         return el("td" if row else "th", content, scope=scope, class_=align, dir="auto")
 
@@ -158,7 +158,7 @@ def _input(block: Json, surface: Surface) -> Child:
     style = "field wrong" if error else "field"
     if fields.is_group(widget.kind):
         legend = el("legend", *name)
-        described = widget.described
+        described = widget.described_by
         return el("fieldset", legend, *parts, class_=style, aria_describedby=described)
     return el(
         "div", el("label", *name, for_=widget.id), *parts, class_=style, dir="auto"
@@ -191,7 +191,7 @@ def _button(widget: SurfaceElement) -> Tree:
         id=widget.id,
         class_=f"button {element.get('style', '')}".strip(),
         aria_label=element.get("accessibility_label"),
-        data_act=widget.act("press", value=element.get("value")),
+        data_act=widget.action_json("press", value=element.get("value")),
         data_confirm=fields.confirmation(widget),
     )
     return node._replace(attributes=node.attributes | extra.attributes)
@@ -202,7 +202,7 @@ def _overflow(widget: SurfaceElement) -> Tree:
     entries = [
         button(
             plain(o["text"]),
-            widget.act("press", value=o["value"]),
+            widget.action_json("press", value=o["value"]),
             data_confirm=confirm,
         )
         for o in widget.element["options"]
@@ -221,7 +221,7 @@ _BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
     ],
     "input": _input,
     "rich_text": lambda block, surface: paragraph(
-        text.rich_text(block, surface.reader)
+        text.rich_text(block, surface.ctx)
     ),
     "image": _image,
     "markdown": lambda block, _surface: paragraph(block["text"]),

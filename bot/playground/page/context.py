@@ -25,7 +25,7 @@ class RenderContext:
     zone: tzinfo = UTC
     now: float = 0.0
 
-    def moment(self, seconds: float) -> datetime:
+    def local_time(self, seconds: float) -> datetime:
         """Convert a timestamp to the user's local time.
 
         Raises:
@@ -36,7 +36,7 @@ class RenderContext:
         except (OverflowError, OSError) as error:
             raise ValueError(str(error)) from None
 
-    def date(self, seconds: float, template: str) -> str:
+    def format_date(self, seconds: float, template: str) -> str:
         """Expand Slack's date tokens, leaving unknown ones as they are.
 
         https://docs.slack.dev/messaging/formatting-message-text#date-formatting
@@ -44,7 +44,7 @@ class RenderContext:
         Raises:
             ValueError: The timestamp is out of range.
         """
-        local = self.moment(seconds)
+        local = self.local_time(seconds)
 
         def expand(match: re.Match[str]) -> str:
             formatter = _FORMATS.get(match[1])
@@ -76,7 +76,7 @@ def _short(local: datetime) -> str:
 
 def _relative(formatter: Callable[[datetime], str]) -> Format:
     def format_relative(ctx: RenderContext, local: datetime) -> str:
-        today = ctx.moment(ctx.now).date()
+        today = ctx.local_time(ctx.now).date()
         return _RELATIVE_DAYS.get((local.date() - today).days) or formatter(local)
 
     return format_relative

@@ -30,9 +30,9 @@ class ControlOption(NamedTuple):
 
     raw: str
     label: str
-    chosen: bool
-    shown: Child = None
-    more: Child = None
+    is_selected: bool
+    content: Child = None
+    description: Child = None
 
 
 ControlGroups = list[
@@ -83,8 +83,8 @@ def _text_input(widget: SurfaceElement) -> Iterable[Tree]:
     max_length = widget.element.get("max_length")
     value = widget.value or ""
     counter = f"{widget.id}:count" if max_length else None
-    described_by = " ".join(filter(None, (widget.described, counter)))
-    common = widget.alone() | {
+    described_by = " ".join(filter(None, (widget.described_by, counter)))
+    common = widget.single_attributes() | {
         "aria_describedby": described_by or None,
         "placeholder": _placeholder(widget),
         "dir": "auto",
@@ -106,7 +106,7 @@ def _text_input(widget: SurfaceElement) -> Iterable[Tree]:
 
 
 def _typing(widget: SurfaceElement) -> str | None:
-    if not widget.live:
+    if not widget.is_live:
         return None
     config = widget.element.get("dispatch_action_config") or {}
     triggers = config.get("trigger_actions_on") or ()
@@ -115,7 +115,7 @@ def _typing(widget: SurfaceElement) -> str | None:
 
 def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
     text = typing.to_markup(widget.value) or None
-    return [el("textarea", text, rows=4, dir="auto", **widget.alone())]
+    return [el("textarea", text, rows=4, dir="auto", **widget.single_attributes())]
 
 
 # Menus, dates and times
@@ -124,21 +124,21 @@ def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
 def _select(widget: SurfaceElement) -> Iterable[Tree]:
     parts = [el("option", _placeholder(widget) or "Choose an option", value="")]
     for label, options in _option_groups(widget):
-        nodes = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
+        nodes = [el("option", o.label, value=o.raw, selected=o.is_selected) for o in options]
         parts += [el("optgroup", nodes, label=label)] if label else nodes
-    yield el("select", parts, **widget.alone(), **_live(widget))
+    yield el("select", parts, **widget.single_attributes(), **_live(widget))
 
 
 def _picker(widget: SurfaceElement) -> Iterable[Tree]:
     value, kind = widget.value, _PICKERS[widget.kind]
     if value is not None and kind == "datetime-local":
-        value = f"{widget.surface.reader.moment(value):%Y-%m-%dT%H:%M}"
-    yield el("input", type=kind, value=value, **widget.alone(), **_live(widget))
+        value = f"{widget.surface.ctx.local_time(value):%Y-%m-%dT%H:%M}"
+    yield el("input", type=kind, value=value, **widget.single_attributes(), **_live(widget))
 
 
 def _live(widget: SurfaceElement) -> Attributes:
     return {
-        "data_live": "change" if widget.live else None,
+        "data_live": "change" if widget.is_live else None,
         "data_confirm": confirmation(widget),
     }
 
@@ -156,12 +156,12 @@ def _checkboxes(widget: SurfaceElement) -> Iterable[Tree]:
             id=f"{widget.id}:{next(indices)}",
             name=widget.id,
             value=option.raw,
-            checked=option.chosen,
+            checked=option.is_selected,
             **widget.attributes(),
             **_live(widget),
         )
-        description = el("small", option.more) if option.more else None
-        caption = el("span", option.shown or option.label, description)
+        description = el("small", option.description) if option.description else None
+        caption = el("span", option.content or option.label, description)
         return el("label", checkbox, caption, class_="tick")
 
     for label, options in _option_groups(widget):
@@ -181,7 +181,7 @@ def _checklist(widget: SurfaceElement) -> Iterable[Tree]:
     search = el("input", type="search", aria_label=label, placeholder="Search")
     yield el(
         "details",
-        el("summary", id=widget.id, aria_describedby=widget.described),
+        el("summary", id=widget.id, aria_describedby=widget.described_by),
         el("div", search if is_long else None, _checkboxes(widget), class_="ticks"),
         class_="checklist",
         data_most=widget.element.get("max_selected_items"),
@@ -191,7 +191,7 @@ def _checklist(widget: SurfaceElement) -> Iterable[Tree]:
 
 def _option_groups(widget: SurfaceElement) -> ControlGroups:
     """Return the users, channels or consecutively indexed options on offer."""
-    element, ctx = widget.element, widget.surface.reader
+    element, ctx = widget.element, widget.surface.ctx
     if widget.kind not in _INDEXED_TYPES:
         by_type = {"users": ctx.people, "channels": ctx.channels}
         names = by_type.get(widget.kind.split("_")[-2], ctx.places)
@@ -199,7 +199,7 @@ def _option_groups(widget: SurfaceElement) -> ControlGroups:
             (
                 "",
                 [
-                    ControlOption(i, name, i in widget.chosen)
+                    ControlOption(i, name, i in widget.selection)
                     for i, name in names.items()
                 ],
             )
@@ -210,9 +210,9 @@ def _option_groups(widget: SurfaceElement) -> ControlGroups:
         return ControlOption(
             raw=str(next(indices)),
             label=str(source["text"]["text"]),
-            chosen=source in widget.chosen,
-            shown=text(source["text"], ctx),
-            more=text(source.get("description"), ctx),
+            is_selected=source in widget.selection,
+            content=text(source["text"], ctx),
+            description=text(source.get("description"), ctx),
         )
 
     return [
@@ -229,8 +229,8 @@ def _external(widget: SurfaceElement) -> Iterable[Tree]:
     min_length = widget.element.get("min_query_length", _QUERY)
     is_multi = widget.kind.startswith("multi_")
     yield _chosen(
-        (plain(o["text"]), widget.act("choose", **({"drop": o} if is_multi else {})))
-        for o in widget.chosen
+        (plain(o["text"]), widget.action_json("choose", **({"drop": o} if is_multi else {})))
+        for o in widget.selection
     )
     yield el(
         "input",
@@ -239,7 +239,7 @@ def _external(widget: SurfaceElement) -> Iterable[Tree]:
         data_query=min_length,
         data_confirm=confirmation(widget),
         placeholder=_placeholder(widget),
-        **widget.alone(),
+        **widget.single_attributes(),
     )
     hint = f"Type at least {min_length} characters to search." if min_length else ""
     yield el("p", hint, id=f"{widget.id}:status", role="status", class_="quiet")
@@ -251,7 +251,7 @@ def suggestions(widget: SurfaceElement, options: list[Json]) -> list[Tree]:
     key = "add" if widget.kind.startswith("multi_") else "value"
     confirm = confirmation(widget)
     return [
-        button(plain(o["text"]), widget.act("choose", **{key: o}), data_confirm=confirm)
+        button(plain(o["text"]), widget.action_json("choose", **{key: o}), data_confirm=confirm)
         for o in options
     ]
 
@@ -264,12 +264,12 @@ def changed(widget: SurfaceElement, body: Json) -> Any:
     option = body.get("add") or body.get("drop")
     if option is None:
         return body.get("value")
-    rest = [other for other in widget.chosen if other != option]
+    rest = [other for other in widget.selection if other != option]
     return [*rest, option] if "add" in body else rest
 
 
 def _files(widget: SurfaceElement) -> Iterable[Tree]:
-    attached = [{"id": file["id"]} for file in widget.chosen]
+    attached = [{"id": file["id"]} for file in widget.selection]
     kinds = widget.element.get("filetypes") or ()
     yield el(
         "input",
@@ -277,14 +277,14 @@ def _files(widget: SurfaceElement) -> Iterable[Tree]:
         multiple=widget.element.get("max_files", _FILES) > 1,
         accept=",".join(f".{kind}" for kind in kinds) or None,
         data_attach=json.dumps(attached),
-        **widget.alone(),
+        **widget.single_attributes(),
     )
     yield _chosen(
         (
             file["name"],
-            widget.act("attach", files=[k for k in attached if k["id"] != file["id"]]),
+            widget.action_json("attach", files=[k for k in attached if k["id"] != file["id"]]),
         )
-        for file in widget.chosen
+        for file in widget.selection
     )
 
 
@@ -317,7 +317,7 @@ def confirmation(widget: SurfaceElement) -> str | None:
     form = el(
         "form",
         el("header", el("h2", title, id="confirm-title", dir="auto")),
-        el("div", text(confirm["text"], widget.surface.reader), class_="body text"),
+        el("div", text(confirm["text"], widget.surface.ctx), class_="body text"),
         el(
             "footer",
             el("button", no, class_="button", value="no"),

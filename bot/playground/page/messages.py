@@ -26,7 +26,7 @@ class ConversationRenderer:
     """Renders one user's messages in a conversation, with their shortcuts."""
 
     person: SimulatedUser
-    reader: RenderContext
+    ctx: RenderContext
     place: str
     shortcuts: list[Json]
 
@@ -53,18 +53,18 @@ class ConversationRenderer:
         return [self._message(message, in_thread=True) for message in thread]
 
     def _day(self, message: SlackMessage) -> str:
-        return context.day(self.reader.moment(float(message.ts)))
+        return context.day(self.ctx.local_time(float(message.ts)))
 
     def _message(
         self, message: SlackMessage, *, replies: int = 0, in_thread: bool = False
     ) -> Json:
-        name = self.reader.names.get(message.user, "Someone")
-        sent_at = self.reader.moment(float(message.ts))
+        name = self.ctx.names.get(message.user, "Someone")
+        sent_at = self.ctx.local_time(float(message.ts))
         label = f"{name}, {sent_at:%H:%M}"
         private = el("p", "Only visible to you", class_="quiet")
         time = el("time", f"{sent_at:%H:%M}", datetime=sent_at.isoformat())
         menu = None if in_thread else self._menu(message, label)
-        is_app = message.user in self.reader.apps
+        is_app = message.user in self.ctx.apps
         app = el("span", "app", class_="badge") if is_app else None
         avatar = el("span", name[:1], class_=_avatar(message.user), aria_hidden="true")
         body = el(
@@ -72,7 +72,7 @@ class ConversationRenderer:
             private if message.ephemeral else None,
             el("p", el("bdi", name, class_="name"), app, time, menu, class_="who"),
             self._content(message, "t" if in_thread else "m"),
-            self._count(message, replies) if replies else None,
+            self._replies_link(message, replies) if replies else None,
             class_="said",
         )
         article = el(
@@ -88,13 +88,13 @@ class ConversationRenderer:
     def _content(self, message: SlackMessage, prefix: str) -> Iterator[Tree]:
         surface = Surface(
             prefix=prefix + message.ts,
-            reader=self.reader,
+            ctx=self.ctx,
             values=self.person.chosen(message) if message.blocks else {},
         )
         if message.blocks:
             yield from blocks.draw(message.blocks, surface)
         elif message.text:
-            yield paragraph(mrkdwn(message.text, self.reader))
+            yield paragraph(mrkdwn(message.text, self.ctx))
         if message.edited:
             yield el("p", "(edited)", class_="quiet")
         yield from (self._attachment(part, surface) for part in message.attachments)
@@ -103,7 +103,7 @@ class ConversationRenderer:
     def _attachment(self, part: Json, surface: Surface) -> Tree:
         title = part.get("title")
         headline = link(part.get("title_link", ""), el("strong", title or ""))
-        body = mrkdwn(part.get("text") or part.get("fallback") or "", self.reader)
+        body = mrkdwn(part.get("text") or part.get("fallback") or "", self.ctx)
         content = paragraph(blocks.draw(part.get("blocks") or (), surface) or body)
         return el("div", headline if title else None, content, class_="attachment")
 
@@ -115,19 +115,19 @@ class ConversationRenderer:
         label = el("bdi", name)
         return el("a", label, size, class_="file", href=href, download=file.name)
 
-    def _thread_of(self, message: SlackMessage) -> str:
+    def _thread_url(self, message: SlackMessage) -> str:
         thread = message.thread_ts or message.ts
         return f"#/{quote(self.person.id)}/{quote(self.place)}/{quote(thread)}"
 
-    def _count(self, message: SlackMessage, replies: int) -> Tree:
+    def _replies_link(self, message: SlackMessage, replies: int) -> Tree:
         label = "1 reply" if replies == 1 else f"{replies} replies"
-        href = self._thread_of(message)
+        href = self._thread_url(message)
         return el("a", label, class_="replies", id=f"replies:{message.ts}", href=href)
 
     def _menu(self, message: SlackMessage, label: str) -> Tree | None:
         if message.ephemeral:
             return None
-        entries = [el("a", "Reply in thread", href=self._thread_of(message))]
+        entries = [el("a", "Reply in thread", href=self._thread_url(message))]
         for shortcut in self.shortcuts:
             action = {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
             entries.append(button(shortcut["name"], json.dumps(action)))

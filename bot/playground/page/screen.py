@@ -28,19 +28,19 @@ class UserScreen:
     person: SimulatedUser
     place: str
 
-    def shown(self, *, thread: str, last: int) -> Json:
+    def to_json(self, *, thread: str, last: int) -> Json:
         """Return the page's state, with a thread and the `last` messages."""
         person, direct = self.person, _direct(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
         renderer = ConversationRenderer(
-            person, self.reader, self.place, self._shortcuts("message")
+            person, self.ctx, self.place, self._shortcuts("message")
         )
         tab = person.home if self.place == HOME else None
         # The first message creates the direct message channel.
         has_direct = direct or not person.is_outsider
         latest = _latest(self.slack, person.id, direct)
-        today = day(self.reader.moment(self.reader.now))
+        today = day(self.ctx.local_time(self.ctx.now))
         return {
             "me": _user_summary(self.slack, person.user),
             "channels": [self._channel(channel) for channel in person.channels()],
@@ -54,7 +54,7 @@ class UserScreen:
             "shortcuts": self._shortcuts("global"),
             "items": renderer.items(messages, last=last),
             "thread": renderer.thread(messages, thread),
-            "home": blocks.home(tab, self.reader) if tab else None,
+            "home": blocks.home(tab, self.ctx) if tab else None,
             "modal": self._modal(),
         }
 
@@ -71,7 +71,7 @@ class UserScreen:
             ]
 
     @cached_property
-    def reader(self) -> RenderContext:
+    def ctx(self) -> RenderContext:
         """The user's rendering context."""
         workspace, users = self.slack.workspace, _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
@@ -125,7 +125,7 @@ class UserScreen:
         with self.slack.workspace.look():
             view, errors = self.person.view, self.person.view_errors
             depth = len(self.slack.workspace.stack(self.person.id))
-        return view and blocks.modal(view, self.reader, errors=errors, depth=depth)
+        return view and blocks.modal(view, self.ctx, errors=errors, depth=depth)
 
     def _channel(self, channel: Channel) -> Json:
         details = [
@@ -136,7 +136,7 @@ class UserScreen:
             channel.topic,
         ]
         # A group message is named after its other members.
-        others = (self.reader.names[m] for m in channel.members if m != self.person.id)
+        others = (self.ctx.names[m] for m in channel.members if m != self.person.id)
         return {
             "id": channel.id,
             "sign": "" if channel.is_mpim else "#",

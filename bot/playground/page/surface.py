@@ -19,7 +19,7 @@ class Surface:
     """A message, modal or Home tab, with its values and errors."""
 
     prefix: str  # keeps DOM ids unique
-    reader: RenderContext
+    ctx: RenderContext
     values: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)
     errors: Mapping[str, str] = field(default_factory=dict)
 
@@ -54,7 +54,7 @@ class SurfaceElement:
         return state[slot.key]
 
     @property
-    def chosen(self) -> list[Any]:
+    def selection(self) -> list[Any]:
         """The current value as a list."""
         value = self.value
         return value if isinstance(value, list) else [] if value is None else [value]
@@ -65,7 +65,7 @@ class SurfaceElement:
         return bool(self.block["type"] == "input")
 
     @property
-    def live(self) -> bool:
+    def is_live(self) -> bool:
         """Whether each change is sent to the bot, not only the submitted form."""
         return not self.in_form or bool(self.block.get("dispatch_action"))
 
@@ -80,17 +80,17 @@ class SurfaceElement:
         return (
             plain(self.block.get("label"))
             or plain(self.element.get("placeholder"))
-            or text_content(text(self.block.get("text"), self.surface.reader))
+            or text_content(text(self.block.get("text"), self.surface.ctx))
             or "Select"
         )
 
     @property
-    def described(self) -> str | None:
+    def described_by(self) -> str | None:
         """The ids of its hint and its error."""
         parts = {"hint": self.block.get("hint"), "error": self.error}
         return " ".join(f"{self.id}:{part}" for part in parts if parts[part]) or None
 
-    def act(self, verb: str, **fields: Any) -> str:
+    def action_json(self, verb: str, **fields: Any) -> str:
         """Return the JSON that the page sends when the element is used."""
         return json.dumps({"verb": verb} | self.ids | fields)
 
@@ -104,11 +104,11 @@ class SurfaceElement:
         """Return the attributes for each of the element's controls."""
         return {
             "data_field": json.dumps(self.ids),
-            "aria_describedby": self.described,
+            "aria_describedby": self.described_by,
             "aria_invalid": "true" if self.error else None,
         }
 
-    def alone(self) -> Attributes:
+    def single_attributes(self) -> Attributes:
         """Return the attributes for an element that has a single control."""
         is_required = self.in_form and not self.block.get("optional")
         return self.attributes() | {

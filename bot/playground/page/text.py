@@ -276,8 +276,8 @@ def _date(
     capitalise: bool = False,
 ) -> Tree:
     try:
-        formatted = ctx.date(float(stamp), template)
-        exact = ctx.moment(float(stamp)).isoformat()
+        formatted = ctx.format_date(float(stamp), template)
+        exact = ctx.local_time(float(stamp)).isoformat()
     except ValueError:
         return fallback or template
     if capitalise:

@@ -34,37 +34,37 @@ class SimulatedUser(Interactor):
         With `pasted`, spaces become no-break spaces, as in Slack's editor.
         """
         text = text.replace(" ", "\u00a0") if pasted else text
-        if not self._is_offered(name, self._site.installation.commands):
+        if not self._is_available(name, self._sim.installation.commands):
             reason = f"{name} is not a valid command."
             return ActionOutcome(ok=False, error="unknown_command", text=reason)
-        conversation = self._place(channel)
-        if self._site.installation.escapes_commands:
-            text = encoded(self._space, text, labels=True)
+        conversation = self._conversation(channel)
+        if self._sim.installation.escapes_commands:
+            text = encoded(self._workspace, text, labels=True)
         payload = payloads.command(
-            self._site, self.user, conversation, name=name, text=text
+            self._sim, self.user, conversation, name=name, text=text
         )
-        delivery = self._courier.interact(COMMAND, payload)
+        delivery = self._dispatcher.interact(COMMAND, payload)
         if not delivery.acked:
             result = outcome(delivery)
             message = f"{name} failed with the error “{result.error}”"
             return ActionOutcome(ok=False, error=result.error, text=message)
-        return self._show(delivery, conversation)
+        return self._apply_command_response(delivery, conversation)
 
     def shortcut(self, callback_id: str) -> ActionOutcome:
         """Run a global shortcut."""
-        self._refuse_shortcut(callback_id)
-        return self._interact(payloads.shortcut(self._site, self.user, callback_id))
+        self._require_shortcut(callback_id)
+        return self._interact(payloads.shortcut(self._sim, self.user, callback_id))
 
     def message_shortcut(
         self, callback_id: str, channel: str, ts: str
     ) -> ActionOutcome:
         """Run a message shortcut."""
-        self._refuse_shortcut(callback_id)
-        message = self._message(self._place(channel).id, ts)
+        self._require_shortcut(callback_id)
+        message = self._message(self._conversation(channel).id, ts)
         if message.ephemeral:
             raise ClientRefusalError("ephemeral messages have no shortcuts")
         return self._interact(
-            payloads.message_shortcut(self._site, self.user, message, callback_id)
+            payloads.message_shortcut(self._sim, self.user, message, callback_id)
         )
 
     def open_home(self) -> ActionOutcome:
@@ -83,17 +83,17 @@ class SimulatedUser(Interactor):
         Lines with tabs are treated as pasted spreadsheet cells and become a table.
         """
         conversation = self._writable(channel)
-        text, attachments = with_tables(self._space, text)
-        message = self._space.post(
+        text, attachments = with_tables(self._workspace, text)
+        message = self._workspace.post(
             conversation,
             user=self.id,
-            text=encoded(self._space, text),
-            blocks=[rich_text(self._space, text)],
+            text=encoded(self._workspace, text),
+            blocks=[rich_text(self._workspace, text)],
             attachments=attachments,
             thread_ts=thread_ts,
             client_msg_id=str(uuid.uuid4()),
         )
-        self._tell(message, conversation)
+        self._emit_message(message, conversation)
         return message.snapshot()
 
     def upload(
@@ -109,7 +109,7 @@ class SimulatedUser(Interactor):
         conversation = self._writable(channel)
         file = self.new_file(filename, data)
         share(
-            self._site,
+            self._sim,
             [file],
             conversation,
             user=self.id,
@@ -120,46 +120,46 @@ class SimulatedUser(Interactor):
 
     def new_file(self, filename: str, data: bytes) -> SlackFile:
         """Upload a file for use in a form's file input."""
-        file = self._space.new_file(filename, self.id)
-        file.data, file.created = data, int(self._space.now())
-        with self._space.change():
-            self._space.files[file.id] = file
+        file = self._workspace.new_file(filename, self.id)
+        file.data, file.created = data, int(self._workspace.now())
+        with self._workspace.change():
+            self._workspace.files[file.id] = file
         return file
 
     def join(self, channel: str) -> None:
         """Join a channel, or be invited to a private one."""
-        conversation = self._space.channels[channel]
-        self._await(self._site.move(self.id, conversation, is_joining=True))
+        conversation = self._workspace.channels[channel]
+        self._await(self._sim.set_membership(self.id, conversation, is_joining=True))
 
     def leave(self, channel: str) -> None:
-        self._await(self._site.move(self.id, self._place(channel), is_joining=False))
+        self._await(self._sim.set_membership(self.id, self._conversation(channel), is_joining=False))
 
-    def _show(self, delivery: DeliveryAttempt, conversation: Channel) -> ActionOutcome:
+    def _apply_command_response(self, delivery: DeliveryAttempt, conversation: Channel) -> ActionOutcome:
         response = delivery.answer or {}
         if not response.keys() & _RESPONSE_FIELDS:
             return outcome(delivery)
         try:
             message = apply_response(
-                self._site, response, channel=conversation.id, user=self.id
+                self._sim, response, channel=conversation.id, user=self.id
             )
         except SlackError as error:
-            self._site.complaints.append(f"response to a command: {error}")
+            self._sim.complaints.append(f"response to a command: {error}")
             return ActionOutcome(ok=False, error=error.error, answer=response)
         return outcome(delivery, text=message.text if message else None)
 
-    def _is_offered(self, name: str, registered: set[str] | None) -> bool:
+    def _is_available(self, name: str, registered: set[str] | None) -> bool:
         return self.has_commands and (registered is None or name in registered)
 
-    def _refuse_shortcut(self, callback_id: str) -> None:
+    def _require_shortcut(self, callback_id: str) -> None:
         if not self.has_commands:
             raise ClientRefusalError("only workspace members can use shortcuts")
-        if not self._is_offered(callback_id, self._site.installation.shortcuts):
+        if not self._is_available(callback_id, self._sim.installation.shortcuts):
             raise ClientRefusalError(f"the app has no shortcut {callback_id}")
 
     def _writable(self, channel: str) -> Channel:
         """Return a conversation to post in, unless the app has turned messages off."""
-        conversation = self._place(channel)
-        if conversation.is_im and not self._site.installation.takes_messages:
+        conversation = self._conversation(channel)
+        if conversation.is_im and not self._sim.installation.accepts_messages:
             raise ClientRefusalError(
                 "Sending messages to this app has been turned off."
             )
@@ -171,28 +171,28 @@ class SimulatedUser(Interactor):
         event: Json = {
             "type": "app_home_opened",
             "user": self.id,
-            "channel": self._space.direct_channel(self.id).id,
+            "channel": self._workspace.direct_channel(self.id).id,
             "tab": tab,
         }
         if tab == "home" and (home := self.home):
             event["view"] = home
-        return self._await(self._site.emit(event))
+        return self._await(self._sim.emit(event))
 
-    def _tell(self, message: SlackMessage, conversation: Channel) -> None:
+    def _emit_message(self, message: SlackMessage, conversation: Channel) -> None:
         body = message.to_json() | {
             "channel": conversation.id,
             "event_ts": message.ts,
             "team": self.user.team_id,
         }
-        if self._space.bot.id not in conversation.members:
+        if self._workspace.bot.id not in conversation.members:
             return
         kind = CHANNEL_TYPES[conversation.kind]
-        self._await(self._site.emit(body | {"channel_type": kind}))
-        if f"<@{self._space.bot.id}>" in message.text and not conversation.is_im:
-            self._await(self._site.emit(body | {"type": "app_mention"}))
+        self._await(self._sim.emit(body | {"channel_type": kind}))
+        if f"<@{self._workspace.bot.id}>" in message.text and not conversation.is_im:
+            self._await(self._sim.emit(body | {"type": "app_mention"}))
 
     def _await(self, delivery: DeliveryAttempt | None) -> ActionOutcome:
         if delivery is None:
             return ActionOutcome(ok=True)
-        delivery.wait(self._courier.timeout + 1)
+        delivery.wait(self._dispatcher.timeout + 1)
         return outcome(delivery)

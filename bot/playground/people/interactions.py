@@ -34,19 +34,19 @@ class Viewer:
 
     def __init__(self, user_id: str, sim: SimulatorContext) -> None:
         self.id = user_id
-        self._site = sim
-        self._space = sim.workspace
-        self._courier = sim.courier
+        self._sim = sim
+        self._workspace = sim.workspace
+        self._dispatcher = sim.dispatcher
 
     @property
     def user(self) -> User:
         """The user's account."""
-        return self._space.users[self.id]
+        return self._workspace.users[self.id]
 
     @property
     def is_outsider(self) -> bool:
         """Whether the user belongs to a different workspace from the app."""
-        return not self.user.belongs_to(self._space.team_id)
+        return not self.user.belongs_to(self._workspace.team_id)
 
     @property
     def has_commands(self) -> bool:
@@ -55,44 +55,44 @@ class Viewer:
 
     def messages(self, channel: str) -> list[SlackMessage]:
         """Return the messages that the user sees in a channel, oldest first."""
-        return self._space.visible_to(self.id, channel)
+        return self._workspace.visible_to(self.id, channel)
 
     def direct_messages(self) -> list[SlackMessage]:
         """Return the direct messages with the bot."""
-        return self.messages(self._space.direct_channel(self.id).id)
+        return self.messages(self._workspace.direct_channel(self.id).id)
 
     @property
     def view(self) -> Json | None:
         """The top modal with its current values, or None."""
-        with self._space.look():
-            stack = self._space.stack(self.id)
-            return self._space.view_json(stack[-1]) if stack else None
+        with self._workspace.look():
+            stack = self._workspace.stack(self.id)
+            return self._workspace.view_json(stack[-1]) if stack else None
 
     @property
     def view_errors(self) -> dict[str, str]:
         """The errors shown in the top modal, by block id."""
-        with self._space.look():
-            stack = self._space.stack(self.id)
+        with self._workspace.look():
+            stack = self._workspace.stack(self.id)
             return dict(stack[-1].errors) if stack else {}
 
     @property
     def home(self) -> Json | None:
         """The Home tab, or None if the bot has not published one."""
-        with self._space.look():
-            home = self._space.homes.get(self.id)
-            return self._space.view_json(home) if home else None
+        with self._workspace.look():
+            home = self._workspace.homes.get(self.id)
+            return self._workspace.view_json(home) if home else None
 
     def channels(self) -> list[Channel]:
         """Return the user's channels, excluding direct messages."""
-        with self._space.look():
-            channels = self._space.channels.values()
+        with self._workspace.look():
+            channels = self._workspace.channels.values()
             return [c for c in channels if self.id in c.members and not c.is_im]
 
     def canvases(self) -> list[Json]:
         """Return the canvases that the user can access."""
-        with self._space.look():
+        with self._workspace.look():
             own_ids = {c.id for c in self.channels()} | {self.id}
-            canvases = self._space.canvases.values()
+            canvases = self._workspace.canvases.values()
             return [dict(c) for c in canvases if c["access"].keys() & own_ids]
 
     def download(self, file: SlackFile) -> bytes:
@@ -101,18 +101,18 @@ class Viewer:
         Raises:
             ClientRefusalError: The file is not shared with them.
         """
-        with self._space.look():
-            channels = [self._space.channels[c] for c in file.channels]
+        with self._workspace.look():
+            channels = [self._workspace.channels[c] for c in file.channels]
             if not any(self.id in channel.members for channel in channels):
                 raise ClientRefusalError(
                     f"{file.name} is not shared with {self.user.name}"
                 )
             return file.data
 
-    def _place(self, channel: str | None) -> Channel:
+    def _conversation(self, channel: str | None) -> Channel:
         if channel is None:
-            return self._space.direct_channel(self.id)
-        conversation = self._space.channels.get(channel)
+            return self._workspace.direct_channel(self.id)
+        conversation = self._workspace.channels.get(channel)
         if conversation is None or self.id not in conversation.members:
             raise ClientRefusalError(f"{self.user.name} is not in channel {channel}")
         if conversation.archived:
@@ -120,7 +120,7 @@ class Viewer:
         return conversation
 
     def _message(self, channel: str, ts: str) -> SlackMessage:
-        message = self._space.find_message(channel, ts, reader=self.id)
+        message = self._workspace.find_message(channel, ts, reader=self.id)
         if message is None:
             raise ClientRefusalError(f"message {ts} no longer exists in {channel}")
         return message
@@ -140,7 +140,7 @@ class Interactor(Viewer):
     def __init__(self, user_id: str, sim: SimulatorContext) -> None:
         super().__init__(user_id, sim)
         # Selections in messages; modals and Home tabs store their own.
-        self._chosen: dict[str, dict[str, dict[str, Json]]] = {}
+        self._message_values: dict[str, dict[str, dict[str, Json]]] = {}
         # The bot's suggestions for each menu, by block id and action id.
         self._suggested: dict[tuple[str, str], list[Json]] = {}
 
@@ -178,7 +178,7 @@ class Interactor(Viewer):
             return ActionOutcome(ok=True)
         keys = ("type", "action_id", "text", "value", "style")
         action = {key: element[key] for key in keys if key in element}
-        return self._act(
+        return self._send_action(
             target, block, action | ({"selected_option": option} if option else {})
         )
 
@@ -187,10 +187,10 @@ class Interactor(Viewer):
     ) -> ActionOutcome:
         """Change a menu, date or other element of a message, modal or Home tab."""
         block, element = forms.find_field(blocks_of(target), what)
-        state = self._keep(target, block, element, value)
+        state = self._store_value(target, block, element, value)
         if block["type"] == "input" and not block.get("dispatch_action"):
             return ActionOutcome(ok=True)
-        return self._act(target, block, {"action_id": element["action_id"], **state})
+        return self._send_action(target, block, {"action_id": element["action_id"], **state})
 
     def chosen(self, target: Target) -> dict[str, dict[str, Json]]:
         """Return the user's current values, by block id and action id."""
@@ -205,7 +205,7 @@ class Interactor(Viewer):
         suggested earlier can be passed as an object.
         """
         block, element = forms.find_field(blocks_of(target), what)
-        self._keep(target, block, element, value)
+        self._store_value(target, block, element, value)
 
     def fill(self, values: Mapping[str, Any], *, target: Target | None = None) -> None:
         """Enter values by label, block id or action id, in the top modal by default.
@@ -228,64 +228,64 @@ class Interactor(Viewer):
 
     def submit(self) -> ActionOutcome:
         """Submit the top modal."""
-        view = self._top()
+        view = self._top_view()
         if view.body.get("submit") is None:
             raise ClientRefusalError("this modal has no submit button")
         client_errors = forms.validation_errors(view)
-        with self._space.change():
+        with self._workspace.change():
             view.errors = client_errors
         if client_errors:
             return ActionOutcome(
                 ok=False, error="unfinished_form", errors=client_errors
             )
-        payload = payloads.view_submission(self._site, self.user, view)
-        delivery = self._courier.interact(INTERACTIVE, payload)
+        payload = payloads.view_submission(self._sim, self.user, view)
+        delivery = self._dispatcher.interact(INTERACTIVE, payload)
         if not delivery.acked:
             return outcome(delivery, text=CONNECTION_TROUBLE)
         try:
-            errors = apply_response_action(self._site, view, delivery.answer or {})
+            errors = apply_response_action(self._sim, view, delivery.answer or {})
         except SlackError as error:
-            self._site.complaints.append(f"view_submission: {error}")
+            self._sim.complaints.append(f"view_submission: {error}")
             return ActionOutcome(ok=False, error=error.error, text=CONNECTION_TROUBLE)
         return outcome(delivery, errors=errors)
 
     def close_view(self, *, everything: bool = False) -> ActionOutcome:
         """Click Cancel, or the cross that closes all modals."""
-        top = self._top()
+        top = self._top_view()
         everything = everything or bool(top.body.get("clear_on_close"))
-        views = self._space.stack(self.id)[::-1] if everything else [top]
+        views = self._workspace.stack(self.id)[::-1] if everything else [top]
         result = ActionOutcome(ok=True)
         for view in views:
-            self._space.close(view)
+            self._workspace.close(view)
             if view.body.get("notify_on_close"):
-                make_payload = partial(payloads.view_closed, self._site, self.user)
+                make_payload = partial(payloads.view_closed, self._sim, self.user)
                 result = self._interact(make_payload(view, is_cleared=everything))
         return result
 
     def _interact(self, payload: Json) -> ActionOutcome:
-        return outcome(self._courier.interact(INTERACTIVE, payload))
+        return outcome(self._dispatcher.interact(INTERACTIVE, payload))
 
-    def _act(self, target: Target, block: Json, action: Json) -> ActionOutcome:
+    def _send_action(self, target: Target, block: Json, action: Json) -> ActionOutcome:
         action["block_id"] = block["block_id"]
-        action["action_ts"] = self._space.new_ts()
+        action["action_ts"] = self._workspace.new_ts()
         if isinstance(target, SlackMessage):
             message = self._message(target.channel, target.ts)
-            payload = payloads.message_action(self._site, self.user, message, action)
+            payload = payloads.message_action(self._sim, self.user, message, action)
             payload["state"] = {"values": self._state(message)}
         else:
-            view = self._live(target)
-            payload = payloads.view_action(self._site, self.user, view, action)
+            view = self._open_view(target)
+            payload = payloads.view_action(self._sim, self.user, view, action)
         return self._interact(payload)
 
-    def _keep(self, target: Target, block: Json, element: Json, value: Any) -> Json:
+    def _store_value(self, target: Target, block: Json, element: Json, value: Any) -> Json:
         block_id, action_id = block["block_id"], element["action_id"]
-        suggest = partial(self._on_offer, target, block, element)
-        state = forms.state_after_input(self._space, element, value, suggest=suggest)
-        with self._space.change():
+        suggest = partial(self._available_options, target, block, element)
+        state = forms.state_after_input(self._workspace, element, value, suggest=suggest)
+        with self._workspace.change():
             if isinstance(target, SlackMessage):
                 self._state(target)[block_id][action_id] = state
             else:
-                view = self._live(target)
+                view = self._open_view(target)
                 # The page resends the whole form, so only a changed value clears its
                 # error.
                 if view.values[block_id][action_id] != state:
@@ -294,8 +294,8 @@ class Interactor(Viewer):
         return state
 
     def _state(self, message: SlackMessage) -> dict[str, dict[str, Json]]:
-        before = self._chosen.get(message.ts)
-        state = self._chosen[message.ts] = state_of(message.blocks, before)
+        before = self._message_values.get(message.ts)
+        state = self._message_values[message.ts] = state_of(message.blocks, before)
         return state
 
     def _suggest(
@@ -306,22 +306,22 @@ class Interactor(Viewer):
         surface = (
             self._message(target.channel, target.ts)
             if isinstance(target, SlackMessage)
-            else self._live(target)
+            else self._open_view(target)
         )
         ids = (block["block_id"], element["action_id"])
         payload = payloads.suggestion(
-            self._site, self.user, surface, ids=ids, value=query
+            self._sim, self.user, surface, ids=ids, value=query
         )
-        delivery = self._courier.interact(INTERACTIVE, payload)
+        delivery = self._dispatcher.interact(INTERACTIVE, payload)
         try:
             options = validation.check_options(delivery.answer)
         except SlackError as error:
-            self._site.complaints.append(f"block_suggestion: {error}")
+            self._sim.complaints.append(f"block_suggestion: {error}")
             return []
         self._suggested[ids] = [*self._suggested.get(ids, ()), *options]
         return options
 
-    def _on_offer(
+    def _available_options(
         self, target: Target, block: Json, element: Json, query: Any
     ) -> list[Json]:
         if not isinstance(query, dict):
@@ -331,18 +331,18 @@ class Interactor(Viewer):
         initial = [element.get("initial_option"), *element.get("initial_options", ())]
         return [*suggested, *filter(None, initial)]
 
-    def _top(self) -> SlackView:
-        stack = self._space.stack(self.id)
+    def _top_view(self) -> SlackView:
+        stack = self._workspace.stack(self.id)
         if not stack:
             raise ClientRefusalError("no modal is open")
         return stack[-1]
 
     def _modal(self) -> Json:
-        view = self._top()
+        view = self._top_view()
         return view.body | {"id": view.id}
 
-    def _live(self, view_json: Json) -> SlackView:
-        view = self._space.find_view(view_id=view_json["id"])
+    def _open_view(self, view_json: Json) -> SlackView:
+        view = self._workspace.find_view(view_id=view_json["id"])
         if view is None or view.user != self.id:
             raise ClientRefusalError("that view is closed")
         return view

@@ -81,7 +81,7 @@ def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResul
     """Save the new owner and notify them, the previous owner and any sponsor."""
     reassigned = action_rules.assigned(old.action, owner)
     if reassigned == old.action:
-        return ActionResult(shown=old, today=work.today, is_new=False)
+        return ActionResult(view=old, today=work.today, is_new=False)
     new = common.store(work, reassigned, ActionChange.ASSIGNED)
     members = work.roster()
     receivers = common.owner_ids(new, members)
@@ -90,7 +90,7 @@ def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResul
     common.notify(work, new, ActionChange.TAKEN_AWAY, previous)
     sponsors = common.sponsors_of(new, members) - receivers - previous
     common.notify(work, new, ActionChange.SPONSORED, sponsors)
-    return ActionResult(shown=new, today=work.today)
+    return ActionResult(view=new, today=work.today)
 
 
 def _resolve_owner(work: UnitOfWork, name: str, names: SlackNames) -> str:

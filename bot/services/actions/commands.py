@@ -121,7 +121,7 @@ def set_due_date(
         due_on = parse_day(words, today=common.caller_today(work), name="due_on")
     change = partial(action_rules.due, on=due_on, today=work.today)
     return apply_change(
-        work, number, change, ActionChange.MOVED, version=version, is_told=True
+        work, number, change, ActionChange.MOVED, version=version, notify=True
     )
 
 
@@ -139,7 +139,7 @@ def for_notice(work: UnitOfWork, message: OutboxMessage) -> ActionNotification |
     )
     user_id = common.slack_user_ids(work.session, work.sig.id).get(actor_id or 0)
     return ActionNotification(
-        shown=view, verb=verb, today=work.today, by_user_id=user_id
+        view=view, verb=verb, today=work.today, by_user_id=user_id
     )
 
 
@@ -150,18 +150,18 @@ def apply_change(
     verb: ActionChange,
     *,
     version: int | None = None,
-    is_told: bool = False,
+    notify: bool = False,
 ) -> ActionResult:
-    """Apply a change idempotently, notifying those affected if ``is_told``."""
+    """Apply a change idempotently, notifying those affected if ``notify``."""
     action_rows.lock(work.session, work.sig.id, number)
     view = common.get_editable(work, number, version=version)
     new = change(view.action)
     if new == view.action:
         return _unchanged(work, view, verb)
     stored = common.store(work, new, verb)
-    if is_told:
+    if notify:
         common.notify(work, stored, verb, _recipients(work, stored, verb))
-    return ActionResult(shown=stored, today=work.today)
+    return ActionResult(view=stored, today=work.today)
 
 
 def _recipients(
@@ -186,7 +186,7 @@ def _apply_event(
         action_rules.apply_event, event=event, today=work.today, by=by, words=text
     )
     return apply_change(
-        work, number, change, verb, is_told=event is not ActionEvent.START
+        work, number, change, verb, notify=event is not ActionEvent.START
     )
 
 
@@ -200,7 +200,7 @@ def _unchanged(
     parties = work.directory()
     title = parties.names.get(parties.people.get(by or 0, ""), "")
     return ActionResult(
-        shown=view,
+        view=view,
         today=work.today,
         is_new=False,
         by="you" if by == work.caller.person.id else title,

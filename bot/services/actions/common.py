@@ -68,7 +68,7 @@ def get_editable(
         StaleVersionError: It has changed since that version.
     """
     view = get_visible(work, number)
-    ref, co_owners = view.action.ref, ", its co-owners" if view.helpers else ""
+    ref, co_owners = view.action.ref, ", its co-owners" if view.co_owner_names else ""
     if not may_update(work, view):
         raise NotAllowedError(
             (
@@ -125,8 +125,8 @@ def views_where(
 ) -> tuple[ActionView, ...]:
     """Return views of the group's action items that match a predicate, by number."""
     parties = work.directory()
-    actions = action_rows.all_actions(work.session, work.sig.id, who=parties)
-    return views_of(work.session, work.sig.id, filter(predicate, actions), who=parties)
+    actions = action_rows.all_actions(work.session, work.sig.id, parties=parties)
+    return views_of(work.session, work.sig.id, filter(predicate, actions), parties=parties)
 
 
 def views_of(
@@ -134,12 +134,12 @@ def views_of(
     sig_id: int,
     actions: Iterable[ActionItem],
     *,
-    who: Directory | None = None,
+    parties: Directory | None = None,
 ) -> tuple[ActionView, ...]:
     """Return views of action items, using a fixed number of queries."""
-    who, user_ids = who or directory(session, sig_id), slack_user_ids(session, sig_id)
-    people = {key: row_id for row_id, key in who.people.items()}
-    clusters = {key: row_id for row_id, key in who.clusters.items()}
+    parties, user_ids = parties or directory(session, sig_id), slack_user_ids(session, sig_id)
+    people = {key: row_id for row_id, key in parties.people.items()}
+    clusters = {key: row_id for row_id, key in parties.clusters.items()}
     users = {key: user_ids.get(row_id) for key, row_id in people.items()}
 
     def to_view(action: ActionItem) -> ActionView:
@@ -149,10 +149,10 @@ def views_of(
             action=action,
             action_id=action.id,
             sig_id=sig_id,
-            owner=who.names.get(owner, ""),
+            owner=parties.names.get(owner, ""),
             owner_user_id=users.get(owner),
-            helpers=tuple(who.names.get(key, key) for key in action.co_owners),
-            helper_user_ids=tuple(map(users.get, action.co_owners)),
+            co_owner_names=tuple(parties.names.get(key, key) for key in action.co_owners),
+            co_owner_user_ids=tuple(map(users.get, action.co_owners)),
             people=tuple(people[key] for key in keys if key in people),
             clusters=tuple(clusters[key] for key in keys if key in clusters),
         )
@@ -284,9 +284,9 @@ def representative_ids(
     return tuple(
         member.person.id
         for member in members
-        if member.place.cluster_id in clusters
+        if member.membership.cluster_id in clusters
         and member.is_active
-        and member.place.role in REPRESENTATIVE_ROLES
+        and member.membership.role in REPRESENTATIVE_ROLES
     )
 
 
@@ -295,9 +295,9 @@ def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     return {
         person_id
         for member in members
-        if member.person.id in view.people[:1] and member.place.role is Role.EXTERNAL
+        if member.person.id in view.people[:1] and member.membership.role is Role.EXTERNAL
         for person_id in representative_ids(
-            (member.place.sponsor_cluster_id or 0,), members
+            (member.membership.sponsor_cluster_id or 0,), members
         )
     }
 

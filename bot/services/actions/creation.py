@@ -89,7 +89,7 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     is_new = work.claim_idempotency_key("action", source)
     existing = action_rows.by_source(session, sig_id, source)
     if existing is not None:
-        return SavedAction(shown=common.view_of(work, existing), is_new=False)
+        return SavedAction(view=common.view_of(work, existing), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That action has already been saved."})
     item, keys = _item(work, draft), [draft.cluster or ""]
@@ -99,8 +99,8 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     first = add(work, item, source=source)
     for key in keys[1:]:
         add(work, replace(item, owner=key))
-    _announce(work, first.shown)
-    return replace(first, shown=common.with_copies(work, [first.shown])[0])
+    _announce(work, first.view)
+    return replace(first, view=common.with_copies(work, [first.view])[0])
 
 
 def add(
@@ -117,12 +117,12 @@ def add(
     common.notify(work, stored, ActionChange.SPONSORED, sponsors)
     common.notify_owners(work, stored, members)
     jobs.replan(work, [stored.action.number])
-    return SavedAction(shown=stored, told=len(sponsors))
+    return SavedAction(view=stored, notified=len(sponsors))
 
 
 def is_assignable(member: Member, day: date) -> bool:
     """Whether a member can be assigned an action."""
-    return member.is_active and not has_expired(member.place, day)
+    return member.is_active and not has_expired(member.membership, day)
 
 
 def with_meeting(work: UserUnitOfWork, draft: ActionDraft) -> ActionDraft:
@@ -196,22 +196,22 @@ def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
         thread_of(work, meeting.id) if meeting else None,
     )
     kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(action_id)
-    work.post_news(kind, action_id, key=key, thread_key=thread)
+    work.post_announcement(kind, action_id, key=key, thread_key=thread)
 
 
 @query(Permission.RECORD_ACTION)
 def interpret(
-    work: UserUnitOfWork, *, typed: str, names: SlackNames | None = None
+    work: UserUnitOfWork, *, text: str, names: SlackNames | None = None
 ) -> ActionProposal:
     """Interpret a typed line without storing anything.
 
-    ``typed`` is in Slack markup, with mentions such as ``<@U1>``.
+    ``text`` is in Slack markup, with mentions such as ``<@U1>``.
     """
     day = caller_today(work)
     people = {m.person.user_id: m for m in work.roster() if m.person.user_id}
     members, clusters = owners.named_members(work, names or {}), work.active_clusters()
     line = drafts.read(
-        typed,
+        text,
         clusters=clusters,
         members=members,
         names=_names(work, people),
@@ -224,12 +224,12 @@ def interpret(
     warnings = {user_id: _concern(people.get(user_id), day) for user_id in assignees}
     return ActionProposal(
         draft=draft,
-        whole=parsed.whole,
+        full_title=parsed.whole,
         today=day,
         when=parsed.reading,
         cluster=line.cluster.name if line.cluster else "",
         meeting=next((m for m in meetings if m.number == draft.meeting), None),
-        concerns={user_id: warning for user_id, warning in warnings.items() if warning},
+        warnings={user_id: warning for user_id, warning in warnings.items() if warning},
         unknown=line.unknown,
         is_sure=parsed.is_sure,
         ambiguous=line.ambiguous,
@@ -264,7 +264,7 @@ def _concern(member: Member | None, today: date) -> AssigneeWarning | None:
         return AssigneeWarning.NOT_HERE
     if not is_assignable(member, today):
         return AssigneeWarning.GONE
-    return AssigneeWarning.EXTERNAL if member.place.role is Role.EXTERNAL else None
+    return AssigneeWarning.EXTERNAL if member.membership.role is Role.EXTERNAL else None
 
 
 def _date_context(
@@ -295,7 +295,7 @@ def _date_context(
 def draft_from_message(
     work: UserUnitOfWork,
     *,
-    said: SourceMessage,
+    message: SourceMessage,
     source: str,
     names: SlackNames | None = None,
 ) -> MessageDraft:
@@ -313,20 +313,20 @@ def draft_from_message(
     roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_assignable(m, day)}
     line = drafts.read(
-        said.line,
+        message.line,
         clusters=work.active_clusters(),
         members=owners.named_members(work, names or {}),
         names={},
     )
     meetings = meeting_rows.all_meetings(session, sig_id)
-    written = _date_context(work, meetings, min(said.written_at, work.now))
+    written = _date_context(work, meetings, min(message.written_at, work.now))
     today = _date_context(work, meetings, work.now)
     due = find_due_date(line.title, written=written, today=today)
     person_ids = {m.person.user_id: m.person.id for m in roster if m.is_active}
-    author = person_ids.get(said.author, 0) if said.author else 0
+    author = person_ids.get(message.author, 0) if message.author else 0
     said_by = work.directory().people.get(author)
-    draft = _drafted(_with_group_owners(line, said, people), due, said)
-    return MessageDraft(draft=replace(draft, said_by=said_by), until=due, known=details)
+    draft = _drafted(_with_group_owners(line, message, people), due, message)
+    return MessageDraft(draft=replace(draft, said_by=said_by), due=due, existing=details)
 
 
 def _with_group_owners(
@@ -341,7 +341,7 @@ def _with_group_owners(
     if line.owner:
         owner = line.owner if line.owner in people else ""
         return replace(line, owner=owner, co_owners=co_owners[:MAX_CO_OWNERS])
-    mentioned_members = [user_id for user_id in message.named if user_id in people]
+    mentioned_members = [user_id for user_id in message.mentions if user_id in people]
     is_one = line.cluster is None and len(mentioned_members) == 1
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
@@ -353,14 +353,14 @@ def _drafted(
 
     A date phrase is only removed from the title if it is certainly a date.
     """
-    parsed, is_dated = due.found, isinstance(due.found.reading, ExactDate)
+    parsed, is_dated = due.match, isinstance(due.match.reading, ExactDate)
     title = parsed.title if is_dated and parsed.is_sure else parsed.whole
-    is_all = normalise_line(message.whole) == title and len(title) <= MAX_TITLE
+    is_all = normalise_line(message.text) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated
     return replace(
         _draft(line, parsed),
         title=_cut(title, MAX_TITLE),
-        detail="" if is_all or only_names else _cut(message.whole, MAX_DETAIL),
+        detail="" if is_all or only_names else _cut(message.text, MAX_DETAIL),
         permalink=message.permalink,
     )
 

@@ -88,7 +88,7 @@ def _reminders(
         if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
     ]
     return action_rows.plan(
-        work.session, work.sig.id, wanted, kind=kind, about=action_ids, now=now
+        work.session, work.sig.id, wanted, kind=kind, object_ids=action_ids, now=now
     )
 
 
@@ -103,7 +103,7 @@ def _digests(work: UnitOfWork, members: Collection[Member]) -> OutboxPlan:
         and not rules.is_paused(paused, member, sig, due.due_at)
     ]
     return action_rows.plan(
-        work.session, sig.id, wanted, kind=kind, about=None, now=now
+        work.session, sig.id, wanted, kind=kind, object_ids=None, now=now
     )
 
 
@@ -128,7 +128,7 @@ def _refresh(
             (_DIGEST, owners, WEEK, MessageKind.ACTION_DIGEST_REFRESH),
         ):
             for sent in action_rows.sent(
-                *group, kind, about=object_ids, since=work.now - age
+                *group, kind, object_ids=object_ids, since=work.now - age
             ):
                 key = f"{sent.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"
                 work.enqueue(refresh, sent.object_id, to=sent.recipient, key=key)

@@ -34,7 +34,7 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | No
     if not is_current and message.kind is MessageKind.ACTION_REMINDER:
         return None
     return ActionReminder(
-        sig=work.sig, shown=view, today=work.today, is_waiting=is_current
+        sig=work.sig, view=view, today=work.today, is_current=is_current
     )
 
 
@@ -76,7 +76,7 @@ def open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
     """Return the group's open actions, for a meeting reminder."""
     stored = action_rows.all_actions(work.session, work.sig.id)
     actions = sorted(
-        (item for item in stored if item.is_open), key=lambda item: item.place
+        (item for item in stored if item.is_open), key=lambda item: item.sort_key
     )
     return OpenActions(actions=tuple(actions), today=work.today)
 

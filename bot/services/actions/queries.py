@@ -37,9 +37,9 @@ from storage.meetings import decisions as decision_rows
 
 
 @query(Permission.READ_ACTIONS)
-def show(work: UserUnitOfWork, *, named: str | int) -> ActionDetails:
+def show(work: UserUnitOfWork, *, reference: str | int) -> ActionDetails:
     """Return an action item with its linked records."""
-    return details(work, common.get_visible(work, named))
+    return details(work, common.get_visible(work, reference))
 
 
 @query(Permission.WORK_ACTION)
@@ -57,11 +57,11 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
     titles = action_rows.section_titles(session, sig_id) if action.section else {}
     said_by, _ = work.directory().find(action.said_by)
     return ActionDetails(
-        shown=view,
+        view=view,
         today=work.today,
-        may_work=common.may_update(work, view),
+        may_update=common.may_update(work, view),
         meeting=meeting,
-        point=next((item for item in agenda if item.id == action.agenda_item), None),
+        agenda_item=next((item for item in agenda if item.id == action.agenda_item), None),
         decision=decision,
         practice=_practice(work, action),
         section=titles.get(action.section, action.section) if action.section else "",
@@ -93,7 +93,7 @@ def related_to(
         actions=common.with_copies(work, _visible(work, belongs)),
         decisions=decisions,
         today=work.today,
-        points={item.id: item.title for item in meeting.agenda} if meeting else {},
+        agenda_titles={item.id: item.title for item in meeting.agenda} if meeting else {},
     )
 
 
@@ -105,12 +105,12 @@ def related_to_section(work: UserUnitOfWork, *, key: str) -> RelatedRecords:
 
 
 @query(Permission.READ_ACTIONS)
-def listed(work: UserUnitOfWork, *, chosen: ActionFilter) -> ActionList:
+def listed(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
     """Return the action items that match a filter. Guests only see their own."""
-    listing = _listed(work, chosen)
-    if chosen.is_mine or chosen.cluster:
+    listing = _listed(work, filters)
+    if filters.is_mine or filters.cluster:
         return listing
-    return replace(listing, found=common.with_copies(work, listing.found))
+    return replace(listing, actions=common.with_copies(work, listing.actions))
 
 
 @query(Permission.READ_ACTIONS)
@@ -160,8 +160,8 @@ def _listed(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     if key:
         actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(
-        found=tuple(sorted(actions, key=lambda view: view.action.place)),
-        chosen=filters,
+        actions=tuple(sorted(actions, key=lambda view: view.action.sort_key)),
+        filters=filters,
         today=day,
         sig_id=sig_id,
         cluster=work.directory().names.get(key, "") if key else "",

@@ -102,21 +102,21 @@ def for_message(
             sig=sig,
             to=mailbox,
             purpose=purpose,
-            matters=[*_pending_requests(work, mailbox)],
+            requests=[*_pending_requests(work, mailbox)],
         )
         if purpose in {LinkPurpose.WEEK, LinkPurpose.SETTINGS}:
             return _digest(work, content)
     if purpose in _ON_REQUEST:
         request = EmailRequest(purpose, now + _ON_REQUEST[purpose])
         is_done = purpose is LinkPurpose.AGREE and mailbox.agreed_at
-        return None if is_done else replace(content, matters=[request])
+        return None if is_done else replace(content, requests=[request])
     target = purpose, message.object_id
-    requests = [r for r in content.matters if (r.purpose, r.about) == target]
-    return replace(content, matters=requests) if requests else None
+    requests = [r for r in content.requests if (r.purpose, r.record_id) == target]
+    return replace(content, requests=requests) if requests else None
 
 
 def _due_messages(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[OutboxMessage]:
-    if not mailbox.agreed_at or has_expired(mailbox.member.place, work.today):
+    if not mailbox.agreed_at or has_expired(mailbox.member.membership, work.today):
         return
     person = mailbox.member.person
     is_reminded = person.is_reminded and not person.is_paused(work.today)
@@ -143,10 +143,10 @@ def _pending_requests(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[EmailR
                 )
     for view in surveys.open_survey_views(work, actor):
         if view.may_answer and view.own is None:
-            prefix = "Practices about " if view.call.is_for_practices else ""
-            title = prefix + view.call.text
+            prefix = "Practices about " if view.survey.is_for_practices else ""
+            title = prefix + view.survey.text
             yield EmailRequest(
-                LinkPurpose.CALL, view.call.closes_at, view.call.id, title
+                LinkPurpose.CALL, view.survey.closes_at, view.survey.id, title
             )
     for idea in follow_ups.of_author(session, work.sig.id, actor.person_id):
         is_due = is_time(idea.submitted_at or work.now, work.now)
@@ -173,11 +173,11 @@ def _digest(work: UserUnitOfWork, content: EmailContent) -> EmailContent | None:
         and actor.person_id
         not in {rsvp.person_id for rsvp in rsvps.of_meeting(work.session, m.id)}
     ]
-    requests = [*unanswered, *content.matters]
+    requests = [*unanswered, *content.requests]
     if content.purpose is LinkPurpose.WEEK and not (requests or actions):
         return None
     personal = Outlook(meetings=meetings, actions=actions)
-    return replace(content, matters=requests, outlook=personal)
+    return replace(content, requests=requests, outlook=personal)
 
 
 def _secret_hash(mailbox: Mailbox) -> str:
@@ -189,6 +189,6 @@ def _message(
     work: UnitOfWork, mailbox: Mailbox, request: EmailRequest, stamp: str
 ) -> OutboxMessage:
     person_id = mailbox.member.person.id
-    key = f"letter:{request.purpose}:{request.about}:{work.sig.id}:{person_id}:{stamp}"
+    key = f"letter:{request.purpose}:{request.record_id}:{work.sig.id}:{person_id}:{stamp}"
     to, until = calendars.mailbox(person_id), request.until
-    return work.message(MessageKind.LETTER, request.about, to=to, key=key, until=until)
+    return work.message(MessageKind.LETTER, request.record_id, to=to, key=key, until=until)

@@ -28,7 +28,7 @@ def load_outlook(work: UnitOfWork) -> Outlook:
     newest_first = reversed(editions.all_editions(session, sig_id))
     return Outlook(
         meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MEETINGS],
-        actions=sorted(open_actions, key=lambda view: view.action.place),
+        actions=sorted(open_actions, key=lambda view: view.action.sort_key),
         edition=next(
             (e for e in newest_first if e.state is not EditionState.WITHDRAWN), None
         ),
@@ -46,7 +46,7 @@ def begin_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
     """Reserve a new canvas and return it with its content; None if one exists."""
     page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
     is_new = page_rows.reserve(
-        work.session, page, given_up=work.now - _CREATION_TIMEOUT
+        work.session, page, cutoff=work.now - _CREATION_TIMEOUT
     )
     return (page, load_outlook(work)) if is_new else None
 

@@ -34,7 +34,7 @@ def subscriptions(work: UserUnitOfWork) -> Subscriptions:
     others = [
         mailbox
         for mailbox in mailboxes.values()
-        if mailbox.member.place.cluster_id and not mailbox.member.person.user_id
+        if mailbox.member.membership.cluster_id and not mailbox.member.person.user_id
     ]
     return Subscriptions(
         sig_id=work.sig.id,
@@ -50,9 +50,9 @@ def subscribe(work: UserUnitOfWork, *, address: str) -> None:
 
 
 @command(Permission.MANAGE_MEMBERS)
-def invite(work: UserUnitOfWork, *, typed: FormValues) -> None:
+def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
     """Invite someone without Slack to represent a cluster; one person per address."""
-    session, sig_id, form = work.session, work.sig.id, FormReader(typed)
+    session, sig_id, form = work.session, work.sig.id, FormReader(values)
     sigs.lock(session, sig_id)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""
@@ -68,7 +68,7 @@ def invite(work: UserUnitOfWork, *, typed: FormValues) -> None:
         for mailbox in mailbox_rows.of_group(session, sig_id).values()
     }
     if existing := by_address.get(address.lower()):
-        if existing.place.cluster_id != cluster_id:
+        if existing.membership.cluster_id != cluster_id:
             raise InvalidInputError(
                 {"email": "Someone else in the group already uses this address."}
             )

@@ -43,7 +43,7 @@ class Origin:
         """Whether the account belongs to another workspace."""
         return self.home_team_id != self.team_id
 
-    def names(self, sig: Sig) -> bool:
+    def is_for(self, sig: Sig) -> bool:
         """Return whether the request is for this group, by id or else by channel."""
         if sig.team_id != self.team_id:
             return False
@@ -78,7 +78,7 @@ class Caller:
     @classmethod
     def of(cls, sig: Sig, member: Member) -> Self:
         """Build a caller for a member identified without a Slack account."""
-        return cls(sig=sig, person=member.person, actor=record_of(Actor, member.place))
+        return cls(sig=sig, person=member.person, actor=record_of(Actor, member.membership))
 
     @property
     def has_seen_notice(self) -> bool:
@@ -131,7 +131,7 @@ def find(db: Database, origin: Origin) -> Caller | None:
         memberships = sig_rows.memberships_of(
             session, origin.home_team_id, origin.user_id
         )
-        matching = (sig for sig, *_ in memberships if origin.names(sig))
+        matching = (sig for sig, *_ in memberships if origin.is_for(sig))
         group = next(matching, None) or sig_of(session, origin)
     for sig, person, actor in memberships:
         if sig.id == group.id:
@@ -146,7 +146,7 @@ def sig_of(session: Session, origin: Origin) -> Sig:
         SetupNeededError: Neither the channel nor the person identifies a group.
     """
     if origin.sig_id is not None:
-        for sig in filter(origin.names, sig_rows.all_sigs(session, [origin.sig_id])):
+        for sig in filter(origin.is_for, sig_rows.all_sigs(session, [origin.sig_id])):
             return sig
         raise SetupNeededError("This group no longer exists.")
     if channel_group := _home(session, origin):

@@ -51,7 +51,7 @@ def add_own_cluster(
         return existing, False
     cluster, member = _add(work, proposed), group.find(person.id)
     work.audit("added", "cluster", cluster.id)
-    if member is None or member.place.role not in Permission.MANAGE_CLUSTERS.roles:
+    if member is None or member.membership.role not in Permission.MANAGE_CLUSTERS.roles:
         proposal = proposal_rows.store(
             work.session, work.sig.id, person.id, proposed=proposed, added=cluster.id
         )
@@ -81,8 +81,8 @@ def _add_late(work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal)
     cluster = rules.same_cluster(proposal.cluster.name, group.active)
     cluster = cluster or _add(work, proposal.cluster)
     proposer = group.find(proposal.person_id)
-    if proposer and rules.is_asked_for_cluster(proposer.place):
-        membership = rules.with_cluster(proposer.place, cluster.id, group.members)
+    if proposer and rules.is_asked_for_cluster(proposer.membership):
+        membership = rules.with_cluster(proposer.membership, cluster.id, group.members)
         member_rows.set_membership(work.session, membership)
     return cluster.id
 
@@ -104,7 +104,7 @@ def decline_cluster(
 
 def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
     for member in group.members:
-        membership = member.place
+        membership = member.membership
         if membership.cluster_id == cluster.id:
             role = Role.MEMBER if membership.role is Role.ALTERNATE else membership.role
             member_rows.set_membership(
@@ -122,7 +122,7 @@ def proposal_for_message(
     proposal = proposal_rows.get(work.session, work.sig.id, message.object_id)
     is_question = message.kind is MessageKind.CLUSTER_PROPOSED
     is_current = proposal.state is ProposalState.OPEN or not is_question
-    is_newest = message.key.split(":")[2] == f"v{proposal.asked_version}"
+    is_newest = message.key.split(":")[2] == f"v{proposal.requested_version}"
     return _news(work, proposal) if is_newest and is_current else None
 
 
@@ -137,7 +137,7 @@ def _pending_proposal(
 ) -> ClusterProposal:
     """Return a proposal that is pending, or already in the target state."""
     proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
-    if version != proposal.asked_version:
+    if version != proposal.requested_version:
         raise StaleVersionError(_NEWER)
     if proposal.state not in {ProposalState.OPEN, to}:
         outcome = (
@@ -182,7 +182,7 @@ def _news(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
         sig=work.sig,
         proposal=proposal,
         proposer=member_rows.person(session, proposal.person_id),
-        has_voice=bool(
+        has_vote=bool(
             cluster_id and membership and membership.cluster_id == cluster_id
         ),
         cluster=next((c for c in clusters if c.id == cluster_id), None),
@@ -193,6 +193,6 @@ def _news(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
 def _notify(
     work: UnitOfWork, proposal: ClusterProposal, kind: MessageKind, to: Person
 ) -> None:
-    key = f"proposal:{proposal.id}:v{proposal.asked_version}:{to.id}"
+    key = f"proposal:{proposal.id}:v{proposal.requested_version}:{to.id}"
     key += _ENDS.get(kind, "")
     work.enqueue(kind, proposal.id, to=to.user_id, key=key, until=_MESSAGE_TTL)

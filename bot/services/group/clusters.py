@@ -127,7 +127,7 @@ def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
         practices=cluster_rows.practice_counts(work.session, work.sig.id).get(
             cluster.id, 0
         ),
-        advice=rules.advice(cluster, work.today),
+        tips=rules.advice(cluster, work.today),
         may_manage=_may_edit(work, cluster),
     )
 
@@ -138,7 +138,7 @@ def _save(
     if updated == stored:
         return EditResult(stored=stored)  # no change, or a repeated submission
     if stored.version != version:
-        return EditResult(stored=stored, typed=updated)
+        return EditResult(stored=stored, unsaved=updated)
     cluster_rows.update_cluster(work.session, work.sig.id, updated)
     work.audit("edited", "cluster", updated.id)
     return EditResult(

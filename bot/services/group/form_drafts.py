@@ -22,13 +22,13 @@ def find(work: UserUnitOfWork, *, form: str) -> DraftValues:
 
 @command(None)
 def save_draft(
-    work: UserUnitOfWork, *, form: str, view: str, typed: DraftValues
+    work: UserUnitOfWork, *, form: str, view: str, values: DraftValues
 ) -> None:
     """Save the caller's input, ignoring late events from a form already submitted."""
     key = (work.session, work.caller.person.id, work.sig.id, form)
     stored_view, before = form_draft_rows.find(*key)
-    if typed and (stored_view != view or before):
-        form_draft_rows.save(*key, view=view, typed={**before, **typed})
+    if values and (stored_view != view or before):
+        form_draft_rows.save(*key, view=view, typed={**before, **values})
 
 
 @command(None)

@@ -74,6 +74,6 @@ REGISTER = RegisterSpec(
     rows=network_rows.ROWS,
     blank=rules.BLANK,
     manage=Permission.MANAGE_NETWORKS,
-    also=_with_liaison,
+    read_extra=_with_liaison,
     cards=_cards,
 )

@@ -35,7 +35,7 @@ def named_members(work: UnitOfWork, names: SlackNames) -> list[Member]:
     members = []
     for member in work.roster():
         name = names.get(member.person.user_id or "") or member.person.display_name
-        if not has_expired(member.place, work.today):
+        if not has_expired(member.membership, work.today):
             members.append(
                 replace(member, person=replace(member.person, display_name=name))
             )
@@ -60,9 +60,9 @@ def clusters_by_key(work: UnitOfWork) -> dict[str, str]:
     """Return the cluster of each person who has one, and of each cluster, by key."""
     directory = work.directory()
     people = {
-        directory.people[member.person.id]: directory.clusters[member.place.cluster_id]
+        directory.people[member.person.id]: directory.clusters[member.membership.cluster_id]
         for member in work.roster()
-        if member.place.cluster_id and member.person.id in directory.people
+        if member.membership.cluster_id and member.person.id in directory.people
     }
     return people | {key: key for key in directory.clusters.values()}
 
@@ -79,7 +79,7 @@ def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, s
         person, key = member.person, directory.people.get(member.person.id)
         if key is None or key not in keys:
             continue
-        cluster = directory.clusters.get(member.place.cluster_id or 0, "")
+        cluster = directory.clusters.get(member.membership.cluster_id or 0, "")
         organisation = organisations.get(person.id) or directory.names.get(cluster)
         names[key] = organisation or names[key]
     return names

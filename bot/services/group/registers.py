@@ -37,10 +37,10 @@ class RegisterSpec(Generic[R]):
     rows: RegisterTable[R]
     blank: R
     manage: Permission
-    also: ExtraReader[R] = lambda _work, _typed, record: record
+    read_extra: ExtraReader[R] = lambda _work, _typed, record: record
     cards: Callable[[UserUnitOfWork], Iterable[RecordCard[R]]] | None = None
 
-    def shown(self, work: UserUnitOfWork) -> tuple[RecordCard[R], ...]:
+    def list_cards(self, work: UserUnitOfWork) -> tuple[RecordCard[R], ...]:
         """Return the cards of the group's records."""
         if self.cards:
             return tuple(self.cards(work))
@@ -49,10 +49,10 @@ class RegisterSpec(Generic[R]):
         may_manage = work.may(self.manage)
         return tuple(RecordCard(record=r, may_manage=may_manage) for r in by_name)
 
-    def read(self, work: UserUnitOfWork, typed: FormValues, *, known: R) -> R:
+    def read(self, work: UserUnitOfWork, values: FormValues, *, base: R) -> R:
         """Return the record updated from its form, rejecting a duplicate name."""
-        form = FormReader(typed)
-        new = self.also(work, form, read_form(form, known))
+        form = FormReader(values)
+        new = self.read_extra(work, form, read_form(form, base))
         existing = self.rows.all(work.session, work.sig.id)
         others = [(other.name, other) for other in existing if other.id != new.id]
         if duplicate := names.same_as(new.name, others):
@@ -76,7 +76,7 @@ class RegisterSpec(Generic[R]):
         if updated == stored:
             return EditResult(stored=stored)  # no change, or a repeated submission
         if stored.version != version:
-            return EditResult(stored=stored, typed=updated)
+            return EditResult(stored=stored, unsaved=updated)
         saved = self.rows.save(work.session, updated)
         work.audit(verb, self.rows.noun, saved.id)
         return EditResult(stored=saved)
@@ -87,7 +87,7 @@ def list_records(
     work: UserUnitOfWork, *, register: RegisterSpec[R]
 ) -> RecordList[RecordCard[R]]:
     """Return all records of the group."""
-    return RecordList(cards=register.shown(work), may_manage=work.may(register.manage))
+    return RecordList(cards=register.list_cards(work), may_manage=work.may(register.manage))
 
 
 @query(Permission.READ_GROUP)
@@ -95,7 +95,7 @@ def find(
     work: UserUnitOfWork, *, register: RegisterSpec[R], name: str
 ) -> RecordCard[R]:
     """Find a record by slug, name or part of one."""
-    cards = register.shown(work)
+    cards = register.list_cards(work)
     candidates = [(word, c.record.name, c) for c in cards for word in c.record.called]
     return find_by_name(register.rows.noun, name, candidates)
 
@@ -104,7 +104,7 @@ def find(
 def read(
     work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int
 ) -> RecordCard[R]:
-    cards = [card for card in register.shown(work) if card.record.id == record_id]
+    cards = [card for card in register.list_cards(work) if card.record.id == record_id]
     return first_or_raise(cards, register.rows.missing)
 
 
@@ -119,7 +119,7 @@ def add(
     existing = register.rows.all(work.session, sig_id)
     if not work.claim_idempotency_key(noun, nonce):
         return added_before(noun, FormReader(typed).raw("name"), existing)
-    new = register.read(work, typed, known=register.blank)
+    new = register.read(work, typed, base=register.blank)
     slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun
     slug = names.unique_slug(slug, {record.slug for record in existing})
     last = max((record.position for record in existing), default=0)
@@ -142,7 +142,7 @@ def edit(
     work.require(register.manage)
     lock_globally(work.session)
     stored = register.rows.lock(work.session, work.sig.id, record_id)
-    updated = register.read(work, typed, known=stored)
+    updated = register.read(work, typed, base=stored)
     return register.save(work, stored, updated, version=version)
 
 

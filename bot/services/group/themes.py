@@ -35,8 +35,8 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     if not work.claim_idempotency_key("theme", nonce):
         return added_before("theme", new.label, existing, field="label")
     _check_name(form, new, existing)
-    slug = names.slug(new.label, _SLUG, between="_") or "theme"
-    slug = names.unique_slug(slug, {t.slug for t in existing}, between="_")
+    slug = names.slug(new.label, _SLUG, separator="_") or "theme"
+    slug = names.unique_slug(slug, {t.slug for t in existing}, separator="_")
     active = [t for t in existing if t.merged_into is None]
     order = rules.read_order(form, [*active, replace(new, slug=slug)], slug)
     form.raise_errors()
@@ -61,7 +61,7 @@ def edit(
     form.raise_errors()
     if updated != stored:
         if stored.version != version:
-            return EditResult(stored=stored, typed=updated)
+            return EditResult(stored=stored, unsaved=updated)
         theme_rows.save_details(session, updated)
         work.audit("edited", "theme", updated.id)
     if stored.merged_into is None and order != tuple(t.slug for t in active):

@@ -146,7 +146,7 @@ class UnitOfWork:
         """Enqueue a message to the group's channel."""
         return self.enqueue(kind, record_id, to=self.sig.channel_id, **options)
 
-    def post_news(
+    def post_announcement(
         self, kind: MessageKind, record_id: int, **options: Unpack[_DeliveryOptions]
     ) -> None:
         """Enqueue a message to the group's channel that expires after three days."""
@@ -161,7 +161,7 @@ class UnitOfWork:
         **options: Unpack[_DeliveryOptions],
     ) -> None:
         """Enqueue a direct message, delayed until the person's quiet hours end."""
-        options["due"] = self.sig.when_awake(
+        options["due"] = self.sig.after_quiet_hours(
             options.get("due") or self.now, person.zone
         )
         self.enqueue(kind, record_id, to=person.user_id, **options)

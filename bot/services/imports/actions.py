@@ -61,7 +61,7 @@ def apply_change(
             fields["cluster"] = values.pop("owner")
         source = f"table:{caller.person.id}:{change.digest}"
         new = record(db, clock, caller, draft=ActionDraft(**fields), source=source)
-        item = new.shown.action
+        item = new.view.action
         values = values if new.is_new else {}
     if values:
         _update(db, clock, caller, item=item, values=values)
@@ -77,5 +77,5 @@ def _update(
     )
     verb = verb_of(values)
     action_commands.apply_change(
-        work, item.number, transform, verb, version=item.version, is_told=True
+        work, item.number, transform, verb, version=item.version, notify=True
     )

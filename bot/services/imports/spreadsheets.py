@@ -67,7 +67,7 @@ def apply_plan(
         for row in table.rows:
             try:
                 if not row.refusal:
-                    with db.together(is_saved=True) as within:
+                    with db.shared_transaction(is_saved=True) as within:
                         _RowSaver(within, clock, caller, row, starts).save(
                             table.kind, since
                         )
@@ -97,7 +97,7 @@ def for_operator(db: Database, sig: Sig, sponsor: str | None) -> Caller:
         ]
     for member in sorted(people, key=lambda member: not member.person.user_id):
         if member.person.id == representative_id or (
-            not representative_id and member.place.role in LEADERS
+            not representative_id and member.membership.role in LEADERS
         ):
             return Caller.of(sig, member)
     raise NotFoundError(
@@ -162,12 +162,12 @@ class _RowSaver:
             with self.db.read() as session:
                 active = cluster_rows.active(session, self.caller.sig.id)
             key = names.same_as(name, ((c.name, c.key) for c in active))
-            self._run(subscriptions.invite, typed=contact | {"cluster": key})
+            self._run(subscriptions.invite, values=contact | {"cluster": key})
 
     def _meeting(self) -> None:
         values = self.row.values | {"repeats": Repeats.ONCE}
         scheduled = self._run(
-            creation.schedule, nonce=self.row.key, typed=values
+            creation.schedule, nonce=self.row.key, values=values
         ).meetings
         if not scheduled:
             raise InvalidInputError({"row": ALREADY_EXISTS})

@@ -74,7 +74,7 @@ def plan(
             is_guess=table.is_guess,
             sheet=table.sheet,
             columns=tuple(table.columns),
-            left=tuple(table.left),
+            left=tuple(table.skipped),
             rows=planner.rows(table),
         )
         for table in tables
@@ -136,7 +136,7 @@ class _ImportPlanner:
             try:
                 reader.require_not_struck()
                 self._require_new(table.kind, key)
-                planned = replace(read(reader, planned), doubts=tuple(reader.doubts))
+                planned = replace(read(reader, planned), doubts=tuple(reader.warnings))
                 self.seen.add(key)
             except ConvenorError as error:
                 planned = replace(planned, refusal=str(error))
@@ -162,7 +162,7 @@ class _ImportPlanner:
         if not (is_own or self.work.may(Permission.ACCEPT_PRACTICE)):
             cluster = None
         if cluster is None:
-            row.keep("cluster", "isn't a cluster you can submit practices for")
+            row.keep_as_text("cluster", "isn't a cluster you can submit practices for")
         content = tidy(row.practice(self.questions))
         if not content.title:
             raise InvalidInputError({"title": "It has no title."})
@@ -183,11 +183,11 @@ class _ImportPlanner:
         if not title:
             raise InvalidInputError({"title": "It has no title."})
         if len(title) > MAX_TITLE:
-            row.keep("title", "is too long")
+            row.keep_as_text("title", "is too long")
         if status is not ActionStatus.OPEN and owner in {None, ALL_CLUSTERS}:
-            row.keep("status", "needs a single owner" if owner else "needs an owner")
+            row.keep_as_text("status", "needs a single owner" if owner else "needs an owner")
             status = ActionStatus.OPEN
-        detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.kept)))
+        detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.extra_text)))
         if len(detail) > MAX_DETAIL:
             message = (
                 f"Its details have {len(detail)} characters; the limit is {MAX_DETAIL}."
@@ -222,7 +222,7 @@ class _ImportPlanner:
             reason = (
                 "names several owners" if is_first else "doesn't match anyone I know"
             )
-            row.keep("owner", reason)
+            row.keep_as_text("owner", reason)
         if not keys or keys[0] is None:
             return None, "no owner yet"
         person_id = directory.find(keys[0])[0]
@@ -265,7 +265,7 @@ class _ImportPlanner:
         elif not contact:
             raise InvalidInputError({"cluster": ALREADY_EXISTS})
         elif row["country"] or row["city"] or row["website"]:
-            row.doubts.append("the cluster already exists, so its details won't change")
+            row.warnings.append("the cluster already exists, so its details won't change")
         if contact:
             values["contact"] = contact
             invitee = f"{contact['name']} ({contact['email']})"
@@ -276,16 +276,16 @@ class _ImportPlanner:
     def _new_cluster(self, row: RowReader, name: str) -> dict[str, str]:
         country = row.country("country", "city") or ""
         values = {"name": name, "country": country, "city": row["city"]}
-        values["website"] = row.address("website")
+        values["website"] = row.url("website")
         form = FormReader(values)
         cluster_rules.read_basics(form, cluster_rules.BLANK)
         if former := names.same_as(name, ((c.name, c) for c in self._all_clusters)):
             form.add_error("name", f"{former.name} is a former member of the group.")
         form.raise_errors()
         if row["website"] and not values["website"]:
-            row.doubt("website", "isn't a web address and will be skipped")
+            row.warn("website", "isn't a web address and will be skipped")
         if row["country"] and not row.country("country"):
-            row.doubt("country", "isn't a country, so I used the city instead")
+            row.warn("country", "isn't a country, so I used the city instead")
         self.new_clusters.update(names.keys(name))
         return values
 
@@ -296,13 +296,13 @@ class _ImportPlanner:
                 name = shortened(row["person"], NAME_LIMIT) or "Contact"
                 contact = {"name": name, "email": parse_email_address(addresses[0])}
                 if addresses[1:]:
-                    row.doubt("email", "has several addresses; I'll invite the first")
+                    row.warn("email", "has several addresses; I'll invite the first")
                 return contact
         if row["email"] or row["person"]:
             reason = (
                 "there's no email address" if self.has_mail else "email isn't set up"
             )
-            row.doubts.append(f"the contact will be skipped because {reason}")
+            row.warnings.append(f"the contact will be skipped because {reason}")
         return None
 
     def _meeting(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
@@ -326,12 +326,12 @@ class _ImportPlanner:
 
     def _cluster(self, name: str) -> Cluster | None:
         matches = {
-            c.id: c for key in names.keys(name) for c in self._named.get(key, ())
+            c.id: c for key in names.keys(name) for c in self._clusters_by_name.get(key, ())
         }
         return matches.popitem()[1] if len(matches) == 1 else None
 
     @cached_property
-    def _named(self) -> Mapping[str, list[Cluster]]:
+    def _clusters_by_name(self) -> Mapping[str, list[Cluster]]:
         by_name: dict[str, list[Cluster]] = {}
         for cluster in self.work.active_clusters():
             for key in {key for name in cluster.names for key in names.keys(name)}:

@@ -96,9 +96,9 @@ def request(
     if person and person.id == introduction.person_of(other_side(side)):
         message = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
         is_reachable = message is None or message.state is not MessageState.FAILED
-    status = introduction.standing(side, is_open=is_open, is_reachable=is_reachable)
+    status = introduction.status_for(side, is_open=is_open, is_reachable=is_reachable)
     return IntroductionRequest(
-        introduction=introduction, side=side, own=own, other=other, standing=status
+        introduction=introduction, side=side, own=own, other=other, status=status
     )
 
 
@@ -109,7 +109,7 @@ def ask(
     expires_at = work.sig.end_of(min(offer.until for offer in people))
     for offer, person in people.items():
         if introduction.answer_of(offer.kind) is None:
-            due = work.sig.when_awake(work.now, person.zone)
+            due = work.sig.after_quiet_hours(work.now, person.zone)
             work.enqueue(
                 MessageKind.INTRODUCTION_ASKED,
                 introduction.id,
@@ -128,10 +128,10 @@ def enqueue_introduction(work: UnitOfWork, introduction: Introduction) -> None:
     work.enqueue(kind, introduction.id, to=to, key=key, until=_INTRODUCTION_TTL)
 
 
-def refresh(work: UnitOfWork, introduction: Introduction, *, mark: str) -> None:
+def refresh(work: UnitOfWork, introduction: Introduction, *, suffix: str) -> None:
     """Update both contacts' messages in place, without notifying them again."""
     _notify_both(
-        work, introduction, MessageKind.INTRODUCTION_ANSWERED, mark, _REQUEST_TTL
+        work, introduction, MessageKind.INTRODUCTION_ANSWERED, suffix, _REQUEST_TTL
     )
 
 
@@ -141,7 +141,7 @@ def refresh_requests(work: UnitOfWork, offer: Offer) -> None:
         work.session, work.sig.id
     ).items():
         if offer.id in ids and not introduction.is_settled:
-            refresh(work, introduction, mark=f"offer:{offer.id}:v{offer.version}")
+            refresh(work, introduction, suffix=f"offer:{offer.id}:v{offer.version}")
 
 
 @message_loader
@@ -158,7 +158,7 @@ def request_of(work: UnitOfWork, message: OutboxMessage) -> IntroductionRequest 
     is_question = message.kind is MessageKind.INTRODUCTION_ASKED
     return (
         None
-        if is_question and result.standing is not IntroductionStatus.ASKED
+        if is_question and result.status is not IntroductionStatus.ASKED
         else result
     )
 
@@ -224,7 +224,7 @@ def direct(work: UnitOfWork, message: OutboxMessage) -> DirectIntroduction | Non
     failure = outbox.with_reason(work.session, cancelled.id) if cancelled else None
     may_be_unreachable = failure is not None and failure[1] in _UNREACHABLE
     return DirectIntroduction(
-        own=own, other=other, other_user=user, is_doubtful=may_be_unreachable
+        own=own, other=other, other_user=user, may_be_unreachable=may_be_unreachable
     )
 
 
@@ -305,7 +305,7 @@ def matches(work: UserUnitOfWork) -> tuple[OfferMatch, ...]:
     introductions = matching_rows.introductions(work.session, work.sig.id)
     return tuple(
         _match(pair, introductions.get((pair.need.id, pair.offer.id)))
-        for pair in pairs(offers, day=work.today, known=successors)
+        for pair in pairs(offers, day=work.today, successors=successors)
     )
 
 
@@ -317,7 +317,7 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
         for record_id in (need_id, offer_id)
     )
     successors = matching_rows.cluster_holders(work.session, work.sig.id)
-    pair = match_pair(need, offer, day=work.today, known=successors)
+    pair = match_pair(need, offer, day=work.today, successors=successors)
     if pair is None:
         raise InvalidTransitionError(
             "These no longer match, because one has been changed or closed. Use /sig "
@@ -335,7 +335,7 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
         proposed_by=work.caller.person.id,
     )
     stored, is_new = matching_rows.propose(work.session, new)
-    current = stored.ask(
+    current = stored.with_contacts(
         need_person_id=new.need_person_id, offer_person_id=new.offer_person_id
     )
     if current != stored:
@@ -369,7 +369,7 @@ def answer(
             f"You're no longer the contact for this at {current.own.cluster_name}, so "
             "you can't reply."
         )
-    if current.standing not in _OPEN or before.answer_of(side) is yes:
+    if current.status not in _OPEN or before.answer_of(side) is yes:
         return current
     after = matching_rows.save_introduction(
         session, before.answer(side, work.now, yes=yes)
@@ -377,7 +377,7 @@ def answer(
     if after.is_agreed:
         enqueue_introduction(work, after)
     if after.is_settled:
-        refresh(work, after, mark="settled")
+        refresh(work, after, suffix="settled")
     work.audit("agreed" if yes else "declined", "introduction", after.id)
     return request(work, after, side, successors)
 

@@ -52,7 +52,7 @@ class OfferSaveResult:
     """
 
     offer: Offer | None = None
-    warned: tuple[str, ...] = ()
+    contacts: tuple[str, ...] = ()
     newer: Offer | None = None
 
 
@@ -65,9 +65,9 @@ def choices(work: UserUnitOfWork) -> OfferFormOptions:
 
 
 @query(Permission.STATE_OFFER)
-def practices_to_choose(work: UserUnitOfWork, *, typed: str) -> tuple[Practice, ...]:
+def practices_to_choose(work: UserUnitOfWork, *, text: str) -> tuple[Practice, ...]:
     """Return the practices that can be linked to an offer and match the search."""
-    search = normalise_line(typed).casefold()
+    search = normalise_line(text).casefold()
     matches = (
         practice
         for practice in _possible_practices(work)
@@ -78,7 +78,7 @@ def practices_to_choose(work: UserUnitOfWork, *, typed: str) -> tuple[Practice, 
 
 @command(Permission.STATE_OFFER)
 def state(
-    work: UserUnitOfWork, *, nonce: str, statement: OfferInput, confirmed: str = ""
+    work: UserUnitOfWork, *, nonce: str, values: OfferInput, confirmed: str = ""
 ) -> OfferSaveResult:
     """Create an offer or request; ``nonce`` makes this idempotent.
 
@@ -88,20 +88,20 @@ def state(
     cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
     offer = matching_rows.first(work.session, work.sig.id, nonce=nonce)
     if offer is None:
-        _require_valid(work, statement)
-        if contacts := _unconfirmed_contacts(statement, confirmed):
-            return OfferSaveResult(warned=contacts)
+        _require_valid(work, values)
+        if contacts := _unconfirmed_contacts(values, confirmed):
+            return OfferSaveResult(contacts=contacts)
         blank = Offer(
             sig_id=work.sig.id,
             nonce=nonce,
-            kind=statement.kind or OfferKind.NEED,
+            kind=values.kind or OfferKind.NEED,
             cluster_id=cluster_id,
             person_id=person_id,
             text="",
             until=work.today,
             stated_on=work.today,
         )
-        offer = matching_rows.add_offer(work.session, statement.onto(blank))
+        offer = matching_rows.add_offer(work.session, values.apply_to(blank))
         work.audit("stated", "offer", offer.id)
     if offer.person_id != person_id:
         raise NotAllowedError("This form belongs to someone else.")
@@ -122,7 +122,7 @@ def change(
     *,
     offer_id: int,
     version: int,
-    statement: OfferInput,
+    values: OfferInput,
     confirmed: str = "",
 ) -> OfferSaveResult:
     """Save changes to an offer or request; its kind cannot change.
@@ -131,16 +131,16 @@ def change(
     """
     before = matching_rows.lock_offer(work.session, work.sig.id, offer_id)
     successors = _require_ours(work, before)
-    statement = replace(statement, kind=before.kind)
-    _require_valid(work, statement, before=before)
-    after = statement.onto(before)
+    values = replace(values, kind=before.kind)
+    _require_valid(work, values, before=before)
+    after = values.apply_to(before)
     if before.version != version:
         is_same = after == before  # the same form, delivered twice
         return (
             OfferSaveResult(offer=before) if is_same else OfferSaveResult(newer=before)
         )
-    if contacts := _unconfirmed_contacts(statement, confirmed):
-        return OfferSaveResult(warned=contacts)
+    if contacts := _unconfirmed_contacts(values, confirmed):
+        return OfferSaveResult(contacts=contacts)
     if contact(work, before, successors) is None:
         after = replace(after, person_id=work.caller.person.id)
     return OfferSaveResult(offer=_store(work, before, after, "changed"))
@@ -171,7 +171,7 @@ def reopen(work: UserUnitOfWork, *, offer_id: int) -> Offer:
 
 
 @query(Permission.READ_GROUP)
-def listed(work: UserUnitOfWork, *, shown: OfferFilter) -> tuple[OfferListEntry, ...]:
+def listed(work: UserUnitOfWork, *, offer_filter: OfferFilter) -> tuple[OfferListEntry, ...]:
     """Return the offers and requests that match the filter, newest first.
 
     The list for the caller's own cluster ends with the closed ones.
@@ -182,7 +182,7 @@ def listed(work: UserUnitOfWork, *, shown: OfferFilter) -> tuple[OfferListEntry,
     entries = []
     for offer in matching_rows.offers(work.session, work.sig.id):
         is_ours, is_open = _is_ours(work, offer, successors), offer.is_open(work.today)
-        if not _belongs(offer, shown, is_ours=is_ours, is_open=is_open):
+        if not _belongs(offer, offer_filter, is_ours=is_ours, is_open=is_open):
             continue
         may_change = is_ours and may_state
         entry = OfferListEntry(

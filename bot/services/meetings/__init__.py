@@ -108,7 +108,7 @@ class VotingClusters:
 
     def voting_key_of(self, cluster_id: int | None) -> str | None:
         """Return the key of the cluster that now votes for this one."""
-        return self.lineage.voice(self.key_of(cluster_id))
+        return self.lineage.vote_holder(self.key_of(cluster_id))
 
     def representatives_of(
         self, keys: Collection[str], members: Iterable[Member]

@@ -42,13 +42,13 @@ def editable_sheet(work: UserUnitOfWork, *, text: str) -> AttendanceSheet:
 
 @command(Permission.MARK_ATTENDANCE)
 def record(
-    work: UserUnitOfWork, *, number: int, digest: str, typed: FormValues
+    work: UserUnitOfWork, *, number: int, digest: str, values: FormValues
 ) -> EditResult[AttendanceRecord]:
     """Save the attendance exactly as entered in the modal.
 
     ``digest`` is the fingerprint of what was stored when the modal was opened.
     """
-    session, sig_id, form = work.session, work.sig.id, FormReader(typed)
+    session, sig_id, form = work.session, work.sig.id, FormReader(values)
     lock_globally(session)
     meeting = _markable(work, get_by_number(work, number))
     stored, clusters = rules.of_meeting(meeting), _clusters(work, meeting)
@@ -57,7 +57,7 @@ def record(
     if marked == stored:
         return EditResult(stored=stored)  # a repeated submission
     if stored.digest != digest:
-        return EditResult(stored=stored, typed=marked)
+        return EditResult(stored=stored, unsaved=marked)
     attendance_rows.save(session, sig_id, meeting.id, marked.attendance)
     meetings.change(session, sig_id, replace(meeting, guests=marked.guests))
     work.audit("marked attendance", "meeting", meeting.id)
@@ -122,7 +122,7 @@ def _externals(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     organisations = guest_rows.organisations(work.session, work.sig.id)
     names = {}
     for member in work.roster():
-        membership, key = member.place, parties.people.get(member.person.id)
+        membership, key = member.membership, parties.people.get(member.person.id)
         is_external = membership.role is Role.EXTERNAL
         is_invited = (
             membership.meetings is None or meeting.number in membership.meetings

@@ -71,22 +71,22 @@ def attach_file(work: UnitOfWork, meeting: Meeting, *, notice: OutboxMessage) ->
         _send_file(work, meeting, notice, key=_key(meeting, "ics", "channel"))
     subscribers = calendar_rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
     for user_id in sorted(subscribers):
-        send_to_user(work, meeting, user_id=user_id, due=notice.due_at, asked="")
+        send_to_user(work, meeting, user_id=user_id, due=notice.due_at, request_key="")
     for guest in calendar_rows.email_recipients(work.session, work.sig.id):
         _mail(work, meeting, guest, due=notice.due_at)
 
 
 def send_to_user(
-    work: UnitOfWork, meeting: Meeting, *, user_id: str, due: datetime, asked: str
+    work: UnitOfWork, meeting: Meeting, *, user_id: str, due: datetime, request_key: str
 ) -> bool:
     """Send someone a short note and the calendar file by direct message.
 
-    ``asked`` distinguishes one request from another, and is empty for an update.
+    ``request_key`` distinguishes one request from another, and is empty for an update.
 
     Returns:
         False if this request was made before.
     """
-    key = _key(meeting, "ics", f"{user_id}:{asked}")
+    key = _key(meeting, "ics", f"{user_id}:{request_key}")
     is_new = outbox.by_key(work.session, key) is None
     until = _expires_at(meeting, due)
     note = work.enqueue(_NOTE, meeting.id, to=user_id, key=key, due=due, until=until)
@@ -98,7 +98,7 @@ def _mail(
     work: UnitOfWork, meeting: Meeting, guest: EmailRecipient, *, due: datetime
 ) -> None:
     """Email a guest a meeting that they are invited to, once per change."""
-    person_id, invited_to = guest.member.person.id, guest.member.place.meetings
+    person_id, invited_to = guest.member.person.id, guest.member.membership.meetings
     if invited_to is not None and meeting.number not in invited_to:
         return
     key, until = _key(meeting, "mail", person_id), _expires_at(meeting, due)
@@ -171,7 +171,7 @@ def invitation_of(work: UnitOfWork, meeting: Meeting) -> Invitation:
         meeting=meeting,
         sig=work.sig,
         uid=uid_of(work.sig, meeting),
-        made_at=work.now,
+        created_at=work.now,
         changed_at=calendar_rows.changed_at(work.session, work.sig.id)[meeting.id],
     )
 
@@ -263,6 +263,6 @@ def _send_to_caller(work: UserUnitOfWork, meeting: Meeting) -> CalendarFileReque
     user_id = str(work.caller.person.user_id)
     request_key = f"{work.today}:{invitation_of(work, meeting).sequence}"
     is_new = send_to_user(
-        work, meeting, user_id=user_id, due=work.now, asked=request_key
+        work, meeting, user_id=user_id, due=work.now, request_key=request_key
     )
     return CalendarFileRequest(meeting=meeting, is_new=is_new)

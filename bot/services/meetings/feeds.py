@@ -35,21 +35,21 @@ def open_feed(work: UserUnitOfWork) -> CalendarFeed:
     """Create the caller's feed, or return the existing one without its secret."""
     token = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
     return (
-        CalendarFeed(sig=work.sig, mark=token[:_MARK])
+        CalendarFeed(sig=work.sig, fingerprint=token[:_MARK])
         if token
         else _create(work, previous=None)
     )
 
 
 @command(Permission.READ_MEETINGS)
-def renew(work: UserUnitOfWork, *, mark: str) -> CalendarFeed:
-    """Replace the caller's feed link. The one with this ``mark`` stops working.
+def renew(work: UserUnitOfWork, *, fingerprint: str) -> CalendarFeed:
+    """Replace the caller's feed link. The one with this ``fingerprint`` stops working.
 
     Raises:
         StaleVersionError: It has already been replaced, for example by a double click.
     """
     token = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
-    if (token or "")[:_MARK] != mark:
+    if (token or "")[:_MARK] != fingerprint:
         raise StaleVersionError(_STALE)
     return _create(work, previous=token)
 
@@ -87,11 +87,11 @@ def _create(work: UserUnitOfWork, *, previous: str | None) -> CalendarFeed:
     secret = secrets.token_urlsafe(_BYTES)
     token, person_id = _hash(secret), work.caller.person.id
     if not calendar_rows.replace(
-        work.session, work.sig.id, person_id, token=token, seen=previous
+        work.session, work.sig.id, person_id, token=token, previous=previous
     ):
         raise StaleVersionError(_STALE)
     work.audit("switched_on", "calendar", person_id)
-    return CalendarFeed(sig=work.sig, mark=token[:_MARK], secret=secret)
+    return CalendarFeed(sig=work.sig, fingerprint=token[:_MARK], secret=secret)
 
 
 def _hash(secret: str) -> str:
@@ -119,7 +119,7 @@ def _calendar(
                 meeting=meeting,
                 sig=sig,
                 uid=uid_of(sig, meeting),
-                made_at=changed_at[meeting.id],
+                created_at=changed_at[meeting.id],
                 changed_at=changed_at[meeting.id],
             )
             for meeting in meeting_rows.all_meetings(session, sig_id)

@@ -48,15 +48,15 @@ def listed(work: UserUnitOfWork) -> EmailGuestList:
     guests = [
         _view(guest, organisations.get(guest.member.person.id, ""))
         for guest in calendar_rows.guests(work.session, work.sig.id)
-        if rules.is_sponsor(reader, guest.member.place)
-        and not rules.has_expired(guest.member.place, work.today)
+        if rules.is_sponsor(reader, guest.member.membership)
+        and not rules.has_expired(guest.member.membership, work.today)
     ]
     guests.sort(key=lambda guest: guest.name.lower())
     return EmailGuestList(sig=work.sig, guests=tuple(guests))
 
 
 def invite(
-    db: Database, clock: Clock, caller: Caller, *, typed: FormValues
+    db: Database, clock: Clock, caller: Caller, *, values: FormValues
 ) -> EmailGuest:
     """Invite someone to current and future meetings by email.
 
@@ -67,7 +67,7 @@ def invite(
         InvalidInputError: With one message per invalid field.
         NotAllowedError: The caller may not invite, or another cluster invited them.
     """
-    options, reader = form(db, clock, caller), FormReader(typed)
+    options, reader = form(db, clock, caller), FormReader(values)
     email = _email(reader)
     name = reader.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     sponsors = {sponsor.id for sponsor in options.sponsors}
@@ -85,7 +85,7 @@ def _invite(
     existing = next((g for g in guests if g.email.casefold() == email.casefold()), None)
     if existing is not None:
         reader = group.member(work.caller.person.id)
-        rules.require_sponsor(reader, existing.member.place)
+        rules.require_sponsor(reader, existing.member.membership)
     person_id = _store(work, terms, existing=existing, name=name, email=email)
     guest = _find_guest(work, person_id)
     catch_up(work, guest)
@@ -104,7 +104,7 @@ def end(work: UserUnitOfWork, *, person_id: int) -> EmailGuest:
     """
     group = member_queries.lock(work.session, work.sig.id)
     guest = _find_guest(work, person_id)
-    membership = guest.member.place
+    membership = guest.member.membership
     rules.require_sponsor(group.member(work.caller.person.id), membership)
     expired = replace(membership, expires_on=work.today - timedelta(days=1))
     member_rows.set_membership(work.session, expired)
@@ -144,7 +144,7 @@ def _store(
         person = member_rows.add_person(session, Person(display_name=name))
     else:
         person = member_rows.rename_person(session, existing.member.person.id, name)
-    invited_by = existing.member.place.invited_by if existing else None
+    invited_by = existing.member.membership.invited_by if existing else None
     membership = Membership(
         sig_id=sig_id,
         person_id=person.id,
@@ -163,7 +163,7 @@ def _store(
 
 
 def _view(guest: EmailRecipient, organisation: str) -> EmailGuest:
-    person, membership = guest.member.person, guest.member.place
+    person, membership = guest.member.person, guest.member.membership
     return EmailGuest(
         person_id=person.id,
         name=person.display_name,

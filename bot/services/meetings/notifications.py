@@ -50,14 +50,14 @@ def announce_change(work: UnitOfWork, meeting: Meeting, *, kind: MessageKind) ->
     _post(work, meeting, kind=kind, due=work.now)
 
 
-def with_series(work: UnitOfWork, meeting: Meeting, *, news: OutboxMessage) -> None:
-    """Update a meeting that was rescheduled or cancelled by ``news`` of its series.
+def with_series(work: UnitOfWork, meeting: Meeting, *, announcement: OutboxMessage) -> None:
+    """Update a meeting that was rescheduled or cancelled by ``announcement`` of its series.
 
     A calendar file is sent if the meeting was already announced. Otherwise its
     announcement is replanned, if it still takes place.
     """
     if not _supersede(work, meeting):
-        calendars.attach_file(work, meeting, notice=news)
+        calendars.attach_file(work, meeting, notice=announcement)
     elif meeting.is_upcoming:
         announce(work, meeting)
 
@@ -121,7 +121,7 @@ def series_for_message(
     announcement = SeriesAnnouncement(
         series=series,
         meetings=tuple(m for m in meetings if m.is_upcoming),
-        called_off=tuple(
+        cancelled=tuple(
             m for m in meetings if m.is_cancelled and m.occurs_on and m.occurs_on > last
         ),
     )

@@ -12,15 +12,15 @@ from storage.group import sigs as sig_rows
 
 
 @query(Permission.READ_MEETINGS)
-def listed(work: UserUnitOfWork, *, which: MeetingFilter) -> MeetingList:
+def listed(work: UserUnitOfWork, *, period: MeetingFilter) -> MeetingList:
     """Return the meetings that the caller may attend."""
-    meetings = [m for m in visible_meetings(work) if _kind(m, work.now) is which]
+    meetings = [m for m in visible_meetings(work) if _kind(m, work.now) is period]
     meetings.sort(
         key=lambda m: (m.starts_at, m.number),
-        reverse=which is not MeetingFilter.COMING,
+        reverse=period is not MeetingFilter.COMING,
     )
     may_schedule = work.may(Permission.SCHEDULE_MEETINGS)
-    return MeetingList(which=which, meetings=tuple(meetings), may_schedule=may_schedule)
+    return MeetingList(filter=period, meetings=tuple(meetings), may_schedule=may_schedule)
 
 
 @query(Permission.READ_MEETINGS)

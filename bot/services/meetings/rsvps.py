@@ -53,7 +53,7 @@ _GONE = (
 
 @command(Permission.ANSWER_MEETING)
 def answer(
-    work: UserUnitOfWork, *, meeting_id: int, said: Rsvp, represented_by: str = ""
+    work: UserUnitOfWork, *, meeting_id: int, rsvp: Rsvp, represented_by: str = ""
 ) -> RsvpView:
     """Save the caller's reply, replacing any earlier one."""
     meeting, caller = get_by_id(work, meeting_id, missing=_GONE), work.caller
@@ -62,8 +62,8 @@ def answer(
     reply = StoredRsvp(
         person_id=caller.person.id,
         cluster_id=caller.actor.cluster_id if is_representative else None,
-        answer=said,
-        represented_by=represented_by if said is Rsvp.REPRESENTED else "",
+        answer=rsvp,
+        represented_by=represented_by if rsvp is Rsvp.REPRESENTED else "",
     )
     if rsvp_rows.answer(work.session, meeting.id, reply):
         work.audit("answered", "meeting", meeting.id)
@@ -171,16 +171,16 @@ def _forecast(
 ) -> AttendanceForecast:
     """Forecast attendance from the replies of current cluster representatives."""
     answers = (
-        ClusterReply(cluster=seats.key_of(member.place.cluster_id), answer=reply.answer)
+        ClusterReply(cluster=seats.key_of(member.membership.cluster_id), answer=reply.answer)
         for member, reply in replies
-        if member.is_active and member.place.role in REPRESENTATIVE_ROLES
+        if member.is_active and member.membership.role in REPRESENTATIVE_ROLES
     )
     percent = sig.quorum_percent
     expected = forecast(
         answers, clusters=seats.active, lineage=seats.lineage, percent=percent
     )
     return replace(
-        expected, needed=quorum_size(len(seats.lineage.voices(seats.voting)), percent)
+        expected, needed=quorum_size(len(seats.lineage.vote_holders(seats.voting)), percent)
     )
 
 
@@ -193,9 +193,9 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
     guests = (
         PersonReply(
             user_id=member.person.user_id,
-            role=member.place.role.replace("_", " "),
-            cluster=names.get(member.place.cluster_id)
-            if member.place.role in REPRESENTATIVE_ROLES
+            role=member.membership.role.replace("_", " "),
+            cluster=names.get(member.membership.cluster_id)
+            if member.membership.role in REPRESENTATIVE_ROLES
             else None,
             answer=reply.answer,
             represented_by=reply.represented_by,
@@ -203,13 +203,13 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
         for member, reply in replies
     )
     others = (
-        r for member, r in replies if member.place.role not in REPRESENTATIVE_ROLES
+        r for member, r in replies if member.membership.role not in REPRESENTATIVE_ROLES
     )
     return RsvpView(
         meeting=meeting,
         forecast=_forecast(work.sig, seats, replies),
         names=seats.names if may_see else {},
-        own=own.answer if own else None,
+        own_reply=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
         guests=tuple(guests) if may_see else (),
         others=sum(r.answer in {Rsvp.YES, Rsvp.REPRESENTED} for r in others),

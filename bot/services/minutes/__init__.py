@@ -79,7 +79,7 @@ def edit(
         submitted = MinutesVersion(
             revision=revision, body=tidied, sha256=digest(tidied)
         )
-        return EditResult(stored=latest, typed=submitted)
+        return EditResult(stored=latest, unsaved=submitted)
     reason = normalise_line(reason)[: rules.MAX_REASON]
     stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     _changed(work, meeting, "wrote minutes")
@@ -137,7 +137,7 @@ def circulate(
         latest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     minutes_rows.set_status(work.session, meeting.id, status)
     key = _circulated_key(meeting.id, latest.revision)
-    work.post_news(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
     _changed(work, meeting, "circulated")
     return _after_status_change(work, number)
 
@@ -159,7 +159,7 @@ def publish(
     is_new = is_posted and outbox.by_key(work.session, key) is None
     if is_new:
         minutes_rows.set_status(work.session, meeting.id, rules.circulated(meeting))
-        work.post_news(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+        work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
         meeting_reminders.replan(work, {meeting.number})
     _changed(work, meeting, "circulated" if is_new else "wrote minutes")
     return is_new
@@ -237,7 +237,7 @@ def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback
     is_new = minutes_rows.settle(work.session, answer_id)
     if is_new:
         _changed(work, meeting, "settled")
-    return SavedFeedback(answer=feedback, is_new=is_new)
+    return SavedFeedback(feedback=feedback, is_new=is_new)
 
 
 @meeting_loader
@@ -335,7 +335,7 @@ def _save_feedback(
             kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
             work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)
-    return SavedFeedback(answer=replace(feedback, id=new_id or 0), is_new=bool(new_id))
+    return SavedFeedback(feedback=replace(feedback, id=new_id or 0), is_new=bool(new_id))
 
 
 def _require_finished(record: MinutesSource, revision: int) -> None:
@@ -351,7 +351,7 @@ def _require_finished(record: MinutesSource, revision: int) -> None:
             f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
             "mark each correction as resolved first."
         )
-    if record.takes_in.goes_beyond(latest.takes_in):
+    if record.takes_in.exceeds(latest.takes_in):
         raise InvalidTransitionError(
             f"Something has been added to {ref} since these minutes were written. "
             "Please circulate them again so that everyone can see it."
@@ -373,6 +373,6 @@ def _changed(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
     for version in versions:
         key = _circulated_key(meeting.id, version.revision)
         if outbox.by_key(work.session, key) is not None:
-            work.post_news(
+            work.post_announcement(
                 MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}"
             )

@@ -73,7 +73,7 @@ def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
     started = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     started = meetings.change(work.session, work.sig.id, started)
     work.audit("started", "meeting", started.id)
-    work.post_news(MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id))
+    work.post_announcement(MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id))
     meeting_reminders.replan(work, {started.number})
     return started
 
@@ -90,7 +90,7 @@ def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
         )
     ended = close(work, meeting, ended_at=work.now)
     key, thread = f"meeting:{ended.id}:ended", thread_of(work, ended.id)
-    work.post_news(MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread)
+    work.post_announcement(MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread)
     carryover.carry_over(work, ended)
     return ended
 
@@ -106,7 +106,7 @@ def close(work: UnitOfWork, meeting: Meeting, *, ended_at: datetime) -> Meeting:
     ended = meetings.change(work.session, work.sig.id, ended)
     work.audit("ended", "meeting", ended.id)
     if thread_start:
-        work.post_news(
+        work.post_announcement(
             MessageKind.MEETING_CLOSED, ended.id, key=f"meeting:{ended.id}:closed"
         )
     carryover.close(work, meeting)
@@ -198,7 +198,7 @@ def note(
     stored = minutes_rows.add(work.session, new, source=source)
     work.audit("noted", "note", stored.id)
     key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
-    work.post_news(MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread)
+    work.post_announcement(MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread)
     return SavedNote(note=stored, meeting=meeting)
 
 
@@ -225,11 +225,11 @@ def change_note(
     if edited == saved.note:
         return EditResult(stored=saved.note)
     if saved.note.version != version:
-        return EditResult(stored=saved.note, typed=edited)
+        return EditResult(stored=saved.note, unsaved=edited)
     stored = minutes_rows.save(work.session, edited)
     work.audit("changed note", "note", stored.id)
     key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, saved.meeting.id)
-    work.post_news(
+    work.post_announcement(
         MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread_key=thread
     )
     return EditResult(stored=stored)
@@ -264,7 +264,7 @@ def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
     """Load everything recorded about a meeting."""
     session, sig = work.session, work.sig
     directory = work.directory()
-    all_actions = action_rows.all_actions(session, sig.id, who=directory)
+    all_actions = action_rows.all_actions(session, sig.id, parties=directory)
 
     def to_minuted(actions: Iterable[ActionItem]) -> tuple[MinutedAction, ...]:
         items = list(actions)

@@ -172,7 +172,7 @@ def channel_lost(
         clock,
         team_id=sig.team_id,
         channel_id=channel_id,
-        sighting=ChannelState(status=status),
+        state=ChannelState(status=status),
     )
     return True
 

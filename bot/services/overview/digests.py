@@ -74,11 +74,11 @@ def _digest_for(work: UnitOfWork, reader: Member) -> Digest:
         reviews=_reviews(work, reader),
         polls=tuple(_polls(work, reader, roster)),
         rounds=_rounds(work, reader, roster),
-        calls=surveys.waiting_for(work, reader, roster),
+        surveys=surveys.waiting_for(work, reader, roster),
         meeting=_meeting(work, reader),
         sections=_sections(work, reader),
         missed=missed,
-        inbox=inbox.pending(work) if reader.place.role in LEADERS else Inbox(),
+        inbox=inbox.pending(work) if reader.membership.role in LEADERS else Inbox(),
     )
 
 
@@ -89,9 +89,9 @@ def setting(work: UserUnitOfWork) -> DigestSetting:
 
 
 @command(Permission.READ_ACTIONS)
-def pause(work: UserUnitOfWork, *, for_good: bool = False) -> DigestSetting:
+def pause(work: UserUnitOfWork, *, permanently: bool = False) -> DigestSetting:
     """Pause the caller's digest for four weeks, or turn it off."""
-    until = None if for_good else work.today + reminders.PAUSE
+    until = None if permanently else work.today + reminders.PAUSE
     action_reminders.pause(
         work.session, work.sig.id, work.caller.person.id, until=until
     )
@@ -141,14 +141,14 @@ def _actions(
         return (), more
     directory = work.directory()
     ranks = {task.number: rank for rank, task in enumerate(urgent)}
-    actions = action_rows.all_actions(session, sig_id, who=directory)
+    actions = action_rows.all_actions(session, sig_id, parties=directory)
     selected = [action for action in actions if action.number in ranks]
     selected.sort(key=lambda action: ranks[action.number])
-    return common.views_of(session, sig_id, selected, who=directory), more
+    return common.views_of(session, sig_id, selected, parties=directory), more
 
 
 def _reviews(work: UnitOfWork, reader: Member) -> tuple[Practice, ...]:
-    if reader.place.role not in Permission.REVIEW_PRACTICE.roles:
+    if reader.membership.role not in Permission.REVIEW_PRACTICE.roles:
         return ()
     queue = review_rows.queue(work.session, work.sig.id, reader.person.id)
     return tuple(practice for _, practice in queue)
@@ -156,7 +156,7 @@ def _reviews(work: UnitOfWork, reader: Member) -> tuple[Practice, ...]:
 
 def _roster_if_representative(work: UnitOfWork, reader: Member) -> tuple[Member, ...]:
     """Return the roster if the reader represents a cluster, otherwise nothing."""
-    if reader.place.role not in REPRESENTATIVE_ROLES or reader.place.cluster_id is None:
+    if reader.membership.role not in REPRESENTATIVE_ROLES or reader.membership.cluster_id is None:
         return ()
     return work.roster()
 
@@ -176,7 +176,7 @@ def _rounds(
     work: UnitOfWork, reader: Member, members: tuple[Member, ...]
 ) -> tuple[RecommendationRecord, ...]:
     """Return the recommendations awaiting this person's reply for their cluster."""
-    cluster_id = reader.place.cluster_id or 0
+    cluster_id = reader.membership.cluster_id or 0
     voter = reachable_representatives(members).get(cluster_id)
     if voter is None or voter.person.id != reader.person.id:
         return ()
@@ -185,7 +185,7 @@ def _rounds(
 
 def _meeting(work: UnitOfWork, reader: Member) -> Meeting | None:
     """Return the next meeting, if it is soon and this person has not replied."""
-    invited = reader.place.meetings if reader.place.role is Role.EXTERNAL else None
+    invited = reader.membership.meetings if reader.membership.role is Role.EXTERNAL else None
     window = work.now, work.now + rules.MEETING_NEAR
     upcoming = [
         meeting
@@ -202,7 +202,7 @@ def _meeting(work: UnitOfWork, reader: Member) -> Meeting | None:
 
 def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     """Return the meeting their cluster missed, if its minutes were posted last week."""
-    if reader.place.role not in REPRESENTATIVE_ROLES or reader.place.cluster_id is None:
+    if reader.membership.role not in REPRESENTATIVE_ROLES or reader.membership.cluster_id is None:
         return None
     monday = week_start(work.now, work.sig.zone_for(reader.person.zone))
     kind, since = MessageKind.MINUTES_CIRCULATED, After(monday - WEEK)
@@ -212,7 +212,7 @@ def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     ids = [message.object_id for message in posted if message.due_at < monday]
     if not ids:
         return None
-    cluster = work.directory().clusters.get(reader.place.cluster_id)
+    cluster = work.directory().clusters.get(reader.membership.cluster_id)
     missed = [
         meeting
         for meeting in meeting_rows.all_meetings(work.session, work.sig.id, id=ids)
@@ -222,11 +222,11 @@ def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
 
 
 def _sections(work: UnitOfWork, reader: Member) -> tuple[Section, ...]:
-    is_representative = reader.place.role in REPRESENTATIVE_ROLES
+    is_representative = reader.membership.role in REPRESENTATIVE_ROLES
     owned = section_rows.owned_by(
         work.session,
         work.sig.id,
         reader.person.id,
-        cluster_id=reader.place.cluster_id if is_representative else None,
+        cluster_id=reader.membership.cluster_id if is_representative else None,
     )
     return digests.unwritten(owned, work.today)

@@ -103,7 +103,7 @@ def _page_offsets(
 
 
 def record_published(
-    db: Database, clock: Clock, *, screen: HomeScreen, shown_hash: str | None, mark: str
+    db: Database, clock: Clock, *, screen: HomeScreen, shown_hash: str | None, fingerprint: str
 ) -> None:
     """Record the view that was published.
 
@@ -116,7 +116,7 @@ def record_published(
     values: dict[str, Any] = {
         "seen_event": screen.event,
         "shown_hash": shown_hash,
-        "fingerprint": mark,
+        "fingerprint": fingerprint,
     }
     with db.begin() as session:
         stored = home_rows.lock(session, person_id)
@@ -203,15 +203,15 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
         try:
             require_access(clock, caller)
         except NotAllowedError as error:
-            return replace(empty, refused=str(error))
+            return replace(empty, denial=str(error))
         work = UserUnitOfWork.for_caller(caller, session, clock())
         return replace(empty, home=_read(work, tab.places if tab else {}))
 
 
 @query(None)
-def read(work: UserUnitOfWork, *, places: PageOffsets) -> Home:
+def read(work: UserUnitOfWork, *, offsets: PageOffsets) -> Home:
     """Return the caller's Home, with one page of each list."""
-    return _read(work, places)
+    return _read(work, offsets)
 
 
 def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
@@ -233,14 +233,14 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         rounds=_rounds(work, offsets),
         sections=home_rows.sections(session, owner),
         edition=status_rows.last_edition(session, sig_id),
-        calls=surveys.open_survey_views(work, actor),
-        holes=_chair_alerts(work) if is_leader else None,
+        surveys=surveys.open_survey_views(work, actor),
+        alerts=_chair_alerts(work) if is_leader else None,
         inbox=inbox.for_caller(work),
         first_steps=checklist.of_group(work) if is_leader else FirstSteps(),
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
-        is_unfolded=bool(offsets.get(HomeList.REST)),
+        is_expanded=bool(offsets.get(HomeList.REST)),
     )
 
 
@@ -268,8 +268,8 @@ def _next(work: UserUnitOfWork) -> NextMeeting | None:
     return NextMeeting(
         meeting=meeting,
         forecast=rsvps.forecast_of(work, meeting),
-        own=rsvp.answer if rsvp else None,
-        own_represented_by=rsvp.represented_by if rsvp else "",
+        reply=rsvp.answer if rsvp else None,
+        represented_by=rsvp.represented_by if rsvp else "",
     )
 
 

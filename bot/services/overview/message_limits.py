@@ -46,7 +46,7 @@ def hold_back(
         ):
             # Midweek lands in the next week even if the clocks change.
             monday = rules.week_start(start + rules.WEEK * 1.5, zone) + _MORNING
-            until = work.sig.when_awake(monday, reader.person.zone)
+            until = work.sig.after_quiet_hours(monday, reader.person.zone)
             later = replace(message, not_after=message.not_after and until + rules.WEEK)
             outbox.defer(session, later, worker=worker, until=until)
             return True

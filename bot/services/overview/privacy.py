@@ -112,26 +112,26 @@ def choices(work: UserUnitOfWork) -> PrivacyChoices:
     consents = privacy_queries.consents_of(work.session, work.sig.id, person.id)
     return PrivacyChoices(
         name=person.display_name,
-        said={**consents, Consent.REMINDERS: person.is_reminded},
+        consents={**consents, Consent.REMINDERS: person.is_reminded},
     )
 
 
 @command(None, after_access=True)
-def choose(work: UserUnitOfWork, *, name: str, said: Mapping[Consent, bool]) -> None:
+def choose(work: UserUnitOfWork, *, name: str, consents: Mapping[Consent, bool]) -> None:
     """Update the caller's name, and any consents that have changed."""
     person = members.person(work.session, work.caller.person.id)
     form = FormReader({"name": name})
-    is_needed = said.get(Consent.NAME) or not person.user_id
+    is_needed = consents.get(Consent.NAME) or not person.user_id
     missing = "Please enter your name or role." if is_needed else ""
     name = form.line("name", NAME_LIMIT, missing=missing) or ""
     form.raise_errors()
-    is_reminded = said.get(Consent.REMINDERS, person.is_reminded)
+    is_reminded = consents.get(Consent.REMINDERS, person.is_reminded)
     members.save_person(
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
     subject_key = work.session, work.sig.id, person.id
     for consent, before in privacy_queries.consents_of(*subject_key).items():
-        if said.get(consent, before) == before:
+        if consents.get(consent, before) == before:
             continue
         if consent is Consent.PRINT:
             privacy_queries.withdraw(*subject_key, work.today if before else None)
@@ -159,14 +159,14 @@ def preview(
     identifiers = _identifiers(work, person, names)
     deleted, anonymised = privacy_queries.erasure_counts(session, sig_id, person)
     return ErasurePreview(
-        goes=deleted,
-        stays=anonymised,
+        deleted=deleted,
+        retained=anonymised,
         names=identifiers.names,
         published=[
             edition.version
             for edition in editions.all_editions(session, sig_id)
             if edition.is_published
-            and identifiers.taken_out(edition.markdown) != edition.markdown
+            and identifiers.redact(edition.markdown) != edition.markdown
         ],
         is_elsewhere=privacy_queries.is_elsewhere(session, sig_id, person_id),
     )

@@ -48,11 +48,11 @@ def read(work: UserUnitOfWork) -> GroupStatus:
         edition=status_rows.last_edition(*group),
         missing=assemble(snapshot, as_of=day).missing,
         clusters=active(snapshot.clusters),
-        silent=without_contributions(
+        without_contributions=without_contributions(
             snapshot.clusters, practices, heirs=status_rows.heirs(*group)
         ),
         networks=len(active_networks(snapshot.networks, day)),
-        quiet=due_for_contact(snapshot.networks, day),
+        due_for_contact=due_for_contact(snapshot.networks, day),
         leaders=_for_leaders(work) if work.may(Permission.MANAGE_MEMBERS) else None,
     )
 

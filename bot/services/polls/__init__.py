@@ -95,16 +95,16 @@ def form_defaults(work: UserUnitOfWork) -> PollDraft:
 
 
 @query(Permission.POLL_DATES)
-def add_slots(work: UserUnitOfWork, *, values: FormValues, shown: int) -> PollDraft:
+def add_slots(work: UserUnitOfWork, *, values: FormValues, slot_count: int) -> PollDraft:
     """Return the form's input with fields for more times."""
-    return rules.with_more(PollDraft(values=values, shown=shown, zones=zones_of(work)))
+    return rules.with_more(PollDraft(values=values, slot_count=slot_count, zones=zones_of(work)))
 
 
 @query(Permission.POLL_DATES)
-def suggest(work: UserUnitOfWork, *, values: FormValues, shown: int) -> PollDraft:
+def suggest(work: UserUnitOfWork, *, values: FormValues, slot_count: int) -> PollDraft:
     """Return the form's input with suggested times filled in."""
     valid = values if values.get("zone") in known_zones() else {**values, "zone": None}
-    return _suggested(work, PollDraft(values=valid, shown=shown, zones=zones_of(work)))
+    return _suggested(work, PollDraft(values=valid, slot_count=slot_count, zones=zones_of(work)))
 
 
 @command(Permission.POLL_DATES)
@@ -198,7 +198,7 @@ def decide(work: UserUnitOfWork, *, poll_id: int, slot_id: int) -> PollView:
     meeting = scheduling_commands.create(
         work, new_meeting(**shared_fields(poll), **start_fields(slot))
     )
-    clusters = {m.person.id: m.place.cluster_id for m in work.roster()}
+    clusters = {m.person.id: m.membership.cluster_id for m in work.roster()}
     for vote in poll_rows.ballots(work.session, work.sig.id, poll.id):
         if vote.slot_id == slot.id and vote.person_id in clusters:
             reply = StoredRsvp(
@@ -280,7 +280,7 @@ def _require_open(work: UnitOfWork, poll: Poll) -> Poll:
 
 def _require_version(poll: Poll, version: int) -> None:
     if poll.version != version:
-        raise StaleVersionError(poll.stale)
+        raise StaleVersionError(poll.conflict_message)
 
 
 def _choosable(work: UnitOfWork, poll: Poll, slot_id: int) -> Slot:

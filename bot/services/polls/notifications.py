@@ -70,7 +70,7 @@ def notify_zone_change(work: UnitOfWork, poll: Poll) -> None:
     wanted = [
         PlannedMessage(
             key=f"poll:{poll.id}:zone:{poll.version}:{voter.id}",
-            due_at=work.sig.when_awake(work.now, voter.zone),
+            due_at=work.sig.after_quiet_hours(work.now, voter.zone),
             not_after=work.now + _EXPIRES_AFTER,
         ).message(kind, work.sig, poll.id, voter.user_id)
         for voter in _voters(work)
@@ -176,7 +176,7 @@ def _reminders(
     planned = outbox.MESSAGES.all(work.session, object_id=poll.id, kind=kind)
     for member in to_remind(work, poll, members):
         key = f"poll:{poll.id}:reminder:{int(ends.timestamp())}:{member.person.id}"
-        at = work.sig.when_awake(ends - _REMINDED_BEFORE, member.person.zone)
+        at = work.sig.after_quiet_hours(ends - _REMINDED_BEFORE, member.person.zone)
         if at > work.now or key in {message.key for message in planned}:
             due = PlannedMessage(key=key, due_at=at, not_after=ends)
             yield due.message(kind, work.sig, poll.id, member.person.user_id)
@@ -217,14 +217,14 @@ def _voters(work: UnitOfWork) -> list[Person]:
         member.person
         for member in work.roster()
         if member.is_active
-        and member.place.cluster_id is not None
-        and can_represent_cluster(member.place.role)
+        and member.membership.cluster_id is not None
+        and can_represent_cluster(member.membership.role)
     ]
 
 
 def _may_decide(member: Member) -> bool:
     """Whether a member receives the result and may decide."""
-    return member.is_active and member.place.role in Permission.POLL_DATES.roles
+    return member.is_active and member.membership.role in Permission.POLL_DATES.roles
 
 
 def _channel_key(poll_id: int) -> str:

@@ -53,7 +53,7 @@ class PracticeFormOptions:
     themes: tuple[Theme, ...]
     clusters: tuple[Cluster, ...]
     drafts: tuple[Practice, ...]
-    beginning: PracticeContent
+    defaults: PracticeContent
 
 
 @query(Permission.SUBMIT_PRACTICE)
@@ -67,7 +67,7 @@ def choices(work: UserUnitOfWork) -> PracticeFormOptions:
         themes=theme_rows.themes(session, sig.id),
         clusters=work.active_clusters() if asks_cluster else (),
         drafts=practice_rows.drafts_of(session, sig.id, caller.person.id),
-        beginning=default_content(work, caller.actor.cluster_id),
+        defaults=default_content(work, caller.actor.cluster_id),
     )
 
 
@@ -134,8 +134,8 @@ def save_draft(
     nonce: str,
     change: ContentChange,
     cluster_id: int | None = None,
-    call_id: int | None = None,
-    strict: ContentCheck = validation.check_lengths,
+    survey_id: int | None = None,
+    check: ContentCheck = validation.check_lengths,
 ) -> Practice:
     """Save the form so far; the same nonce updates the same draft.
 
@@ -146,12 +146,12 @@ def save_draft(
     if draft.number is not None:
         return draft
     content, is_new = validation.tidy(change(draft.content)), not draft.id
-    validation.require_valid(strict(content))
+    validation.require_valid(check(content))
     if is_new:
         draft = _added(work, replace(draft, content=content), nonce)
     if draft.number is None and not (is_new and draft.content == content):
         draft = practice_rows.save_draft(work.session, replace(draft, content=content))
-    survey_links.link_practice(work.session, work.sig.id, call_id, draft.id)
+    survey_links.link_practice(work.session, work.sig.id, survey_id, draft.id)
     return draft
 
 
@@ -244,7 +244,7 @@ def submit_idea(work: UnitOfWork, idea: Practice, *, needed: int) -> Practice:
     after = idea.submit(idea.number or 0, work.now)
     attach_to_surveys(work, idea)
     practice = notifications.apply_transition(work, PracticeEvent.SUBMIT, idea, after)
-    notifications.ask_reviewers(work, practice, needed=needed, is_known=True)
+    notifications.ask_reviewers(work, practice, needed=needed, was_idea=True)
     return practice
 
 
@@ -265,14 +265,14 @@ class SubmissionWarnings:
     practices, and ``editable`` the ids of those that the author may edit.
     """
 
-    warned: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    contacts: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     confirmed: frozenset[str] = frozenset()
-    alike: tuple[Practice, ...] = ()
+    duplicates: tuple[Practice, ...] = ()
     editable: tuple[int, ...] = ()
 
     def __bool__(self) -> bool:
         """Return whether there are any warnings."""
-        return bool(self.warned or self.alike)
+        return bool(self.contacts or self.duplicates)
 
 
 @query(Permission.SUBMIT_PRACTICE)
@@ -299,14 +299,14 @@ def submission_warnings(
     require_entry(work, content, declaration)
     if warnings := _warned(contacts_in(content), confirmed):
         return warnings
-    duplicates = possible_duplicates(work, content, besides=draft.id if draft else None)
+    duplicates = possible_duplicates(work, content, exclude=draft.id if draft else None)
     practices = tuple(duplicate.practice for duplicate in duplicates)
     editable = tuple(
         practice.id
         for practice in practices
         if queries.may_edit(work.clock, caller, practice)
     )
-    return SubmissionWarnings(confirmed=confirmed, alike=practices, editable=editable)
+    return SubmissionWarnings(confirmed=confirmed, duplicates=practices, editable=editable)
 
 
 @query(None)
@@ -339,7 +339,7 @@ def idea_warnings(
     if draft is not None:
         require_own(work.caller, draft)
     before = draft.content if draft else PracticeContent()
-    return _warned(contacts_in(idea.onto(before)), confirmed)
+    return _warned(contacts_in(idea.apply_to(before)), confirmed)
 
 
 @command(None)
@@ -391,5 +391,5 @@ def _warned(
 ) -> SubmissionWarnings:
     remaining = unconfirmed(contacts, confirmed | existing)
     return SubmissionWarnings(
-        warned=remaining, confirmed=confirmed | fingerprints(remaining)
+        contacts=remaining, confirmed=confirmed | fingerprints(remaining)
     )

@@ -33,7 +33,7 @@ class PracticeEditResult:
     content: PracticeContent
     is_saved: bool = False
     is_submitted: bool = False
-    others: tuple[str, ...] = ()
+    conflicts: tuple[str, ...] = ()
     since: int = 1
 
 
@@ -58,12 +58,12 @@ def keep_edit(
     practice_id: int,
     revision: int,
     change: ContentChange,
-    strict: ContentCheck = check_lengths,
+    check: ContentCheck = check_lengths,
 ) -> PracticeEditResult:
     """Save the caller's private working copy."""
     practice = editable(work, practice_id)
     content = tidy(change(drafts.working_content(work, practice)))
-    require_valid(strict(content))
+    require_valid(check(content))
     return _save_working_copy(work, practice, content, since=revision)
 
 
@@ -118,5 +118,5 @@ def _save_working_copy(
     )
     practice_rows.save_working_copy(work.session, edit)
     return PracticeEditResult(
-        practice=practice, content=content, others=conflicts, since=since
+        practice=practice, content=content, conflicts=conflicts, since=since
     )

@@ -202,7 +202,7 @@ def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
         sig = groups[candidate.sig_id]
         zone = sig.zone_for(candidate.zone)
         moment = next_morning(now, zone)
-        due = sig.when_awake(moment, candidate.zone)
+        due = sig.after_quiet_hours(moment, candidate.zone)
         message = partial(
             OutboxMessage, sig_id=sig.id, recipient=candidate.user_id, due_at=due
         )

@@ -82,10 +82,10 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
 
 @command(Permission.SUBMIT_PRACTICE)
 def import_form(
-    work: UserUnitOfWork, *, reading: ParsedForm
+    work: UserUnitOfWork, *, form: ParsedForm
 ) -> tuple[StoredDraft, ...]:
     """Import all practices in a form as the caller's drafts, atomically."""
-    return _import_form(work, work.caller.person.id, reading)
+    return _import_form(work, work.caller.person.id, form)
 
 
 def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig | None]:
@@ -110,7 +110,7 @@ def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
 
 
 def import_form_for(
-    db: Database, clock: Clock, *, sig: Sig, cluster: str, reading: ParsedForm
+    db: Database, clock: Clock, *, sig: Sig, cluster: str, form: ParsedForm
 ) -> tuple[StoredDraft, ...]:
     """Import a form as drafts of a cluster's representative, and notify them.
 
@@ -121,7 +121,7 @@ def import_form_for(
     with db.begin() as session:
         person = _sponsor(session, sig, cluster).person
         work = UnitOfWork(session=session, sig=sig, now=clock())
-        drafts = _import_form(work, person.id, reading)
+        drafts = _import_form(work, person.id, form)
         for draft in drafts:
             _notify_sponsor(work, draft, person)
     return drafts
@@ -175,7 +175,7 @@ def _import_form(
         raise InvalidInputError({"file": "This form has errors that need correcting."})
     drafts = []
     for position, parsed in enumerate(form.practices):
-        nonce = nonce_of_file(form.digest, person_id=person_id, place=position)
+        nonce = nonce_of_file(form.digest, person_id=person_id, position=position)
         drafts.append(store_draft(work, person_id, nonce, parsed.content))
     return tuple(drafts)
 

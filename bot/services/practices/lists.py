@@ -104,7 +104,7 @@ def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
     selection = _filtered(work, filters)
     numbered = tuple(practice for practice in selection.practices if practice.number)
     if not numbered:
-        others = ", ".join(replace(selection.filters, mine=False).words)
+        others = ", ".join(replace(selection.filters, mine=False).phrases)
         start = "You have" if selection.filters.mine else "There are"
         matching = others and f" matching {others}"
         raise NotFoundError(f"{start} no practices{matching} to export.")

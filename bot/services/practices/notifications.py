@@ -115,13 +115,13 @@ def log_and_notify(
     if is_new or (
         event is PracticeEvent.SUBMIT and not outbox.by_key(work.session, key)
     ):
-        work.post_news(MessageKind.PRACTICE_SUBMITTED, practice.id, key=key)
+        work.post_announcement(MessageKind.PRACTICE_SUBMITTED, practice.id, key=key)
     elif practice.number:
-        work.post_news(
+        work.post_announcement(
             MessageKind.PRACTICE_REFRESH, practice.id, key=f"{prefix}:refresh"
         )
     for survey_id in survey_links.of_practice(work.session, practice.id):
-        work.post_news(
+        work.post_announcement(
             MessageKind.CALL_REFRESH, survey_id, key=f"call:{survey_id}:{prefix}"
         )
 
@@ -151,7 +151,7 @@ def refresh(work: UserUnitOfWork, *, practice: Practice) -> None:
     if practice.number:
         prefix = f"practice:{practice.id}:v{practice.version}"
         key = f"{prefix}:refresh:{work.now:%Y%m%d%H%M}"
-        work.post_news(MessageKind.PRACTICE_REFRESH, practice.id, key=key)
+        work.post_announcement(MessageKind.PRACTICE_REFRESH, practice.id, key=key)
 
 
 def schedule_reminders(
@@ -167,7 +167,7 @@ def schedule_reminders(
             subject.id,
             to=to,
             key=_reminder_key(subject, days),
-            due=work.sig.when_awake(since + timedelta(days=days), zone),
+            due=work.sig.after_quiet_hours(since + timedelta(days=days), zone),
             until=_REMINDER_TTL,
         )
         for days in REMINDER_DAYS
@@ -204,7 +204,7 @@ def ask_reviewers(
     practice: Practice,
     *,
     needed: int,
-    is_known: bool = False,
+    was_idea: bool = False,
     before: int | None = None,
 ) -> None:
     """Request the reviews needed, preferring the reviewers of revision ``before``.
@@ -217,8 +217,8 @@ def ask_reviewers(
     candidates = {candidate.person_id: candidate for candidate in _candidates(work)}
     if not any(candidate.role is Role.REVIEWER for candidate in candidates.values()):
         if before:
-            close_reviews(work, practice, before, is_told=False)
-        if is_known:
+            close_reviews(work, practice, before, notify=False)
+        if was_idea:
             notify_leaders(work, practice, MessageKind.REVIEW_MISSING)
         return
     used_clusters = []
@@ -239,7 +239,7 @@ def ask_reviewers(
             )
             used_clusters.append(candidate.cluster_id or 0)
     if before:
-        close_reviews(work, practice, before, is_told=False)
+        close_reviews(work, practice, before, notify=False)
     missing = max(needed - len(used_clusters), 0)
     chosen = choose_reviewers(
         candidates.values(), practice, taken=used_clusters, count=missing
@@ -293,7 +293,7 @@ def _request_review(
 
 
 def close_reviews(
-    work: UnitOfWork, practice: Practice, revision: int, *, is_told: bool = True
+    work: UnitOfWork, practice: Practice, revision: int, *, notify: bool = True
 ) -> None:
     """Close a revision's open reviews, and optionally ``notify`` the reviewers."""
     for review in reviews.of_revision(work.session, practice.id, revision):
@@ -301,7 +301,7 @@ def close_reviews(
         if review.state is not ReviewState.OPEN:
             continue
         reviews.close(work.session, review)
-        if is_told and review.reviewer_id is not None:
+        if notify and review.reviewer_id is not None:
             user_id = member_rows.person(work.session, review.reviewer_id).user_id
             kind, key = MessageKind.REVIEW_OVER, f"review:{review.id}:over"
             work.enqueue(kind, review.id, to=user_id, key=key, until=ANNOUNCEMENT_TTL)

@@ -323,7 +323,7 @@ class PossibleDuplicate(NamedTuple):
 
 
 def possible_duplicates(
-    work: UserUnitOfWork, content: PracticeContent, *, besides: int | None = None
+    work: UserUnitOfWork, content: PracticeContent, *, exclude: int | None = None
 ) -> tuple[PossibleDuplicate, ...]:
     """Return up to three possible duplicates, most similar first.
 
@@ -331,7 +331,7 @@ def possible_duplicates(
     something about the others. ``exclude`` is the id of the practice being checked.
     """
     session, reach = work.session, reach_of(work.clock, work.caller)
-    others = index.visible_versions(session, work.sig.id, reach=reach, besides=besides)
+    others = index.visible_versions(session, work.sig.id, reach=reach, exclude=exclude)
     gists = index.folded_gists(session, others)
     matches = most_similar(folded(gist_of(content)), gists)
     loaded = texts(session, [match.practice_id for match in matches])

@@ -73,7 +73,7 @@ class ReviewTask:
 
     practice: Practice
     review: Review
-    sent: ReviewSubmission = ReviewSubmission.GIVEN
+    result: ReviewSubmission = ReviewSubmission.GIVEN
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,7 +86,7 @@ class ReviewSummary:
     has_reviewers: bool = True
 
     @property
-    def asked(self) -> tuple[Cluster, ...]:
+    def reviewer_clusters(self) -> tuple[Cluster, ...]:
         """The reviewers' clusters; the reviewers themselves stay anonymous."""
         clusters = (
             self.clusters.get(review.cluster_id or 0) for review in self.reviews
@@ -238,7 +238,7 @@ def give(
     review = replace(review, opinion=opinion)
     if result is not ReviewSubmission.GIVEN:
         saved = review_rows.save(work.session, review)
-        return ReviewTask(practice=practice, review=saved, sent=result)
+        return ReviewTask(practice=practice, review=saved, result=result)
     submitted = replace(review, state=ReviewState.GIVEN, given_at=work.now)
     review = review_rows.save(work.session, submitted)
     notifications.cancel_reminders(work, review)

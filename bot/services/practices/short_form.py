@@ -61,7 +61,7 @@ def share(
     *,
     nonce: str,
     idea: ShortFormAnswers,
-    call_id: int | None = None,
+    survey_id: int | None = None,
     needed: int = DEFAULT_REVIEWS,
 ) -> Practice:
     """Number and announce a practice: submitted if it has consent, else an idea.
@@ -80,7 +80,7 @@ def share(
     practice = practice_rows.submit(work.session, transition(number, work.now), nonce)
     if practice.number != number:  # a concurrent submission of the same form won
         return practice
-    survey_links.link_practice(work.session, work.sig.id, call_id, practice.id)
+    survey_links.link_practice(work.session, work.sig.id, survey_id, practice.id)
     drafts.attach_to_surveys(work, practice)
     if not idea.may_print:
         notifications.log_and_notify(work, PracticeEvent.SHARE, practice, is_new=True)
@@ -122,7 +122,7 @@ def complete(
 
 
 def _checked(idea: ShortFormAnswers, before: PracticeContent) -> PracticeContent:
-    content = validation.tidy(idea.onto(before))
+    content = validation.tidy(idea.apply_to(before))
     validation.require_valid(idea.check(content))
     return content
 

@@ -40,7 +40,7 @@ def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationVie
     seats, number = seats_of(work), record.recommendation.decision
     decision = decision_rows.find(work.session, work.sig.id, number) if number else None
     view = RecommendationView(
-        proposed=record,
+        record=record,
         tally=tally_round(record, seats.voting, seats.lineage),
         names=seats.names,
         meeting=decision.meeting if decision else None,
@@ -48,16 +48,16 @@ def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationVie
     if not isinstance(work, UserUnitOfWork):
         return view
     own_key = seats.key_of(work.caller.actor.cluster_id)
-    voter = seats.lineage.voice(own_key) if own_key else None
+    voter = seats.lineage.vote_holder(own_key) if own_key else None
     is_editable = record.is_open and not record.has_open_round
     can_vote = voter is not None and work.may(Permission.VOTE)
     return replace(
         view,
         author=view.names.get(seats.key_of(record.author_cluster_id), ""),
-        mine=next((r for r in view.tally.said if r.cluster == voter), None),
+        own_stance=next((r for r in view.tally.replies if r.cluster == voter), None),
         may_edit=may_amend(work, record)
         or (is_editable and is_author_or_editor(work, record)),
-        may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
+        may_decide=work.may(Permission.RULE_RECOMMENDATIONS),
         may_answer=record.accepts_replies(work.now) and can_vote,
     )
 
@@ -75,7 +75,7 @@ def may_amend(work: UserUnitOfWork, record: RecommendationRecord) -> bool:
 
 def success(work: UserUnitOfWork, record: RecommendationRecord) -> RecommendationResult:
     """Return a successful result with the recommendation's current state."""
-    return RecommendationResult(standing=view_of(work, record))
+    return RecommendationResult(view=view_of(work, record))
 
 
 def stale_result(
@@ -84,7 +84,7 @@ def stale_result(
     """Return the result for a command that was based on an outdated version."""
     changed = changed_since(record, seen)
     return RecommendationResult(
-        standing=view_of(work, record), is_done=False, changed=changed
+        view=view_of(work, record), is_saved=False, changed=changed
     )
 
 
@@ -104,7 +104,7 @@ def list_recommendations(work: UserUnitOfWork) -> tuple[RecommendationView, ...]
         view_of(work, record)
         for record in recommendation_rows.listed(work.session, work.sig.id)
     ]
-    return tuple(sorted(views, key=lambda view: not view.proposed.is_open))
+    return tuple(sorted(views, key=lambda view: not view.record.is_open))
 
 
 @query(Permission.READ_WHITEPAPER)
@@ -152,7 +152,7 @@ def form_options(
 
 @command(Permission.PROPOSE_RECOMMENDATION)
 def propose(
-    work: UserUnitOfWork, *, nonce: str, typed: FormValues
+    work: UserUnitOfWork, *, nonce: str, values: FormValues
 ) -> RecommendationView:
     """Save a new recommendation and notify the chairs; idempotent by nonce."""
     record = recommendation_rows.by_source(work.session, work.sig.id, nonce)
@@ -160,7 +160,7 @@ def propose(
         record = recommendation_rows.add(
             work.session,
             work.sig.id,
-            _parse_form(work, typed, BLANK),
+            _parse_form(work, values, BLANK),
             source=nonce,
             author_id=work.caller.person.id,
             cluster_id=work.caller.actor.cluster_id,
@@ -181,7 +181,7 @@ def edit(
     *,
     number: int,
     version: int,
-    typed: FormValues,
+    values: FormValues,
     seen: str = "",
     amends: bool = False,
 ) -> RecommendationResult:
@@ -193,7 +193,7 @@ def edit(
     """
     recommendation_rows.lock(work.session, work.sig.id, number)
     record = _editable(work, number, amends=amends)
-    edited = _parse_form(work, typed, record.recommendation)
+    edited = _parse_form(work, values, record.recommendation)
     if edited == record.recommendation:
         return success(work, record)
     if record.version != version:
@@ -204,7 +204,7 @@ def edit(
     work.audit("edited", "recommendation", saved.id)
     if may_amend(work, record) and rules.is_reworded(record.recommendation, edited):
         key = f"recommendation:{saved.id}:v{saved.version}:amended"
-        work.post_news(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
+        work.post_announcement(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
     return success(work, saved)
 
 

@@ -48,7 +48,7 @@ def open_round(
     *,
     number: int,
     version: int,
-    typed: FormValues,
+    values: FormValues,
     seen: str = "",
 ) -> RecommendationResult:
     """Open a round until the end of a day, and announce it once.
@@ -56,7 +56,7 @@ def open_round(
     No round is opened if the recommendation has changed since the caller saw it
     (``version`` and ``seen``).
     """
-    form = FormReader(typed)
+    form = FormReader(values)
     day = form.day("closes_on")
     if day is None:
         form.add_error("closes_on", "Please select a closing date.")
@@ -73,25 +73,25 @@ def open_round(
 
 @command(Permission.VOTE)
 def record_reply(
-    work: UserUnitOfWork, *, number: int, answer: RoundReply
+    work: UserUnitOfWork, *, number: int, reply: RoundReply
 ) -> RecommendationResult:
     """Save the reply of the caller's cluster, replacing any earlier one.
 
     A reply to outdated wording, from an earlier round's button, is not saved.
     """
-    is_objection = answer.stance is Stance.OBJECT
+    is_objection = reply.stance is Stance.OBJECT
     empty = _REASON_REQUIRED if is_objection else ""
-    reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
+    reason = tidy("reason", reply.reason, REASON_LIMIT, empty=empty)
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(record, work.now)
     cluster = voting_cluster_of(work)
-    if not CONTENT_FACETS.isdisjoint(changed_since(record, answer.seen)):
-        return stale_result(work, record, seen=answer.seen)
+    if not CONTENT_FACETS.isdisjoint(changed_since(record, reply.seen)):
+        return stale_result(work, record, seen=reply.seen)
     position = ClusterStance(
         cluster=cluster.key,
-        stance=answer.stance,
+        stance=reply.stance,
         reason=reason,
-        is_printed=answer.is_printed and is_objection,
+        is_printed=reply.is_printed and is_objection,
         said_at=work.now,
     )
     person_id = work.caller.person.id
@@ -171,7 +171,7 @@ def decide(
     if saved.status is RecommendationStatus.ADOPTED:
         saved = _record_decision(work, saved)
     key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
-    work.post_news(kind, saved.id, key=key)
+    work.post_announcement(kind, saved.id, key=key)
     work.audit(verb, "recommendation", saved.id)
     return saved
 
@@ -212,7 +212,7 @@ def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:
         consultation.closes_at,
     )
     work.notify_channel(MessageKind.ROUND_OPENED, record.id, key=key, until=end)
-    due = sig.when_awake(end - REMINDER, sig.zone)
+    due = sig.after_quiet_hours(end - REMINDER, sig.zone)
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER
         work.notify_channel(kind, record.id, key=f"{key}:soon", due=due, until=end)

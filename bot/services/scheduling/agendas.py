@@ -55,7 +55,7 @@ def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
     return replace(
         agenda,
         suggestion=agenda.suggestion if is_full else None,
-        own=frozenset(own),
+        own_item_ids=frozenset(own),
         is_full=is_full,
         may_order=work.may(Permission.ORDER_AGENDA),
     )
@@ -90,9 +90,9 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
     parties = work.directory()
     practices = practice_rows.numbered(session, sig_id)
-    actions = action_rows.all_actions(session, sig_id, who=parties)
+    actions = action_rows.all_actions(session, sig_id, parties=parties)
     business = OpenBusiness(
-        meetings=meeting_rows.all_meetings(session, sig_id, who=parties),
+        meetings=meeting_rows.all_meetings(session, sig_id, parties=parties),
         actions=actions,
         done=reported_actions(work, actions, meeting),
         networks=network_rows.networks(session, sig_id),
@@ -106,7 +106,7 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
     return Agenda(
         meeting=meeting,
         timing=timing(meeting, standing),
-        openings=standing,
+        standing=standing,
         suggestion=suggestion(meeting, business),
         presenters=presenters(work, parties),
         is_open=rules.is_open(meeting, now=work.now),
@@ -156,7 +156,7 @@ def choices(
 
 @command(Permission.PROPOSE_AGENDA)
 def propose(
-    work: UserUnitOfWork, *, number: int, nonce: str, typed: FormValues
+    work: UserUnitOfWork, *, number: int, nonce: str, values: FormValues
 ) -> Agenda:
     """Add an item to a meeting's agenda. Idempotent on ``nonce``.
 
@@ -165,7 +165,7 @@ def propose(
     lock_globally(work.session)
     meeting = get_by_number(work, number)
     require_open(meeting, now=work.now)
-    item = _read(work, FormReader(typed), base=_blank(work, meeting))
+    item = _read(work, FormReader(values), base=_blank(work, meeting))
     if not work.claim_idempotency_key("agenda", nonce):
         return agenda_for_caller(work, meeting)
     rules.require_space(meeting)
@@ -187,18 +187,18 @@ def editable(work: UserUnitOfWork, *, item_id: int) -> AgendaItemOptions:
 
 @command(Permission.PROPOSE_AGENDA)
 def edit(
-    work: UserUnitOfWork, *, item_id: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, item_id: int, version: int, values: FormValues
 ) -> EditResult[AgendaItem]:
     """Save an agenda item's details, state and position."""
     lock_globally(work.session)
-    form = FormReader(typed)
+    form = FormReader(values)
     meeting, stored = _editable_item(work, item_id)
     changed = _decided(work, form, _read(work, form, base=stored))
     position = _new_position(form, meeting, stored)
     if changed == stored and position is None:
         return EditResult(stored=stored)  # unchanged, or a repeated submission
     if stored.version != version:
-        return EditResult(stored=stored, typed=changed)
+        return EditResult(stored=stored, unsaved=changed)
     agenda_rows.change(work.session, work.sig.id, changed)
     work.audit("edited", "agenda_item", item_id)
     if position is not None:

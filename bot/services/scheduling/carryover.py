@@ -117,7 +117,7 @@ def reported_actions(
     last = last_held(meeting_rows.all_meetings(work.session, work.sig.id), meeting)
     return to_report(
         items,
-        heard={id_: at.astimezone(zone).date() for id_, at in moments.items()},
+        reported_on={id_: at.astimezone(zone).date() for id_, at in moments.items()},
         last=last.starts_at.astimezone(zone).date() if last else None,
     )
 
@@ -126,7 +126,7 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
     """Copy deferred items, and proposals still pending when their meeting ended."""
     session, sig_id = work.session, work.sig.id
     parties = work.directory()
-    meetings = meeting_rows.all_meetings(session, sig_id, who=parties)
+    meetings = meeting_rows.all_meetings(session, sig_id, parties=parties)
     taken = {item.carried_from_id for m in meetings for item in m.agenda}
     ends = {m.number: rules.last_position(m) for m in meetings}
     added = []
@@ -142,6 +142,6 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
                 ends[to.number] += 1
                 new = rules.carried_over(item, ends[to.number])
                 added.append(
-                    agenda_rows.add(session, sig_id, to, item=new, who=parties)
+                    agenda_rows.add(session, sig_id, to, item=new, parties=parties)
                 )
     return tuple(added)

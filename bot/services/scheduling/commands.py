@@ -49,11 +49,11 @@ def editable(work: UserUnitOfWork, *, text: str) -> MeetingChange:
 
 @command(Permission.SCHEDULE_MEETINGS)
 def reschedule(
-    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
     """Change one meeting's time, location or title, leaving its series as it is."""
     stored = get_by_number(work, number)
-    new, reason = _read(work, stored, typed)
+    new, reason = _read(work, stored, values)
     if new == replace(stored, starts_local=new.starts_local):
         return MeetingChange(meeting=stored)  # unchanged, or a repeated submission
     _require_upcoming(stored)
@@ -75,21 +75,21 @@ def reschedule(
 
 @query(Permission.SCHEDULE_MEETINGS)
 def validate_reschedule(
-    work: UserUnitOfWork, *, number: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, values: FormValues
 ) -> MeetingChange:
     """Validate the form before the change is applied to the whole series."""
     stored = get_by_number(work, number)
-    _read(work, stored, typed)
+    _read(work, stored, values)
     _require_upcoming(stored)
     return MeetingChange(meeting=stored, series=series_of(work, stored))
 
 
 @command(Permission.SCHEDULE_MEETINGS)
 def cancel(
-    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
     """Cancel a meeting, giving a reason. Idempotent."""
-    reason = read_required_reason(typed)
+    reason = read_required_reason(values)
     stored = get_by_number(work, number)
     if stored.is_cancelled:
         return MeetingChange(meeting=stored)
@@ -115,20 +115,20 @@ def mark_not_held(work: UserUnitOfWork, *, number: int) -> Meeting:
             f"To cancel it, use /meeting cancel {stored.ref}."
         )
     stored = carryover.reopened(work, stored)
-    return cancel_meeting(work, stored, reason=NOT_HELD, is_told=False)
+    return cancel_meeting(work, stored, reason=NOT_HELD, announce=False)
 
 
 @command(Permission.SCHEDULE_MEETINGS)
 def set_link(
-    work: UserUnitOfWork, *, number: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, values: FormValues
 ) -> tuple[Meeting, ...]:
     """Set a meeting's join link; return the meetings that have it now.
 
     Its series gets the link too, except for meetings that have one of their own.
     """
-    meeting, form = get_by_number(work, number), FormReader(typed)
+    meeting, form = get_by_number(work, number), FormReader(values)
     _require_upcoming(meeting)
-    url = form.address("join_url", None) or ""
+    url = form.url("join_url", None) or ""
     if not url:
         form.add_error("join_url", "Paste the link from Teams, Zoom or Meet.")
     form.raise_errors()
@@ -167,7 +167,7 @@ def reopen(work: UserUnitOfWork, *, text: str) -> MeetingChange:
         )
     restored = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
     saved = save_change(
-        work, restored, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone
+        work, restored, kind=MessageKind.MEETING_REOPENED, announce=not is_undone
     )
     return MeetingChange(meeting=saved, is_new=True)
 
@@ -203,20 +203,20 @@ def resolve_holiday(
 
 
 def cancel_meeting(
-    work: UnitOfWork, meeting: Meeting, *, reason: str, is_told: bool = True
+    work: UnitOfWork, meeting: Meeting, *, reason: str, announce: bool = True
 ) -> Meeting:
-    """Cancel a meeting and carry over its agenda. ``is_told`` announces it."""
+    """Cancel a meeting and carry over its agenda. ``announce`` announces it."""
     cancelled = replace(
         meeting, status=MeetingStatus.CANCELLED, cancelled_reason=reason
     )
     kind = MessageKind.MEETING_CANCELLED
-    saved = save_change(work, cancelled, kind=kind, is_told=is_told)
+    saved = save_change(work, cancelled, kind=kind, announce=announce)
     carryover.carry_over(work, saved)
     return saved
 
 
 def save_change(
-    work: UnitOfWork, meeting: Meeting, *, kind: MessageKind, is_told: bool = True
+    work: UnitOfWork, meeting: Meeting, *, kind: MessageKind, announce: bool = True
 ) -> Meeting:
     """Save a change to a meeting, announce it and replan its reminders.
 
@@ -225,7 +225,7 @@ def save_change(
     bumped = replace(meeting, sequence=meeting.sequence + 1)
     saved = meeting_rows.change(work.session, work.sig.id, bumped)
     work.audit(kind.value.removeprefix("meeting_"), "meeting", saved.id)
-    if is_told:
+    if announce:
         meeting_notifications.announce_change(work, saved, kind=kind)
     meeting_reminders.replan(work, [saved.number])
     return saved
@@ -245,7 +245,7 @@ def _read(
     work: UnitOfWork, meeting: Meeting, values: FormValues
 ) -> tuple[Meeting, str]:
     form = FormReader(values)
-    schedule = read_meeting(form, now=work.now, known=meeting)
+    schedule = read_meeting(form, now=work.now, existing=meeting)
     reason = read_reason(form)
     form.raise_errors()
     return schedule.meeting, reason

@@ -82,15 +82,15 @@ def form_defaults(work: UserUnitOfWork) -> FormValues:
 
 
 @query(Permission.SCHEDULE_MEETINGS)
-def preview(work: UserUnitOfWork, *, typed: Values) -> Schedule:
+def preview(work: UserUnitOfWork, *, values: Values) -> Schedule:
     """Return the next dates that the form would produce, without saving."""
-    return replace(_read(work, typed), people=people_by_zone(work))
+    return replace(_read(work, values), people=people_by_zone(work))
 
 
 @command(Permission.SCHEDULE_MEETINGS)
-def schedule(work: UserUnitOfWork, *, nonce: str, typed: Values) -> ScheduledMeetings:
+def schedule(work: UserUnitOfWork, *, nonce: str, values: Values) -> ScheduledMeetings:
     """Save a meeting, or a series with its first meetings. Idempotent on ``nonce``."""
-    parsed = _read(work, typed)
+    parsed = _read(work, values)
     source = f"schedule:{work.sig.id}:{nonce}"
     if not audit.claim_idempotency_key(work.session, source, work.now):
         series = series_rows.find(work.session, work.sig.id, source=source)
@@ -166,7 +166,7 @@ def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
         added = commands.create(
             work, new_meeting(**occurrence_fields(locked, occurrence))
         )
-        if occurrence.fate is OccurrenceOutcome.ASKS:
+        if occurrence.outcome is OccurrenceOutcome.ASKS:
             meeting_notifications.ask_about_holiday(work, added)
         created.append(added)
     return tuple(created)
@@ -193,4 +193,4 @@ def _read(work: UnitOfWork, values: Values) -> Schedule:
         return parsed
     regions = cluster_rows.regions(work.session, work.sig.id)
     series = replace(parsed.series, regions=regions)
-    return replace(parsed, series=series, turns=next_occurrences(work, series))
+    return replace(parsed, series=series, occurrences=next_occurrences(work, series))

@@ -33,10 +33,10 @@ _SURPLUS = "This date is no longer part of the series."
 
 @query(Permission.SCHEDULE_MEETINGS)
 def preview(
-    work: UserUnitOfWork, *, number: int, scope: SeriesScope, typed: FormValues
+    work: UserUnitOfWork, *, number: int, scope: SeriesScope, values: FormValues
 ) -> SeriesChange:
     """Return the effect of a change to a series, without saving it."""
-    return _plan(work, get_by_number(work, number), scope, typed)[0]
+    return _plan(work, get_by_number(work, number), scope, values)[0]
 
 
 @command(Permission.SCHEDULE_MEETINGS)
@@ -47,7 +47,7 @@ def save(
     scope: SeriesScope,
     seen: SeenVersions,
     nonce: str,
-    typed: FormValues,
+    values: FormValues,
 ) -> SeriesChange:
     """Replace a series' rule with a new one. Idempotent on ``nonce``.
 
@@ -61,7 +61,7 @@ def save(
         return SeriesChange(series=existing)
     _occurrence_date(before)
     series_rows.lock(session, sig_id, before.series_id or 0)
-    plan, ended = _plan(work, get_by_number(work, number), scope, typed)
+    plan, ended = _plan(work, get_by_number(work, number), scope, values)
     if plan.seen != seen:
         return replace(plan, is_stale=True)
     audit.claim_idempotency_key(session, source, work.now)
@@ -69,7 +69,7 @@ def save(
     plan = replace(
         plan, series=series_rows.add(session, sig_id, plan.series, source=source)
     )
-    _apply_rule(work, plan, reason=read_reason(FormReader(typed)))
+    _apply_rule(work, plan, reason=read_reason(FormReader(values)))
     work.audit("changed", "meeting_series", plan.series.id)
     top_up(session, sig_id, work.now)
     return plan
@@ -77,10 +77,10 @@ def save(
 
 @command(Permission.SCHEDULE_MEETINGS)
 def end(
-    work: UserUnitOfWork, *, number: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
     """Cancel a meeting and all that follow it in its series. Idempotent."""
-    reason = commands.read_required_reason(typed)
+    reason = commands.read_required_reason(values)
     meeting = get_by_number(work, number)
     first = _occurrence_date(meeting)
     old = series_rows.lock(work.session, work.sig.id, meeting.series_id or 0)
@@ -91,16 +91,16 @@ def end(
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
     cancelled = tuple(
         commands.cancel_meeting(
-            work, carryover.reopened(work, m), reason=reason, is_told=False
+            work, carryover.reopened(work, m), reason=reason, announce=False
         )
         for m in meeting_notifications.meetings_of(work, old)
         if (m.is_upcoming or m.is_assumed_held) and _occurrence_date(m) >= first
     )
     notice = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
     for target in cancelled:
-        meeting_notifications.with_series(work, target, news=notice)
+        meeting_notifications.with_series(work, target, announcement=notice)
     work.audit("ended", "meeting_series", old.id)
-    return MeetingChange(meeting=meeting, is_new=True, called_off=cancelled)
+    return MeetingChange(meeting=meeting, is_new=True, cancelled=cancelled)
 
 
 def _plan(
@@ -129,8 +129,8 @@ def _plan(
     occurrences = recurrence.meetings(new, after=work.now)
     plan = SeriesChange(
         series=new,
-        turns=next_occurrences(work, new),
-        placed=tuple(
+        occurrences=next_occurrences(work, new),
+        pairs=tuple(
             (m, next(occurrences, None))
             for m in meetings
             if _occurrence_date(m) >= first
@@ -153,15 +153,15 @@ def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
             meeting, **occurrence_fields(new, slot), note=note, sequence=sequence
         )
         saved = meeting_rows.change(session, sig_id, moved)
-        meeting_notifications.with_series(work, saved, news=notice)
+        meeting_notifications.with_series(work, saved, announcement=notice)
         meeting_reminders.replan(work, [saved.number])
-    for meeting, slot in plan.placed:
-        if slot and meeting in plan.kept:  # unchanged, but it uses up its occurrence
+    for meeting, slot in plan.pairs:
+        if slot and meeting in plan.unchanged:  # unchanged, but it uses up its occurrence
             kept = replace(meeting, series_id=new.id, occurs_on=slot.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
-        dropped = commands.cancel_meeting(work, meeting, reason=_SURPLUS, is_told=False)
-        meeting_notifications.with_series(work, dropped, news=notice)
+        dropped = commands.cancel_meeting(work, meeting, reason=_SURPLUS, announce=False)
+        meeting_notifications.with_series(work, dropped, announcement=notice)
 
 
 def _occurrence_date(meeting: Meeting) -> date:

@@ -42,7 +42,7 @@ def commentable_sections(work: UserUnitOfWork) -> tuple[StoredSection, ...]:
 
 @command(Permission.OUTLINE_WHITEPAPER)
 def open_period(
-    work: UserUnitOfWork, *, nonce: str, typed: FormValues
+    work: UserUnitOfWork, *, nonce: str, values: FormValues
 ) -> CommentPeriod:
     """Open a comment period until the end of a day, and announce it once.
 
@@ -50,7 +50,7 @@ def open_period(
     """
     sections = list_sections(work)
     keys = {stored.section.key for stored in sections}
-    period = _read(work, FormReader(typed), keys, nonce=nonce)
+    period = _read(work, FormReader(values), keys, nonce=nonce)
     covered = [stored.id for stored in sections if period.covers(stored.section.key)]
     comment_rows.reopen_late(work.session, work.sig.id, covered)
     added = comment_rows.add_window(work.session, work.sig.id, period, by=work.actor_id)
@@ -97,15 +97,15 @@ def _announce(
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
-def end_period(work: UserUnitOfWork, *, window_id: int) -> CommentPeriod:
+def end_period(work: UserUnitOfWork, *, period_id: int) -> CommentPeriod:
     """End a comment period now; later comments are deferred to the next edition."""
-    period = comment_rows.window(work.session, work.sig.id, window_id)
+    period = comment_rows.window(work.session, work.sig.id, period_id)
     if period.is_open(work.now):
         comment_rows.close_window(work.session, period, at=work.now)
         reminder = _key(MessageKind.COMMENTS_REMINDER, period)
         outbox.cancel(work.session, reminder, reason="ended early")
         work.audit("ended", "comments", period.id)
-    return comment_rows.window(work.session, work.sig.id, window_id)
+    return comment_rows.window(work.session, work.sig.id, period_id)
 
 
 @message_loader
@@ -124,7 +124,7 @@ def opened_for_message(
     titles = tuple(section.title for section in sections)
     count = len(comment_rows.listed(work.session, work.sig.id, window_id=period.id))
     return CommentPeriodNotice(
-        window=period, titles=titles, zone=work.sig.zone, comments=count
+        period=period, titles=titles, zone=work.sig.zone, comments=count
     )
 
 

@@ -43,7 +43,7 @@ def overview(work: UserUnitOfWork) -> CommentsOverview:
     periods = comment_rows.windows(work.session, work.sig.id)
     return CommentsOverview(
         sections=tuple(counts),
-        windows=tuple(period for period in periods if period.is_open(work.now)),
+        periods=tuple(period for period in periods if period.is_open(work.now)),
         may_open=work.may(Permission.OUTLINE_WHITEPAPER),
         sig_id=work.sig.id,
     )
@@ -69,9 +69,9 @@ def _board(work: UserUnitOfWork, name: str | int) -> SectionComments:
     stored = find(work, name)
     period, is_late = current_period(work, stored)
     return SectionComments(
-        kept=stored,
-        said=visible_comments(work, stored),
-        window=period,
+        stored=stored,
+        entries=visible_comments(work, stored),
+        period=period,
         is_late=is_late,
         may_comment=work.may(Permission.COMMENT_WHITEPAPER),
         may_answer=work.may(Permission.ANSWER_COMMENTS),
@@ -123,12 +123,12 @@ def _comment_views(
         author = labels.get(comment.person_id or 0, FORMER_MEMBER)
         yield CommentView(
             comment=comment,
-            by=clusters.get(comment.cluster_id or 0, FORMER_MEMBER)
+            author=clusters.get(comment.cluster_id or 0, FORMER_MEMBER)
             if comment.is_position
             else author,
             is_mine=not comment.is_position and comment.person_id == work.actor_id,
             is_ours=own_cluster is not None and comment.cluster_id == own_cluster,
-            taken_up=comment.id in consolidated,
+            is_consolidated=comment.id in consolidated,
         )
 
 
@@ -152,15 +152,15 @@ _MISSING = "Please enter a comment or suggest new wording."
 
 @command(Permission.COMMENT_WHITEPAPER)
 def add_comment(
-    work: UserUnitOfWork, *, section_id: int, nonce: str, typed: FormValues
+    work: UserUnitOfWork, *, section_id: int, nonce: str, values: FormValues
 ) -> Comment:
     """Add a comment, deferred to the next edition if late; idempotent by nonce."""
-    content = _read(FormReader(typed))
-    return store_comment(work, find(work, section_id), said=content, nonce=nonce)
+    content = _read(FormReader(values))
+    return store_comment(work, find(work, section_id), content=content, nonce=nonce)
 
 
 def store_comment(
-    work: UserUnitOfWork, section: StoredSection, *, said: tuple[str, str], nonce: str
+    work: UserUnitOfWork, section: StoredSection, *, content: tuple[str, str], nonce: str
 ) -> Comment:
     """Store a comment; ``content`` is its text and suggested wording."""
     period, is_late = current_period(work, section)
@@ -169,11 +169,11 @@ def store_comment(
         window_id=period.id if period else None,
         person_id=work.actor_id,
         cluster_id=work.caller.actor.cluster_id,
-        text=said[0],
-        proposal=said[1],
+        text=content[0],
+        proposal=content[1],
     )
     added = comment_rows.add(
-        work.session, work.sig.id, new.said(is_late=is_late), nonce=nonce
+        work.session, work.sig.id, new.with_initial_state(is_late=is_late), nonce=nonce
     )
     work.audit("said", "comment", added.id)
     return added
@@ -215,7 +215,7 @@ def _position(
         text="",
     )
     view = PositionView(
-        kept=section,
+        stored=section,
         cluster=next(
             cluster.name for cluster in work.clusters() if cluster.id == cluster_id
         ),
@@ -232,14 +232,14 @@ def _position(
 
 @command(Permission.COMMENT_WHITEPAPER)
 def save_position(
-    work: UserUnitOfWork, *, section_id: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, section_id: int, version: int, values: FormValues
 ) -> PositionView:
     """Save the position of the caller's cluster; ``version`` 1 means a new one.
 
     If a colleague has saved since, nothing is overwritten and the result has both
     versions.
     """
-    cluster_id, form = _cluster_of(work), FormReader(typed)
+    cluster_id, form = _cluster_of(work), FormReader(values)
     text, proposal = _read(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
     current, nonce = _position(work, find(work, section_id), cluster_id)
@@ -252,9 +252,9 @@ def save_position(
     )
     if edited == current.comment:
         return current
-    edited = replace(edited.said(is_late=current.is_late), person_id=work.actor_id)
+    edited = replace(edited.with_initial_state(is_late=current.is_late), person_id=work.actor_id)
     if current.comment.version != version:
-        return replace(current, refused=edited)
+        return replace(current, unsaved=edited)
     if edited.id:
         saved = comment_rows.save(work.session, edited)
     else:
@@ -266,10 +266,10 @@ def save_position(
 
 @command(Permission.ANSWER_COMMENTS)
 def answer(
-    work: UserUnitOfWork, *, comment_id: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, comment_id: int, version: int, values: FormValues
 ) -> Comment:
     """Reply to a comment, and notify its author privately."""
-    form = FormReader(typed)
+    form = FormReader(values)
     state = form.choice("state", list(CommentState))
     if state is None:
         form.add_error("state", "Please select a status.")

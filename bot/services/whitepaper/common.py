@@ -37,7 +37,7 @@ from storage.whitepaper import sections as section_rows
 FORMER_MEMBER = "a former member"
 
 
-def ensure_paper(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
+def ensure_paper(session: Session, sig: Sig, keys: Collection[str] = ()) -> int:
     """Return the id of the group's paper, creating the standard outline if needed.
 
     The outline is locked until the commit. ``keys`` are those of sections about to get
@@ -50,8 +50,8 @@ def ensure_paper(session: Session, sig: Sig, written: Collection[str] = ()) -> i
         paper = paper_rows.add_paper(session, sig.id, new)
     elif not paper.sections or outline.is_former_default(paper.sections):
         switch_template(session, sig, paper.id, OutlineTemplate.STANDARD)
-    if written:
-        _add_missing_sections(session, sig, paper.id, written)
+    if keys:
+        _add_missing_sections(session, sig, paper.id, keys)
     return paper.id
 
 
@@ -218,7 +218,7 @@ def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
     names = {cluster.id: cluster.name for cluster in work.clusters()}
     labels = {}
     for member in work.roster():
-        role = member.place.role.replace("_", " ")
-        name = names.get(member.place.cluster_id or 0)
+        role = member.membership.role.replace("_", " ")
+        name = names.get(member.membership.cluster_id or 0)
         labels[member.person.id] = f"{name} ({role})" if name else f"the {role}"
     return labels

@@ -47,14 +47,14 @@ def save_roles(
             work.sig.id,
             person_id,
             version=version,
-            roles=None if roles == current.counted else roles,
+            roles=None if roles == current.derived else roles,
             by=work.caller.person.id,
             now=work.now,
         )
     except StaleVersionError:
         latest = _load_roles(work, person_id)
         # The same modal may be submitted twice.
-        return latest if latest.roles == roles else replace(latest, refused=roles)
+        return latest if latest.roles == roles else replace(latest, unsaved=roles)
     work.audit("credited", "person", person_id)
     return _load_roles(work, person_id)
 
@@ -81,7 +81,7 @@ def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
     return ContributorRoles(
         person_id=person_id,
         user_id=member_rows.person(work.session, person_id).user_id or "",
-        counted=sort_roles(contributor.counted(attributed)),
+        derived=sort_roles(contributor.derived_roles(attributed)),
         roles=sort_roles(contributor.roles(attributed)),
         is_own=person_id == work.caller.person.id,
         version=contributor.version,

@@ -93,7 +93,7 @@ def recent_drafts(db: Database, sig_id: int) -> list[str]:
 
 
 def save_base(
-    db: Database, sig_id: int, markdown: str, *, of: EditedDraft, is_exact: bool = True
+    db: Database, sig_id: int, markdown: str, *, draft: EditedDraft, is_exact: bool = True
 ) -> None:
     """Store a file's base that is not one of the group's editions.
 
@@ -101,8 +101,8 @@ def save_base(
         NotSavedError: The database is not accepting writes.
     """
     with db.begin() as session:
-        if _stored_base(session, sig_id, of.snapshot, of.version) is None:
-            editions.add_base(session, sig_id, markdown, of, is_exact=is_exact)
+        if _stored_base(session, sig_id, draft.snapshot, draft.version) is None:
+            editions.add_base(session, sig_id, markdown, draft, is_exact=is_exact)
 
 
 def rebuild_data(

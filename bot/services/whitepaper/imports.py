@@ -57,7 +57,7 @@ class PaperImportPreview:
     import_id: int
     name: str
     plan: PaperImportPlan
-    is_taken: bool = False
+    is_applied: bool = False
 
 
 def preview_import(
@@ -176,7 +176,7 @@ def plan_file(
         ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
     notes, losses = split_notes(notes)
-    if manuscript := Manuscript.from_stored(data):
+    if manuscript := Manuscript.from_json(data):
         sig = sigs.get(session, sig_id)
         paper = papers.paper(session, sig_id, with_removed=True) or initial_paper(sig)
         has_title = not has_default_title(paper, sig.name)
@@ -227,14 +227,14 @@ def _apply(work: UnitOfWork, import_id: int) -> PaperImportPreview:
             )
             return result
         _store(work, stored, import_plan)
-    return replace(result, is_taken=True)
+    return replace(result, is_applied=True)
 
 
 def _store(
     work: UnitOfWork, paper_import: PaperImport, import_plan: PaperImportPlan
 ) -> None:
-    edited = [edit.key for edit in import_plan.taken if not edit.chapter]
-    paper_id = ensure_paper(work.session, work.sig, written=edited)
+    edited = [edit.key for edit in import_plan.clean_edits if not edit.chapter]
+    paper_id = ensure_paper(work.session, work.sig, keys=edited)
     _change_outline(work, paper_id, import_plan)
     by_key = {stored.section.key: stored for stored in list_sections(work)}
     source = (
@@ -243,7 +243,7 @@ def _store(
         else "Imported from"
     )
     reason = f"{source} {paper_import.name}"[:REASON_LIMIT]
-    for edit in import_plan.taken:
+    for edit in import_plan.clean_edits:
         write(work, by_key[edit.key], edit.result, edit.revision, reason)
     open_conflicts = (
         edition_rows.conflicts(work.session, work.sig.id)
@@ -333,12 +333,12 @@ def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
         ),
         None,
     )
-    return ConflictView(conflict=conflict, kept=stored)
+    return ConflictView(conflict=conflict, stored=stored)
 
 
 @command(Permission.IMPORT_WHITEPAPER)
 def resolve_conflict(
-    work: UserUnitOfWork, *, chosen: ConflictResolution
+    work: UserUnitOfWork, *, resolution: ConflictResolution
 ) -> ConflictView:
     """Resolve a conflict by saving the chosen text.
 
@@ -346,18 +346,18 @@ def resolve_conflict(
     removed section. If the section has changed since the user saw it, nothing is saved
     and the conflict stays open.
     """
-    view = _conflict_view(work, chosen.conflict_id)
-    if view.revision != chosen.base_revision:
+    view = _conflict_view(work, resolution.conflict_id)
+    if view.revision != resolution.base_revision:
         return view
-    body, state = chosen.text_of(view), ConflictState.KEPT
-    if view.kept is not None and body != view.current:
+    body, state = resolution.text_of(view), ConflictState.KEPT
+    if view.stored is not None and body != view.current:
         state = ConflictState.TAKEN
-        write(work, view.kept, body, view.revision, "Import conflict resolved")
+        write(work, view.stored, body, view.revision, "Import conflict resolved")
     edition_rows.resolve_conflict(
         work.session, view.conflict, state=state, person_id=work.caller.person.id
     )
     work.audit("settled", "section_conflict", view.conflict.id)
-    return replace(view, is_settled=True)
+    return replace(view, is_resolved=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -365,27 +365,27 @@ class ImportedComments:
     """The sections that received comments, and the number of edits over the limit."""
 
     titles: tuple[str, ...]
-    left: int
+    skipped: int
 
 
 @command(Permission.IMPORT_WHITEPAPER)
 def keep_as_comments(
-    work: UserUnitOfWork, *, import_id: int, most: int = MAX_IMPORTED_COMMENTS
+    work: UserUnitOfWork, *, import_id: int, limit: int = MAX_IMPORTED_COMMENTS
 ) -> ImportedComments:
     """Save the edits that an import does not apply as comments; idempotent."""
     stored, import_plan = lock_import(work, import_id)
     ensure_paper(work.session, work.sig)
     present, titles = list_sections(work), []
     by_key = {stored.section.key: stored for stored in present}
-    for edit in import_plan.generated[:most]:
+    for edit in import_plan.generated[:limit]:
         # A section that has since been removed cannot take comments.
         parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
         target = by_key.get(edit.section) or by_key.get(parent) or present[0]
         content = comment_for_edit(edit, file_name=stored.name)
         comment = store_comment(
-            work, target, said=content, nonce=nonce(edit, version=import_plan.version)
+            work, target, content=content, nonce=nonce(edit, version=import_plan.version)
         )
         comment_periods.forward_to_author(work, comment, anchor=edit.anchor)
         titles.append(target.section.title)
-    skipped = max(0, len(import_plan.generated) - most)
-    return ImportedComments(titles=tuple(dict.fromkeys(titles)), left=skipped)
+    skipped = max(0, len(import_plan.generated) - limit)
+    return ImportedComments(titles=tuple(dict.fromkeys(titles)), skipped=skipped)

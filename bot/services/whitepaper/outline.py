@@ -69,7 +69,7 @@ def _card(
     work: UserUnitOfWork, section: StoredSection, labels: Mapping[int, str]
 ) -> SectionCard:
     return SectionCard(
-        kept=section,
+        stored=section,
         owner=owner_label(section, labels) if section.section.owner else "",
         may_write=is_writer(work, section),
         is_overdue=section.section.is_overdue(work.today),
@@ -87,7 +87,7 @@ def apply_template(work: UserUnitOfWork, *, template: OutlineTemplate) -> Outlin
 
 @command(Permission.OUTLINE_WHITEPAPER)
 def move(
-    work: UserUnitOfWork, *, section_id: int, place: int, step: int
+    work: UserUnitOfWork, *, section_id: int, position: int, step: int
 ) -> OutlineView:
     """Move a section up (-1) or down (1) from the position that the user saw.
 
@@ -95,7 +95,7 @@ def move(
     """
     stored = _lock_and_find(work, section_id)
     order = [other.id for other in list_sections(work)]
-    if stored.id in order and order.index(stored.id) + 1 == place:
+    if stored.id in order and order.index(stored.id) + 1 == position:
         section_rows.reorder(work.session, outlines.moved(order, stored.id, step))
         work.audit("moved", "section", stored.id)
     return _outline(work)
@@ -143,9 +143,9 @@ def restore_section(work: UserUnitOfWork, *, section_id: int) -> StoredSection:
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
-def update_title(work: UserUnitOfWork, *, typed: FormValues) -> str:
+def update_title(work: UserUnitOfWork, *, values: FormValues) -> str:
     """Store the title, subtitle and contact of the paper, and return the title."""
-    form, limit = FormReader(typed), outlines.PAPER_TITLE_LIMIT
+    form, limit = FormReader(values), outlines.PAPER_TITLE_LIMIT
     title = form.line("title", limit, missing="Please enter a title.") or ""
     subtitle, contact = form.line("subtitle", limit), form.line("contact", limit)
     form.raise_errors()
@@ -167,13 +167,13 @@ def new_section_options(work: UserUnitOfWork) -> NewSectionOptions:
         for key, section in outlines.STANDARD_SECTIONS.items()
         if key not in keys
     )
-    return NewSectionOptions(known=available, sections=present)
+    return NewSectionOptions(standard=available, sections=present)
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
-def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> StoredSection:
+def add(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> StoredSection:
     """Add a standard or custom section; idempotent by nonce."""
-    paper_id, form = ensure_paper(work.session, work.sig), FormReader(typed)
+    paper_id, form = ensure_paper(work.session, work.sig), FormReader(values)
     present, standard = (
         list_sections(work),
         outlines.STANDARD_SECTIONS.get(form.raw("known")),
@@ -243,7 +243,7 @@ def settings(work: UserUnitOfWork, *, section_id: int) -> SectionSettings:
     stored = find(work, section_id)
     clusters = work.active_clusters()
     return SectionSettings(
-        kept=stored, clusters=clusters, user_id=_owner_user_id(work, stored)
+        stored=stored, clusters=clusters, user_id=_owner_user_id(work, stored)
     )
 
 
@@ -256,7 +256,7 @@ def _owner_user_id(work: UserUnitOfWork, section: StoredSection) -> str | None:
 
 @command(Permission.OUTLINE_WHITEPAPER)
 def update_settings(
-    work: UserUnitOfWork, *, section_id: int, version: int, typed: FormValues
+    work: UserUnitOfWork, *, section_id: int, version: int, values: FormValues
 ) -> StoredSection:
     """Update a section's title, mode, owner and due date; its key never changes.
 
@@ -265,7 +265,7 @@ def update_settings(
     ensure_paper(work.session, work.sig)
     stored, form = (
         section_rows.lock(work.session, work.sig.id, section_id),
-        FormReader(typed),
+        FormReader(values),
     )
     part, title = stored.section, form.title("title", TITLE_LIMIT)
     _check_title(

@@ -46,14 +46,14 @@ def section_for_editing(work: UserUnitOfWork, *, name: str | int) -> SectionEdit
     stored = find(work, name)
     _require_writable(work, stored)
     unsaved = section_rows.unsaved(work.session, stored.id, work.caller.person.id)
-    return SectionEditView(kept=stored, unsaved=unsaved)
+    return SectionEditView(stored=stored, unsaved=unsaved)
 
 
 def _require_writable(work: UserUnitOfWork, section: StoredSection) -> None:
     require_writer(work, section)
     # The chair and secretariat can unlock or restore a section themselves.
     is_leader = work.may(Permission.OUTLINE_WHITEPAPER)
-    require_writable(section.section, leads=is_leader)
+    require_writable(section.section, is_leader=is_leader)
 
 
 def save(
@@ -87,7 +87,7 @@ def save(
         stored = _keep_unsaved(db, clock, caller, section_id, text)
         if not isinstance(error, StaleTextError):
             raise
-        return SectionSaveResult(kept=stored, refused=text)
+        return SectionSaveResult(stored=stored, unsaved=text)
 
 
 def _write(
@@ -103,7 +103,7 @@ def _write(
         work.audit("wrote", "section", stored.id)
     was_agreed = is_new and before.section.state is SectionState.AGREED
     warnings = tuple(structure_warnings(stored.section))
-    return SectionSaveResult(kept=stored, was_agreed=was_agreed, remarks=warnings)
+    return SectionSaveResult(stored=stored, was_agreed=was_agreed, warnings=warnings)
 
 
 _save = command(Permission.WRITE_SECTION)(_write)
@@ -135,7 +135,7 @@ def history(work: UserUnitOfWork, *, name: str | int) -> SectionHistory:
     """Return a section with all its revisions."""
     stored, authors = find(work, name), member_labels(work)
     return SectionHistory(
-        kept=stored,
+        stored=stored,
         owner=owner_label(stored, authors),
         revisions=section_rows.revisions(work.session, stored.id),
         authors=authors,
@@ -156,7 +156,7 @@ def difference(work: UserUnitOfWork, *, section_id: int, number: int) -> Revisio
         (revision.body for revision in texts if revision.number < number), ""
     )
     return RevisionDiff(
-        kept=stored, revision=later, pieces=diff_texts(earlier, later.body)
+        stored=stored, revision=later, segments=diff_texts(earlier, later.body)
     )
 
 

@@ -15,10 +15,10 @@ def upgrade() -> None:
     # migration, using the text normalisation of the running release.
     vector = sa.Text().with_variant(TSVECTOR(), "postgresql")
     with ddl.create_table("practice_search") as table:
-        table.part_of("practice")
-        table.needed(sa.Integer(), "revision")
+        table.fk_cascade("practice")
+        table.required(sa.Integer(), "revision")
         table.choice("visibility", "sig_only public")
-        table.empty(vector, "words")
+        table.nullable(vector, "words")
         table.unique("practice_id", "revision")
     if op.get_bind().dialect.name == "sqlite":
         op.execute(

@@ -10,12 +10,12 @@ down_revision = "0008"
 
 def upgrade() -> None:
     with ddl.create_table("scheme") as table:
-        table.part_of("sig")
-        table.needed(sa.String(), "slug", "name")
-        table.empty(sa.String(), "country", "eligible", "website")
-        table.empty(sa.Date(), "starts_on", "ends_on")
-        table.needed(sa.Integer(), "version", "position")
-        table.empty(sa.JSON(), "extra")
+        table.fk_cascade("sig")
+        table.required(sa.String(), "slug", "name")
+        table.nullable(sa.String(), "country", "eligible", "website")
+        table.nullable(sa.Date(), "starts_on", "ends_on")
+        table.required(sa.Integer(), "version", "position")
+        table.nullable(sa.JSON(), "extra")
         table.unique("sig_id", "slug")
 
 

@@ -10,7 +10,7 @@ down_revision = "0011"
 
 def upgrade() -> None:
     with ddl.alter_table("practice", once=True) as table:
-        table.filled(sa.JSON(), "unknown", default="'[]'")
+        table.with_default(sa.JSON(), "unknown", default="'[]'")
 
 
 def downgrade() -> None:

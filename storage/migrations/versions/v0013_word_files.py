@@ -10,7 +10,7 @@ down_revision = "0012"
 
 def upgrade() -> None:
     with ddl.alter_table("paper_import", once=True) as table:
-        table.filled(sa.JSON(), "notes", default="'[]'")
+        table.with_default(sa.JSON(), "notes", default="'[]'")
 
 
 def downgrade() -> None:

@@ -10,10 +10,10 @@ down_revision = "0013"
 
 def upgrade() -> None:
     with ddl.create_table("unsent_form", "person_id", "sig_id", "form") as table:
-        table.part_of("person")
-        table.part_of("sig")
-        table.needed(sa.String(), "form", "view")
-        table.needed(sa.JSON(), "typed")
+        table.fk_cascade("person")
+        table.fk_cascade("sig")
+        table.required(sa.String(), "form", "view")
+        table.required(sa.JSON(), "typed")
 
 
 def downgrade() -> None:

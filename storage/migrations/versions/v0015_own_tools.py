@@ -11,17 +11,17 @@ down_revision = "0014"
 
 def upgrade() -> None:
     with ddl.create_table("picture", "sig_id", "name") as table:
-        table.part_of("sig")
-        table.needed(sa.String(), "name", "alt")
-        table.needed(sa.LargeBinary(), "content")
+        table.fk_cascade("sig")
+        table.required(sa.String(), "name", "alt")
+        table.required(sa.LargeBinary(), "content")
     with ddl.create_table("mailbox", "sig_id", "person_id") as table:
-        table.part_of("sig")
-        table.part_of("person")
-        table.needed(sa.String(), "secret")
-        table.empty(TIMESTAMP, "agreed_at")
+        table.fk_cascade("sig")
+        table.fk_cascade("person")
+        table.required(sa.String(), "secret")
+        table.nullable(TIMESTAMP, "agreed_at")
     with ddl.create_table("group_page", "sig_id") as table:
-        table.part_of("sig")
-        table.needed(sa.String(), "channel_id", "canvas_id", "fingerprint")
+        table.fk_cascade("sig")
+        table.required(sa.String(), "channel_id", "canvas_id", "fingerprint")
 
 
 def downgrade() -> None:

@@ -10,10 +10,10 @@ down_revision = "0015"
 
 def upgrade() -> None:
     with ddl.alter_table("person", once=True) as table:
-        table.filled(sa.Boolean(), "is_reminded", default="true")
+        table.with_default(sa.Boolean(), "is_reminded", default="true")
     with ddl.create_table("erasure") as table:
-        table.needed(sa.String(), "account")
-        table.needed(sa.JSON(), "names", "places")
+        table.required(sa.String(), "account")
+        table.required(sa.JSON(), "names", "places")
 
 
 def downgrade() -> None:

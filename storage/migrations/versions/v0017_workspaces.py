@@ -12,13 +12,13 @@ down_revision = "0016"
 
 def upgrade() -> None:
     with ddl.create_table("installation", "team_id") as table:
-        table.needed(sa.String(), "team_id", "name", "bot_id", "bot_user_id", "sealed")
-        table.needed(TIMESTAMP, "due_at")
-        table.stamps()
-        table.empty(TIMESTAMP, "removed_at")
+        table.required(sa.String(), "team_id", "name", "bot_id", "bot_user_id", "sealed")
+        table.required(TIMESTAMP, "due_at")
+        table.timestamps()
+        table.nullable(TIMESTAMP, "removed_at")
         table.index("due_at")
     with ddl.create_table("pulse") as table:
-        table.needed(TIMESTAMP, "ready_at")
+        table.required(TIMESTAMP, "ready_at")
     op.create_index("ix_outbox_object_id_kind", "outbox", ["object_id", "kind"])
     ddl.add("erasure", ddl.empty(sa.String(), "team_id"))
 

@@ -10,7 +10,7 @@ down_revision = "0017"
 
 def upgrade() -> None:
     with ddl.alter_table("white_paper") as table:
-        table.empty(sa.String(), "contact")
+        table.nullable(sa.String(), "contact")
 
 
 def downgrade() -> None:

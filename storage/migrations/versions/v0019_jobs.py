@@ -12,17 +12,17 @@ down_revision = "0018"
 
 def upgrade() -> None:
     with ddl.create_table("job", "key") as table:
-        table.needed(sa.String(), "key")
-        table.empty(sa.String(), "team_id")
-        table.needed(sa.JSON(), "request")
-        table.needed(sa.Integer(), "attempts")
-        table.empty(sa.String(), "claimed_by")
-        table.needed(TIMESTAMP, "lease_until")
-        table.empty(sa.String(), "channel_id", "ts")
-        table.needed(sa.Boolean(), "is_uploading")
+        table.required(sa.String(), "key")
+        table.nullable(sa.String(), "team_id")
+        table.required(sa.JSON(), "request")
+        table.required(sa.Integer(), "attempts")
+        table.nullable(sa.String(), "claimed_by")
+        table.required(TIMESTAMP, "lease_until")
+        table.nullable(sa.String(), "channel_id", "ts")
+        table.required(sa.Boolean(), "is_uploading")
     with ddl.alter_table("pulse") as table:
-        table.empty(TIMESTAMP, "backup_at")
-        table.empty(sa.String(), "backup_error")
+        table.nullable(TIMESTAMP, "backup_at")
+        table.nullable(sa.String(), "backup_error")
     # Anonymous practices are reindexed afterwards, without their cluster's name.
     op.execute(
         "DELETE FROM practice_search WHERE practice_id IN ("

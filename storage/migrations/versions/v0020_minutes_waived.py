@@ -10,7 +10,7 @@ down_revision = "0019"
 
 def upgrade() -> None:
     with ddl.alter_table("meeting") as table:
-        table.filled(sa.Boolean(), "minutes_waived", default="false")
+        table.with_default(sa.Boolean(), "minutes_waived", default="false")
 
 
 def downgrade() -> None:

@@ -15,7 +15,7 @@ def upgrade() -> None:
     # previous release writes to it during a rolling update.
     op.execute("DELETE FROM practice_search")
     with ddl.alter_table("person") as table:
-        table.empty(sa.Date(), "paused_until")
+        table.nullable(sa.Date(), "paused_until")
 
 
 def downgrade() -> None:

@@ -53,10 +53,10 @@ def erase(
     run(sa.delete(OUTBOX).where(queries.sent_to(sig_id, person)))
     for link in personal_data.person_references():
         table, refers_to_person = link.column.table, link.of(sig_id, person.id)
-        run(sa.delete(table).where(refers_to_person, link.goes))
+        run(sa.delete(table).where(refers_to_person, link.erased))
         replacement = (
             pseudonym
-            if DataClass.PROOF in personal_data.annotations_of(link.column)
+            if DataClass.PSEUDONYMISED in personal_data.annotations_of(link.column)
             else None
         )
         redaction.update_untouched(

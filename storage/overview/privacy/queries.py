@@ -83,7 +83,7 @@ def erasure_counts(
         ]:
             refers = sa.or_(*(link.of(sig_id, person.id) for link in links))
             is_deleted = sa.or_(
-                *(link.of(sig_id, person.id) & link.goes for link in links)
+                *(link.of(sig_id, person.id) & link.erased for link in links)
             )
             deleted_rows = count(session, table, is_deleted)
             deleted[retention_policy(table).what] += deleted_rows
@@ -115,7 +115,7 @@ def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData
     add(_exported_columns(PERSON), PERSON.c.id == person.id)
     for link in schema.person_references():
         table, where = link.column.table, link.of(sig_id, person.id)
-        if link.is_theirs:
+        if link.is_owner:
             add(_exported_columns(table), where)
         else:
             summary_columns = [

@@ -42,7 +42,7 @@ def batches(
     for table in (
         table
         for table in personal_data.tables()
-        if personal_data.columns_holding(table, DataClass.SAID)
+        if personal_data.columns_holding(table, DataClass.USER_TEXT)
     ):
         query = sa.select(table.c.updated_at, *table.primary_key.columns)
         result = session.connection().execute(query.where(_editable(table, sig_id)))
@@ -58,10 +58,10 @@ def has_traces(
 ) -> bool:
     """Whether any text of the batch names the person."""
     query = sa.select(
-        *personal_data.columns_holding(batch.table, DataClass.SAID)
+        *personal_data.columns_holding(batch.table, DataClass.USER_TEXT)
     ).where(_within(batch))
     rows = session.connection().execute(query).all()
-    return any(identifiers.taken_out([*row]) != [*row] for row in rows)
+    return any(identifiers.redact([*row]) != [*row] for row in rows)
 
 
 def redact(
@@ -70,7 +70,7 @@ def redact(
     """Remove the person from the batch's texts and from the search index."""
     table = batch.table
     where = _within(batch) & _editable(table, sig_id)
-    changed = _replace(session, table, DataClass.SAID, where, identifiers.taken_out)
+    changed = _replace(session, table, DataClass.USER_TEXT, where, identifiers.redact)
     if changed and table.name == "practice_revision":
         # The previous release may have indexed them during a rolling update.
         practices = {row["practice_id"] for row in changed}
@@ -85,16 +85,16 @@ def replace_account(session: Session, sig_id: int, account: str, by: str) -> Non
     for table in personal_data.tables():
         if conditions := [
             sa.cast(column, sa.Text).icontains(account, autoescape=True)
-            for column in personal_data.columns_holding(table, DataClass.MADE)
+            for column in personal_data.columns_holding(table, DataClass.SYSTEM_TEXT)
             if not isinstance(column.type, sa.LargeBinary)
         ]:
             where = _editable(table, sig_id) & sa.or_(*conditions)
             _replace(
                 session,
                 table,
-                DataClass.MADE,
+                DataClass.SYSTEM_TEXT,
                 where,
-                lambda text: identifiers.taken_out(text, by),
+                lambda text: identifiers.redact(text, by),
             )
 
 

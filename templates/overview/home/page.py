@@ -69,12 +69,12 @@ def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:
     yield HeaderBlock(text=plain(sig.name, _NAME))
     if len(screen.groups) > 1:
         yield _group_menu(screen.groups[: options.MAX_OPTIONS], sig)
-    if screen.refused:
-        yield mrkdwn(screen.refused)
+    if screen.denial:
+        yield mrkdwn(screen.denial)
     elif screen.home is None:
         yield _NEWCOMER.format(start_hint(asks_cluster=screen.asks_cluster))
         yield from row(buttons.start(sig.id))
-    elif screen.home.is_unfolded:
+    elif screen.home.is_expanded:
         less = button("Less", buttons.BEFORE, HomeList.REST, 0)
         yield from (*summary_views.lines(screen.home, less), search.field(sig.id))
         yield from _expanded(screen.home)
@@ -115,7 +115,7 @@ def _expanded(home: Home) -> Iterator[Content]:
         rounds = map(summary_views.recommendation, home.rounds.items)
         yield from _list("Waiting for your cluster's response", home.rounds, rounds)
     yield from (DividerBlock(), *_paper(home))
-    if home.holes and (alerts := [*summary_views.chair_alerts(home, home.holes)]):
+    if home.alerts and (alerts := [*summary_views.chair_alerts(home, home.alerts)]):
         yield from (DividerBlock(), "*For the chair and secretariat*", alerts)
 
 
@@ -176,8 +176,8 @@ def _pager(page: HomePage[Any]) -> list[Block]:
     """Return the paging buttons of a list."""
     more = f"More ({page.total - page.offset - len(page.items)})"
     directions = (
-        (buttons.BEFORE, "Back", page.before),
-        (buttons.AFTER, more, page.after),
+        (buttons.BEFORE, "Back", page.previous_offset),
+        (buttons.AFTER, more, page.next_offset),
     )
     page_buttons = (
         button(text, action_id, page.part, offset)

@@ -69,8 +69,8 @@ def lines(home: Home, more: ButtonElement) -> list[Block]:
     blocks = [*checklist(home.first_steps, home.sig.id), *inbox.blocks(home.inbox)]
     blocks += _waiting(home) or ([] if blocks else [section(_NOTHING)])
     blocks += _meeting(home) if home.first_steps.has_meeting else []
-    if home.holes is not None:
-        blocks += islice(chair_alerts(home, home.holes), 1)
+    if home.alerts is not None:
+        blocks += islice(chair_alerts(home, home.alerts), 1)
     elements = [more]
     if home.may_submit:
         share = buttons.button(
@@ -88,7 +88,7 @@ def _waiting(home: Home) -> list[Block]:
     lists = (home.polls, home.rounds, home.reviews, home.actions)
     unseen = sum(page.total - len(page.items) for page in lists)
     others = len(tasks) + unseen - 1
-    where = " below" if home.is_unfolded else " under *More*"
+    where = " below" if home.is_expanded else " under *More*"
     more = f" (plus {count(others, 'other item')}{where})" if others else ""
     return [section(f"*Needs your attention*{more}:"), tasks[0]]
 
@@ -116,16 +116,16 @@ def _meeting(home: Home) -> list[Block]:
     line = f"*Next meeting:* {meeting_views.named(meeting)}, {when}"
     if not is_open(meeting, now=home.as_of):
         return [section(truncate(line, _LINE_LENGTH))]
-    reply = rsvps.own_reply(home.next.own, home.next.own_represented_by)
+    reply = rsvps.own_reply(home.next.reply, home.next.represented_by)
     return [section(truncate(f"{line}\n{reply}", _LINE_LENGTH)), rsvps.buttons(meeting)]
 
 
 def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
     """Yield the alerts for the chair and secretariat, most urgent first."""
     sig_id = home.sig.id
-    if home.next is not None and home.next.is_in_danger(home.as_of):
+    if home.next is not None and home.next.is_quorum_at_risk(home.as_of):
         ref = home.next.meeting.ref
-        attendees = buttons.button("Attendees", buttons.RSVPS, sig_id, about=ref)
+        attendees = buttons.button("Attendees", buttons.RSVPS, sig_id, argument=ref)
         yield _row(
             f":rotating_light: *{ref}* {rsvps.quorum_forecast(home.next.forecast)}",
             attendees,
@@ -133,7 +133,7 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
     if alerts.without_minutes:
         refs = _refs(alerts.without_minutes, RecordKind.MEETING)
         latest = label(RecordKind.MEETING, alerts.without_minutes[0])
-        write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
+        write = buttons.button("Add notes", buttons.MINUTES, sig_id, argument=latest)
         yield _row(f":memo: The minutes of {refs} are due.", write)
     if alerts.without_owner:
         total = count(len(alerts.without_owner), "action")
@@ -143,7 +143,7 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
     if lost := words.tally({"failed": alerts.failed, "missed": alerts.missed}):
         log = button("Delivery log", status.BUTTON)
         yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
-    for survey in home.calls[:_MAX_SURVEYS]:
+    for survey in home.surveys[:_MAX_SURVEYS]:
         yield survey_messages.progress(survey)
 
 

@@ -45,7 +45,7 @@ class _CanvasWriter:
             ],
             "list": lambda items: [self._items(None, items)],
             "enum": lambda start, items: [self._items(start, items)],
-            "quote": lambda body: [f"> {self._flat(body)}"],
+            "quote": lambda body: [f"> {self._flatten(body)}"],
             "listing": lambda text: map(_code, filter(str.strip, text.splitlines())),
             "rule": lambda: ["---"],
             "box": lambda _, body: self.blocks(body),
@@ -53,10 +53,10 @@ class _CanvasWriter:
             "table": self._tables,
             "anchor": lambda _: [],
         }
-        self._words: dict[str, Callable[..., str]] = {
-            "strong": partial(self._around, "**"),
-            "em": partial(self._around, "*"),
-            "s": partial(self._around, "~~"),
+        self._inline: dict[str, Callable[..., str]] = {
+            "strong": partial(self._wrap, "**"),
+            "em": partial(self._wrap, "*"),
+            "s": partial(self._wrap, "~~"),
             "sup": self.line,
             "sub": self.line,
             "code": _code,
@@ -80,14 +80,14 @@ class _CanvasWriter:
     def line(self, nodes: Sequence[Node]) -> str:
         """Render inline nodes."""
         return "".join(
-            _escape(node) if isinstance(node, str) else self._words[node[0]](*node[1:])
+            _escape(node) if isinstance(node, str) else self._inline[node[0]](*node[1:])
             for node in nodes
         )
 
-    def _flat(self, nodes: Sequence[Node]) -> str:
+    def _flatten(self, nodes: Sequence[Node]) -> str:
         return " ".join(" ".join(self.blocks(nodes)).split())
 
-    def _around(self, mark: str, nodes: Sequence[Node]) -> str:
+    def _wrap(self, mark: str, nodes: Sequence[Node]) -> str:
         content = self.line(nodes)
         inside = content.strip()
         return (
@@ -96,7 +96,7 @@ class _CanvasWriter:
 
     def _note(self, anchor: str, body: list[Node]) -> str:
         self.numbers[anchor] = number = len(self.notes) + 1
-        self.notes.append(self._flat(body))
+        self.notes.append(self._flatten(body))
         return f" ({number})"
 
     def _items(self, start: int | None, items: list[list[Node]]) -> str:
@@ -104,7 +104,7 @@ class _CanvasWriter:
         for index, item in enumerate(items):
             marker = "-" if start is None else f"{start + index}."
             nested = [node for node in item if node[0] in {"list", "enum"}]
-            content = self._flat([node for node in item if node not in nested])
+            content = self._flatten([node for node in item if node not in nested])
             lines.append(f"{marker} {content}")
             for node in nested:
                 inner = "\n".join(self.blocks([node])).split("\n")

@@ -140,5 +140,5 @@ def _contributions(document: Document) -> bytes:
             panel(f"Recommendations (of {adopted})", "recommendations", adopted),
         ],
         columns=_PANELS,
-        dots=_DPI,
+        dpi=_DPI,
     )

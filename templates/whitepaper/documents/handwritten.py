@@ -78,7 +78,7 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> RenderedHtml | 
 
     section = _SectionRenderer(prefix, pictures, notes)
     try:
-        return section.rendered(
+        return section.render(
             FOOTNOTE_DEFINITION.sub(extract_note, _without_comments(text))
         )
     except _TooDeepError:
@@ -103,15 +103,15 @@ class _SectionRenderer:
     prefix: str
     pictures: Collection[str]
     notes: MutableMapping[str, str]
-    reader: MarkdownIt = field(default_factory=markdown_parser)
+    parser: MarkdownIt = field(default_factory=markdown_parser)
     env: dict[str, Any] = field(default_factory=dict)
     anchors: set[str] = field(default_factory=set)
     cited: dict[str, int] = field(default_factory=dict)
     headings: list[Heading] = field(default_factory=list)
 
-    def rendered(self, text: str) -> RenderedHtml:
-        self.reader.inline.ruler.before("link", "note", self._note)
-        self.reader.block.ruler.at("reference", _reference)
+    def render(self, text: str) -> RenderedHtml:
+        self.parser.inline.ruler.before("link", "note", self._note)
+        self.parser.block.ruler.at("reference", _reference)
         parts = [self._html(text).strip()]
         if self.notes:
             parts.append('<div class="footnote">\n<hr>\n<ol>')
@@ -120,10 +120,10 @@ class _SectionRenderer:
         return RenderedHtml("\n".join(parts), self.headings)
 
     def _html(self, text: str) -> str:
-        tokens = self.reader.parse(as_markdown(text), self.env)
+        tokens = self.parser.parse(as_markdown(text), self.env)
         if any(token.level >= _MAX_DEPTH - 1 for token in tokens):
             raise _TooDeepError
-        self._head(tokens)
+        self._adjust_headings(tokens)
         for at, token in enumerate(tokens):
             if token.type == "inline":
                 children = self._line(token.children or [])
@@ -136,13 +136,13 @@ class _SectionRenderer:
                 token.content, token.info = f"{token.info}\n{token.content}", ""
         for token in tokens:
             for child in token.children or ():
-                self._lead_home(child)
-        framed = list(self._framed(tokens))
-        return str(self.reader.renderer.render(framed, self.reader.options, self.env))
+                self._prefix_local_link(child)
+        framed = list(self._wrap_tables(tokens))
+        return str(self.parser.renderer.render(framed, self.parser.options, self.env))
 
     # --- Headings: demoted below the section's own, each with an id ---
 
-    def _head(self, tokens: Sequence[Token]) -> None:
+    def _adjust_headings(self, tokens: Sequence[Token]) -> None:
         starts = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
         top = min((int(tokens[at].tag[1]) for at in starts), default=7)
         before = _TOP_INSIDE_SECTION - 1
@@ -151,12 +151,12 @@ class _SectionRenderer:
             level = int(tokens[at].tag[1]) + max(0, _TOP_INSIDE_SECTION - top)
             before = min(level, before + 1, 6)
             tokens[at].tag = tokens[at + 2].tag = f"h{before}"
-            anchor, words = self._named(tokens[at + 1])
+            anchor, words = self._anchor_and_text(tokens[at + 1])
             tokens[at].attrSet("id", self.prefix + anchor)
             tokens[at].meta["words"] = escape(words)
             self.headings.append(Heading(before, self.prefix + anchor, escape(words)))
 
-    def _named(self, line: Token) -> tuple[str, str]:
+    def _anchor_and_text(self, line: Token) -> tuple[str, str]:
         """Return a heading's unique id and its text."""
         children, anchor = line.children or [], ""
         last = children[-1] if children else None
@@ -208,14 +208,14 @@ class _SectionRenderer:
             source, image.content.strip() or ("Picture" if is_inside else source)
         )
 
-    def _lead_home(self, child: Token) -> None:
+    def _prefix_local_link(self, child: Token) -> None:
         target = str(child.attrGet("href") or "")
         if target.startswith("#") and target[1:] in self.anchors:
             child.attrSet("href", f"#{self.prefix}{target[1:]}")
 
     # --- Tables ---
 
-    def _framed(self, tokens: Sequence[Token]) -> Iterator[Token]:
+    def _wrap_tables(self, tokens: Sequence[Token]) -> Iterator[Token]:
         """Wrap each table so that a wide one scrolls, including by keyboard."""
         label = "Table"
         for token in tokens:

@@ -87,7 +87,7 @@ def from_word(data: bytes) -> ManuscriptSource:
     images = ImageCollector()
     file = read_word(data, images)
     cover = dict[str, WordBlock]()
-    for block in file.plain.pieces:
+    for block in file.rejected.blocks:
         if block.level:
             break
         if (
@@ -98,7 +98,7 @@ def from_word(data: bytes) -> ManuscriptSource:
             cover.setdefault(block.role, block)
     texts = [
         "" if block is cover.get(block.role) else block.text
-        for block in file.plain.pieces
+        for block in file.rejected.blocks
     ]
     lines = accumulate((text.count("\n") + 2 for text in texts), initial=0)
     title, subtitle = (cover.get(role) for role in ("title", "subtitle"))

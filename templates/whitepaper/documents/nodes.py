@@ -36,14 +36,14 @@ class NodeBuilder:
     """
 
     def __init__(
-        self, root: HtmlElement, *, printed: TextFilter = str, breaks: bool = False
+        self, root: HtmlElement, *, text_filter: TextFilter = str, breaks: bool = False
     ) -> None:
-        self.root, self.printed, self.breaks = root, printed, breaks
+        self.root, self.text_filter, self.breaks = root, text_filter, breaks
         frames = (div for div in root.find("div") if div.kind == "footnote")
         self.notes = {
             note.anchor: note for f in frames for note in f.find("li") if note.anchor
         }
-        self.placed: set[str] = set()
+        self.anchors: set[str] = set()
         self.references: list[list[Any]] = []
         self.cited: set[str] = set()
         self.within_note = False
@@ -64,7 +64,7 @@ class NodeBuilder:
         nodes = self.blocks(self.root)
         for reference in self.references:
             _, target, words = reference
-            if target not in self.placed:
+            if target not in self.anchors:
                 reference[:] = ["plain", words]
         return nodes
 
@@ -89,7 +89,7 @@ class NodeBuilder:
         words: list[Node] = []
         for child in children:
             if isinstance(child, HtmlElement):
-                words += self._words(child)
+                words += self._inline_element(child)
             else:
                 text = self._plain(child)
                 if words and words[-1] == ["break"]:
@@ -99,17 +99,17 @@ class NodeBuilder:
         return words
 
     def _plain(self, text: str) -> str:
-        return self.printed(_SPACES.sub(" ", text))
+        return self.text_filter(_SPACES.sub(" ", text))
 
-    def _words(self, element: HtmlElement) -> list[Node]:
+    def _inline_element(self, element: HtmlElement) -> list[Node]:
         tag, attributes = element.tag, element.attributes
         if tag == "br":
             return [["break"]]
         if tag == "img":
-            alt = self.printed(attributes.get("alt", ""))
+            alt = self.text_filter(attributes.get("alt", ""))
             return [["picture", attributes.get("src", ""), alt or "Picture"]]
         if tag == "code":
-            return [["code", self.printed(element.text())]]
+            return [["code", self.text_filter(element.text())]]
         if tag == "a":
             return self._link(element)
         if tag == "sup" and (note := _note_of(element)) in self.notes:
@@ -120,9 +120,9 @@ class NodeBuilder:
 
     def _anchor(self, element: HtmlElement) -> list[Node]:
         """Return the element's link target; only the first use of an id counts."""
-        if not element.anchor or element.anchor in self.placed:
+        if not element.anchor or element.anchor in self.anchors:
             return []
-        self.placed.add(element.anchor)
+        self.anchors.add(element.anchor)
         return [["anchor", element.anchor]]
 
     def _link(self, element: HtmlElement) -> list[Node]:
@@ -144,10 +144,10 @@ class NodeBuilder:
             return [["sup", [element.text()]]]
         if anchor in self.cited:
             return [["again", anchor]]
-        self.placed.add(anchor)
-        return [["note", anchor, self._said([self.notes[anchor]])]]
+        self.anchors.add(anchor)
+        return [["note", anchor, self._note_blocks([self.notes[anchor]])]]
 
-    def _said(self, notes: Sequence[HtmlElement]) -> list[Node]:
+    def _note_blocks(self, notes: Sequence[HtmlElement]) -> list[Node]:
         self.cited.update(note.anchor for note in notes)
         self.within_note = True
         nodes = [node for note in notes for node in self.blocks(note)]
@@ -174,14 +174,14 @@ class NodeBuilder:
         if self.depth >= _MAX_DEPTH:
             return [node for item in element.elements() for node in self.blocks(item)]
         elements = (child for child in element.elements() if child.tag == "li")
-        items = [[*self._anchor(item), *self._deeper(item)] for item in elements]
+        items = [[*self._anchor(item), *self._nested_blocks(item)] for item in elements]
         start = _number(element.attributes.get("start", "1"))
         result: Node = (
             ["list", items] if element.tag == "ul" else ["enum", start, items]
         )
         return [result] if items else []
 
-    def _deeper(self, element: HtmlElement) -> list[Node]:
+    def _nested_blocks(self, element: HtmlElement) -> list[Node]:
         self.depth += 1
         nodes = self.blocks(element)
         self.depth -= 1
@@ -192,16 +192,16 @@ class NodeBuilder:
         if self.depth >= _MAX_DEPTH:
             return self.blocks(element)
         if element.tag == "blockquote":
-            return [["quote", self._deeper(element)]]
+            return [["quote", self._nested_blocks(element)]]
         style = element.kind if element.kind in _BOXES else "case"
-        return [["box", style, self._deeper(element)]]
+        return [["box", style, self._nested_blocks(element)]]
 
     def frame(self, element: HtmlElement) -> list[Node]:
         """Return a div's content; for the footnote list, only the uncited notes."""
         if element.kind != "footnote":
             return self.blocks(element)
         notes = (item for item in element.find("li") if item.anchor)
-        return self._said([note for note in notes if note.anchor not in self.cited])
+        return self._note_blocks([note for note in notes if note.anchor not in self.cited])
 
     def table(self, element: HtmlElement) -> list[Node]:
         """Return a table with its header row and column widths."""
@@ -230,7 +230,7 @@ class NodeBuilder:
 _BLOCKS: dict[str, Callable[[NodeBuilder, HtmlElement], list[Node]]] = {
     "p": NodeBuilder.paragraph,
     "pre": lambda builder, element: [
-        ["listing", builder.printed(element.text().rstrip("\n"))]
+        ["listing", builder.text_filter(element.text().rstrip("\n"))]
     ],
     "blockquote": NodeBuilder.box,
     "ul": NodeBuilder.items,

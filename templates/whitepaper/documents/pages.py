@@ -53,7 +53,7 @@ class FrontMatter:
     layout: str = ""
 
     @property
-    def foot(self) -> str:
+    def footer(self) -> str:
         """The page footer."""
         version = f"Version {self.version}" if self.version else ""
         day = long_date(self.as_of) if self.as_of else ""
@@ -191,10 +191,10 @@ class PageContent(NamedTuple):
     number of levels in a printed table of contents, or 0 for none.
     """
 
-    facts: FrontMatter
+    front_matter: FrontMatter
     header: str
     main: str
-    edged: str
+    editable: str
     contents: str
     depth: int
 
@@ -205,14 +205,14 @@ def render_html(
     """Return a self-contained page with inline styles and images, and no scripts."""
     content = render_content(markdown, pictures)
     layout, by_name = (
-        content.facts.layout,
+        content.front_matter.layout,
         {escape(picture.name): picture for picture in pictures},
     )
     embedded = partial(_SOURCE.sub, lambda name: data_url(by_name[name[0]]))
     return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),
         language=language_tag(language),
-        facts=_meta_tags(content.facts),
+        facts=_meta_tags(content.front_matter),
         style=_file("paper.css").strip(),
         layout=f' class="{escape(layout)}"' if layout else "",
         header=embedded(content.header),

@@ -159,7 +159,7 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     (https://jinja.palletsprojects.com/en/stable/sandbox/).
     """
     env = (ImmutableSandboxedEnvironment if custom.sources else Environment)(
-        loader=ChoiceLoader([FunctionLoader(custom.found), FileSystemLoader(FOLDER)]),
+        loader=ChoiceLoader([FunctionLoader(custom.get_source), FileSystemLoader(FOLDER)]),
         # HTML escaping would be wrong here: finalize escapes for Markdown instead.
         autoescape=False,
         finalize=_escape,

@@ -56,7 +56,7 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
         raise NotInstalledError("PDF files are", extra="pdf")
     content = render_content(markdown, pictures)
     # Use the edition's date as the file's timestamp, not today's.
-    timestamp = datetime.combine(content.facts.as_of or _NO_DATE, time(), UTC)
+    timestamp = datetime.combine(content.front_matter.as_of or _NO_DATE, time(), UTC)
     program, unprintable = _PROGRAM.read_text(encoding="utf-8"), set[str]()
     for _ in range(_MAX_ATTEMPTS):
         replacer = GlyphReplacer(without=unprintable)
@@ -92,8 +92,8 @@ def _typst_data(
     content: PageContent, replacer: GlyphReplacer, pictures: Sequence[Picture]
 ) -> dict[str, Any]:
     """Return the data for ``paper.typ``."""
-    front_matter, main = content.facts, parse_html(content.main)
-    builder, day = NodeBuilder(main, printed=replacer, breaks=True), front_matter.as_of
+    front_matter, main = content.front_matter, parse_html(content.main)
+    builder, day = NodeBuilder(main, text_filter=replacer, breaks=True), front_matter.as_of
     title, lines = builder.cover(content.header)
     plain_title = replacer(front_matter.title) or UNTITLED
     return {
@@ -104,7 +104,7 @@ def _typst_data(
         "keywords": [replacer(front_matter.licence)] if front_matter.licence else [],
         "date": {"year": day.year, "month": day.month, "day": day.day} if day else None,
         "language": _language(front_matter.language),
-        "foot": replacer(front_matter.foot),
+        "foot": replacer(front_matter.footer),
         "cover": {"title": title or [plain_title], "lines": lines},
         "layout": front_matter.layout,
         "depth": content.depth,

@@ -165,7 +165,7 @@ def _opening(paper: Document) -> list[str]:
 def _gist(box: CaseBox, paper: Document) -> str:
     """Summarise a practice in a line or two, with a result if the list is short."""
     ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
-    results = strongest(ranked, language=paper.language, most=1)
+    results = strongest(ranked, language=paper.language, limit=1)
     first = lead_sentence(box)
     parts = [
         first,
@@ -340,7 +340,7 @@ def _add_image(slide: Any, picture: Picture, *, top: float, size: float) -> None
     width, height = size_of(picture)
     bounds = (_WIDTH - _EDGE - size, top, size * width / max(width, height))
     added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(bounds))
-    added.element.nvPicPr.cNvPr.set("descr", picture.alt)
+    added.element.nvPicPr.cNvPr.reset("descr", picture.alt)
 
 
 def _set_text(

@@ -35,7 +35,7 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
     """Return a summary that fits on one page and in the edit modal."""
     if not paper.register and not paper.addressees:
         return ""
-    results = highlights.strongest(ranked, language=paper.language, most=_RESULTS)
+    results = highlights.strongest(ranked, language=paper.language, limit=_RESULTS)
     text = ""
     for count in range(len(results), -1, -1):
         parts = [
@@ -188,7 +188,7 @@ def _theme_introduction(
         parts = [f"{amount}{origin}{',' * origin.startswith(',')} address this theme."]
         numbers = {box.number for box in boxes}
         results = [result for result in ranked if result.box.number in numbers]
-        best = highlights.strongest(results, language=language, most=1)
+        best = highlights.strongest(results, language=language, limit=1)
         parts += (
             (
                 f"In {_title_and_ref(box)}, the contributor reports: "

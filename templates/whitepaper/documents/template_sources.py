@@ -24,7 +24,7 @@ class CustomTemplates:
         """Return a template's file path."""
         return str(Path(self.folder) / f"{name}{SUFFIX}")
 
-    def found(self, file_name: str) -> tuple[str, str, None] | None:
+    def get_source(self, file_name: str) -> tuple[str, str, None] | None:
         """Return a template's source and path as Jinja's loader expects them."""
         name = file_name.removesuffix(SUFFIX)
         source = dict(self.sources).get(name)

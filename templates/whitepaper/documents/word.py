@@ -85,6 +85,6 @@ def render_docx(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedF
     from templates.whitepaper.documents.word_document import WordDocumentBuilder  # noqa: PLC0415
 
     content = render_content(markdown, pictures)
-    paper = WordDocumentBuilder(content.facts, pictures)
+    paper = WordDocumentBuilder(content.front_matter, pictures)
     paper.write(content)
-    return ExportedFile(content=paper.packed())
+    return ExportedFile(content=paper.to_bytes())

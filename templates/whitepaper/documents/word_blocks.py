@@ -54,7 +54,7 @@ _DEEPEST_HEADING = 6
 class WordComment:
     """A Word comment and its author."""
 
-    by: str
+    author: str
     text: str
 
 
@@ -68,10 +68,10 @@ class WordBlock:
     """
 
     text: str
-    words: str
+    letters: str
     level: int = 0
     role: str = ""
-    remarks: tuple[WordComment, ...] = ()
+    comments: tuple[WordComment, ...] = ()
 
     @property
     def key(self) -> str:
@@ -83,8 +83,8 @@ class WordBlock:
 class WordText:
     """A file's blocks; ``regions`` holds the index ranges of hand-written text."""
 
-    pieces: tuple[WordBlock, ...]
-    own: tuple[tuple[int, int], ...]
+    blocks: tuple[WordBlock, ...]
+    regions: tuple[tuple[int, int], ...]
     losses: tuple[Loss, ...] = ()
 
 
@@ -110,7 +110,7 @@ class WordHtmlReader:
     """Converts a file's HTML to blocks; ``comments`` are by id."""
 
     root: HtmlElement
-    remarks: Mapping[str, WordComment]
+    comments: Mapping[str, WordComment]
     notes: dict[str, str] = field(default_factory=dict)
     cited: dict[str, str] = field(default_factory=dict)
     pictures: list[str] = field(default_factory=list)
@@ -130,13 +130,13 @@ class WordHtmlReader:
                     start = len(blocks)
                 else:
                     regions.append((start, len(blocks)))
-            if block := self._piece(elements):
+            if block := self._word_block(elements):
                 blocks.append(block)
         return WordText(
-            pieces=tuple(blocks), own=tuple(regions), losses=tuple(self.losses)
+            blocks=tuple(blocks), regions=tuple(regions), losses=tuple(self.losses)
         )
 
-    def _piece(self, blocks: Sequence[HtmlElement]) -> WordBlock | None:
+    def _word_block(self, blocks: Sequence[HtmlElement]) -> WordBlock | None:
         first = blocks[0]
         level = int(first.tag[1]) if re.fullmatch("h[1-6]", first.tag) else 0
         if first.tag == "table":
@@ -156,10 +156,10 @@ class WordHtmlReader:
         names = [_comment(link) for link in _links(blocks)]
         return WordBlock(
             text=_REFERENCE.sub(_record_link, text).translate(_LEFT),
-            words=letters("".join(chain.from_iterable(map(_words, blocks)))),
+            letters=letters("".join(chain.from_iterable(map(_words, blocks)))),
             level=level,
             role=first.kind,
-            remarks=tuple(self.remarks[name] for name in names if name in self.remarks),
+            comments=tuple(self.comments[name] for name in names if name in self.comments),
         )
 
     def _note(self, match: re.Match[str]) -> str:
@@ -251,7 +251,7 @@ class WordHtmlReader:
         for child in element.children:
             if isinstance(child, str):
                 yield TextSpan(ITEM.sub("", child), **styles)
-            elif child.tag == "a" and (note := self._cited(child)):
+            elif child.tag == "a" and (note := self._cited_note(child)):
                 yield TextSpan(f"{_NOTE}{note}{_END_OF_NOTE}")
             elif child.tag == "br":
                 yield TextSpan("\n")
@@ -260,9 +260,9 @@ class WordHtmlReader:
             elif child.tag == "input":
                 yield TextSpan("☑" if "checked" in child.attributes else "☐")
             elif not _is_added_by_mammoth(child):
-                yield from self._styled(child, styles)
+                yield from self._styled_spans(child, styles)
 
-    def _cited(self, element: HtmlElement) -> str:
+    def _cited_note(self, element: HtmlElement) -> str:
         """Return the footnote that a reference cites, for the first time or again."""
         target = element.attributes.get("href", "")
         if note := _cites(element):
@@ -279,7 +279,7 @@ class WordHtmlReader:
         self.pictures.append(f"![{markdown_inline(alt or 'Picture')}]({name})")
         return f"{_SHOWN}{len(self.pictures) - 1}{_SHOWN}"
 
-    def _styled(self, child: HtmlElement, styles: dict[str, Any]) -> Iterator[TextSpan]:
+    def _styled_spans(self, child: HtmlElement, styles: dict[str, Any]) -> Iterator[TextSpan]:
         extra: dict[str, Any] = (
             {_STYLES[child.tag]: True} if child.tag in _STYLES else {}
         )

@@ -72,14 +72,14 @@ class WordDocumentBuilder:
 
     def __init__(self, front_matter: FrontMatter, pictures: Sequence[Picture]) -> None:
         self.document: Any = Document()
-        self.facts = front_matter
+        self.front_matter = front_matter
         self.pictures = {picture.name: picture for picture in pictures}
         self._picture_ids = count(1)
         self.writer = WordWriter(self._draw, snapshot=front_matter.snapshot)
 
     def write(self, content: PageContent) -> None:
         """Write the cover, table of contents, body and footnotes."""
-        front_matter, builder = self.facts, NodeBuilder(parse_html(content.edged))
+        front_matter, builder = self.front_matter, NodeBuilder(parse_html(content.editable))
         title, lines = builder.cover(content.header)
         text = self.writer.blocks(builder.body())
         first = [
@@ -102,10 +102,10 @@ class WordDocumentBuilder:
         self._add_notes()
         _number_lists(self.document, self.writer.numberings)
         _apply_layout(self.document, front_matter.language)
-        self._head_and_foot()
-        self._describe()
+        self._add_header_and_footer()
+        self._set_properties()
 
-    def packed(self) -> bytes:
+    def to_bytes(self) -> bytes:
         """Return the file's bytes, without timestamps so that they are reproducible."""
         original, packed = io.BytesIO(), io.BytesIO()
         self.document.save(original)
@@ -152,17 +152,17 @@ class WordDocumentBuilder:
         )
         return f"<w:r><w:drawing>{_markup(picture)}</w:drawing></w:r>"
 
-    def _head_and_foot(self) -> None:
+    def _add_header_and_footer(self) -> None:
         section = self.document.sections[0]
         section.different_first_page_header_footer = True
-        section.header.paragraphs[0].text = self.facts.title or UNTITLED
+        section.header.paragraphs[0].text = self.front_matter.title or UNTITLED
         line, page = section.footer.paragraphs[0], _FIELD.format("", "PAGE")
         for element in _element(f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_END}</w:p>"):
             line._p.append(element)  # noqa: SLF001 - fields have no other way in
-        line.add_run(f" · {self.facts.foot}" if self.facts.foot else "")
+        line.add_run(f" · {self.front_matter.footer}" if self.front_matter.footer else "")
 
-    def _describe(self) -> None:
-        front_matter, properties = self.facts, self.document.core_properties
+    def _set_properties(self) -> None:
+        front_matter, properties = self.front_matter, self.document.core_properties
         properties.title, properties.subject = (
             front_matter.title or UNTITLED,
             front_matter.subtitle,

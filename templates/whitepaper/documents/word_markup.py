@@ -75,7 +75,7 @@ class WordWriter:
             "par": self._paragraph,
             "heading": self._heading,
             "list": lambda context, items: self._list(context, BULLETS, items),
-            "enum": self._numbered,
+            "enum": self._numbered_list,
             "quote": lambda _, body: self.blocks(body, ParagraphContext("Quote")),
             "listing": self._listing,
             "rule": lambda _: _RULE,
@@ -85,7 +85,7 @@ class WordWriter:
             ),
             "table": self._table,
         }
-        self._words: dict[str, Callable[..., str]] = {
+        self._inline: dict[str, Callable[..., str]] = {
             "strong": lambda marks, words: self.line(words, marks | {"strong"}),
             "em": lambda marks, words: self.line(words, marks | {"em"}),
             "s": lambda marks, words: self.line(words, marks | {"s"}),
@@ -101,7 +101,7 @@ class WordWriter:
                 self.line(words, marks | {"link"}), to
             ),
             "note": self._note,
-            "again": self._again,
+            "again": self._repeated_note,
         }
 
     def blocks(
@@ -125,11 +125,11 @@ class WordWriter:
         return "".join(
             _run(node, marks)
             if isinstance(node, str)
-            else self._words[node[0]](marks, *node[1:])
+            else self._inline[node[0]](marks, *node[1:])
             for node in nodes
         )
 
-    def name_of(self, anchor: str) -> str:
+    def bookmark_name(self, anchor: str) -> str:
         """Return the bookmark name for an id; Word allows 40 letters and digits."""
         number = len(self.names) + 1
         boundary = _EDGES.get(anchor.partition(":")[0])
@@ -138,7 +138,7 @@ class WordWriter:
 
     def bookmark(self, anchor: str) -> str:
         """Return a bookmark that links can point to."""
-        name = self.name_of(anchor)
+        name = self.bookmark_name(anchor)
         number = _NUMBER.sub("", name)
         return (
             f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>'
@@ -155,7 +155,7 @@ class WordWriter:
         self, context: ParagraphContext, level: int, anchor: str, words: list[str]
     ) -> str:
         anchor = anchor or f"heading-{len(self.headings)}"
-        self.headings.append((level, self.name_of(anchor), "".join(words)))
+        self.headings.append((level, self.bookmark_name(anchor), "".join(words)))
         shape = BOX_SHAPE if context.style == BOX else ""
         marked = self.bookmark(anchor) + self.line(words)
         return _paragraph_xml(marked, ParagraphContext(f"Heading{level}"), shape)
@@ -169,7 +169,7 @@ class WordWriter:
             self.blocks(nodes, ParagraphContext(style)) for nodes, style in parts
         )
 
-    def _numbered(
+    def _numbered_list(
         self, context: ParagraphContext, start: int, items: list[list[Node]]
     ) -> str:
         self.numberings.append(start)
@@ -224,7 +224,7 @@ class WordWriter:
         return f'<w:hyperlink r:id="{name}" w:history="1">{inside}</w:hyperlink>'
 
     def _ref(self, inside: str, anchor: str) -> str:
-        name = self.name_of(anchor)
+        name = self.bookmark_name(anchor)
         return f'<w:hyperlink w:anchor="{name}" w:history="1">{inside}</w:hyperlink>'
 
     def _note(self, _: Marks, anchor: str, blocks: list[Node]) -> str:
@@ -241,7 +241,7 @@ class WordWriter:
             f'<w:footnoteReference w:id="{note_id}"/></w:r>{self.bookmark(anchor)}'
         )
 
-    def _again(self, _: Marks, anchor: str) -> str:
+    def _repeated_note(self, _: Marks, anchor: str) -> str:
         number = self.note_numbers.get(anchor)
         superscript = _run(str(number), frozenset({"sup"}))
         return self._ref(superscript, anchor) if number else ""

@@ -98,18 +98,18 @@ class _ListCounter:
         }
         # Lists with one abstract definition share their counters.
         self._counters: dict[Xml, dict[int, int]] = {}
-        self._begun: set[tuple[str | None, int]] = set()
+        self._started: set[tuple[str | None, int]] = set()
 
     def count(self, paragraph: Xml) -> tuple[int, str, str] | None:
         """Count a paragraph; return its level, label and number format, if any."""
-        list_id, level = self._place(paragraph)
+        list_id, level = self._list_and_level(paragraph)
         if (definition := self._level(list_id, level)) is None:
             return None
         counters = self._counters.setdefault(self._definition(list_id), {})
         override = value(self._override(list_id, level), "startOverride")
         start = number(override or value(definition, "start"), 1)
-        restarts = override is not None and (list_id, level) not in self._begun
-        self._begun.add((list_id, level))
+        restarts = override is not None and (list_id, level) not in self._started
+        self._started.add((list_id, level))
         counters[level] = start if restarts else counters.get(level, start - 1) + 1
         for deeper in [at for at in counters if at > level]:
             if value(self._level(list_id, deeper), "lvlRestart") != "0":
@@ -128,7 +128,7 @@ class _ListCounter:
         label = "" if form == "bullet" else _PLACEHOLDER.sub(format_counter, text)
         return level, label.strip() if label.strip(" .") else "", form
 
-    def _place(self, paragraph: Xml) -> tuple[str | None, int]:
+    def _list_and_level(self, paragraph: Xml) -> tuple[str | None, int]:
         """Return the list and the level that a paragraph or its style names."""
         style = value(paragraph, "pPr", "pStyle")
         sources = (paragraph, *self._package.styles(style))

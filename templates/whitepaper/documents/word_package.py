@@ -81,7 +81,7 @@ class WordPackage:
             self._chains[style_id] = [*chain.values()]
         return self._chains[style_id]
 
-    def packed(self) -> bytes:
+    def to_bytes(self) -> bytes:
         """Return the file's bytes, including any changes."""
         etree, output = import_module("lxml.etree"), BytesIO()
         with zipfile.ZipFile(output, "w") as file:

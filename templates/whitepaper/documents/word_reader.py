@@ -82,15 +82,15 @@ class WordFile:
     ``tracked`` holds the author and letters of each change.
     """
 
-    plain: WordText
+    rejected: WordText
     accepted: WordText
     tracked: Sequence[tuple[str, str]] = ()
-    remarks: Sequence[WordComment] = ()
+    comments: Sequence[WordComment] = ()
 
     @property
     def losses(self) -> Sequence[Loss]:
         """Everything that could not be imported faithfully, without duplicates."""
-        return [*dict.fromkeys((*self.plain.losses, *self.accepted.losses))]
+        return [*dict.fromkeys((*self.rejected.losses, *self.accepted.losses))]
 
 
 @dataclass(slots=True)
@@ -101,12 +101,12 @@ class ImageCollector:
     """
 
     markdown: str = ""
-    drawn: dict[str, str] = field(default_factory=dict)
+    charts: dict[str, str] = field(default_factory=dict)
     new: dict[str, Picture] = field(default_factory=dict)
     seen: dict[bytes, str] = field(default_factory=dict)
     losses: list[Loss] = field(default_factory=list)
 
-    def dots(self) -> Sequence[Picture]:
+    def placeholders(self) -> Sequence[Picture]:
         """Return a placeholder for each of the edition's images, to re-export it."""
         names = (*CHART_FILES, *PASTED.findall(self.markdown))
         self.seen |= {_PLACEHOLDER_PNG + name.encode(): name for name in names}
@@ -124,9 +124,9 @@ class ImageCollector:
         except KeyError:  # linked, not embedded
             data = b""
         if data not in self.seen:
-            self.seen[data] = self.drawn.get(letters(alt)) or self.add(data, alt)
+            self.seen[data] = self.charts.get(letters(alt)) or self.add(data, alt)
         if self.seen[data] in CHART_FILES:
-            self.drawn[letters(alt)] = self.seen[data]
+            self.charts[letters(alt)] = self.seen[data]
         return {"src": self.seen[data]}
 
     def add(self, data: bytes, alt: str) -> str:
@@ -180,13 +180,13 @@ def read_word(data: bytes, images: ImageCollector | None = None) -> WordFile:
     except MALFORMED_FILE_ERRORS:
         raise import_error(_BROKEN) from None
     return WordFile(
-        plain=rejected, accepted=accepted, tracked=tracked, remarks=[*comments.values()]
+        rejected=rejected, accepted=accepted, tracked=tracked, comments=[*comments.values()]
     )
 
 
 def _comment(comment: Xml) -> WordComment:
     lines = filter(None, map(text_of, comment.iter(f"{W}p")))
-    return WordComment(by=comment.get(f"{W}author", ""), text="\n".join(lines))
+    return WordComment(author=comment.get(f"{W}author", ""), text="\n".join(lines))
 
 
 def _text(
@@ -203,7 +203,7 @@ def _text(
     losses += write_labels(package)
     mammoth = import_module("mammoth")
     converted = mammoth.convert_to_html(
-        BytesIO(package.packed()),
+        BytesIO(package.to_bytes()),
         style_map=_STYLES,
         transform_document=mammoth.transforms.run(_with_code),
         convert_image=mammoth.images.img_element(images),
@@ -242,7 +242,7 @@ def _losses_from_warnings(messages: Sequence[Any]) -> Iterator[Loss]:
 
 def _missing_text(package: WordPackage, text: WordText) -> Iterator[Loss]:
     """Report visible text that is missing from the parsed result."""
-    parsed, at = letters(clean("\n".join(block.text for block in text.pieces))), 0
+    parsed, at = letters(clean("\n".join(block.text for block in text.blocks))), 0
     cited = {
         (reference.tag.removesuffix("Reference"), reference.get(f"{W}id"))
         for story in package.stories

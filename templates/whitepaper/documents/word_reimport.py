@@ -67,7 +67,7 @@ class BlockEdits:
     changed: dict[int, Sequence[WordBlock]] = field(default_factory=dict)
     added: dict[int, list[WordBlock]] = field(default_factory=dict)
 
-    def take(self, start: int, end: int) -> "BlockEdits":
+    def pop_range(self, start: int, end: int) -> "BlockEdits":
         """Remove the edits in a range, and return them indexed from its start."""
         changed = self.changed.keys() & range(start, end)
         added = self.added.keys() & range(start, end + 1)
@@ -90,7 +90,7 @@ class BlockEdits:
 
 
 def apply_word_edits(
-    data: bytes, markdown: str, sent: OriginalEdition | None = None
+    data: bytes, markdown: str, original: OriginalEdition | None = None
 ) -> WordReimport:
     """Apply a Word file's edits to the edition it was exported from.
 
@@ -99,25 +99,25 @@ def apply_word_edits(
     Raises:
         ImportRejectedError: The file cannot be read.
     """
-    base, charts = sent or parse_original(markdown)
+    base, charts = original or parse_original(markdown)
     images = ImageCollector(markdown, dict(charts))
-    file, old = read_word(data, images), base.pieces
-    spans, edits = [*_spans(old, file.plain.pieces)], BlockEdits()
+    file, old = read_word(data, images), base.blocks
+    spans, edits = [*_spans(old, file.rejected.blocks)], BlockEdits()
     for span in spans:
-        new = file.plain.pieces[span.new_start : span.new_end]
+        new = file.rejected.blocks[span.new_start : span.new_end]
         if span.start == span.end:
             edits.added.setdefault(span.start, []).extend(new)
         else:
             edits.changed[span.start] = new
     locations, bodies = _locations(markdown, old), {}
     regions = [part for part in split(markdown) if isinstance(part, Region)]
-    for region, (start, end) in zip(regions, base.own, strict=True):
+    for region, (start, end) in zip(regions, base.regions, strict=True):
         locations[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
         if start == end and start and is_prompt(prompt := old[start - 1].text):
-            answer = "\n\n".join(edits.take(start - 1, end).texts(0, 1))
+            answer = "\n\n".join(edits.pop_range(start - 1, end).texts(0, 1))
             text = label_footnotes(without_prompt(answer, prompt))
         else:
-            text = _apply_edits(region.body, old[start:end], edits.take(start, end))
+            text = _apply_edits(region.body, old[start:end], edits.pop_range(start, end))
         bodies[region.key] = text if text or start < end else region.body
     notes = [
         replace(
@@ -131,7 +131,7 @@ def apply_word_edits(
     rest = [_as_comment_text(new) for _, new in sorted(edits.added.items())]
     new_locations = [
         locations[_original_index(spans, at)]
-        for at in range(len(file.plain.pieces) + 1)
+        for at in range(len(file.rejected.blocks) + 1)
     ]
     return WordReimport(
         markdown="\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n",
@@ -145,8 +145,8 @@ def apply_word_edits(
 def parse_original(markdown: str) -> OriginalEdition:
     """Parse the original edition; cached, as several people often edit the same one."""
     images = ImageCollector(markdown)
-    exported = render_docx(markdown, pictures=images.dots())
-    return read_word(exported.content, images).plain, images.drawn
+    exported = render_docx(markdown, pictures=images.placeholders())
+    return read_word(exported.content, images).rejected, images.charts
 
 
 def _locations(markdown: str, blocks: Sequence[WordBlock]) -> list[GeneratedEdit]:
@@ -157,8 +157,8 @@ def _locations(markdown: str, blocks: Sequence[WordBlock]) -> list[GeneratedEdit
     }
     locations, location = [], GeneratedEdit()
     for block in blocks:
-        if block.level and block.words in anchors:
-            location = location.below([anchors[block.words]])
+        if block.level and block.letters in anchors:
+            location = location.past_headings([anchors[block.letters]])
         locations.append(location)
     return [*locations, location]
 
@@ -175,7 +175,7 @@ def suggestions(
 
     ``locations`` holds the location of each block, and of anything after the last one.
     """
-    rejected, accepted = file.plain.pieces, file.accepted.pieces
+    rejected, accepted = file.rejected.blocks, file.accepted.blocks
     spans = [*_spans(rejected, accepted)] if file.tracked else []
     deleted = {
         _as_comment_text(rejected[span.start : span.end]): span
@@ -213,15 +213,15 @@ def suggestions(
     commented = {
         comment: (at, [block])
         for at, block in enumerate(rejected)
-        for comment in block.remarks
+        for comment in block.comments
     }
     for start, _, new_start, new_end in spans:
         for block in accepted[new_start:new_end]:
-            commented = dict.fromkeys(block.remarks, (start, [block])) | commented
-    for comment in file.remarks:
+            commented = dict.fromkeys(block.comments, (start, [block])) | commented
+    for comment in file.comments:
         (at, blocks), by = (
             commented.get(comment, (0, [])),
-            comment.by or _UNKNOWN_AUTHOR,
+            comment.author or _UNKNOWN_AUTHOR,
         )
         if comment.text:
             yield replace(
@@ -240,7 +240,7 @@ def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
         return _DIGITS.sub("", letters(text))  # ignore page numbers
 
     headings = (
-        block.words for block in (*base.pieces, *file.plain.pieces) if block.level
+        block.letters for block in (*base.blocks, *file.rejected.blocks) if block.level
     )
     boilerplate = {
         *map(words, (*headings, *(loss.text for loss in base.losses), "", "Contents"))
@@ -269,7 +269,7 @@ def _original_index(spans: Sequence[DiffRange], at: int) -> int:
 
 def _spans(old: Sequence[WordBlock], new: Sequence[WordBlock]) -> Iterator[DiffRange]:
     """Yield the smallest ranges of old blocks and the new ones that replace them."""
-    words = [block.words for block in old], [block.words for block in new]
+    words = [block.letters for block in old], [block.letters for block in new]
     return pair_paragraphs(
         [block.key for block in old], [block.key for block in new], words
     )
@@ -318,7 +318,7 @@ def _apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> s
 def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
     """Remove changed standalone images, which have no letters to be located by."""
     for name in _PICTURE.findall(
-        "".join(block.text for block in changed if not block.words)
+        "".join(block.text for block in changed if not block.letters)
     ):
         body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
     return body
@@ -343,11 +343,11 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
         return None
     spans, at, lines = list[DiffRange](), 0, body.split("\n")
     for start, end, words in _blocks(normalised):
-        while words and at < len(blocks) and not blocks[at].words:
+        while words and at < len(blocks) and not blocks[at].letters:
             at += 1  # an image
         first, remaining = at, words
-        while remaining and at < len(blocks) and remaining.startswith(blocks[at].words):
-            remaining = remaining.removeprefix(blocks[at].words)
+        while remaining and at < len(blocks) and remaining.startswith(blocks[at].letters):
+            remaining = remaining.removeprefix(blocks[at].letters)
             at += 1
         if remaining:
             return None
@@ -359,7 +359,7 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
     notes = {
         letters(match["text"] or "") for match in FOOTNOTE_DEFINITION.finditer(body)
     }
-    return spans if all(block.words in {"", *notes} for block in blocks[at:]) else None
+    return spans if all(block.letters in {"", *notes} for block in blocks[at:]) else None
 
 
 def _blocks(body: str) -> Iterator[tuple[int, int, str]]:

@@ -65,8 +65,8 @@ def test_ambiguous_date_drops_past_readings():
         today=DateContext(day=date(2026, 2, 1)),
     )
 
-    assert isinstance(due.found.reading, AmbiguousDate)
-    assert due.found.reading.days[0] == date(2026, 12, 1)
+    assert isinstance(due.match.reading, AmbiguousDate)
+    assert due.match.reading.days[0] == date(2026, 12, 1)
 
 
 def test_next_meeting_is_relative_to_message_date():
@@ -111,8 +111,8 @@ def test_parse_message_takes_leading_mentions_and_first_line():
     )
 
     assert message.line == "<@U2|a b c> Send it to <@U3|U3>"
-    assert message.whole == "@a b c\n\nSend it to @U3\nThanks & bye"
-    assert message.named == ("U2", "U3")
+    assert message.text == "@a b c\n\nSend it to @U3\nThanks & bye"
+    assert message.mentions == ("U2", "U3")
     assert message.author == "U1"
     assert message.written_at == datetime(2026, 11, 19, 0, tzinfo=UTC) + timedelta(
         microseconds=100

@@ -20,12 +20,12 @@ def group(database):
 def draft_from(group, line, *, text=None, days_ago=0, **changes):
     message = SourceMessage(
         line=line,
-        whole=text or line,
+        text=text or line,
         written_at=NOW - timedelta(days=days_ago),
         **changes,
     )
     return group.do(
-        creation.draft_from_message, "member", said=message, source="message:1"
+        creation.draft_from_message, "member", message=message, source="message:1"
     )
 
 
@@ -69,9 +69,9 @@ def test_past_date_in_old_message_is_relative_to_today(group):
 
 
 def test_message_date_uses_callers_zone(group):
-    member = group.hall.people["member"]
+    member = group.meeting.people["member"]
     in_tallinn = replace(member, person=replace(member.person, zone="Europe/Tallinn"))
-    group.hall.people["member"] = in_tallinn
+    group.meeting.people["member"] = in_tallinn
     # 22:30 UTC on the previous day is already the next day in Tallinn.
     hours = NOW.hour + 1.5
 

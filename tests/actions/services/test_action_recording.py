@@ -29,7 +29,7 @@ def group(database):
 
 
 def interpret(group, text, name="member"):
-    return group.do(creation.interpret, name, typed=text)
+    return group.do(creation.interpret, name, text=text)
 
 
 def record(group, name="member", *, source="1", **changes):
@@ -137,7 +137,7 @@ def test_deactivated_member_cannot_be_owner(group):
 
     proposal = interpret(group, "<@UOTHER> send it")
 
-    assert proposal.concerns == {"UOTHER": AssigneeWarning.GONE}
+    assert proposal.warnings == {"UOTHER": AssigneeWarning.GONE}
     with pytest.raises(InvalidInputError, match="deactivated"):
         record(group, owner="UOTHER")
 
@@ -145,13 +145,13 @@ def test_deactivated_member_cannot_be_owner(group):
 def test_non_member_is_flagged_in_proposal(group):
     proposal = interpret(group, "<@UNOBODY> and <@UOTHER> send it")
 
-    assert proposal.concerns == {"UNOBODY": AssigneeWarning.NOT_HERE}
+    assert proposal.warnings == {"UNOBODY": AssigneeWarning.NOT_HERE}
 
 
 def test_sponsor_of_guest_owner_is_notified_once(group):
     set_sponsor(group, "other")
     proposal = interpret(group, "<@UGUEST> send it")
-    assert proposal.concerns == {"UGUEST": AssigneeWarning.EXTERNAL}
+    assert proposal.warnings == {"UGUEST": AssigneeWarning.EXTERNAL}
 
     first = record(group, owner="UGUEST")
     record(group, owner="UGUEST")

@@ -34,19 +34,19 @@ def group(database):
 
 def hold(group, number):
     """Hold a meeting four weeks after the previous one."""
-    group.hall.moment = NOW + timedelta(weeks=4 * (number - 1))
+    group.meeting.moment = NOW + timedelta(weeks=4 * (number - 1))
     if number > 1:
-        a_planned_meeting(group.database, group.sig.id, group.hall.moment)
-    group.hall.number = number
-    group.hall.start()
-    return group.hall.end()
+        a_planned_meeting(group.database, group.sig.id, group.meeting.moment)
+    group.meeting.number = number
+    group.meeting.start()
+    return group.meeting.end()
 
 
 def action_review(group, number):
     """Return a meeting's standing review of actions, if any."""
     agenda = group.do(agendas.get_agenda, "chair", text=f"M-{number}")
     return next(
-        (item for item in agenda.openings if item.kind is StandingItemKind.ACTIONS),
+        (item for item in agenda.standing if item.kind is StandingItemKind.ACTIONS),
         None,
     )
 
@@ -81,11 +81,11 @@ def test_second_carry_over_alerts_chair_once(group):
 
 
 def test_meeting_does_not_carry_over_its_own_actions(group):
-    group.hall.start()
+    group.meeting.start()
     for number, title in ((1, "Of the meeting"), (None, "Of a decision in it")):
         draft = ActionDraft(title=title, meeting=number)
         group.do(creation.record, "chair", draft=draft, source=title)
-    group.hall.end()
+    group.meeting.end()
 
     assert [group.read(number).carried for number in (1, 2)] == [0, 0]
     hold(group, 2)
@@ -111,15 +111,15 @@ def test_action_due_later_is_not_carried_over(group):
 def test_done_action_is_reported_once(group):
     group.add()
     hold(group, 1)
-    group.hall.moment += timedelta(days=2)
+    group.meeting.moment += timedelta(days=2)
     group.do(action_commands.done, "member", number=1, evidence="See the list")
     a_planned_meeting(group.database, group.sig.id, NOW + timedelta(weeks=4))
 
     assert [item.ref for item in action_review(group, 2).done] == ["A-1"]
-    group.hall.number = 2
-    group.hall.moment = NOW + timedelta(weeks=4)
-    group.hall.start()
-    group.hall.end()
+    group.meeting.number = 2
+    group.meeting.moment = NOW + timedelta(weeks=4)
+    group.meeting.start()
+    group.meeting.end()
 
     record = group.do(live.get_record, "chair", text="M-2")
     assert [item.action.ref for item in record.read_out] == ["A-1"]
@@ -162,8 +162,8 @@ def test_deactivated_owner_alerts_chair_once(group):
     group.add()
     event = AccountEvent(team_id=TEAM, user_id="UMEMBER", is_deactivated=True)
 
-    members.account_changed(group.database, group.hall.clock, event)
-    members.account_changed(group.database, group.hall.clock, event)
+    members.account_changed(group.database, group.meeting.clock, event)
+    members.account_changed(group.database, group.meeting.clock, event)
 
     assert list(rendered(group, TO_ASSIGN)) == ["UCHAIR"]
 

@@ -85,7 +85,7 @@ def test_repeated_done_is_noop(group):
 
 def test_assigning_guest_notifies_sponsor(group):
     group.add()
-    cluster = group.hall.people["member"].actor.cluster_id
+    cluster = group.meeting.people["member"].actor.cluster_id
     a_caller(
         group.database, group.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
     )
@@ -104,7 +104,7 @@ def test_assigning_guest_notifies_sponsor(group):
 
 def test_deactivated_member_cannot_be_assigned(group):
     group.add()
-    other = group.hall.people["other"].person
+    other = group.meeting.people["other"].person
     with group.database.begin() as session:
         members.save_person(session, replace(other, state=PersonState.LEFT))
 

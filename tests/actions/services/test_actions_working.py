@@ -53,7 +53,7 @@ def test_second_done_reports_first_actor(group):
 
 
 def test_change_by_other_notifies_owner_and_creator(group):
-    editor = group.hall.people["editor"].person.id
+    editor = group.meeting.people["editor"].person.id
     group.add(recorded_by=editor)
 
     group.do(action_commands.done, "chair", number=1)
@@ -81,7 +81,7 @@ def test_only_owner_and_managers_can_update(group):
 def test_owning_cluster_members_can_update(group):
     with group.database.read() as session:
         parties = directory(session, group.sig.id)
-    cluster = group.hall.people["member"].actor.cluster_id
+    cluster = group.meeting.people["member"].actor.cluster_id
     group.add(owner=parties.clusters[cluster])
 
     group.do(action_commands.start, "colleague", number=1)
@@ -98,8 +98,8 @@ def test_guest_sees_and_updates_only_own_actions(group):
     with pytest.raises(NotAllowedError, match="A-1 isn't one of your actions"):
         group.do(action_commands.done, "guest", number=1)
     with pytest.raises(NotAllowedError):
-        group.do(action_queries.show, "guest", named="A-1")
-    listing = group.do(action_queries.listed, "guest", chosen=read_filter("all"))
+        group.do(action_queries.show, "guest", reference="A-1")
+    listing = group.do(action_queries.listed, "guest", filters=read_filter("all"))
     group.do(action_commands.done, "guest", number=2)
 
     assert [v.action.ref for v in listing.found] == ["A-2"]
@@ -194,9 +194,9 @@ def test_list_is_sorted_by_due_date_and_counts_gaps(group):
     group.add("Of others", owner="other", due_on=days(1))
     group.add("Over", status=ActionStatus.DONE, done_on=days(-1))
 
-    all_open = group.do(action_queries.listed, "member", chosen=read_filter(""))
-    late = group.do(action_queries.listed, "member", chosen=read_filter("overdue"))
-    own = group.do(action_queries.listed, "member", chosen=ActionFilter(is_mine=True))
+    all_open = group.do(action_queries.listed, "member", filters=read_filter(""))
+    late = group.do(action_queries.listed, "member", filters=read_filter("overdue"))
+    own = group.do(action_queries.listed, "member", filters=ActionFilter(is_mine=True))
 
     assert [v.action.title for v in all_open.found] == [
         "Late",
@@ -213,25 +213,25 @@ def test_list_is_sorted_by_due_date_and_counts_gaps(group):
 
 def test_unknown_filter_word_is_rejected(group):
     with pytest.raises(InvalidInputError, match="“lately”"):
-        group.do(action_queries.listed, "member", chosen=read_filter("open lately"))
+        group.do(action_queries.listed, "member", filters=read_filter("open lately"))
 
 
 def test_filter_by_unknown_meeting_raises(group):
     assert (
         group.do(
-            action_queries.listed, "chair", chosen=read_filter("meeting M-1")
+            action_queries.listed, "chair", filters=read_filter("meeting M-1")
         ).found
         == ()
     )
 
     with pytest.raises(NotFoundError, match="M-99"):
-        group.do(action_queries.listed, "chair", chosen=read_filter("meeting M-99"))
+        group.do(action_queries.listed, "chair", filters=read_filter("meeting M-99"))
 
 
 def test_link_and_unlink(group):
     group.add()
-    group.hall.start()
-    group.hall.decide("We go on.")
+    group.meeting.start()
+    group.meeting.decide("We go on.")
 
     group.do(action_commands.link, "member", number=1, to="d-1")
     group.do(action_commands.link, "member", number=1, to="M-1")
@@ -247,7 +247,7 @@ def test_link_and_unlink(group):
         group.do(action_commands.link, "member", number=1, to="A-3")
     with pytest.raises(NotFoundError, match="no section"):
         group.do(action_commands.link, "member", number=1, to="introduction")
-    details = group.do(action_queries.show, "member", named="A-1")
+    details = group.do(action_queries.show, "member", reference="A-1")
 
     assert (details.meeting.ref, details.decision.ref) == ("M-1", "D-1")
     related = group.do(
@@ -292,7 +292,7 @@ def test_action_of_other_group_is_not_found(group):
         assignments.assign_to_self,
     ):
         with pytest.raises(NotFoundError):
-            use_case(group.database, group.hall.clock, caller=stranger, number=1)
+            use_case(group.database, group.meeting.clock, caller=stranger, number=1)
 
     assert group.read().status is ActionStatus.OPEN
 
@@ -304,11 +304,11 @@ def test_sample_group_matches_expected_counts(database):
     caller = a_caller(database, sig, Role.CHAIR)
 
     views = action_queries.listed(
-        database, lambda: day, caller=caller, chosen=read_filter("all")
-    ).found
+        database, lambda: day, caller=caller, filters=read_filter("all")
+    ).actions
     late = action_queries.listed(
-        database, lambda: day, caller=caller, chosen=read_filter("overdue")
-    ).found
+        database, lambda: day, caller=caller, filters=read_filter("overdue")
+    ).actions
 
     def keys(predicate, among=views):
         return sorted(v.action.key for v in among if predicate(v))
@@ -327,7 +327,7 @@ def test_sample_group_matches_expected_counts(database):
 def test_agenda_item_link_follows_meeting(group):
     group.add()
     group.do(action_commands.link, "member", number=1, to="M-1")
-    (first, _) = group.do(action_queries.show, "member", named=1).meeting.agenda
+    (first, _) = group.do(action_queries.show, "member", reference=1).meeting.agenda
 
     values = {"meeting": "M-1", "point": str(first.id)}
     group.do(action_commands.relink, "member", number=1, typed=values)
@@ -339,7 +339,7 @@ def test_agenda_item_link_follows_meeting(group):
             typed={"meeting": "1", "point": "99"},
         )
 
-    assert group.do(action_queries.show, "member", named=1).point == first
+    assert group.do(action_queries.show, "member", reference=1).point == first
     related = group.do(
         action_queries.related_to, "member", kind=RecordKind.MEETING, number=1
     )

@@ -26,11 +26,11 @@ WRITTEN = date(2026, 11, 19)  # a Thursday
 def make_draft(line, *, later=0):
     today = DateContext(day=WRITTEN + timedelta(days=later))
     due = find_due_date(line, written=DateContext(day=WRITTEN), today=today)
-    due_on = getattr(due.found.reading, "day", None)
+    due_on = getattr(due.match.reading, "day", None)
     draft = ActionDraft(
         title=line, due_on=due_on, permalink="https://slack.example.org/p1"
     )
-    return MessageDraft(draft=draft, until=due)
+    return MessageDraft(draft=draft, due=due)
 
 
 NOTES = {
@@ -92,22 +92,22 @@ def test_group_form_metadata_fits_any_message(text, name):
     view = previews.which_group(GROUPS, message, source="message:T1:C1:1.1").to_dict()
 
     playground_validation.check_view(view, kind="modal")
-    restored = previews.read_group(view).said
+    restored = previews.read_group(view).message
     assert restored.written_at == message.written_at
     assert (restored.author, restored.permalink) == (message.author, message.permalink)
-    assert restored.whole[:300] == message.whole[:300]
+    assert restored.text[:300] == message.text[:300]
 
 
 def test_short_message_round_trips_through_group_form():
     message = SourceMessage(
         line="<@U2|b> Send it",
-        whole="@b\nSend it",
+        text="@b\nSend it",
         written_at=datetime(2026, 11, 19, 8, tzinfo=UTC),
-        named=("U2",),
+        mentions=("U2",),
         author="U1",
         permalink="https://slack.example.org/p1",
     )
 
     view = previews.which_group(GROUPS, message, source="message:1").to_dict()
 
-    assert previews.read_group(view).said == message
+    assert previews.read_group(view).message == message

@@ -43,10 +43,10 @@ def test_preview_button_values_round_trip(draft, words, concern):
     when = dates.read(words, dates.DateContext(day=TODAY))
     proposal = ActionProposal(
         draft=draft,
-        whole=draft.title,
+        full_title=draft.title,
         today=TODAY,
         when=when,
-        concerns=dict.fromkeys(draft.co_owners, concern),
+        warnings=dict.fromkeys(draft.co_owners, concern),
     )
 
     post = previews.preview(proposal, source="typed:1", group=7)

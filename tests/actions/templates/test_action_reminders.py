@@ -48,7 +48,7 @@ def elements(post):
 
 def test_reminder_has_title_due_date_and_buttons():
     post = action_views.reminder(
-        ActionReminder(sig=SIG, shown=make_view(due_on=TODAY), today=TODAY)
+        ActionReminder(sig=SIG, view=make_view(due_on=TODAY), today=TODAY)
     )
 
     assert post.text == (
@@ -63,7 +63,7 @@ def test_reminder_has_title_due_date_and_buttons():
 
 
 def test_cluster_reminder_mentions_cluster():
-    reminder = ActionReminder(sig=SIG, shown=make_view(owner=None), today=TODAY)
+    reminder = ActionReminder(sig=SIG, view=make_view(owner=None), today=TODAY)
 
     assert (
         "*A reminder about your cluster's action in"
@@ -82,7 +82,7 @@ def test_cluster_reminder_mentions_cluster():
 )
 def test_obsolete_reminder_shows_new_status(status, words):
     reminder = ActionReminder(
-        sig=SIG, shown=make_view(status=status), today=TODAY, is_waiting=False
+        sig=SIG, view=make_view(status=status), today=TODAY, is_current=False
     )
 
     post = action_views.reminder(reminder)

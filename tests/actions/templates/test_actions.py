@@ -52,11 +52,11 @@ def make_view(number=13, **changes):
 
 def all_posts(view):
     """Yield every message that shows an action item."""
-    result = ActionResult(shown=view, today=TODAY)
+    result = ActionResult(view=view, today=TODAY)
     yield cards.detail_card(
-        ActionDetails(shown=view, today=TODAY, may_work=True, section=HOSTILE)
+        ActionDetails(view=view, today=TODAY, may_update=True, section=HOSTILE)
     )
-    yield cards.detail_card(ActionDetails(shown=view, today=TODAY, may_work=False))
+    yield cards.detail_card(ActionDetails(view=view, today=TODAY, may_update=False))
     for confirm in (
         *(confirmations.changed, confirmations.assigned),
         *(
@@ -70,7 +70,7 @@ def all_posts(view):
         yield confirm(result)
     for verb in ActionChange:
         yield confirmations.notice(
-            ActionNotification(shown=view, verb=verb, today=TODAY)
+            ActionNotification(view=view, verb=verb, today=TODAY)
         )
     yield reminders.to_assign(EscalatedActions(actions=[view] * 20, today=TODAY))
     escalated = EscalatedActions(
@@ -83,7 +83,7 @@ def all_posts(view):
 def make_list(views, **filters):
     """Return an action list with this filter."""
     return ActionList(
-        found=views, chosen=ActionFilter(**filters), today=TODAY, sig_id=1
+        actions=views, filters=ActionFilter(**filters), today=TODAY, sig_id=1
     )
 
 
@@ -106,7 +106,7 @@ def test_longest_texts_fit_cards_and_modals():
 
     for post in all_posts(long):
         post.arguments()
-    details = ActionDetails(shown=long, today=TODAY, may_work=True)
+    details = ActionDetails(view=long, today=TODAY, may_update=True)
     for view in (
         edit_modals.snooze(details),
         edit_modals.block(details),
@@ -129,9 +129,9 @@ def test_list_warns_of_gaps_and_pages_with_filter():
 
     assert "11 to 20" in post.text
     assert "25 need an owner, 25 need a due date" in str(post.blocks[0].to_dict())
-    assert (later.offset, later.chosen) == (
+    assert (later.offset, later.filters) == (
         20,
-        ActionFilter(which=ActionStatusFilter.ALL, meeting=4),
+        ActionFilter(status=ActionStatusFilter.ALL, meeting=4),
     )
     assert str(post.blocks).count("late") == 0
 
@@ -143,7 +143,7 @@ def test_paging_value_fits_with_long_filter(char):
     later = cards.listing(make_list(views, cluster=char * 1500)).blocks[-1].elements[-1]
 
     assert utf16_length(later.to_dict()["value"]) <= 2000
-    assert cards.read_page(later.value).chosen.cluster.startswith(char * 300)
+    assert cards.read_page(later.value).filters.cluster.startswith(char * 300)
 
 
 @given(
@@ -152,9 +152,9 @@ def test_paging_value_fits_with_long_filter(char):
     cluster=st.text(st.characters(categories=("Lu", "Ll", "Nd")), max_size=20),
 )
 def test_filter_round_trips_through_text(status, meeting, cluster):
-    filters = ActionFilter(which=status, meeting=meeting, cluster=cluster)
+    filters = ActionFilter(status=status, meeting=meeting, cluster=cluster)
 
-    assert read_filter(filters.typed) == filters
+    assert read_filter(filters.as_text) == filters
 
 
 def test_csv_escapes_formulas():

@@ -49,7 +49,7 @@ def said(reading):
         case PastDate(day=day, instead=instead):
             return f"over {day} {instead or ''}".strip()
         case InvalidDate(why=why):
-            return "?" if why == UNCLEAR.why else "no day"
+            return "?" if why == UNCLEAR.reason else "no day"
     return "none"
 
 

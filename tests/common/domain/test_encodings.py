@@ -71,12 +71,12 @@ def test_form_decodes_alike_in_every_encoding(country, write):
     for encoding in (*pages.split(), *UNICODE):
         data = form.encode(encoding, "replace")
         result = read(name, data, QUESTIONS)
-        if result.ways and encoding in RARE:  # ambiguous, but the right one is offered
-            assert encoding in {candidate.page for candidate in result.ways}
+        if result.encodings and encoding in RARE:  # ambiguous, but the right one is offered
+            assert encoding in {candidate.page for candidate in result.encodings}
             result = read(name, data, QUESTIONS, page=encoding)
 
         (practice,) = result.practices
-        assert (encoding, result.ways) == (encoding, ())
+        assert (encoding, result.encodings) == (encoding, ())
         assert (practice.content.title, practice.content.summary) == (title, summary)
         assert result.notes or encoding in RARE | UNICODE
 
@@ -87,11 +87,11 @@ def test_ambiguous_encoding_offers_both_candidates():
     result = read("form.md", data, QUESTIONS)
 
     assert not result.is_valid
-    assert [candidate.word for candidate in result.ways] == [
+    assert [candidate.word for candidate in result.encodings] == [
         "Sainte-Hélčne",
         "Sainte-Hélène",
     ]
-    for candidate in result.ways:
+    for candidate in result.encodings:
         chosen = read("form.md", data, QUESTIONS, page=candidate.page)
         assert chosen.is_valid
         assert chosen.practices[0].content.title == candidate.word

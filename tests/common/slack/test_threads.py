@@ -29,11 +29,11 @@ def a_form(args, title="First"):
 
 
 def bind(app):
-    on = Listeners(app, rights=lambda _: None)
-    on.action("say", then=lambda args: reply(args, sentence("Answered.")))
-    on.action("turn", then=lambda args: reply(args, sentence("Next."), instead=True))
-    on.action("open", then=lambda args: open_view(args, a_form(args)))
-    on.action("again", then=lambda args: update_view(args, a_form(args, "Again")))
+    on = Listeners(app, permissions_of=lambda _: None)
+    on.action("say", handler=lambda args: reply(args, sentence("Answered.")))
+    on.action("turn", handler=lambda args: reply(args, sentence("Next."), instead=True))
+    on.action("open", handler=lambda args: open_view(args, a_form(args)))
+    on.action("again", handler=lambda args: update_view(args, a_form(args, "Again")))
 
     def on_submit(args):
         if args.body["view"]["title"]["text"] == "Second":
@@ -45,7 +45,7 @@ def bind(app):
         if args.body["view"]["title"]["text"] == "Second":
             reply(args, sentence("Sent."))
 
-    on.view("form", take=on_submit, then=after_ack)
+    on.view("form", on_submit=on_submit, after_ack=after_ack)
 
 
 @pytest.fixture(scope="module")

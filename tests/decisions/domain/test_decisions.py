@@ -63,8 +63,8 @@ def test_tally_counts_each_cluster_once_in_any_order(said, random):
     result = rules.tally(said, SUCCESSORS.get)
 
     assert result == rules.tally(mixed, SUCCESSORS.get)
-    assert len(set(result.voices)) == len(result.voices)
-    assert set(result.voices) <= {"a", "c", "e"}
+    assert len(set(result.voters)) == len(result.voters)
+    assert set(result.voters) <= {"a", "c", "e"}
     last = {SUCCESSORS[b.cluster] or b.cluster: b.choice for b in said}
     assert dict.fromkeys(result.in_favour, "in_favour") == {
         key: "in_favour" for key, choice in last.items() if choice is VoteChoice.FOR

@@ -152,7 +152,7 @@ def test_tie_is_rejected(group):
 
 def enter(group, **values):
     choices = {VoteChoice(name): keys for name, keys in values.items()}
-    return group.do(decisions.enter_votes, "chair", number=1, typed=choices)
+    return group.do(decisions.enter_votes, "chair", number=1, choices=choices)
 
 
 def test_enter_votes_closes_vote(group):
@@ -283,7 +283,7 @@ def reword(group, text, *, version=1, number=1):
         "chair",
         number=number,
         version=version,
-        typed={"text": text},
+        values={"text": text},
     )
 
 

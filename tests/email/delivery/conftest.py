@@ -22,7 +22,7 @@ def smtp():
 def server(smtp):
     controller = Controller(smtp, hostname="127.0.0.1", port=free_port())
     controller.start()
-    yield MailServer(host="127.0.0.1", port=controller.port, is_implicit=False)
+    yield MailServer(host="127.0.0.1", port=controller.port, implicit_tls=False)
     controller.stop()
 
 

@@ -55,8 +55,8 @@ def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
     mails = smtp.read()
     event_counts = []
     for mail in mails:
-        client.take(calendar_of(mail).get_payload(decode=True))
-        event_counts.append(len(client.shown))
+        client.receive(calendar_of(mail).get_payload(decode=True))
+        event_counts.append(len(client.start_times))
 
     assert event_counts == [1, 1, 0]
     assert len(client.entries) == 1

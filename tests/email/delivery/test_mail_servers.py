@@ -48,7 +48,7 @@ def test_unresponsive_server_is_tried_once_per_batch(group, make_worker):
         pool.submit(hang_up, silent, connections)
 
         make_worker(
-            MailServer(host="127.0.0.1", port=port, is_implicit=False)
+            MailServer(host="127.0.0.1", port=port, implicit_tls=False)
         ).deliver_due()
         silent.shutdown(socket.SHUT_RDWR)
 
@@ -229,7 +229,7 @@ def tls_server(request, smtp):
     controller = Controller(smtp, hostname="127.0.0.1", port=free_port(), **tls_options)
     controller.start()
     # In upper case, the bot does not recognise the host as local.
-    yield MailServer(host="LOCALHOST", port=controller.port, is_implicit=is_implicit)
+    yield MailServer(host="LOCALHOST", port=controller.port, implicit_tls=is_implicit)
     controller.stop()
 
 
@@ -254,7 +254,7 @@ def test_untrusted_certificate_blocks_delivery(group, make_worker, smtp, tls_ser
 
 
 def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, smtp):
-    remote = MailServer(host="LOCALHOST", port=server.port, is_implicit=False)
+    remote = MailServer(host="LOCALHOST", port=server.port, implicit_tls=False)
     group.guest()
     group.schedule()
 
@@ -276,7 +276,7 @@ def test_url_sets_port_and_tls_mode(address, port, is_implicit):
     server = read_server(address)
 
     assert (server.host, server.port) == ("mail.example.eu", port)
-    assert server.is_implicit is is_implicit
+    assert server.implicit_tls is is_implicit
 
 
 @pytest.mark.parametrize(

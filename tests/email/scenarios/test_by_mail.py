@@ -90,7 +90,7 @@ class Group:
             "cluster": self.cluster.key,
             "email": ADDRESS,
         }
-        self.do(subscriptions.invite, typed=values)
+        self.do(subscriptions.invite, values=values)
 
     def poll(self):
         days = {
@@ -188,7 +188,7 @@ def test_practice_is_submitted_from_survey_link(subscribed, clock):
     assert (refused.status, "Fewer visits.</textarea>" in refused.text) == (422, True)
     assert "contact details" in visit(link, **idea | {"what": f"Ask {ADDRESS}"}).text
     assert ["P-1" in visit(link, **idea).text for _ in range(2)] == [True, True]
-    assert len(subscribed.do(surveys.get_survey, call_id=call.id).call.practices) == 1
+    assert len(subscribed.do(surveys.get_survey, survey_id=call.id).call.practices) == 1
 
     clock.later(days=4)
     page = visit(link := subscribed.link("practice"))
@@ -268,10 +268,10 @@ def test_unsubscribing_stops_emails(subscribed):
 def test_guest_replies_views_and_deletes_own_data(group):
     terms = {"sponsor": str(group.cluster.id), "organisation": "Harbour hospital"}
     terms |= {"purpose": "Pharmacy", "expires_on": group.day(60)}
-    group.do(guests.invite, typed=terms | {"name": "Head Pharmacist", "email": ADDRESS})
+    group.do(guests.invite, values=terms | {"name": "Head Pharmacist", "email": ADDRESS})
     once = {"day": group.day(9), "time": "10:00", "repeats": "once"}
     group.do(
-        creation.schedule, nonce="one", typed=group.do(creation.form_defaults) | once
+        creation.schedule, nonce="one", values=group.do(creation.form_defaults) | once
     )
     visit(group.link("meeting"), do="maybe")
     assert ADDRESS not in visit(group.link("settings"), do="data").text

@@ -59,7 +59,7 @@ def typed(clusters, clock, **changes):
 
 def invite(group, caller, clusters, **changes):
     values = typed(clusters, group.clock, **changes)
-    return guests.invite(group.database, group.clock, caller=caller, typed=values)
+    return guests.invite(group.database, group.clock, caller=caller, values=values)
 
 
 def mails(group):

@@ -86,7 +86,7 @@ def state_settings(group, chair):
             setup.save,
             chair,
             version=version,
-            typed={
+            values={
                 "objectives": text,
                 "holiday_countries": ("GR", "EE"),
                 "quiet_from": "00:00",
@@ -107,7 +107,7 @@ def invite(group, chair, user):
         chair,
         account=SlackAccount(user_id=user, team_id="TOTHER", zone="Europe/Helsinki"),
         version=0,
-        typed={
+        values={
             "sponsor": str(group.estonia.id),
             "organisation": "Hospital",
             "purpose": "Advice",
@@ -121,7 +121,7 @@ def invite(group, chair, user):
 def state(group, chair, nonce, kind, **changes):
     values = {"theme": "ai", "text": "z" * 300, "until": date(2028, 11, 21)}
     statement = OfferInput(kind=kind, **(values | changes))
-    saved = group.do(matching.state, chair, nonce=nonce, statement=statement)
+    saved = group.do(matching.state, chair, nonce=nonce, values=statement)
     return saved.offer
 
 

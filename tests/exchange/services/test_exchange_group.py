@@ -109,7 +109,7 @@ def test_person_references_are_resolved_by_key(database, group):
         history = sigs.objectives(session, 1)
         chair = members.members_with(session, 1, ["chair"])[0]
         (guest,) = (
-            item.place
+            item.membership
             for item in members.roster(session, 1)
             if item.person.display_name == "health economist"
         )

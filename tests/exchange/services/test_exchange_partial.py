@@ -206,9 +206,9 @@ def test_references_to_departed_members_are_kept(database, group, tmp_path):
         need = matching.first(session, 1, nonce="need-1")
         network = networks.networks(session, 1)[0]
         (guest,) = (
-            item.place
+            item.membership
             for item in members.roster(session, 1)
-            if item.place.purpose == "Advice"
+            if item.membership.purpose == "Advice"
         )
     assert (need.person_id, need.text) == (manager.id, "Who has tested it?")
     assert network.liaison_person_id == manager.id

@@ -228,7 +228,7 @@ def test_corrected_contributor_roles_are_kept(database, file):
     with database.read() as session:
         (person,) = credit.contributors(session, 1)
     assert report.is_empty
-    assert person.corrected == frozenset({"methodology"})
+    assert person.override == frozenset({"methodology"})
     assert report.doubts == ("member m: the existing contributor roles were kept.",)
     assert take(database, {"members": [{"id": "m", "credit": None}]}).is_empty
 

@@ -108,8 +108,8 @@ def slack_exports(sqlite_database, folder, tmp_path):
     with sqlite_database.read() as session:
         (sig,) = sigs.all_sigs(session)
         keys = directory(session, sig.id)
-        items = actions.all_actions(session, sig.id, who=keys)
-        views = common.views_of(session, sig.id, items, who=keys)
+        items = actions.all_actions(session, sig.id, parties=keys)
+        views = common.views_of(session, sig.id, items, parties=keys)
         stored = practice_rows.numbered(session, sig.id)
         themes = {item.slug: item.label for item in theme_rows.themes(session, sig.id)}
     (tmp_path / "practices.csv").write_bytes(exports.to_csv(stored, themes))

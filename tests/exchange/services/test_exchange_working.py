@@ -43,29 +43,29 @@ def later(paper, days):
 
 def ask_about_a_recommendation(paper):
     result = paper.do(
-        recommendations.propose, paper.estonian, nonce="form", typed=TYPED
+        recommendations.propose, paper.estonian, nonce="form", values=TYPED
     )
     paper.do(
         rounds.open_round,
         paper.chair,
         number=1,
         version=result.proposed.version,
-        typed={"closes_on": later(paper, 20)},
+        values={"closes_on": later(paper, 20)},
     )
     objection = RoundReply(stance=Stance.OBJECT, reason="Who pays?", is_printed=True)
-    paper.do(rounds.record_reply, paper.estonian, number=1, answer=objection)
+    paper.do(rounds.record_reply, paper.estonian, number=1, reply=objection)
 
 
 def speak_about_the_paper(paper):
     values = {"until": later(paper, 10), "note": "Before the meeting."}
-    paper.do(comment_periods.open_period, paper.chair, nonce="w", typed=values)
+    paper.do(comment_periods.open_period, paper.chair, nonce="w", values=values)
     section_id = paper.kept("introduction").id
     comment = paper.do(
         comment_service.add_comment,
         paper.estonian,
         section_id=section_id,
         nonce="c",
-        typed={"text": "", "proposal": "Shorter."},
+        values={"text": "", "proposal": "Shorter."},
     )
     state(
         paper.group,
@@ -82,14 +82,14 @@ def state(group, caller, section_id, text, *, version=1, consolidates=()):
         caller,
         section_id=section_id,
         version=version,
-        typed={"text": text, "consolidates": list(consolidates)},
+        values={"text": text, "consolidates": list(consolidates)},
     )
 
 
 def leave_a_conflict(paper):
     draft = paper.draft()
     paper.write("introduction", "As Slack has it.\n")
-    paper.bring(draft.replace("Our method.", "How the file says it."))
+    paper.import_draft(draft.replace("Our method.", "How the file says it."))
 
 
 def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_path):
@@ -136,7 +136,7 @@ def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
     moved.clock, moved.sig = paper.group.clock, report.sig
     estonian, chair = reload(moved, paper.estonian), reload(moved, paper.chair)
     answer = RoundReply(stance=Stance.SUPPORT)
-    standing = moved.do(rounds.record_reply, estonian, number=1, answer=answer).standing
+    standing = moved.do(rounds.record_reply, estonian, number=1, reply=answer).standing
     with second_database.read() as session:
         positions = [
             c

@@ -104,7 +104,7 @@ def test_owner_list_is_split_except_names_with_ampersand():
         ["Tallinn Health Cluster"],
         [],
     ]
-    assert matches[2].written == "Olga"
+    assert matches[2].text == "Olga"
     assert len(GROUP.resolve_each("Health & Care Delta")) == 1
 
 
@@ -122,7 +122,7 @@ def test_owner_list_is_split_except_names_with_ampersand():
 )
 def test_line_is_split_into_owners_and_task(line, owners, rest):
     matches, text = GROUP.split_line(line)
-    assert ([match.written for match in matches], text) == (owners, rest)
+    assert ([match.text for match in matches], text) == (owners, rest)
 
 
 def test_organisation_disambiguates_attendee():

@@ -56,7 +56,7 @@ def see(database, status=None, *, shared=None, channel="CSIG", team=TEAM):
         clock,
         team_id=team,
         channel_id=channel,
-        sighting=ChannelState(status=status, is_shared=shared),
+        state=ChannelState(status=status, is_shared=shared),
     )
 
 

@@ -225,7 +225,7 @@ def test_all_profile_fields_are_saved(database, chair):
         },
     )
 
-    assert edited.typed is None
+    assert edited.unsaved is None
     assert edited.stored == replace(
         added,
         version=2,
@@ -344,7 +344,7 @@ def test_tips_reflect_entered_values(database, chair):
     )
 
     tips = " ".join(
-        clusters.read(database, clock, caller=chair, record_id=added.id).advice
+        clusters.read(database, clock, caller=chair, record_id=added.id).tips
     )
 
     for part in (

@@ -38,7 +38,7 @@ def clock():
 
 def found(database, founder=ADMIN, channel="CSIG", **values):
     return setup.create_group(
-        database, clock, founder=founder, channel_id=channel, typed=TYPED | values
+        database, clock, founder=founder, channel_id=channel, values=TYPED | values
     )
 
 
@@ -207,7 +207,7 @@ def test_stale_save_is_rejected(database):
         clock,
         caller=chair,
         version=1,
-        typed={"zone": "Europe/Paris"},
+        values={"zone": "Europe/Paris"},
         fields=["zone"],
     )
 
@@ -225,7 +225,7 @@ def test_repeated_save_is_not_a_conflict(database):
     assert first == second
     assert (
         setup.conflict(
-            database, clock, caller=chair, version=1, typed=values, fields=["zone"]
+            database, clock, caller=chair, version=1, values=values, fields=["zone"]
         )
         is None
     )

@@ -56,7 +56,7 @@ def invite(group, caller, user="UEXT", *, team="TOTHER", version=0, **changes):
         caller=caller,
         account=SlackAccount(user_id=user, team_id=team, zone="Europe/Helsinki"),
         version=version,
-        typed=values | changes,
+        values=values | changes,
     )
 
 
@@ -112,7 +112,7 @@ def test_only_leaders_choose_sponsor(group, estonia, chair):
     assert entry.sponsor == group.latvia
     form = group.do(members.invitation_form, estonia)
     assert form.sponsors == (group.estonia,)
-    assert (form.usual_end, form.latest_end) == (date(2027, 5, 21), date(2028, 11, 21))
+    assert (form.default_end, form.latest_end) == (date(2027, 5, 21), date(2028, 11, 21))
 
 
 def test_member_without_cluster_cannot_invite(group, database):

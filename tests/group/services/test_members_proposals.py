@@ -151,13 +151,13 @@ def test_accept_grants_vote_and_notifies_proposer(group, secretariat):
     second = decide(group, members.accept_cluster, secretariat)
 
     assert first == second
-    assert first.has_voice
+    assert first.has_vote
     assert without_vote(group) == set()
     assert (first.cluster.name, first.cluster.country) == ("Health Lithuania", "LT")
     assert reload(group, newcomer).actor.cluster_id == first.cluster.id
     (message,) = group.messages("cluster_proposal_decided")
     assert message.recipient == "UNEW"
-    assert news(group, "cluster_proposal_decided").has_voice
+    assert news(group, "cluster_proposal_decided").has_vote
     assert news(group, "cluster_proposed") is None
     assert news(group, "cluster_proposal_refresh").decided_by == secretariat.person
     with group.database.read() as session:
@@ -252,5 +252,5 @@ def test_accept_keeps_proposers_later_cluster_choice(group, secretariat, chair):
 
     notice = decide(group, members.accept_cluster, secretariat)
 
-    assert not notice.has_voice
+    assert not notice.has_vote
     assert group.find("UNEW").actor.cluster_id == group.latvia.id

@@ -234,7 +234,7 @@ def test_member_modals_are_valid_and_keep_state(entry, number):
     )
     form = InvitationForm(
         sponsors=clusters or (CLUSTER,),
-        usual_end=date(2027, 5, 1),
+        default_end=date(2027, 5, 1),
         latest_end=date(2028, 5, 1),
         entry=entry,
     )
@@ -282,7 +282,7 @@ def test_guest_messages_are_escaped():
     for post in (
         members.invited(guest),
         members.access_expiring(guest),
-        members.access_extended(guest.entry, is_longer=True),
+        members.access_extended(guest.entry, is_extended=True),
         members.invitation_sent(guest.entry),
         members.confirm_leaving(SIG),
     ):

@@ -62,7 +62,7 @@ CARD = ClusterCard(
     networks=(NETWORK,),
     people=1,
     practices=2,
-    advice=("Fine.",),
+    tips=("Fine.",),
     may_manage=True,
 )
 NETWORK_CARD = NetworkCard(
@@ -89,19 +89,19 @@ POSTS = {
 OTHER = Cluster(id=1, key="cl-x", name="X", country="DK")
 FULLEST = Theme(id=1, slug="t", label="&" * 75, position=1, description="&" * 500)
 VIEWS = {
-    "basics": clusters.basics(ABOUT, EditResult(typed=CLUSTER, stored=OTHER)),
-    "basics-other": clusters.basics(ABOUT, EditResult(typed=OTHER, stored=CLUSTER)),
+    "basics": clusters.basics(ABOUT, EditResult(unsaved=CLUSTER, stored=OTHER)),
+    "basics-other": clusters.basics(ABOUT, EditResult(unsaved=OTHER, stored=CLUSTER)),
     "profile": clusters.profile(
-        ABOUT, EditResult(typed=CLUSTER, stored=OTHER), [NETWORK]
+        ABOUT, EditResult(unsaved=CLUSTER, stored=OTHER), [NETWORK]
     ),
     "profile-other": clusters.profile(
-        ABOUT, EditResult(typed=OTHER, stored=CLUSTER), []
+        ABOUT, EditResult(unsaved=OTHER, stored=CLUSTER), []
     ),
-    "details": networks.details(ABOUT, EditResult(typed=NETWORK, stored=NETWORK), "U1"),
+    "details": networks.details(ABOUT, EditResult(unsaved=NETWORK, stored=NETWORK), "U1"),
     "contact": networks.contact(ABOUT, EditResult(stored=NETWORK), TODAY),
-    "theme": themes.form(ABOUT, EditResult(typed=THEME, stored=THEME), [THEME]),
+    "theme": themes.form(ABOUT, EditResult(unsaved=THEME, stored=THEME), [THEME]),
     "theme-longest": themes.form(
-        ABOUT, EditResult(typed=THEME, stored=FULLEST), [THEME]
+        ABOUT, EditResult(unsaved=THEME, stored=FULLEST), [THEME]
     ),
     "merge": themes.merge_form(ABOUT, THEME_CARD, [THEME, ANOTHER]),
 }

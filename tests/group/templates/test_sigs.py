@@ -106,7 +106,7 @@ def test_already_set_up_omits_identical_input():
 def test_move_offer_shows_create_button_only_if_allowed():
     groups = [Sig(id=n, name=f"<!channel> {n}") for n in range(30)]
     for may_create in (True, False):
-        post = group_messages.offer_move(groups, may_found=may_create)
+        post = group_messages.offer_move(groups, may_create=may_create)
         playground_validation.check_message(post.content())
 
         assert ("Set up a new group" in str(post.content())) is may_create

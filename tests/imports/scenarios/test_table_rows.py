@@ -190,12 +190,12 @@ def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
     clock.later(minutes=5)
 
     assert (
-        apply_plan(*convenor.deps.given, chair, plan=result, since=started).taken == 1
+        apply_plan(*convenor.deps.given, chair, plan=result, since=started).importable_count == 1
     )
     assert (
-        apply_plan(*convenor.deps.given, chair, plan=result, since=clock()).taken == 0
+        apply_plan(*convenor.deps.given, chair, plan=result, since=clock()).importable_count == 0
     )
-    assert apply_plan(*convenor.deps.given, chair, plan=result).taken == 0
+    assert apply_plan(*convenor.deps.given, chair, plan=result).importable_count == 0
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def output(folder):
     stdout = io.StringIO()
     with (
         contextlib.redirect_stdout(stdout),
-        demo.running(folder, watch=SimulatedClock(lambda: NOW)) as stage,
+        demo.running(folder, clock=SimulatedClock(lambda: NOW)) as stage,
     ):
         story.play(stage)
         problems = stage.slack.complaints

@@ -350,7 +350,7 @@ def nothing_changes(harness):
     before = walking.dump(harness.scene.database)
     yield
     assert walking.changed(before, walking.dump(harness.scene.database)) == []
-    assert harness.opened({STRANGER, VISITOR}) == []
+    assert harness.opened_forms({STRANGER, VISITOR}) == []
 
 
 def test_examples_cover_every_message_kind():
@@ -381,7 +381,7 @@ def test_outsider_cannot_use_members_only_buttons(harness, who):
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
     payloads = {
         key: seen.get(key) or forged.get(key.partition(":")[0])
-        for key in sorted(harness.bound.actions.keys() - OWN_FORM)
+        for key in sorted(harness.listeners.actions.keys() - OWN_FORM)
     }
     unknown = [key for key, presses in payloads.items() if not presses]
     assert not unknown, "write in _forged what these buttons carry"
@@ -395,7 +395,7 @@ def test_outsider_cannot_use_members_only_buttons(harness, who):
 @BOTH
 def test_outsider_cannot_submit_forms(harness, who):
     person, views = harness.slack.person(who), harness.views()
-    for callback_id in harness.bound.views:
+    for callback_id in harness.listeners.views:
         bare = bare_view(callback_id, g=harness.scene.sig.id)
         for view in filter(None, (bare, views.get(callback_id))):
             answer = harness.forge_submission(person, view)
@@ -409,7 +409,7 @@ def test_menus_have_no_options_for_outsider(harness):
         harness.slack.person(STRANGER),
         bare_view("any", g=harness.scene.sig.id),
     )
-    for action_id in harness.bound.menus:
+    for action_id in harness.listeners.option_loaders:
         options = harness.forge_query(person, action_id, view)["options"]
         values = {option["value"] for option in options}
         assert not values or action_id in OPEN_MENUS, (action_id, values)
@@ -418,7 +418,7 @@ def test_menus_have_no_options_for_outsider(harness):
 @BOTH
 def test_outsider_cannot_use_commands(harness, who):
     person = harness.slack.person(who)
-    for name, command in harness.bound.commands.items():
+    for name, command in harness.listeners.commands.items():
         for text in ("", "anything", *command.words):
             send = partial(harness.forge_command, person, name, text)
             for sentence in harness.told(person, send):
@@ -428,7 +428,7 @@ def test_outsider_cannot_use_commands(harness, who):
 @BOTH
 def test_outsider_cannot_use_shortcuts(harness, who):
     person = harness.slack.person(who)
-    for callback_id in harness.bound.shortcuts:
+    for callback_id in harness.listeners.shortcuts:
         for forge in (harness.forge_shortcut, harness.forge_message_shortcut):
             for sentence in harness.told(person, partial(forge, person, callback_id)):
                 assert_polite(sentence, callback_id)

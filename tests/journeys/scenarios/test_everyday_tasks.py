@@ -133,7 +133,7 @@ TASKS = {
 @pytest.fixture(scope="module")
 def stage(tmp_path_factory):
     folder = tmp_path_factory.mktemp("demo")
-    with demo.running(folder, watch=SimulatedClock(system_clock)) as stage:
+    with demo.running(folder, clock=SimulatedClock(system_clock)) as stage:
         yield stage
 
 

@@ -76,7 +76,7 @@ class Day:
     def direct(self, person):
         return self.slack.workspace.direct_channel(person.id).id
 
-    def told(self, person, *parts):
+    def direct_message(self, person, *parts):
         return self.stage.newest(person.direct_messages, *parts)
 
     def home(self, person, part):
@@ -102,7 +102,7 @@ class Day:
     def share_file(self, person, name, data, title):
         person.upload(self.direct(person), name, data)
         person.press(
-            self.told(person, "looks like a practice", title), "Check and share"
+            self.direct_message(person, "looks like a practice", title), "Check and share"
         )
         self.submit(person, "practice_idea", PRINT)
 
@@ -130,7 +130,7 @@ class Day:
 
 @pytest.fixture
 def empty(tmp_path):
-    with demo.running_empty(tmp_path, watch=SimulatedClock(system_clock)) as stage:
+    with demo.running_empty(tmp_path, clock=SimulatedClock(system_clock)) as stage:
         yield Day(stage)
         assert stage.slack.complaints == []
 
@@ -147,7 +147,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     day, chair = empty, empty.chair
     checklist = day.set_up()
     chair.press(checklist, "Schedule")
-    first = (day.stage.watch.now() + timedelta(weeks=2)).date().isoformat()
+    first = (day.stage.clock.now() + timedelta(weeks=2)).date().isoformat()
     day.submit(chair, "meeting_schedule", {"day": first, "time": "14:00"})
     while chair.view is not None:
         assert chair.submit().errors == {}

@@ -78,11 +78,11 @@ class Months:
         for person, character in zip(
             self.people[1:4], first_day.PEOPLE[1:], strict=False
         ):
-            person.press(self.told(person, "Welcome to"), "Start")
+            person.press(self.direct_message(person, "Welcome to"), "Start")
             self.submit(person, "members_welcome", {"cluster": "unlisted"})
             cluster = {"name": character.cluster, "country": character.country}
             self.submit(person, "members_not_listed", cluster)
-            request = self.told(chair, "has joined", character.cluster)
+            request = self.direct_message(chair, "has joined", character.cluster)
             chair.press(request, "Confirm cluster")
             self.slack.wait_until(lambda: not self.unconfirmed())
 
@@ -99,10 +99,10 @@ class Months:
         self.chair.command("/meeting", "remind", channel=CHANNEL)
         self.slack.wait_until(lambda: len(self.chair.messages(CHANNEL)) > before)
 
-    def told(self, person, *parts):
+    def direct_message(self, person, *parts):
         return self.stage.newest(person.direct_messages, *parts)
 
-    def until(self, day):
+    def run_until(self, day):
         """Run the bot's jobs twice a day, up to the end of ``day``."""
         end = datetime.fromisoformat(day).replace(hour=23, tzinfo=UTC)
         for days in range(DAYS):
@@ -114,17 +114,17 @@ class Months:
 
     def send_notes(self, text, ref):
         """Paste notes in reply to the bot's request, and save them."""
-        self.told(self.chair, "Do you have notes from", ref)
+        self.direct_message(self.chair, "Do you have notes from", ref)
         self.chair.say(self.slack.workspace.direct_channel(self.chair.id).id, text)
-        preview = self.told(self.chair, "Check the minutes", ref)
+        preview = self.direct_message(self.chair, "Check the minutes", ref)
         self.chair.press(preview, "Save and post minutes")
-        self.told(self.chair, "have been posted", ref)
+        self.direct_message(self.chair, "have been posted", ref)
 
 
 @pytest.fixture
 def months(tmp_path):
     clock = Clock(START)
-    with demo.running_empty(tmp_path, watch=SimulatedClock(clock)) as stage:
+    with demo.running_empty(tmp_path, clock=SimulatedClock(clock)) as stage:
         yield Months(stage, clock)
         assert stage.slack.complaints == []
 

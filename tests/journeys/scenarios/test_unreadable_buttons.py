@@ -22,7 +22,7 @@ def harness(slack, convenor):
 @pytest.mark.parametrize("value", VALUES)
 def test_malformed_button_value_raises_no_parse_error(harness, convenor, caplog, value):
     chair = harness.slack.person("UCHAIR")
-    for action_id in sorted(harness.bound.actions):
+    for action_id in sorted(harness.listeners.actions):
         harness.forge_press(chair, action_id, Pressed(value, FORM))
 
     convenor.close()

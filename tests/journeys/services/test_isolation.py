@@ -37,7 +37,7 @@ CALLED = [
     pytest.param(name, case, id=f"{name}-{number}")
     for name, cases in sorted(TABLE.items())
     for number, case in enumerate(cases)
-    if not isinstance(case.asks, Helper | Step)
+    if not isinstance(case.rule, Helper | Step)
 ]
 ROLES = ("chair", "external")
 # Columns with lists of codes and ids, which cannot hold a marker word.
@@ -78,7 +78,7 @@ def stage(migrated_sqlite, tmp_path_factory):
 @pytest.fixture
 def scenes(stage):
     """The three groups, reset to their initial state."""
-    stage.set()
+    stage.reset()
     return stage.scenes
 
 
@@ -101,9 +101,9 @@ def test_use_case_does_not_leak_or_change_other_group(stage, scenes, name, case)
         result, error = walking.outcome(USE_CASES[name], case, scene, role)
 
         assert_only_of(scene, scenes, f"{result!r} {error}")
-        if stage.is_touched():
+        if stage.is_dirty():
             assert touched(stage) <= {scene.sig.id}
-            stage.set()
+            stage.reset()
 
 
 def touched(stage):
@@ -136,7 +136,7 @@ def test_ledger_attributes_changed_row_to_its_group(stage, scenes, change):
             session.connection().execute(sa.text(change), params)
 
         assert touched(stage) == {scene.sig.id}
-        stage.set()
+        stage.reset()
 
 
 @pytest.mark.parametrize(("name", "case"), CALLED)
@@ -157,7 +157,7 @@ def test_use_case_without_group_filter_is_detected(scenes):
         read_any(db, clock, caller=caller, practice_id=practice_id)
 
     case = Case(
-        asks(Permission.READ_PRACTICES).asks,
+        asks(Permission.READ_PRACTICES).rule,
         lambda s, _: {"practice_id": s.ids.accepted},
     )
 

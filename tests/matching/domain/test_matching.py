@@ -188,6 +188,6 @@ def test_side_of_is_none_for_third_party():
 def test_input_replaces_only_form_fields():
     offer = an_offer(person_id=3, cluster_id=4)
 
-    updated = OfferInput(text=" new\u200b ", theme="ai").onto(offer)
+    updated = OfferInput(text=" new\u200b ", theme="ai").apply_to(offer)
 
     assert updated == replace(offer, text="new", theme="ai", practice_id=None)

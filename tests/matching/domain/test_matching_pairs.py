@@ -43,7 +43,7 @@ BELONG = [
 
 
 def found_pairs(*offers, successors=None):
-    return pairs(offers, day=TODAY, known=successors or {})
+    return pairs(offers, day=TODAY, successors=successors or {})
 
 
 @pytest.mark.parametrize(("need", "offer"), BELONG)
@@ -199,7 +199,7 @@ _known = st.builds(
 
 @given(_lists, _known)
 def test_pairs_never_share_cluster(offers, successors):
-    for pair in pairs(offers, day=TODAY, known=successors):
+    for pair in pairs(offers, day=TODAY, successors=successors):
         need, offer = pair.need, pair.offer
         assert (need.kind, offer.kind) == (NEED, OFFER)
         assert need.is_open(TODAY)
@@ -210,8 +210,8 @@ def test_pairs_never_share_cluster(offers, successors):
 
 @given(_offers, _offers, _known)
 def test_matching_is_symmetric(one, other, successors):
-    assert match_pair(one, other, day=TODAY, known=successors) == match_pair(
-        other, one, day=TODAY, known=successors
+    assert match_pair(one, other, day=TODAY, successors=successors) == match_pair(
+        other, one, day=TODAY, successors=successors
     )
 
 
@@ -220,7 +220,7 @@ def test_ranking_is_independent_of_input_order(offers, successors, rng):
     shuffled = list(offers)
     rng.shuffle(shuffled)
 
-    expected = pairs(offers, day=TODAY, known=successors)
-    assert pairs(shuffled, day=TODAY, known=successors) == expected
+    expected = pairs(offers, day=TODAY, successors=successors)
+    assert pairs(shuffled, day=TODAY, successors=successors) == expected
     themes = [pair.is_same_theme for pair in expected]
     assert themes == sorted(themes, reverse=True)

@@ -38,23 +38,23 @@ class Scene:
     def __init__(self, database, **group):
         self.db = database
         self.sig, one, other = two_clusters(database, **group)
-        self.needs = a_caller(database, self.sig, Role.MEMBER, "UNEED", cluster_id=one)
-        self.has = a_caller(database, self.sig, Role.MEMBER, "UHAS", cluster_id=other)
-        self.third = a_caller(database, self.sig, Role.CHAIR, "UCHAIR")
-        self.need = self.state(self.needs, "need", OfferKind.NEED)
-        self.offer = self.state(self.has, "offer", OfferKind.OFFER)
+        self.requester = a_caller(database, self.sig, Role.MEMBER, "UNEED", cluster_id=one)
+        self.provider = a_caller(database, self.sig, Role.MEMBER, "UHAS", cluster_id=other)
+        self.chair = a_caller(database, self.sig, Role.CHAIR, "UCHAIR")
+        self.need = self.create(self.requester, "need", OfferKind.NEED)
+        self.offer = self.create(self.provider, "offer", OfferKind.OFFER)
 
-    def state(self, caller, nonce, kind, **changes):
+    def create(self, caller, nonce, kind, **changes):
         values = a_statement(kind=kind, **changes)
         return matching.state(
-            self.db, clock, caller=caller, nonce=nonce, statement=values
+            self.db, clock, caller=caller, nonce=nonce, values=values
         ).offer
 
     def propose(self, caller=None, clock=clock):
         return matching.propose(
             self.db,
             clock,
-            caller=caller or self.third,
+            caller=caller or self.chair,
             need_id=self.need.id,
             offer_id=self.offer.id,
         )
@@ -197,7 +197,7 @@ def test_only_contacts_can_answer(pair):
     )
     guest = a_caller(pair.db, pair.sig, Role.EXTERNAL, "UGUEST")
 
-    for caller in (pair.third, colleague, guest):
+    for caller in (pair.chair, colleague, guest):
         with pytest.raises(NotAllowedError):
             pair.answer(caller, yes=True)
     with pytest.raises(NotAllowedError):
@@ -215,7 +215,7 @@ def test_non_matching_pair_cannot_be_proposed(pair):
             matching.propose(
                 pair.db,
                 clock,
-                caller=pair.third,
+                caller=pair.chair,
                 need_id=need_id,
                 offer_id=offer_id,
             )
@@ -226,7 +226,7 @@ def test_order_of_ids_is_irrelevant(pair):
     swapped = matching.propose(
         pair.db,
         clock,
-        caller=pair.third,
+        caller=pair.chair,
         need_id=pair.offer.id,
         offer_id=pair.need.id,
     )
@@ -341,7 +341,7 @@ def test_new_contact_is_asked(pair):
         caller=successor,
         offer_id=pair.offer.id,
         version=pair.offer.version,
-        statement=a_statement(),
+        values=a_statement(),
     )
 
     (match,) = matching.matches(pair.db, clock, caller=successor)
@@ -414,6 +414,6 @@ def test_request_is_loaded_for_recipients_side(pair):
     }
 
     assert requests["UNEED"].own.id == requests["UHAS"].other.id == pair.need.id
-    assert requests["UNEED"].standing is IntroductionStatus.ASKED
+    assert requests["UNEED"].status is IntroductionStatus.ASKED
     pair.answer(pair.needs, yes=True)
     assert matching.request_of(pair.db, messages["UNEED"]) is None

@@ -37,7 +37,7 @@ def state(database, caller, nonce="n", **changes):
         clock,
         caller=caller,
         nonce=nonce,
-        statement=a_statement(**changes),
+        values=a_statement(**changes),
         confirmed=fingerprint(changes.get("text", "")),
     ).offer
 
@@ -49,7 +49,7 @@ def change(database, caller, offer, *, version=None, **changes):
         caller=caller,
         offer_id=offer.id,
         version=version or offer.version,
-        statement=a_statement(**changes),
+        values=a_statement(**changes),
     )
 
 
@@ -104,23 +104,23 @@ def test_contact_warning_is_shown_once_per_text(database, group):
     first, other = "Write to a@b.org", "Write to c@d.org"
 
     warned = matching.state(
-        database, clock, statement=a_statement(text=first), **arguments
+        database, clock, values=a_statement(text=first), **arguments
     )
     second = matching.state(
         database,
         clock,
-        statement=a_statement(text=other),
+        values=a_statement(text=other),
         confirmed=fingerprint(first),
         **arguments,
     )
-    assert (warned.offer, warned.warned) == (None, ("a@b.org",))
-    assert second.warned == ("c@d.org",)
+    assert (warned.offer, warned.contacts) == (None, ("a@b.org",))
+    assert second.contacts == ("c@d.org",)
     assert listed(database, member) == []
 
     saved = matching.state(
         database,
         clock,
-        statement=a_statement(text=other),
+        values=a_statement(text=other),
         confirmed=fingerprint(other),
         **arguments,
     )
@@ -163,7 +163,7 @@ def test_observer_and_guest_cannot_manage_offers(database, group, role):
         lambda: matching.reopen(database, clock, caller=guest, offer_id=offer.id),
         lambda: matching.editable(database, clock, caller=guest, offer_id=offer.id),
         lambda: matching.matches(database, clock, caller=guest),
-        lambda: matching.practices_to_choose(database, clock, caller=guest, typed=""),
+        lambda: matching.practices_to_choose(database, clock, caller=guest, text=""),
     ):
         with pytest.raises(NotAllowedError):
             call()
@@ -333,7 +333,7 @@ def test_only_own_or_public_practices_can_be_linked(database, group):
 
     def search(text):
         results = matching.practices_to_choose(
-            database, clock, caller=member, typed=text
+            database, clock, caller=member, text=text
         )
         return [practice.id for practice in results]
 

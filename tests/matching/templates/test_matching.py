@@ -97,12 +97,12 @@ def test_lists_fit_message_limits(offers):
     for offer_filter in OfferFilter:
         post_is_fine(
             offer_views.listing(
-                lines(*offers), OfferListPosition(shown=offer_filter), said="Done."
+                lines(*offers), OfferListPosition(filter=offer_filter), notice="Done."
             )
         )
     pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
     post_is_fine(
-        offer_views.matches(pairs, said=offer_views.introduction_requested(pairs[0]))
+        offer_views.matches(pairs, notice=offer_views.introduction_requested(pairs[0]))
     )
     post_is_fine(offer_views.saved(offers[0]))
     assert len(matching.on_practice(offers)) < 3000 * 5
@@ -121,7 +121,7 @@ def test_worst_case_list_fits_message_limits():
 @given(OFFERS, OFFERS, st.sampled_from(IntroductionStatus), st.sampled_from(OfferKind))
 def test_introduction_request_is_valid_and_names_nobody(own, other, status, side):
     request = IntroductionRequest(
-        introduction=INTRODUCTION, side=side, own=own, other=other, standing=status
+        introduction=INTRODUCTION, side=side, own=own, other=other, status=status
     )
 
     post = matching.introduction_request(request)
@@ -143,7 +143,7 @@ def test_introductions_fit_message_limits(need, offer, is_doubtful):
     post_is_fine(matching.introduction(agreed))
     for user in ("U2", None):
         direct = DirectIntroduction(
-            own=need, other=offer, other_user=user, is_doubtful=is_doubtful
+            own=need, other=offer, other_user=user, may_be_unreachable=is_doubtful
         )
         post = matching.direct_introduction(direct)
         post_is_fine(post)
@@ -173,7 +173,7 @@ def test_form_values_round_trip(text, practice_id, may_print):
         text=text, practice_id=practice_id, may_print=may_print, theme="ai"
     )
     form = OfferFormValues(
-        statement=offer_input, practice="P-9 A title" if practice_id else ""
+        values=offer_input, practice="P-9 A title" if practice_id else ""
     )
     view = offer_views.offer_modal(replace(ABOUT, offer_id=None), form, DEFAULT_THEMES)
     view_is_fine(view)
@@ -206,7 +206,7 @@ def test_edit_form_omits_kind_and_shows_warnings():
         ABOUT,
         offer_views.form_values(offer),
         [Theme(slug=f"t{n}", label="x" * 200, position=n) for n in range(120)],
-        warned=["a@b.org"],
+        contacts=["a@b.org"],
         newer=an_offer(1, text="Theirs"),
     )
 
@@ -218,7 +218,7 @@ def test_edit_form_omits_kind_and_shows_warnings():
 
 
 def test_form_omits_theme_menu_without_themes():
-    view = offer_views.offer_modal(ABOUT, OfferFormValues(statement=OfferInput()), [])
+    view = offer_views.offer_modal(ABOUT, OfferFormValues(values=OfferInput()), [])
 
     view_is_fine(view)
     assert "theme" not in [block.block_id for block in view.blocks]
@@ -226,7 +226,7 @@ def test_form_omits_theme_menu_without_themes():
 
 def test_theme_menu_holds_more_than_100_options():
     themes = [Theme(slug=f"t{n}", label=f"Theme {n}", position=n) for n in range(130)]
-    form = OfferFormValues(statement=OfferInput(theme="t129"))
+    form = OfferFormValues(values=OfferInput(theme="t129"))
 
     view = offer_views.offer_modal(ABOUT, form, themes)
 
@@ -276,10 +276,10 @@ def test_refusal_looks_like_pending_answer():
 def test_button_values_are_decoded():
     assert offer_views.read_row("4:needs:6") == (
         4,
-        OfferListPosition(shown=OfferFilter.NEEDS, offset=6),
+        OfferListPosition(filter=OfferFilter.NEEDS, offset=6),
     )
     assert offer_views.read_position("all:0") == OfferListPosition(
-        shown=OfferFilter.ALL
+        filter=OfferFilter.ALL
     )
 
 

@@ -12,7 +12,7 @@ EVENING, MORNING = time(20), time(7)
 
 
 def when_awake(moment, zone, **hours):
-    return Sig(**hours).when_awake(moment, zone)
+    return Sig(**hours).after_quiet_hours(moment, zone)
 
 
 def at(day, hour, minute=0):

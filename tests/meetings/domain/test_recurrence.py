@@ -130,7 +130,7 @@ def test_no_meeting_on_holiday_or_in_skipped_month(series):
 def test_every_occurrence_matches_rule(series):
     for slot in islice(occurrences(series), 100):
         day = slot.occurs_on
-        if slot.fate is OccurrenceOutcome.NO_SUCH_DAY:
+        if slot.outcome is OccurrenceOutcome.NO_SUCH_DAY:
             continue
         assert day >= series.starts_on
         assert series.month_day in {None, day.day}
@@ -176,7 +176,7 @@ def test_second_tuesdays_of_2021_match_sample_group():
 def test_preview_shows_months_without_31st():
     result = preview(by_day(31), after=BEGIN, count=3)
 
-    assert [(slot.occurs_on.isoformat(), slot.fate) for slot in result] == [
+    assert [(slot.occurs_on.isoformat(), slot.outcome) for slot in result] == [
         ("2021-01-31", OccurrenceOutcome.MEETS),
         ("2021-02-01", OccurrenceOutcome.NO_SUCH_DAY),
         ("2021-03-31", OccurrenceOutcome.MEETS),

@@ -80,7 +80,7 @@ def requests(meeting, sig=None, zone=None):
 def test_notes_are_requested_at_end_and_on_two_weekdays(ends_at, zone):
     first, *later = planned = requests(make_meeting(ends_at - HOUR), zone=zone)
 
-    assert first.due_at == Sig().when_awake(ends_at, zone)
+    assert first.due_at == Sig().after_quiet_hours(ends_at, zone)
     assert len(later) == 2
     for m in later:
         local = m.due_at.astimezone(ZoneInfo(zone))

@@ -100,10 +100,10 @@ def test_feed_follows_meeting_changes(slack, bot, group):
     client.subscribe(data)
     assert status == 200
     assert new_headers["ETag"] != headers["ETag"]
-    assert client.shown == [moved.starts_at, second.starts_at]
+    assert client.start_times == [moved.starts_at, second.starts_at]
     group.cancel(moved)
     client.subscribe(fetch(url)[2])
-    assert client.shown == [second.starts_at]
+    assert client.start_times == [second.starts_at]
 
     bot.terminate()
     output = bot.communicate()[0]

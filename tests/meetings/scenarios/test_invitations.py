@@ -83,16 +83,16 @@ def test_calendar_button_sends_file_by_direct_message(slack, convenor):
 
     (file,) = files(member.direct_messages())
     client = Client()
-    client.take(member.download(file))
-    assert client.shown == [meeting.starts_at]
+    client.receive(member.download(file))
+    assert client.start_times == [meeting.starts_at]
     assert other.direct_messages() == []
 
     group.clock.moment = system_clock()
     group.cancel(meeting)
     convenor.deps.wake()
     slack.wait_until(lambda: len(files(member.direct_messages())) == 2)
-    client.take(member.download(files(member.direct_messages())[-1]))
-    assert client.shown == []
+    client.receive(member.download(files(member.direct_messages())[-1]))
+    assert client.start_times == []
     assert slack.complaints == []
 
 
@@ -142,8 +142,8 @@ def test_guest_is_invited_and_removed_by_email(slack, start, settings, smtp):
     assert mail["To"] == "pharmacy@hospital.example"
     (part,) = [p for p in mail.walk() if p.get_content_subtype() == "calendar"]
     client = Client()
-    client.take(part.get_payload(decode=True))
-    assert client.shown == [meeting.starts_at]
+    client.receive(part.get_payload(decode=True))
+    assert client.start_times == [meeting.starts_at]
     slack.wait_until(lambda: seen(member, CHANNEL, "has been invited. I'll email"))
 
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
@@ -176,7 +176,7 @@ def test_slow_smtp_server_does_not_block_slack(slack, start, settings, smtp):
 
     slack.wait_until(lambda: seen(member, CHANNEL, "Second"))
     assert smtp.handler.mails == []
-    smtp.handler.is_ready.set()
+    smtp.handler.is_ready.reset()
     slack.wait_until(lambda: len(smtp.handler.mails) == 2)
 
 

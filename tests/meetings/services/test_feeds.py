@@ -57,15 +57,15 @@ def test_feed_replaces_moved_and_drops_cancelled_meeting(group):
     secret = open_feed(group, member(group)).secret
     client = Client()
     client.subscribe(read_feed(group, secret))
-    assert client.shown == [first.starts_at, second.starts_at]
+    assert client.start_times == [first.starts_at, second.starts_at]
 
     moved = group.move(first, in_days(12))
     client.subscribe(read_feed(group, secret))
-    assert client.shown == [moved.starts_at, second.starts_at]
+    assert client.start_times == [moved.starts_at, second.starts_at]
     group.cancel(moved)
     client.subscribe(read_feed(group, secret))
 
-    assert client.shown == [second.starts_at]
+    assert client.start_times == [second.starts_at]
 
 
 def test_moved_meeting_keeps_one_calendar_entry(group, database):
@@ -73,11 +73,11 @@ def test_moved_meeting_keeps_one_calendar_entry(group, database):
     secret = open_feed(group, member(group)).secret
     client = Client()
 
-    client.take(read_feed(group, secret))
+    client.receive(read_feed(group, secret))
     moved = group.move(meeting, in_days(12))
-    client.take(read_feed(group, secret))
+    client.receive(read_feed(group, secret))
 
-    assert client.shown == [moved.starts_at]
+    assert client.start_times == [moved.starts_at]
     assert len(client.entries) == 1
 
 
@@ -95,17 +95,17 @@ def test_accepted_item_updates_entry_but_proposal_does_not(group, time_machine):
     meeting = group.schedule()
     secret = open_feed(group, member(group)).secret
     client = Client()
-    client.take(read_feed(group, secret))
+    client.receive(read_feed(group, secret))
     (before,) = client.entries.values()
     group.clock.later(hours=2)
     # Rows are dated by the database's clock.
     time_machine.move_to(system_clock() + timedelta(hours=2))
     group.put_on_agenda(meeting, "Only proposed", by="UMEMBER")
-    client.take(read_feed(group, secret))
+    client.receive(read_feed(group, secret))
     assert list(client.entries.values()) == [before]
 
     group.put_on_agenda(meeting, "Imaging at night")
-    client.take(read_feed(group, secret))
+    client.receive(read_feed(group, secret))
 
     (after,) = client.entries.values()
     assert "Imaging at night" in after["DESCRIPTION"]
@@ -168,7 +168,7 @@ def test_secret_is_shown_once_and_stored_hashed(group, database):
     reopened = feeds.open_feed(database, group.clock, caller=caller)
 
     assert len(created.secret) == 43  # 256 bits in base 64
-    assert (reopened.secret, reopened.mark) == (None, created.mark)
+    assert (reopened.secret, reopened.fingerprint) == (None, created.fingerprint)
     with database.read() as session:
         (row,) = session.exec(select(CalendarFeedRow))
         log = repr([m.model_dump() for m in session.exec(select(AuditEventRow))])
@@ -180,10 +180,10 @@ def test_secret_is_shown_once_and_stored_hashed(group, database):
 def test_renew_revokes_old_secret_and_rejects_repeat(group, database):
     caller = member(group)
     old = open_feed(group, caller)
-    new = feeds.renew(database, group.clock, caller=caller, mark=old.mark)
+    new = feeds.renew(database, group.clock, caller=caller, fingerprint=old.fingerprint)
 
     with pytest.raises(StaleVersionError):
-        feeds.renew(database, group.clock, caller=caller, mark=old.mark)
+        feeds.renew(database, group.clock, caller=caller, fingerprint=old.fingerprint)
 
     assert read_feed(group, old.secret) is None
     assert read_feed(group, new.secret)

@@ -62,7 +62,7 @@ def add_member(database, sig, user, country, role=Role.MEMBER):
 
 def send_rsvp(database, caller, meeting, rsvp, at=clock, **arguments):
     return rsvps.answer(
-        database, at, caller=caller, meeting_id=meeting.id, said=rsvp, **arguments
+        database, at, caller=caller, meeting_id=meeting.id, rsvp=rsvp, **arguments
     )
 
 

@@ -364,15 +364,15 @@ def test_client_replaces_and_removes_entry():
     )
     client = Client()
 
-    client.take(ics_file(make_invitation(first)))
-    client.take(ics_file(make_invitation(other)))
-    client.take(ics_file(make_invitation(moved)))
-    assert client.shown == [moved.starts_at, other.starts_at]
-    client.take(ics_file(make_invitation(first)))  # an old file, opened late
-    assert client.shown == [moved.starts_at, other.starts_at]
-    client.take(ics_file(make_invitation(cancelled)))
+    client.receive(ics_file(make_invitation(first)))
+    client.receive(ics_file(make_invitation(other)))
+    client.receive(ics_file(make_invitation(moved)))
+    assert client.start_times == [moved.starts_at, other.starts_at]
+    client.receive(ics_file(make_invitation(first)))  # an old file, opened late
+    assert client.start_times == [moved.starts_at, other.starts_at]
+    client.receive(ics_file(make_invitation(cancelled)))
 
-    assert client.shown == [other.starts_at]
+    assert client.start_times == [other.starts_at]
     assert len(client.entries) == 2
 
 

@@ -31,7 +31,7 @@ CHANGED = MeetingChange(meeting=MEETING, is_stale=True)
 PRIVATE = {
     "card": lambda reader: cards.card(MeetingView(meeting=MEETING), reader=reader),
     "list": lambda reader: cards.listing(
-        MeetingList(which=MeetingFilter.COMING, meetings=(MEETING,)), reader=reader
+        MeetingList(filter=MeetingFilter.COMING, meetings=(MEETING,)), reader=reader
     ),
     "saved": lambda reader: meeting_messages.saved(
         MeetingChange(meeting=MEETING), reader=reader
@@ -40,7 +40,7 @@ PRIVATE = {
         ScheduledMeetings(meetings=(MEETING,), sig=Sig(name="Group")), reader=reader
     ),
     "ended": lambda reader: meeting_messages.ended(
-        MeetingChange(meeting=MEETING, called_off=(MEETING,)), reader=reader
+        MeetingChange(meeting=MEETING, cancelled=(MEETING,)), reader=reader
     ),
 }
 FORMS = {

@@ -69,7 +69,7 @@ class Group:
     def state(self):
         return dict(self.clusters), list(self.successions)
 
-    def carry_out(self, plan):
+    def apply(self, plan):
         parties = check(plan, self.clusters.values(), self.lineage, today=TODAY)
         self.history.append(self.state())
         first = max(self.clusters) + 1
@@ -122,7 +122,7 @@ def test_each_cluster_has_at_most_one_vote(steps):
             assert group.state() == before
             continue
         try:
-            group.carry_out(step)
+            group.apply(step)
         except InvalidInputError:
             continue
     lineage = group.lineage
@@ -145,7 +145,7 @@ def test_undoing_everything_restores_initial_state(steps):
     initial = group.state()
     for step in steps:
         try:
-            group.carry_out(step)
+            group.apply(step)
         except InvalidInputError:
             continue
     while group.history:
@@ -159,7 +159,7 @@ def test_merged_clusters_share_one_vote(size):
     keys = [f"c{index}" for index in range(size)]
     lineage = Lineage((a_succession("merger", keys, ["new"]),))
 
-    assert lineage.voices(keys) == {"new"}
+    assert lineage.vote_holders(keys) == {"new"}
     assert lineage.vote_holders_on(keys, date(2020, 12, 31)) == set(keys)
     assert lineage.vote_holders_on([*keys, "new"], date(2021, 1, 1)) == {"new"}
 
@@ -194,8 +194,8 @@ def test_remark_follows_chain_until_split():
     assert lineage.remark("old") == (
         "(since 2021 part of BIG; since 2023: HUGE; since 2025 split into A and B)"
     )
-    assert lineage.voice("old") is None
-    assert lineage.voice("a") == "z"
+    assert lineage.vote_holder("old") is None
+    assert lineage.vote_holder("a") == "z"
 
 
 @pytest.mark.parametrize(

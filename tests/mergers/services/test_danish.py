@@ -37,20 +37,20 @@ def test_preview_reports_effects_without_changes(database, chair, tmp_path):
         database, clock, caller=chair, plan=the_plan(database, chair)
     )
 
-    assert (preview.voices_before, preview.voices_after) == (5, 1)
-    assert preview.stock.practices == 5, "one of them was not accepted"
-    assert preview.stock.people == 5
-    assert preview.stock.externals == 1
-    assert [action.owner for action in preview.stock.actions] == [
+    assert (preview.votes_before, preview.votes_after) == (5, 1)
+    assert preview.assets.practices == 5, "one of them was not accepted"
+    assert preview.assets.people == 5
+    assert preview.assets.externals == 1
+    assert [action.owner for action in preview.assets.actions] == [
         "MedTech Innovation Consortium",
         "Copenhagen Healthtech Cluster",
     ]
-    assert [name.split()[0] for name in preview.stock.networks] == [
+    assert [name.split()[0] for name in preview.assets.networks] == [
         "European",
         "ScanBalt",
         "DIH-HERO",
     ]
-    assert [hub.city for hub in preview.stock.hubs] == [
+    assert [hub.city for hub in preview.assets.hubs] == [
         "Copenhagen",
         "Aalborg",
         "Aarhus",
@@ -106,7 +106,7 @@ def test_five_votes_and_seats_become_one(database, chair):
     with database.read() as session:
         lineage = merger_rows.lineage(session, sig_id)
         meetings = meeting_rows.all_meetings(session, sig_id)
-    assert lineage.voices(CLUSTERS) == {new}
+    assert lineage.vote_holders(CLUSTERS) == {new}
     assert "mtic" in meetings[0].attendance.present, "what was is not rewritten"
 
 
@@ -126,9 +126,9 @@ def test_members_guests_sections_and_profile_are_transferred(database, chair):
     with database.read() as session:
         roster = members.roster(session, chair.sig.id)
         sections = whitepaper.paper(session, chair.sig.id).sections
-    representatives = [m for m in roster if m.place.cluster_id == new.id]
+    representatives = [m for m in roster if m.membership.cluster_id == new.id]
     assert len(representatives) == 5
-    sponsored = [m for m in roster if m.place.sponsor_cluster_id == new.id]
+    sponsored = [m for m in roster if m.membership.sponsor_cluster_id == new.id]
     assert len(sponsored) == 1
     (analysis,) = (s for s in sections if s.key == "analysis")
     assert analysis.owner_name == SUCCESSOR
@@ -140,7 +140,7 @@ def test_members_guests_sections_and_profile_are_transferred(database, chair):
 def test_only_ticked_open_actions_are_transferred(database, chair):
     plan = the_plan(database, chair)
     preview = mergers.preview(database, clock, caller=chair, plan=plan)
-    first, second = preview.stock.actions
+    first, second = preview.assets.actions
 
     merge(database, chair, left=frozenset({second.number}))
 

@@ -80,7 +80,7 @@ def test_imported_succession_moves_members(second_database, chair, tmp_path):
     with second_database.read() as session:
         roster = members.roster(session, 1)
         by_id = {c.id: c.key for c in clusters.clusters(session, 1)}
-    represented = {by_id.get(m.place.cluster_id) for m in roster}
+    represented = {by_id.get(m.membership.cluster_id) for m in roster}
     assert "new" in represented, "people follow what the file says itself"
     assert "welfare-tech" not in represented
 

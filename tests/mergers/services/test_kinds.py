@@ -51,9 +51,9 @@ def test_split_clears_memberships_and_heir_takes_actions(database, chair, tmp_pa
     with database.read() as session:
         lineage = merger_rows.lineage(session, chair.sig.id)
         roster = members.roster(session, chair.sig.id)
-    assert lineage.voice("mtic") is None
+    assert lineage.vote_holder("mtic") is None
     (member,) = (m for m in roster if m.person.key == "voice-mtic")
-    assert member.place.cluster_id is None
+    assert member.membership.cluster_id is None
     assert action(database, chair, "A-2021-27").owner == "mtic-west"
     text = paper(database, chair.sig.id).markdown
     assert "(since 2021 split into MTIC East and MTIC West)" in text

@@ -146,7 +146,7 @@ def test_stale_preview_is_returned_instead_of_applied(database, chair, tmp_path)
         database, clock, caller=chair, plan=plan, nonce="n", digest=preview.digest
     )
 
-    assert len(refreshed.stock.actions) == len(preview.stock.actions) + 1
+    assert len(refreshed.assets.actions) == len(preview.assets.actions) + 1
     assert everything(database, chair, tmp_path / "after") == before
 
 

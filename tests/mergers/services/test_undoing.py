@@ -132,10 +132,10 @@ def test_undo_keeps_rows_reassigned_since(database, chair):
     with database.begin() as session:
         roster = members.roster(session, chair.sig.id)
         (member, *_) = (
-            m for m in roster if m.place.cluster_id == new_id(database, chair)
+            m for m in roster if m.membership.cluster_id == new_id(database, chair)
         )
         membership = replace(
-            member.place, cluster_id=ids(database, chair.sig.id)["cl-fr"]
+            member.membership, cluster_id=ids(database, chair.sig.id)["cl-fr"]
         )
         members.set_membership(session, membership)
 

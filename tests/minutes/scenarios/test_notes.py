@@ -66,7 +66,7 @@ class Group:
                 wall = (start + timedelta(hours=1)).replace(tzinfo=None)
                 scheduling_commands.create(work, a_meeting(wall, **changes))
 
-    def at(self, moment):
+    def advance_to(self, moment):
         self.clock.moment = moment
         tick(self.convenor)
 
@@ -84,7 +84,7 @@ class Group:
         with self.db.read() as session:
             return minutes.versions(session, self.meeting(number).id)
 
-    def wait(self, person, words):
+    def wait_for(self, person, words):
         """Wait for a message with these words, and return the latest."""
         self.slack.wait_until(lambda: shown(person, words))
         return shown(person, words)[-1]

@@ -13,7 +13,7 @@ NAME = "Harbour Quartermaster"
 
 def test_name_consent_for_practices_does_not_apply_to_minutes(database):
     group = build(Scene(database), "Group")
-    group.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    group.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     assert group.do(privacy.choices, "author").said[Consent.NAME]
 
     with database.read() as session:

@@ -34,7 +34,7 @@ def test_reminder_sent_after_backup_is_not_repeated(
         "time": "10:00",
         "repeats": "once",
     }
-    creation.schedule(*context, nonce="one", typed=values)
+    creation.schedule(*context, nonce="one", values=values)
     wait_for(lambda: tick(first) or any(m.files for m in chair.messages(CHANNEL)))
     backups.write(*first.deps.given, file)
     announced = len(chair.messages(CHANNEL))

@@ -67,7 +67,7 @@ def progress(convenor, dead_leases, job, *, is_recorded=True):
     """Post the progress message of an attempt that then died."""
     sent = convenor.deps.workspaces.client.chat_postMessage(
         channel="UMEMBER",
-        text=SENDING.making,
+        text=SENDING.progress,
         metadata={"event_type": "convenor_message", "event_payload": {"key": job.key}},
     )
     if is_recorded:
@@ -174,7 +174,7 @@ def test_failed_final_update_does_not_upload_twice(
     finish(convenor, clock)
     sent = files(member)
     assert sent
-    assert texts(member) == [SENDING.making]
+    assert texts(member) == [SENDING.progress]
 
     finish(convenor, clock)
 
@@ -227,9 +227,9 @@ def test_only_one_process_takes_over_job(database, clock):
 
     assert second.claim().attempts == 2
     assert third.claim() is None
-    assert not first.note(job.key)
+    assert not first.save_progress(job.key)
     first.finish(job.key)
-    assert second.note(job.key)
+    assert second.save_progress(job.key)
 
 
 def test_interrupted_image_upload_is_reported(slack, convenor, start):

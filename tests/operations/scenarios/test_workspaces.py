@@ -61,14 +61,14 @@ class Host:
             response = browser.getresponse()
             return response.headers, response.read().decode()
 
-    def allowed(self, name):
+    def authorise(self, name):
         """Authorise in Slack; return the redirect URL and the browser's cookie."""
         headers, _ = self.open("/slack/install")
         redirect = allow(self.slacks[name].site, headers["Location"])
         return redirect, headers["Set-Cookie"].partition(";")[0]
 
     def install(self, name):
-        return self.open(*self.allowed(name))[1]
+        return self.open(*self.authorise(name))[1]
 
     def group(self, name):
         """Add the app and set a group up; return its Slack and its chair."""
@@ -88,10 +88,10 @@ class Host:
         with self.bot.deps.db.read() as session:
             return [sig.name for sig in sigs.all_sigs(session)]
 
-    def another(self, **changes):
+    def second_process(self, **changes):
         """Return the workspaces as a second process sees them."""
         return OAuthWorkspaces(
-            load(None, **self.values | changes), *self.bot.deps.given
+            load(None, **self.values | changes), *self.bot.deps.db_and_clock
         )
 
 
@@ -126,7 +126,7 @@ def host(database_url, clock):
         stack.callback(bot.close)
         bot.set_up()
         for slack in slacks.values():
-            slack.courier._carrier = Direct(bot.slack)
+            slack.courier._transport = Direct(bot.slack)
         server = LoopbackServer(host="127.0.0.1", port=0)
         server.start(
             web.create(bot, slack_over_http=True, on_started=int, on_stopped=int)
@@ -221,8 +221,8 @@ def test_token_is_refreshed_by_one_process_even_after_expiry(host, clock):
     for hours in (7, 7, 100):
         clock.later(hours=hours)
         with ThreadPoolExecutor(2) as pool:
-            list(pool.map(renew, [host.another(), host.another()]))
-        assert host.another().of("TEAMA").client.auth_test()["ok"]
+            list(pool.map(renew, [host.second_process(), host.second_process()]))
+        assert host.second_process().of("TEAMA").client.auth_test()["ok"]
     assert [call.ok for call in slack.calls if call.method == "oauth.v2.access"] == [
         True
     ] * 4
@@ -238,17 +238,17 @@ def test_failed_refresh_is_retried(host, clock):
         clock.later(minutes=minutes)
         host.bot.tick()
 
-    assert host.another().of("TEAMA").client.auth_test()["ok"]
+    assert host.second_process().of("TEAMA").client.auth_test()["ok"]
 
 
 def test_key_rotation_needs_both_keys_once(host):
     host.install("A")
     with pytest.raises(SettingsError, match="CONVENOR_KEY can't decrypt"):
-        host.another(convenor_key=NEW_KEY).reencrypt_tokens()
+        host.second_process(convenor_key=NEW_KEY).reencrypt_tokens()
 
-    host.another(convenor_key=f"{NEW_KEY}, {KEY}").reencrypt_tokens()
+    host.second_process(convenor_key=f"{NEW_KEY}, {KEY}").reencrypt_tokens()
 
-    assert host.another(convenor_key=NEW_KEY).of("TEAMA").client.auth_test()["ok"]
+    assert host.second_process(convenor_key=NEW_KEY).of("TEAMA").client.auth_test()["ok"]
 
 
 @on_both
@@ -278,7 +278,7 @@ def test_reinstall_keeps_data_despite_late_event(host, clock):
     host.remove("A")
 
     host.install("A")
-    host.another().doubt("TEAMA")
+    host.second_process().doubt("TEAMA")
     clock.later(days=40)
     tick(host.bot)
 

@@ -146,7 +146,7 @@ def test_old_nightly_backups_are_deleted():
     with closing(open_database(URL)) as database:
         for _ in range(3):
             backups.nightly(database, clock, folder, days=2)
-            clock.later(days=1)
+            clock.advance(days=1)
 
     assert sorted(path.stem[9:] for path in folder.iterdir()) == [
         "2026-11-22",

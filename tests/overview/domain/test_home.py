@@ -33,7 +33,7 @@ def test_paging_shows_every_entry_once(part, total):
     while offset is not None:
         start = page_start(part, offset, total)
         seen += range(start, min(start + SIZES[part], total))
-        offset = HomePage(part=part, total=total, offset=start).after
+        offset = HomePage(part=part, total=total, offset=start).next_offset
 
     assert seen == list(range(total))
 
@@ -54,5 +54,5 @@ def test_quorum_at_risk(forecast, days, at_risk):
     vote = AgendaItem(position=1, kind="decision", title="Licence", minutes=10)
     upcoming = NextMeeting(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
 
-    assert upcoming.is_in_danger(NOW) is at_risk
-    assert not NextMeeting(meeting=meeting, forecast=forecast).is_in_danger(NOW)
+    assert upcoming.is_quorum_at_risk(NOW) is at_risk
+    assert not NextMeeting(meeting=meeting, forecast=forecast).is_quorum_at_risk(NOW)

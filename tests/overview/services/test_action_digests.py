@@ -252,7 +252,7 @@ def test_digest_can_be_turned_off_and_on(database, sig, owner):
     act(database, sig, owner, LATE)
     clock, caller = Clock(START), the_caller(database, sig, "UOWNER")
 
-    stopped = digests.pause(database, clock, caller=caller, for_good=True)
+    stopped = digests.pause(database, clock, caller=caller, permanently=True)
     assert stopped.is_paused
     assert stopped.until is None
     assert (

@@ -133,6 +133,6 @@ def test_status_lists_three_latest_problems(database, sig, chair):
     stats = status.read(database, clock, caller=chair).leaders.delivery
 
     assert stats.missed == 5
-    assert [entry.due_at for entry in stats.troubles] == [
+    assert [entry.due_at for entry in stats.problems] == [
         NOW - timedelta(hours=number) for number in (1, 2, 3)
     ]

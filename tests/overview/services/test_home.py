@@ -77,7 +77,7 @@ def test_busy_home_needs_constant_number_of_queries(database, sig):
     assert (data.actions.total, data.practices.total) == (400, 200)
     assert (data.reviews.total, data.polls.total) == (51, 100)
     assert (data.rounds.total, len(data.rounds.items)) == (100, 5)
-    assert len(data.holes.without_owner) == 100
+    assert len(data.alerts.without_owner) == 100
     assert [len(page.items) for page in (data.actions, data.practices)] == [10, 10]
 
 
@@ -100,10 +100,10 @@ def test_only_chair_and_secretariat_see_alerts(database, sig):
 
     for user in ("UCHAIR", "USECRETARIAT"):
         data = screen(database, user).home
-        assert data.holes.without_owner == (5,)
-        assert data.holes.without_minutes == (2,)
-        assert data.next.is_in_danger(NOW)
-    assert screen(database).home.holes is None
+        assert data.alerts.without_owner == (5,)
+        assert data.alerts.without_minutes == (2,)
+        assert data.next.is_quorum_at_risk(NOW)
+    assert screen(database).home.alerts is None
     texts = json.dumps(shown(screen(database, "UCHAIR")))
     assert "*M-1* The vote on the agenda needs a quorum of 1: 1 more needed." in texts
     assert "1 action without an owner: A-5" in texts
@@ -144,8 +144,8 @@ def ask(database, sig, chair, nonce="n"):
     as_chair = {"caller": chair}
     values = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
     record = recommendations.propose(
-        database, clock, nonce=nonce, typed=values, **as_chair
-    ).proposed
+        database, clock, nonce=nonce, values=values, **as_chair
+    ).record
     day = (NOW + timedelta(days=7)).date().isoformat()
     number = record.recommendation.number
     arguments = {
@@ -180,7 +180,7 @@ def test_round_is_listed_for_voters_until_cluster_replies(database, sig):
     assert "Silence counts as agreement." in text
     assert cards.OPEN in text
     answer = RoundReply(stance=Stance.SUPPORT)
-    rounds.record_reply(database, clock, caller=colleague, number=number, answer=answer)
+    rounds.record_reply(database, clock, caller=colleague, number=number, reply=answer)
 
     assert [asked(database, user) for user in voters] == [[], [], [number]]
     assert asked(database, now=NOW + timedelta(days=9)) == []
@@ -238,7 +238,7 @@ def test_newcomer_sees_start_button(database, sig):
 def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
     caller = somebody(database, sig, Role.MEMBER, country="EE")
     meeting = plan(database, sig.id)
-    rsvps.answer(database, clock, caller=caller, meeting_id=meeting.id, said=Rsvp.MAYBE)
+    rsvps.answer(database, clock, caller=caller, meeting_id=meeting.id, rsvp=Rsvp.MAYBE)
 
     upcoming = screen(database).home.next
 
@@ -294,7 +294,7 @@ def test_group_selected_during_publish_is_kept(database, sig):
     before = screen(database)
 
     home.select_group(database, clock, origin=origin(), sig_id=second.id)
-    home.record_published(database, clock, screen=before, shown_hash="1.a", mark="old")
+    home.record_published(database, clock, screen=before, shown_hash="1.a", fingerprint="old")
 
     assert screen(database).sig.id == second.id
     assert due(database, NOW) == ["UCALLER"]
@@ -308,7 +308,7 @@ def due(database, now):
 def show(database, now, user="UCALLER"):
     state = screen(database, user, now)
     home.record_published(
-        database, lambda: now, screen=state, shown_hash="1.a", mark="something"
+        database, lambda: now, screen=state, shown_hash="1.a", fingerprint="something"
     )
 
 

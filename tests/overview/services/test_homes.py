@@ -29,7 +29,7 @@ def found(database, channel, **values):
         clock,
         founder=ADMIN,
         channel_id=channel,
-        typed=form_values(Sig(name="First")) | values,
+        values=form_values(Sig(name="First")) | values,
     )
 
 

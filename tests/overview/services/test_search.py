@@ -85,7 +85,7 @@ def test_each_role_finds_exactly_records_it_can_open(scene):
 def test_survey_answer_is_indexed_without_its_author(scene):
     assert exact(scene, "member", "in:surveys money")
     values = {"text": "Beehives", "name": []}
-    scene.do(surveys.answer, "author", call_id=scene.ids.call_open, values=values)
+    scene.do(surveys.answer, "author", survey_id=scene.ids.call_open, values=values)
 
     (hit,) = exact(scene, "member", "beehives")
 

@@ -132,11 +132,11 @@ def test_every_column_declares_its_data_class(table):
 def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
     caplog.set_level(logging.DEBUG)
     database, caller, months = scene.database, scene.callers["author"], Clock()
-    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    scene.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     with database.begin() as session:  # mention them in every free-text column
         session.connection().exec_driver_sql("UPDATE edition SET state = 'draft'")
         for table in personal_data.tables():
-            for column in personal_data.columns_holding(table, DataClass.SAID):
+            for column in personal_data.columns_holding(table, DataClass.USER_TEXT):
                 if column.name in {"text", "body", "description", "detail", "comment"}:
                     mention = column + f" Ask {NAME}, <@UAUTHOR>, {ADDRESS}."
                     session.connection().execute(
@@ -145,7 +145,7 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
     before = paper(scene)
     scene.do(whitepaper.save_edition, "chair", edition=before.edition)
     for _ in range(3):
-        months.later(days=30)
+        months.advance(days=30)
         PeriodicJobs(database, months).run()
     traces = (b"uauthor", b"quartermaster", ADDRESS.encode())
     assert f"**Contributed by:** {NAME}" in before.markdown
@@ -194,7 +194,7 @@ def test_group_still_works_after_erasing_all_but_chair(
 
 def test_published_edition_keeps_name_as_previewed(scene):
     author = {"person_id": scene.callers["author"].person.id}
-    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    scene.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     edition = scene.do(whitepaper.save_edition, "chair", edition=paper(scene).edition)
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
@@ -208,9 +208,9 @@ def test_published_edition_keeps_name_as_previewed(scene):
 
 @pytest.mark.parametrize("consent", [Consent.PRINT, Consent.NAME])
 def test_consent_can_be_withdrawn_and_restored(scene, consent):
-    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    scene.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     for is_given in (False, True):
-        scene.do(privacy.choose, "author", name=NAME, said={consent: is_given})
+        scene.do(privacy.choose, "author", name=NAME, consents={consent: is_given})
 
         assert scene.do(privacy.choices, "author").said[consent] is is_given
         assert (NAME in paper(scene).markdown) is is_given
@@ -318,7 +318,7 @@ def test_damaged_backup_changes_nothing(scene, url, built, tmp_path):
 @pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
 def test_name_is_redacted_in_any_case_or_escaping(name, escape):
     assert (
-        PersonIdentifiers(names=[name]).taken_out(f"_{escape(name)}_, too")
+        PersonIdentifiers(names=[name]).redact(f"_{escape(name)}_, too")
         == "_[…]_, too"
     )
 
@@ -340,7 +340,7 @@ def test_name_is_redacted_in_any_case_or_escaping(name, escape):
 @pytest.mark.parametrize("form", ["NFC", "NFD"])
 def test_name_is_redacted_in_unnormalised_text_and_file_names(form, text, expected):
     assert (
-        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).taken_out(text)
+        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).redact(text)
         == expected
     )
 
@@ -350,7 +350,7 @@ def test_name_is_redacted_in_unnormalised_text_and_file_names(form, text, expect
     ["Zoë Müllerová", "Paul Müller, Zoë Berg", "the market", normalize("NFD", "café")],
 )
 def test_other_names_and_words_are_not_redacted(text):
-    assert PersonIdentifiers(names=["Zoë Müller", "Mark Et"]).taken_out(text) == text
+    assert PersonIdentifiers(names=["Zoë Müller", "Mark Et"]).redact(text) == text
 
 
 @on_both
@@ -360,7 +360,7 @@ def test_texts_written_during_erasure_are_redacted(scene, url):
         scene.callers["author"],
         open_database(url),
     )
-    scene.do(privacy.choose, "author", name="Zoë Müller", said={Consent.NAME: True})
+    scene.do(privacy.choose, "author", name="Zoë Müller", consents={Consent.NAME: True})
     old, edition = normalize("NFD", "Ask Zoë Müller."), paper(scene).edition
     with database.begin() as session:
         session.connection().execute(sa.update(TEXTS).values(problem=old))
@@ -430,7 +430,7 @@ def test_roles_and_partial_words_are_not_redacted():
     names = ["Chair", "Hospital pharmacist", "Digital Health", NAME]
 
     assert full_names(names, common=["Digital health records"]) == [NAME]
-    assert PersonIdentifiers(account="U1").taken_out(["U12", {"a": "<@U1|x>"}]) == [
+    assert PersonIdentifiers(account="U1").redact(["U12", {"a": "<@U1|x>"}]) == [
         "U12",
         {"a": "[…]"},
     ]

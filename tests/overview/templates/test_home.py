@@ -137,7 +137,7 @@ def test_join_prompt_mentions_cluster_only_if_asked(asks_cluster):
 @pytest.mark.parametrize("answer", [None, *Rsvp])
 def test_next_meeting_renders_with_every_rsvp(answer):
     forecast = AttendanceForecast(silent=frozenset("ab"), needed=1)
-    upcoming = NextMeeting(meeting=a_meeting(), forecast=forecast, own=answer)
+    upcoming = NextMeeting(meeting=a_meeting(), forecast=forecast, reply=answer)
 
     text = shown(a_home(next=upcoming, may_submit=True, may_record=True))
 
@@ -154,7 +154,7 @@ def test_home_starts_with_summary_and_expands():
 
     collapsed, expanded = (
         page.view(HomeScreen(groups=(SIG,), sig=SIG, home=data)).to_dict()["blocks"]
-        for data in (home, replace(home, is_unfolded=True))
+        for data in (home, replace(home, is_expanded=True))
     )
 
     assert collapsed[1:-2] == message[1:-1]

@@ -169,8 +169,8 @@ def test_chart_renders_all_zeros():
 def test_no_chart_without_clusters():
     files = report_views.files(a_report(clusters=()))
 
-    assert [file.name for file in files.made] == ["report-2021.csv"]
-    assert "no clusters yet" in files.trouble
+    assert [file.name for file in files.files] == ["report-2021.csv"]
+    assert "no clusters yet" in files.warning
 
 
 def test_alt_text_describes_chart_within_limit(sample):
@@ -187,11 +187,11 @@ def test_missing_typesetter_gives_csv_and_advice(monkeypatch):
 
     files = report_views.files(a_report())
 
-    assert [file.name for file in files.made] == ["report-2021.csv"]
-    assert "convenor doctor shows how" in files.trouble
+    assert [file.name for file in files.files] == ["report-2021.csv"]
+    assert "convenor doctor shows how" in files.warning
     text = (
         report_views.sending(a_report())
-        .delivered(UploadOutcome.DONE, trouble=files.trouble)
+        .delivered(UploadOutcome.DONE, warning=files.warning)
         .text
     )
     assert "convenor doctor" in text

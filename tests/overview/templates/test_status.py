@@ -181,7 +181,7 @@ def test_times_show_reader_and_meeting_zones():
 
 
 def test_person_without_account_is_named_by_role():
-    person = PersonRef(words="patient <adviser>", expires_on=date(2021, 12, 1))
+    person = PersonRef(description="patient <adviser>", expires_on=date(2021, 12, 1))
     leaders = LeaderStatus(delivery=DeliveryStats(), leaving=(person,))
 
     text = said(replace(a_status(), leaders=leaders))

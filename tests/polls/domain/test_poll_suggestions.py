@@ -145,7 +145,7 @@ def test_repeated_suggestions_stop_at_max_slots():
     for _ in range(5):
         draft = with_times(draft)
 
-    assert draft.shown == MAX_SLOTS
+    assert draft.slot_count == MAX_SLOTS
     assert len(dict(draft.times())) == MAX_SLOTS
 
 
@@ -161,6 +161,6 @@ def test_invalid_input_is_left_unchanged(broken):
 
 
 def test_slot_count_is_capped():
-    draft = PollDraft(values={}, shown=MAX_SLOTS)
+    draft = PollDraft(values={}, slot_count=MAX_SLOTS)
 
-    assert with_more(draft).shown == MAX_SLOTS
+    assert with_more(draft).slot_count == MAX_SLOTS

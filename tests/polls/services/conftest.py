@@ -37,7 +37,7 @@ class PollFixture:
 
     group: Group
     chair: Caller
-    one: Caller
+    member: Caller
     other: Caller
 
     @property
@@ -83,7 +83,7 @@ class PollFixture:
         with self.database.read() as session:
             return poll_rows.get(session, self.group.sig.id, poll.id)
 
-    def shown(self, poll, caller=None):
+    def view(self, poll, caller=None):
         return self.do(polls.get_poll, caller or self.chair, poll_id=poll.id)
 
     def rows(self, kind, state=None) -> list[OutboxRow]:
@@ -96,11 +96,11 @@ class PollFixture:
         with self.database.read() as session:
             return outbox.by_key(session, rows[-1].key)
 
-    def live_in(self, caller, zone):
+    def set_zone(self, caller, zone):
         with self.database.begin() as session:
             members.save_person(session, replace(caller.person, zone=zone))
 
-    def rendered(self, kind, user=None):
+    def load(self, kind, user=None):
         return polls.for_message(self.database, self.message(kind, user))
 
 
@@ -113,6 +113,6 @@ def env(database) -> PollFixture:
     return PollFixture(
         group=group,
         chair=group.add(Role.CHAIR, "UCHAIR"),
-        one=group.add(Role.MEMBER, "UONE", group.estonia),
+        member=group.add(Role.MEMBER, "UONE", group.estonia),
         other=group.add(Role.MEMBER, "UOTHER", group.latvia),
     )

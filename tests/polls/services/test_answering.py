@@ -218,7 +218,7 @@ def test_only_silent_clusters_are_reminded(env):
 
 
 def test_reminder_waits_for_recipients_morning(env):
-    env.live_in(env.one, "America/Los_Angeles")
+    env.set_zone(env.one, "America/Los_Angeles")
     with env.database.begin() as session:
         sig = sigs.get(session, env.group.sig.id)
         sigs.save(session, replace(sig, quiet_from=time(20), quiet_until=time(9)))
@@ -238,13 +238,13 @@ def test_poll_shorter_than_day_has_no_reminder(env):
 
 
 def test_form_defaults_use_member_zones(env):
-    env.live_in(env.one, "Asia/Tokyo")
+    env.set_zone(env.one, "Asia/Tokyo")
 
     draft = env.do(polls.form_defaults, env.chair)
 
     assert draft.zones == {"Asia/Tokyo": 1, "Europe/Brussels": 1}
     assert len(list(draft.times())) == 4
-    more = env.do(polls.add_slots, env.chair, values=draft.values, shown=4)
+    more = env.do(polls.add_slots, env.chair, values=draft.values, slot_count=4)
     assert (more.shown, more.values) == (7, draft.values)
 
 

@@ -220,7 +220,7 @@ def test_new_poll_modal_round_trips(generation):
     entered = {"title": HOSTILE, "day_1": "2026-12-07", "time_1": "10:00"}
     draft = PollDraft(
         values={**start.values, **entered},
-        shown=MAX_SLOTS,
+        slot_count=MAX_SLOTS,
         generation=generation,
         zones=start.zones,
     )

@@ -254,4 +254,4 @@ def test_cell_names_follow_spreadsheet_convention():
         "AA1",
         "AAA1",
     ]
-    assert DelimitedTable(rows=(), is_turned=True).cell(2, 0) == "C1"
+    assert DelimitedTable(rows=(), is_transposed=True).cell(2, 0) == "C1"

@@ -17,7 +17,7 @@ def test_hurried_answers_are_valid_and_lose_no_text(example):
         what=example.what, where=example.where, result=example.result
     )
 
-    content = tidy(idea.onto(CLUSTER))
+    content = tidy(idea.apply_to(CLUSTER))
 
     assert check_limits(content) == {}
     assert (content.title, content.country) == (example.title, example.country)
@@ -40,15 +40,15 @@ def test_hurried_answers_are_valid_and_lose_no_text(example):
     ],
 )
 def test_place_is_kept_if_more_specific_than_country(where, region):
-    content = ShortFormAnswers(what="x", where=where).onto(CLUSTER)
+    content = ShortFormAnswers(what="x", where=where).apply_to(CLUSTER)
 
     assert content.nuts_name == region
 
 
 def test_cluster_region_is_kept_only_without_other_place():
-    assert ShortFormAnswers(what="x", where="Estonia").onto(CLUSTER).nuts == "EE00"
-    assert ShortFormAnswers(what="x", where="Latvia").onto(CLUSTER).nuts is None
-    assert ShortFormAnswers(what="x", where="Tartu").onto(CLUSTER).nuts is None
+    assert ShortFormAnswers(what="x", where="Estonia").apply_to(CLUSTER).nuts == "EE00"
+    assert ShortFormAnswers(what="x", where="Latvia").apply_to(CLUSTER).nuts is None
+    assert ShortFormAnswers(what="x", where="Tartu").apply_to(CLUSTER).nuts is None
 
 
 @pytest.mark.parametrize("blank", ["", "  \n ", "\u200b"])
@@ -59,7 +59,7 @@ def test_description_is_required(blank):
 
 def problems(before=CLUSTER, **answers):
     idea = ShortFormAnswers(**answers)
-    return idea.check(idea.onto(before))
+    return idea.check(idea.apply_to(before))
 
 
 def test_publication_requires_title_place_and_result():
@@ -89,7 +89,7 @@ def test_publication_requires_title_place_and_result():
     ],
 )
 def test_first_sentence_does_not_count_as_title(title, what, is_needed):
-    content = ShortFormAnswers(title=title, what=what, result="y").onto(CLUSTER)
+    content = ShortFormAnswers(title=title, what=what, result="y").apply_to(CLUSTER)
 
     assert needs_title(content) is is_needed
     assert is_ready_to_print(content) is not is_needed
@@ -98,7 +98,7 @@ def test_first_sentence_does_not_count_as_title(title, what, is_needed):
 def test_long_result_is_cut_at_sentence_and_kept_in_description():
     result = "It went well, and fewer people came back. " * 20
 
-    content = ShortFormAnswers(what="x", result=result).onto(CLUSTER)
+    content = ShortFormAnswers(what="x", result=result).apply_to(CLUSTER)
 
     assert content.evidence.endswith("came back.")
     assert content.description.endswith(result.strip())
@@ -115,11 +115,11 @@ def test_untouched_form_changes_nothing():
         nuts_name="Eesti",
     )
 
-    assert ShortFormAnswers.of(content).onto(content) == content
+    assert ShortFormAnswers.of(content).apply_to(content) == content
 
 
 def test_result_is_kept_without_description():
-    content = ShortFormAnswers(result="Less waiting").onto(CLUSTER)
+    content = ShortFormAnswers(result="Less waiting").apply_to(CLUSTER)
 
     assert (content.title, content.evidence) == ("", "Less waiting")
 
@@ -129,4 +129,4 @@ def test_contact_details_are_detected_in_place():
         what="We call patients", where="Tartu, ask anna@example.org"
     )
 
-    assert contacts_in(idea.onto(CLUSTER)) == {"nuts_name": ("anna@example.org",)}
+    assert contacts_in(idea.apply_to(CLUSTER)) == {"nuts_name": ("anna@example.org",)}

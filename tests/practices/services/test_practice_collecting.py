@@ -107,14 +107,14 @@ def test_observer_cannot_save_or_import(group, role):
     with pytest.raises(NotAllowedError):
         collect(group, caller)
     with pytest.raises(NotAllowedError):
-        group.do(practices.import_form, caller, reading=a_reading())
+        group.do(practices.import_form, caller, form=a_reading())
     assert stored(group) == 0
 
 
 def test_guest_imports_for_sponsoring_cluster(group):
     guest = group.add(EXTERNAL, "UGUEST", sponsor_cluster_id=group.latvia.id)
 
-    (result,) = group.do(practices.import_form, guest, reading=a_reading())
+    (result,) = group.do(practices.import_form, guest, form=a_reading())
 
     assert result.practice.cluster_id == group.latvia.id
 
@@ -122,8 +122,8 @@ def test_guest_imports_for_sponsoring_cluster(group):
 def test_form_import_is_complete_and_idempotent(group, member):
     form = a_reading(ANSWERS, ANSWERS | {"title": "Second"})
 
-    first = group.do(practices.import_form, member, reading=form)
-    repeated = group.do(practices.import_form, member, reading=form)
+    first = group.do(practices.import_form, member, form=form)
+    repeated = group.do(practices.import_form, member, form=form)
 
     assert [result.practice.content.title for result in first] == [
         ANSWERS["title"],
@@ -140,8 +140,8 @@ def test_form_import_is_complete_and_idempotent(group, member):
 def test_each_importer_gets_own_draft(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
 
-    (mine,) = group.do(practices.import_form, member, reading=a_reading())
-    (theirs,) = group.do(practices.import_form, other, reading=a_reading())
+    (mine,) = group.do(practices.import_form, member, form=a_reading())
+    (theirs,) = group.do(practices.import_form, other, form=a_reading())
 
     assert mine.practice.id != theirs.practice.id
     assert theirs.practice.author_id == other.person.id
@@ -153,7 +153,7 @@ def test_form_with_errors_is_not_imported(group, member):
     with pytest.raises(
         InvalidInputError, match="This form has errors that need correcting"
     ):
-        group.do(practices.import_form, member, reading=form)
+        group.do(practices.import_form, member, form=form)
     assert stored(group) == 0
 
 
@@ -166,7 +166,7 @@ def test_failed_import_is_rolled_back(group, member):
     form = a_reading(ANSWERS, ANSWERS | {"themes": "Skills and workforce"})
 
     with pytest.raises(InvalidInputError):
-        group.do(practices.import_form, member, reading=form)
+        group.do(practices.import_form, member, form=form)
     assert stored(group) == 0
 
 
@@ -179,7 +179,7 @@ def take_in_for(group, cluster="Estonia", form=None):
         group.clock,
         sig=group.sig,
         cluster=cluster,
-        reading=form or a_reading(),
+        form=form or a_reading(),
     )
 
 
@@ -284,7 +284,7 @@ def test_file_event_is_claimed_once(group):
 
 def test_chair_owns_imported_draft(group):
     chair = group.add(CHAIR, "UCHAIR")
-    (result,) = group.do(practices.import_form, chair, reading=a_reading())
+    (result,) = group.do(practices.import_form, chair, form=a_reading())
 
     with group.database.read() as session:
         assert practice_rows.drafts_of(session, group.sig.id, chair.person.id) == (

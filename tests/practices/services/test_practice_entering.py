@@ -75,14 +75,14 @@ def drafts(group, name="author"):
 def test_confirmed_contacts_are_not_warned_about_again(group):
     first = doubts(group, problem="Write to a@b.org.")
 
-    assert first.warned == {"problem": ("a@b.org",)}
-    assert not first.alike
+    assert first.contacts == {"problem": ("a@b.org",)}
+    assert not first.duplicates
     second = doubts(group, problem="Do write to a@b.org.", confirmed=first.confirmed)
     assert not second
     more = doubts(
         group, problem="a@b.org, 12345678", confirmed=first.confirmed, title="7" * 9
     )
-    assert more.warned == {"title": ("7" * 9,), "problem": ("12345678",)}
+    assert more.contacts == {"title": ("7" * 9,), "problem": ("12345678",)}
 
 
 def test_validation_errors_precede_warnings(group):
@@ -102,7 +102,7 @@ def test_edit_warns_only_about_new_contacts(group):
             caller=group.people["author"],
             practice_id=practice.id,
             change=lambda before: replace(before, problem=problem),
-        ).warned
+        ).contacts
 
     assert contacts_for("Please write to a@b.org.") == {}
     assert contacts_for("a@b.org or c@d.org") == {"problem": ("c@d.org",)}
@@ -118,7 +118,7 @@ def test_duplicate_is_reported_without_saving(group):
         group, "denmark", title="In all pharmacies: digital prescriptions"
     )
 
-    assert [practice.ref for practice in warnings.alike] == [practice.ref]
+    assert [practice.ref for practice in warnings.duplicates] == [practice.ref]
     assert warnings.editable == ()
     assert drafts(group, "denmark") == []
     assert not doubts(group, **OTHER)
@@ -141,8 +141,8 @@ def test_submitted_form_has_no_warnings(group):
 def test_unreadable_practice_is_not_reported_as_duplicate(group):
     group.submit(visibility=Visibility.SIG_ONLY)
 
-    assert doubts(group, "denmark").alike
-    assert not doubts(group, "external").alike
+    assert doubts(group, "denmark").duplicates
+    assert not doubts(group, "external").duplicates
 
 
 def test_observer_cannot_request_warnings(group):
@@ -312,9 +312,9 @@ def test_defaults_come_from_author_cluster(group):
         change=lambda defaults: replace(defaults, title="Mine"),
     )
 
-    assert options.beginning.organisation == "Cluster EE"
-    assert (options.beginning.country, options.beginning.nuts) == ("EE", "EE00")
-    assert draft.content == replace(options.beginning, title="Mine")
+    assert options.defaults.organisation == "Cluster EE"
+    assert (options.defaults.country, options.defaults.nuts) == ("EE", "EE00")
+    assert draft.content == replace(options.defaults, title="Mine")
 
 
 def test_defaults_are_empty_without_cluster(group):
@@ -322,7 +322,7 @@ def test_defaults_are_empty_without_cluster(group):
 
     options = practices.choices(group.database, group.clock, caller)
 
-    assert options.beginning == PracticeContent()
+    assert options.defaults == PracticeContent()
 
 
 def test_form_options_list_own_drafts(group):

@@ -96,7 +96,7 @@ def typed(group, text, *, styled):
     content = a_content(country="EE")
     for view in shown_for(content, themes.themes):
         state = filled(view, text, styled=styled)
-        content = form.read_answers(state).onto(content)
+        content = form.read_answers(state).apply_to(content)
     content = tidy(content)
     refused = check_lengths(content) | check_details(content)
     for name in refused:
@@ -174,7 +174,7 @@ def test_hostile_region_is_name_or_invalid_code(text):
     line = " ".join(text.split())
     state = {"state": {"values": {"nuts": {"value": {"value": line}}}}}
     answers = form.read_answers(state | {"callback_id": form.DETAILS})
-    content = answers.onto(a_content())
+    content = answers.apply_to(a_content())
 
     problems = check_details(content)
 

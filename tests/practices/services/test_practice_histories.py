@@ -70,7 +70,7 @@ class History:
     """Runs steps in a group and checks the invariants after each."""
 
     def __init__(self, group):
-        self.board = group
+        self.group = group
         self.numbers = {}
         self.accepted = {}
 
@@ -84,7 +84,7 @@ class History:
         self._check()
 
     def _do(self, name, action, number):
-        group = self.board
+        group = self.group
         if action == "submit":
             group.submit(name)
             return
@@ -113,14 +113,14 @@ class History:
         raise NotFoundError("There is none yet.")
 
     def _all(self):
-        with self.board.database.read() as session:
-            numbered = practice_rows.numbered(session, self.board.sig.id)
+        with self.group.database.read() as session:
+            numbered = practice_rows.numbered(session, self.group.sig.id)
             return tuple(
                 practice_rows.by_id(session, practice.id) for practice in numbered
             )
 
     def _check(self):
-        group = self.board
+        group = self.group
         for practice in self._all():
             first_id = self.numbers.setdefault(practice.number, practice.id)
             assert first_id == practice.id
@@ -146,7 +146,7 @@ class History:
 
     def _check_printed(self):
         by_number = {practice.number: practice for practice in self._all()}
-        for number, printed in printable(self.board).items():
+        for number, printed in printable(self.group).items():
             assert printed.content in self.accepted[printed.id]
             newest = by_number[number]
             assert newest.status not in {
@@ -160,7 +160,7 @@ class History:
                 assert printed.content == self.accepted[printed.id][-1]
 
     def _check_reviewers(self):
-        assert not self.board.rows(
+        assert not self.group.rows(
             "SELECT 1 FROM practice_review r JOIN practice p ON p.id = r.practice_id "
             "WHERE r.cluster_id = p.cluster_id OR r.reviewer_id = p.author_id"
         )

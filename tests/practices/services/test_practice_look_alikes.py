@@ -26,7 +26,7 @@ def group(database):
 def alike(group, content, name="denmark", exclude=None):
     with group.database.read() as session:
         work = UserUnitOfWork.for_caller(group.people[name], session, group.clock())
-        matches = practices.possible_duplicates(work, content, besides=exclude)
+        matches = practices.possible_duplicates(work, content, exclude=exclude)
     return [match.practice.ref for match in matches]
 
 

@@ -140,8 +140,8 @@ def test_reviewer_needs_cluster_unless_secretariat(database):
             "their own cluster's practices"
         ),
     ):
-        group.take_up("reviewer", practice)
-    assert group.take_up("secretariat", practice).review.cluster_id is None
+        group.start_review("reviewer", practice)
+    assert group.start_review("secretariat", practice).review.cluster_id is None
 
 
 def test_volunteer_is_refused_if_cluster_already_reviews(group):
@@ -161,7 +161,7 @@ def test_reviewer_who_joined_author_cluster_cannot_submit(group):
     group.move("denmark", "EE")
 
     with pytest.raises(NotAllowedError, match="from your own cluster"):
-        group.give("denmark", task, ACCEPT)
+        group.submit_review("denmark", task, ACCEPT)
     assert group.now(practice).status is PracticeStatus.UNDER_REVIEW
 
 
@@ -215,7 +215,7 @@ def test_second_change_request_reaches_author(group):
     group.review("denmark", practice, CHANGES)
 
     shorter = replace(CHANGES, remarks={"title": "Shorter, please."})
-    task = group.give("portugal", late, shorter)
+    task = group.submit_review("portugal", late, shorter)
 
     assert task.sent is ReviewSubmission.GIVEN
     assert group.messages("practice_changes") == ["author", "author"]
@@ -256,14 +256,14 @@ def test_review_of_outdated_revision_is_carried_over(group):
     task = group.take_up("denmark", practice)
     group.edit("author", practice, title="Another title")
 
-    result = group.give("denmark", task, ACCEPT)
+    result = group.submit_review("denmark", task, ACCEPT)
 
     assert result.sent is ReviewSubmission.TEXT_CHANGED
     assert result.review.id != task.review.id
     assert result.review.revision == 2
     assert result.review.opinion == ACCEPT
     assert result.review.state is ReviewState.OPEN
-    assert group.give("denmark", result, ACCEPT).sent is ReviewSubmission.GIVEN
+    assert group.submit_review("denmark", result, ACCEPT).sent is ReviewSubmission.GIVEN
 
 
 def test_review_of_withdrawn_practice_is_saved_but_not_needed(group):
@@ -271,7 +271,7 @@ def test_review_of_withdrawn_practice_is_saved_but_not_needed(group):
     task = group.take_up("denmark", practice)
     group.decide(practices.withdraw, "author", practice)
 
-    result = group.give("denmark", task, DECLINE)
+    result = group.submit_review("denmark", task, DECLINE)
 
     assert result.sent is ReviewSubmission.OVER
     assert result.review.opinion.comment == DECLINE.comment
@@ -282,10 +282,10 @@ def test_review_of_withdrawn_practice_is_saved_but_not_needed(group):
 def test_submitting_review_is_idempotent(group):
     practice = group.submit()
     task = group.take_up("denmark", practice)
-    first = group.give("denmark", task, ACCEPT)
+    first = group.submit_review("denmark", task, ACCEPT)
 
-    second = group.give("denmark", task, ACCEPT)
-    other = group.give("denmark", task, DECLINE)
+    second = group.submit_review("denmark", task, ACCEPT)
+    other = group.submit_review("denmark", task, DECLINE)
 
     assert second.review == first.review == other.review
     events = group.rows("SELECT verb FROM audit_event WHERE verb = 'reviewed'")
@@ -316,8 +316,8 @@ def test_leaders_decide_if_no_referee_is_available(database):
     group.review("portugal", practice, DECLINE)
 
     assert group.messages("review_advice") == ["chair"]
-    assert group.now(practice).status is PracticeStatus.UNDER_REVIEW
-    rejected = group.decide(practices.reject, "chair", practice, reason="An advert.")
+    assert group.reload(practice).status is PracticeStatus.UNDER_REVIEW
+    rejected = group.run(practices.reject, "chair", practice, reason="An advert.")
     assert rejected.status is PracticeStatus.REJECTED
 
 
@@ -358,13 +358,13 @@ def test_review_of_other_group_is_not_found(group, database):
     task = group.take_up("denmark", practice)
 
     with pytest.raises(NotFoundError):
-        other.take_up("denmark", practice)
+        other.start_review("denmark", practice)
     with pytest.raises(NotFoundError):
-        other.give("denmark", task, ACCEPT)
+        other.submit_review("denmark", task, ACCEPT)
     with pytest.raises(NotFoundError):
-        other.decide(reviews.of_practice, "chair", practice)
+        other.run(reviews.of_practice, "chair", practice)
     with pytest.raises(NotFoundError):
-        group.give("portugal", task, ACCEPT)
+        group.submit_review("portugal", task, ACCEPT)
     assert queue(other, "denmark") == ()
 
 
@@ -385,7 +385,7 @@ def test_incomplete_review_is_rejected_and_not_saved(group):
     task = group.take_up("denmark", practice)
 
     with pytest.raises(InvalidInputError) as caught:
-        group.give("denmark", task, Opinion())
+        group.submit_review("denmark", task, Opinion())
 
     assert "verdict" in caught.value.fields
     assert group.take_up("denmark", practice).review == task.review
@@ -433,7 +433,7 @@ def test_reminder_is_obsolete_after_review(group):
     )
     assert reviews.task_of(group.database, message).review.id == task.review.id
 
-    group.give("denmark", task, ACCEPT)
+    group.submit_review("denmark", task, ACCEPT)
 
     assert reviews.task_of(group.database, message) is None
     assert len(nudges(group, "cancelled")) == 2

@@ -251,8 +251,8 @@ def test_hostile_text_stays_text_in_every_export(entry):
 
 def test_export_messages_are_valid():
     for kind in ExportFormat:
-        post_is_fine(paragraph(exports.sending(kind, 1).making))
-        post_is_fine(paragraph(exports.sending(kind, 24).coming))
+        post_is_fine(paragraph(exports.sending(kind, 1).progress))
+        post_is_fine(paragraph(exports.sending(kind, 24).started))
         for upload in UploadOutcome:
             post_is_fine(exports.sending(kind, 24).delivered(upload))
     for raw_text in ("", "<!channel>" * 99):
@@ -291,8 +291,8 @@ def test_import_messages_are_valid():
     view_is_fine(imports.import_modal(1))
     many = [a_practice(id=n, number=None, content=WORST) for n in range(1, 21)]
     for is_repeat in (True, False):
-        post_is_fine(imports.imported(many, were_there=is_repeat))
-        post_is_fine(imports.imported(many[:1], were_there=is_repeat))
+        post_is_fine(imports.imported(many, is_repeat=is_repeat))
+        post_is_fine(imports.imported(many[:1], is_repeat=is_repeat))
     post_is_fine(imports.for_sponsor(many[0]))
     groups, source = [Sig(name="<!here>" * 20)] * 30, ContentSource(file_id="F1")
     post_is_fine(uploads.group_prompt(groups, source))

@@ -44,7 +44,7 @@ CHOICES = PracticeFormContext(
     ),
     declared=Declaration(has_rights=True, names_no_patient=True, printed_name="A name"),
     drafts=tuple(a_practice(id=n, number=None) for n in range(1, 120)),
-    warned={"title": ("a@b.org", "1" * 3000), "problem": ("<!channel>@b.org",) * 40},
+    contacts={"title": ("a@b.org", "1" * 3000), "problem": ("<!channel>@b.org",) * 40},
     note="Something happened.",
 )
 DETAILS = {
@@ -126,7 +126,7 @@ def test_any_text_makes_valid_views_and_messages(content):
         practice_notifications.withdrawn_for_author,
     ):
         post_is_fine(view(practice))
-    post_is_fine(cards.card(practice, possible=set(PracticeEvent)))
+    post_is_fine(cards.card(practice, events=set(PracticeEvent)))
 
 
 @pytest.mark.parametrize("count", [0, 1, 15, 16, 200])
@@ -170,7 +170,7 @@ def test_untouched_form_round_trips(content):
     for view in views:
         state = state_of(view.to_dict())
         assert form.read_form(state) == ABOUT
-        parsed = form.read_answers(state).onto(parsed)
+        parsed = form.read_answers(state).apply_to(parsed)
 
     assert without_doubled_spaces(tidy(parsed)) == without_doubled_spaces(content)
 

@@ -263,12 +263,12 @@ def test_untouched_review_form_round_trips(opinion):
     )
     assert review_form.read_id(first) == 3
 
-    parsed = review_form.read_answers(first).onto(opinion)
+    parsed = review_form.read_answers(first).apply_to(opinion)
     if opinion.remarks:
         second = state_of(
             review_form.step_2(practice, a_review(id=3, opinion=parsed)).to_dict()
         )
-        parsed = review_form.read_answers(second).onto(parsed)
+        parsed = review_form.read_answers(second).apply_to(parsed)
 
     assert tidy_opinion(parsed) == opinion
     assert check_opinion(tidy_opinion(parsed)) == {}

@@ -116,16 +116,16 @@ def change_words(convenor, **changes):
     chair = members.find(deps.db, origin)
     record = recommendations.get_recommendation(
         deps.db, deps.clock, caller=chair, text="R-1"
-    ).proposed
+    ).record
     saved = recommendations.edit(
         deps.db,
         deps.clock,
         caller=chair,
         number=1,
         version=record.version,
-        typed=WORDS | changes,
+        values=WORDS | changes,
     )
-    assert saved.is_done
+    assert saved.is_saved
 
 
 def test_stale_decision_reopens_modal_with_reason(slack, convenor):
@@ -192,17 +192,17 @@ def end_and_ask_again(convenor, **changes):
         for user in ("UCHAIR", "ULATVIAN")
     )
     objection = RoundReply(stance=Stance.OBJECT, reason="No.")
-    rounds.record_reply(deps.db, deps.clock, caller=latvian, number=1, answer=objection)
+    rounds.record_reply(deps.db, deps.clock, caller=latvian, number=1, reply=objection)
     rounds.close_round(deps.db, deps.clock, caller=chair, number=1)
     change_words(convenor, **changes)
     record = recommendations.get_recommendation(
         deps.db, deps.clock, caller=chair, text="R-1"
-    ).proposed
+    ).record
     rounds.open_round(
         deps.db,
         deps.clock,
         caller=chair,
         number=1,
         version=record.version,
-        typed={"closes_on": (deps.clock().date() + timedelta(days=7)).isoformat()},
+        values={"closes_on": (deps.clock().date() + timedelta(days=7)).isoformat()},
     )

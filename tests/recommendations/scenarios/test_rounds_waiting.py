@@ -54,8 +54,8 @@ def ask(convenor):
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     caller = {"caller": members.find(db, origin)}
     record = recommendations.propose(
-        db, clock, nonce="n", typed=WORDS, **caller
-    ).proposed
+        db, clock, nonce="n", values=WORDS, **caller
+    ).record
     day = (clock().date() + timedelta(days=14)).isoformat()
     args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
     rounds.open_round(db, clock, **args, **caller)
@@ -67,7 +67,7 @@ def position(convenor):
     view = recommendations.get_recommendation(
         db, clock, caller=members.find(db, origin), text="R-1"
     )
-    return view.mine
+    return view.own_stance
 
 
 def test_cluster_replies_from_home(slack, convenor, member):

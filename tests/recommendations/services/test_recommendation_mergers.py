@@ -44,12 +44,12 @@ class Asking:
         caller = self.chair if member is None else reload(self.group, member)
         return self.group.do(use_case, caller, **arguments)
 
-    def say(self, member, stance, reason=""):
+    def reply(self, member, stance, reason=""):
         self.group.clock.moment += timedelta(minutes=1)
         answer = RoundReply(stance=stance, reason=reason)
-        return self.do(rounds.record_reply, member, number=1, answer=answer).standing
+        return self.do(rounds.record_reply, member, number=1, reply=answer).standing
 
-    def shown(self):
+    def view(self):
         return self.do(recommendations.get_recommendation, None, text=1)
 
     def end(self):
@@ -73,7 +73,7 @@ class Asking:
         old = (self.group.estonia, self.group.latvia)
         return self.change(SuccessionKind.MERGER, old, new=("Baltic cluster",))
 
-    def waits_for(self, member):
+    def awaiting(self, member):
         caller = reload(self.group, member)
         with self.group.database.read() as session:
             work = UnitOfWork(
@@ -90,7 +90,7 @@ def vote(database):
     vote = Asking(group, chair)
     vote.one = group.add(Role.MEMBER, ONE, group.estonia)
     vote.other = group.add(Role.MEMBER, OTHER, group.latvia)
-    record = vote.do(recommendations.propose, None, nonce="n", typed=WORDS).proposed
+    record = vote.do(recommendations.propose, None, nonce="n", values=WORDS).proposed
     day = (group.clock.moment.date() + timedelta(days=7)).isoformat()
     args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
     vote.do(rounds.open_round, None, **args)
@@ -198,12 +198,12 @@ def test_merger_after_round_does_not_change_tally(vote):
 
 def test_predecessor_reply_counts_as_replied(vote):
     vote.say(vote.one, Stance.SUPPORT)
-    assert vote.waits_for(vote.one) == []
-    assert vote.waits_for(vote.other) == ["R-1"]
+    assert vote.awaiting(vote.one) == []
+    assert vote.awaiting(vote.other) == ["R-1"]
 
     vote.merge()
 
-    assert vote.waits_for(vote.one) == vote.waits_for(vote.other) == []
+    assert vote.awaiting(vote.one) == vote.awaiting(vote.other) == []
 
 
 @pytest.mark.parametrize("attempt", range(4))
@@ -213,7 +213,7 @@ def test_reply_racing_close_is_counted_or_rejected(vote, attempt):
     def object_to_it(member):
         answer = RoundReply(stance=Stance.OBJECT, reason="No.")
         try:
-            vote.group.do(rounds.record_reply, member, number=1, answer=answer)
+            vote.group.do(rounds.record_reply, member, number=1, reply=answer)
         except InvalidTransitionError:
             return False
         return True

@@ -53,7 +53,7 @@ def ctx(database):
 def propose(ctx, nonce="form", caller=None, **changes):
     caller = caller or ctx.estonian
     return ctx.do(
-        recommendations.propose, caller, nonce=nonce, typed=TYPED | changes
+        recommendations.propose, caller, nonce=nonce, values=TYPED | changes
     ).proposed
 
 
@@ -73,13 +73,13 @@ def ask(ctx, number=1, days=7):
         ctx.chair,
         number=number,
         version=record.version,
-        typed={"closes_on": day.isoformat()},
+        values={"closes_on": day.isoformat()},
     )
 
 
 def say(ctx, caller, stance, **changes):
     answer = RoundReply(stance=stance, **changes)
-    return ctx.do(rounds.record_reply, caller, number=1, answer=answer).standing
+    return ctx.do(rounds.record_reply, caller, number=1, reply=answer).standing
 
 
 def rule(ctx, status, number=1, **changes):
@@ -160,7 +160,7 @@ def edit(ctx, caller, record, **changes):
         caller,
         number=record.recommendation.number,
         version=record.version,
-        typed=TYPED | changes,
+        values=TYPED | changes,
         seen=fingerprint(record),
     )
 
@@ -224,7 +224,7 @@ def test_round_is_not_opened_on_stale_wording(ctx):
         ctx.chair,
         number=1,
         version=before.version,
-        typed={"closes_on": day.isoformat()},
+        values={"closes_on": day.isoformat()},
         seen=fingerprint(before),
     )
 
@@ -251,7 +251,7 @@ def test_reply_to_earlier_wording_is_not_saved(ctx):
         stance=Stance.OBJECT, reason="As I said.", seen=fingerprint(first)
     )
 
-    refused = ctx.do(rounds.record_reply, ctx.latvian, number=1, answer=answer)
+    refused = ctx.do(rounds.record_reply, ctx.latvian, number=1, reply=answer)
 
     assert not refused.is_done
     assert Facet.STATEMENT in refused.changed

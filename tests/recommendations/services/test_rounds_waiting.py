@@ -25,8 +25,8 @@ def group(database):
 def ask(group, nonce="n", days=14):
     caller = {"caller": group.people["chair"]}
     record = recommendations.propose(
-        group.database, group.clock, nonce=nonce, typed=WORDS, **caller
-    ).proposed
+        group.database, group.clock, nonce=nonce, values=WORDS, **caller
+    ).record
     day = (group.moment.date() + timedelta(days=days)).isoformat()
     number = record.recommendation.number
     args = {"number": number, "version": record.version, "typed": {"closes_on": day}}
@@ -38,7 +38,7 @@ def say(group, name, number, stance=Stance.SUPPORT, **changes):
     answer = RoundReply(stance=stance, **changes)
     caller = {"caller": group.people[name]}
     rounds.record_reply(
-        group.database, group.clock, number=number, answer=answer, **caller
+        group.database, group.clock, number=number, reply=answer, **caller
     )
 
 

@@ -50,13 +50,13 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
         reason=text,
     )
     return RecommendationView(
-        proposed=record,
+        record=record,
         tally=tally_round(record, (), Lineage()),
         names={str(stance): text for stance in Stance},
         author=text,
-        mine=positions[0],
+        own_stance=positions[0],
         may_edit=True,
-        may_rule=True,
+        may_decide=True,
         may_answer=True,
     )
 
@@ -74,14 +74,14 @@ def test_recommendation_messages_escape_input(text):
         ),
         *(recommendations.card, recommendations.saved_confirmation),
     )
-    outdated = RecommendationResult(standing=view, is_done=False, changed=tuple(Facet))
+    outdated = RecommendationResult(view=view, is_saved=False, changed=tuple(Facet))
     steps = (
         recommendation_modals.ROUND,
         recommendation_modals.OBJECTION,
         *recommendation_modals.STATUS_BY_MODAL,
     )
     values = {"reason": text, "is_printed": ["yes"], "other": "R-4"}
-    answers = (RecommendationResult(standing=view), outdated)
+    answers = (RecommendationResult(view=view), outdated)
 
     assert_slack_shows_text(
         posts=[
@@ -105,7 +105,7 @@ def test_recommendation_messages_escape_input(text):
             ),
             *(
                 recommendation_modals.step_modal(
-                    name, ABOUT, view.proposed, typed=values, outdated=outdated
+                    name, ABOUT, view.proposed, values=values, outdated=outdated
                 )
                 for name in steps
             ),

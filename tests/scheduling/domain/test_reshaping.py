@@ -41,7 +41,7 @@ def test_start_earlier_stays_in_step_with_entered_date(series, before):
     days = [
         slot.occurs_on
         for slot in islice(occurrences(shifted), 150)
-        if slot.fate is not OccurrenceOutcome.NO_SUCH_DAY
+        if slot.outcome is not OccurrenceOutcome.NO_SUCH_DAY
     ]
     assert TODAY <= shifted.starts_on <= series.starts_on
     assert days[0] == shifted.starts_on

@@ -73,7 +73,7 @@ def move(database, chair, meeting, *, now=NOW, **values):
         caller=chair,
         number=meeting.number,
         version=meeting.version,
-        typed=meeting_form_values(meeting) | values,
+        values=meeting_form_values(meeting) | values,
     )
 
 
@@ -84,7 +84,7 @@ def cancel(database, chair, meeting, reason="Too few can come."):
         caller=chair,
         number=meeting.number,
         version=meeting.version,
-        typed={"reason": reason},
+        values={"reason": reason},
     )
 
 

@@ -43,7 +43,7 @@ class Story:
     def __init__(self, database):
         self.database = database
         self.now = a_meeting().starts_at - timedelta(days=20, hours=1)
-        self.said = []
+        self.sent_keys = []
         with database.begin() as session:
             self.sig = sigs.add(session, Sig(name="Group"))
             self.sig = sigs.bind(session, self.sig.id, team_id=TEAM, channel_id="CSIG")
@@ -96,7 +96,7 @@ class Story:
             if reminder is not None:
                 assert reminder.meeting.starts_at == self.meeting.starts_at
                 assert reminder.meeting.status is MeetingStatus.SCHEDULED
-                self.said.append(message.key)
+                self.sent_keys.append(message.key)
             with self.database.begin() as session:
                 if reminder is None or message.not_after < self.now:
                     state = MessageState.CANCELLED if reminder is None else None
@@ -154,7 +154,7 @@ def test_planning_is_idempotent_after_any_steps(steps, migrated_sqlite, folder):
     database.close()
 
     assert after == before
-    assert len(run.said) == len(set(run.said))
+    assert len(run.sent_keys) == len(set(run.sent_keys))
     pending = {key: due for key, state, due, _ in after if state == "pending"}
     assert set(pending) <= set(wanted)
     ended = {key for key, state, *_ in after if state in {"sent", "missed"}}

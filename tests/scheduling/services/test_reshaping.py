@@ -60,7 +60,7 @@ def chair(database, sig):
 @pytest.fixture
 def rule(database, chair):
     return creation.schedule(
-        database, clock, caller=chair, nonce="n", typed=FORM
+        database, clock, caller=chair, nonce="n", values=FORM
     ).series
 
 
@@ -94,7 +94,7 @@ def change_series(database, chair, n, scope, *, nonce="r", seen=None, **values):
         scope=scope,
         seen=seen or SeenVersions(meeting=meeting.version, series=rule.version),
         nonce=nonce,
-        typed=current | values,
+        values=current | values,
     )
 
 
@@ -106,7 +106,7 @@ def move(database, chair, n, **values):
         caller=chair,
         number=n,
         version=meeting.version,
-        typed=meeting_form_values(meeting) | values,
+        values=meeting_form_values(meeting) | values,
     )
 
 
@@ -138,7 +138,7 @@ def test_change_applies_to_this_and_following_meetings(database, chair, rule):
 def test_individually_changed_meetings_are_kept(database, chair, rule):
     move(database, chair, 2, day="2021-02-20")
     scheduling_commands.cancel(
-        database, clock, caller=chair, number=3, version=1, typed={"reason": "Easter"}
+        database, clock, caller=chair, number=3, version=1, values={"reason": "Easter"}
     )
 
     result = change_series(database, chair, 1, SeriesScope.ALL, day="2021-01-13")
@@ -174,7 +174,7 @@ def test_change_to_all_adds_no_earlier_meeting(database, chair, rule):
 
 def test_bimonthly_series_stays_in_step(database, chair):
     creation.schedule(
-        database, clock, caller=chair, nonce="n", typed=FORM | {"every": "2"}
+        database, clock, caller=chair, nonce="n", values=FORM | {"every": "2"}
     )
 
     change_series(database, chair, 2, SeriesScope.ALL, day="2021-03-10")
@@ -253,7 +253,7 @@ def test_preview_saves_nothing(database, chair, rule):
         caller=chair,
         number=2,
         scope=SeriesScope.FOLLOWING,
-        typed=values,
+        values=values,
     )
 
     assert [m.number for m, _ in preview.moved] == [2, 3, 4]
@@ -267,15 +267,15 @@ def end(database, chair, n, version=1):
         caller=chair,
         number=n,
         version=version,
-        typed={"reason": "The project is over."},
+        values={"reason": "The project is over."},
     )
 
 
 def test_end_is_idempotent(database, chair, rule):
     result = end(database, chair, 3)
-    assert end(database, chair, 3).called_off == ()
+    assert end(database, chair, 3).cancelled == ()
 
-    assert [m.number for m in result.called_off] == [3, 4]
+    assert [m.number for m in result.cancelled] == [3, 4]
     assert all_series(database, chair)[0].ends_on == date(2021, 3, 8)
     assert pending_kinds(database).count(MessageKind.SERIES_ENDED) == 1
     assert MessageKind.MEETING_CANCELLED not in pending_kinds(database)

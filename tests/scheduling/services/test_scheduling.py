@@ -159,7 +159,7 @@ def test_concurrent_top_ups_create_each_meeting_once(
 def test_top_up_replaces_cancelled_meeting_with_later_one(database, chair, sig):
     schedule(database, chair)
     scheduling_commands.cancel(
-        database, clock, caller=chair, number=2, version=1, typed={"reason": "Ski week"}
+        database, clock, caller=chair, number=2, version=1, values={"reason": "Ski week"}
     )
 
     assert [m.occurs_on for m in top_up(database, sig)] == [date(2021, 4, 13)]
@@ -295,12 +295,12 @@ def test_preview_saves_nothing_and_counts_people_by_zone(sqlite_database):
     chair = a_caller(sqlite_database, sig, Role.CHAIR)
 
     preview = creation.preview(
-        sqlite_database, clock, caller=chair, typed=FORM | {"skip_months": ["2"]}
+        sqlite_database, clock, caller=chair, values=FORM | {"skip_months": ["2"]}
     )
 
     assert dict(preview.people) == {"Europe/Brussels": 1}
-    assert [m.occurs_on.month for m in preview.turns] == [1, 2, 3, 4, 5, 6, 7]
-    assert sum(m.moment is not None for m in preview.turns) == 6
+    assert [m.occurs_on.month for m in preview.occurrences] == [1, 2, 3, 4, 5, 6, 7]
+    assert sum(m.moment is not None for m in preview.occurrences) == 6
     assert all_meetings(sqlite_database, sig) == ()
 
 
@@ -315,7 +315,7 @@ def test_member_cannot_schedule_and_guest_list_is_filtered(
     with pytest.raises(NotAllowedError):
         schedule(sqlite_database, member)
     listing = meeting_queries.listed(
-        sqlite_database, clock, caller=guest, which=MeetingFilter.COMING
+        sqlite_database, clock, caller=guest, period=MeetingFilter.COMING
     )
     assert [m.number for m in listing.meetings] == [2]
 
@@ -333,11 +333,11 @@ def test_regional_holiday_of_cluster_counts(database, chair, sig):
         clusters.add_cluster(session, sig.id, bavarian)
 
     preview = creation.preview(
-        database, clock, caller=chair, typed=FORM | values | {"on_holiday": "ask"}
+        database, clock, caller=chair, values=FORM | values | {"on_holiday": "ask"}
     )
     schedule(database, chair, ahead="1", **values)
 
-    assert [m.where for m in preview.turns[0].holidays] == ["Bayern, Germany"]
+    assert [m.where for m in preview.occurrences[0].holidays] == ["Bayern, Germany"]
     (meeting,) = all_meetings(database, sig)
     assert meeting.starts_local.date() == date(2021, 7, 3)
 

@@ -197,5 +197,5 @@ def test_attendance_fits_with_many_hostile_names():
 
     assert_safe(attendance.card(sheet))
     state = RecordModalState(nonce="n", channel="C1", record_id=1)
-    view = attendance.form(state, sheet, typed=marked)
+    view = attendance.form(state, sheet, unsaved=marked)
     assert len(view.to_dict()["blocks"]) < 50

@@ -42,15 +42,15 @@ class Asking:
     def ask(self, nonce="n", **changes):
         return self.do(surveys.ask, nonce=nonce, values=FORM | changes).call
 
-    def say(self, caller, survey, text="Money", **values):
+    def answer(self, caller, survey, text="Money", **values):
         return self.do(
-            surveys.answer, caller, call_id=survey.id, values={"text": text} | values
+            surveys.answer, caller, survey_id=survey.id, values={"text": text} | values
         )
 
     def later(self, **time):
-        self.group.clock.later(**time)
+        self.group.clock.advance(**time)
 
-    def waiting(self, kind):
+    def pending(self, kind):
         """Return the due time of each pending message of a kind, by recipient."""
         rows = self.group.messages(kind.value)
         return {
@@ -62,7 +62,7 @@ class Asking:
     def plan(self):
         surveys.plan_all(self.group.database, self.group.clock)
 
-    def rendered(self, kind, user):
+    def load_message(self, kind, user):
         """Return the data that a message would be sent with, or None if obsolete."""
         rows = [row for row in self.group.messages(kind.value) if row.recipient == user]
         with self.group.database.read() as session:
@@ -160,7 +160,7 @@ def test_overlong_late_or_unauthorised_answer_is_rejected(survey_group):
     with pytest.raises(InvalidTransitionError, match="This survey has closed"):
         survey_group.say(survey_group.one, survey)
 
-    assert survey_group.do(surveys.get_survey, call_id=survey.id).said == ()
+    assert survey_group.do(surveys.get_survey, survey_id=survey.id).said == ()
 
 
 def test_cluster_that_joins_later_is_asked(survey_group):
@@ -195,7 +195,7 @@ def test_merged_clusters_share_one_answer(survey_group):
     preview = survey_group.do(mergers.preview, plan=plan)
     survey_group.do(mergers.commit, plan=plan, nonce="once", digest=preview.digest)
 
-    view = survey_group.do(surveys.get_survey, call_id=survey.id)
+    view = survey_group.do(surveys.get_survey, survey_id=survey.id)
     assert ([answer.text for answer in view.said], view.silent) == (["Time"], ())
 
     survey_group.later(minutes=1)
@@ -207,7 +207,7 @@ def test_extension_moves_reminder_and_results(survey_group):
     survey = survey_group.ask()
     before = survey_group.waiting(REMINDER)["UONE"]
 
-    survey_group.do(surveys.extend, call_id=survey.id, values={"until": "2026-12-11"})
+    survey_group.do(surveys.extend, survey_id=survey.id, values={"until": "2026-12-11"})
 
     assert survey_group.waiting(REMINDER)["UONE"] - before == timedelta(days=7)
     (end,) = survey_group.waiting(MessageKind.CALL_RESULT).values()
@@ -217,8 +217,8 @@ def test_extension_moves_reminder_and_results(survey_group):
 def test_withdrawal_cancels_messages_and_answers(survey_group):
     survey = survey_group.ask()
 
-    survey_group.do(surveys.withdraw, call_id=survey.id)
-    survey_group.do(surveys.withdraw, call_id=survey.id)
+    survey_group.do(surveys.withdraw, survey_id=survey.id)
+    survey_group.do(surveys.withdraw, survey_id=survey.id)
 
     assert survey_group.waiting(ASKED) == survey_group.waiting(REMINDER) == {}
     assert survey_group.waiting(MessageKind.CALL_RESULT) == {}
@@ -235,7 +235,7 @@ def test_shared_practice_counts_as_answer_until_withdrawn(survey_group):
     arguments = {"nonce": "p", "call_id": survey.id}
 
     def answered():
-        view = survey_group.do(surveys.get_survey, call_id=survey.id)
+        view = survey_group.do(surveys.get_survey, survey_id=survey.id)
         return [answer.cluster for answer in view.said]
 
     text = a_content(themes=())
@@ -271,21 +271,21 @@ def test_practice_is_not_linked_to_survey_of_other_group(survey_group):
     }
     assert other.do(practices.share, caller, **arguments).number == 1
 
-    assert survey_group.do(surveys.get_survey, call_id=survey.id).said == ()
+    assert survey_group.do(surveys.get_survey, survey_id=survey.id).said == ()
 
 
 def test_home_shows_unanswered_surveys_and_progress(survey_group):
     survey = survey_group.ask()
 
     def seen(caller):
-        home_view = survey_group.do(home.read, caller, places={})
+        home_view = survey_group.do(home.read, caller, offsets={})
         return len(home_view.unanswered), [len(view.said) for view in home_view.calls]
 
     assert seen(survey_group.one) == (1, [0])
     survey_group.say(survey_group.one, survey)
     assert seen(survey_group.one) == (0, [1])
     assert seen(survey_group.chair) == (0, [1])
-    survey_group.do(surveys.end, call_id=survey.id)
+    survey_group.do(surveys.end, survey_id=survey.id)
     assert seen(survey_group.other) == (0, [])
 
 

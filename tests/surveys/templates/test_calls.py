@@ -28,13 +28,13 @@ def a_standing(*texts, is_open=False, named=(), **changes):
     )
     return SurveyView(
         sig_id=1,
-        call=Survey(id=7, nonce="n", text="What next?", opened_at=NOW, closes_at=NOW),
+        survey=Survey(id=7, nonce="n", text="What next?", opened_at=NOW, closes_at=NOW),
         last_day=date(2026, 12, 4),
         is_open=is_open,
-        said=answers,
-        silent=("silent",),
+        answers=answers,
+        unanswered=("silent",),
         names={f"c{number}": f"Cluster {number}" for number in range(len(texts))},
-        named={number: f"U{number}" for number in named},
+        accounts={number: f"U{number}" for number in named},
         **changes,
     )
 
@@ -88,7 +88,7 @@ def test_interim_results_are_for_leaders_only():
 
 def test_practices_are_listed_without_percentages():
     view = a_standing("", "")
-    practice = SurveyPractice(number=7, title="A <b> test", cluster="c1", said_at=NOW)
+    practice = SurveyPractice(number=7, title="A <b> test", cluster="c1", shared_at=NOW)
     survey = replace(view.call, is_for_practices=True, practices=(practice,))
     view = replace(view, call=survey)
 

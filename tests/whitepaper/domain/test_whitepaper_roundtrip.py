@@ -172,7 +172,7 @@ def draft_with_default_summary():
         for region in read(edition.markdown.encode()).bodies
         if "summary" in region.key
     )
-    assert region.is_composed
+    assert region.has_default_text
     return edition, sections, region.body
 
 
@@ -203,7 +203,7 @@ def test_sample_regions_round_trip_exactly():
 
     incoming = read(edition.markdown.encode())
 
-    regions = [region for region in incoming.bodies if not region.is_composed]
+    regions = [region for region in incoming.bodies if not region.has_default_text]
     assert {body.key: body.body for body in regions} == {
         section.key: section.body or "" for section in sections if section.is_protected
     }

@@ -160,7 +160,7 @@ def test_word_file_imports_edits_suggestions_and_comments(slack, convenor, paper
     word.track("Our method.", " In short.", author="A reviewer")
     word.comment("Our mandate.", "Since when?", author="An editor")
 
-    chair.upload(channel, "with my edits.docx", word.saved())
+    chair.upload(channel, "with my edits.docx", word.save())
     slack.wait_until(lambda: seen(chair, channel, "1 changed section, 2 suggestions"))
     preview = seen(chair, channel, "1 changed section")[0]
     chair.press(preview, "Save as comments")
@@ -236,7 +236,7 @@ def test_member_cannot_import(slack, convenor):
 def test_new_group_imports_existing_paper_and_drafts_it(slack, convenor):
     chair = slack.person("UCHAIR")
     channel = slack.workspace.direct_channel(chair.id).id
-    data = w.WordBuilder().saved(
+    data = w.WordBuilder().save(
         w.para("Care at a distance", style="Title"),
         w.para("By <!channel> and others"),
         w.heading("Introduction"),

@@ -162,7 +162,7 @@ def test_open_conflict_blocks_publishing(paper):
     accept_practice(paper)
     edited = paper.draft().replace("Our method.", "One way.")
     paper.write("introduction", "Another way.")
-    paper.bring(edited)
+    paper.import_draft(edited)
 
     readiness = paper.do(publishing.status)
     request = publish_request(paper)
@@ -174,7 +174,7 @@ def test_open_conflict_blocks_publishing(paper):
 
 def test_unplaced_text_blocks_publishing(paper):
     accept_practice(paper)
-    paper.bring(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
+    paper.import_draft(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
 
     assert paper.do(publishing.status).is_blocked
 

@@ -99,7 +99,7 @@ def test_only_edited_and_derived_parts_change(paper):
     )
     before = paper.draft()
 
-    paper.bring(before.replace("Our method.", "Our method, in *five* steps:  \nask."))
+    paper.import_draft(before.replace("Our method.", "Our method, in *five* steps:  \nask."))
     edit(paper, first, unique_content("one", summary="It does one thing well."))
     fourth = accept_practice(paper, "four")
     paper.do(practices.withdraw, paper.chair, practice_id=second.id)
@@ -118,7 +118,7 @@ def test_only_edited_and_derived_parts_change(paper):
 def test_reimporting_unedited_draft_gives_same_bytes(paper):
     accept_practice(paper, "one")
     before = paper.draft()
-    paper.bring(before)
+    paper.import_draft(before)
 
     assert paper.draft() == before
 
@@ -139,7 +139,7 @@ def test_hostile_text_is_imported_verbatim_or_rejected(paper):
             paper.body("introduction"), f"Before\n\n{text}\n\nAfter"
         )
         try:
-            paper.bring(edited)
+            paper.import_draft(edited)
         except ImportRejectedError:
             assert contains_marker(text) or not text.isprintable()
             assert paper.draft() == before
@@ -156,7 +156,7 @@ def test_hostile_text_is_imported_verbatim_or_rejected(paper):
 
 def test_hostile_text_is_inert_in_html(paper):
     everything = "\n\n".join(text for text in HOSTILE if not contains_marker(text))
-    paper.bring(paper.draft().replace(INTRODUCTION, everything))
+    paper.import_draft(paper.draft().replace(INTRODUCTION, everything))
 
     snapshot, as_of = paper.do(whitepaper.load_snapshot)
     page = documents.build_draft(snapshot, as_of=as_of).html.lower()

@@ -35,7 +35,7 @@ def make_conflict(paper):
     """Create a conflict by editing one sentence in a file and in Slack."""
     edited = paper.draft().replace("Our method.", "How the file says it.")
     paper.write("introduction", INTRODUCTION.replace("Our method.", "As Slack has it."))
-    paper.bring(edited)
+    paper.import_draft(edited)
     return conflicts(paper)[0]
 
 
@@ -43,11 +43,11 @@ def resolve(paper, conflict, side, body="", *, base_revision=None):
     revision = paper.kept(conflict.key).section.revision
     resolution = ConflictResolution(
         conflict_id=conflict.id,
-        pick=side,
+        side=side,
         base_revision=revision if base_revision is None else base_revision,
         body=body,
     )
-    return paper.do(whitepaper_imports.resolve_conflict, chosen=resolution)
+    return paper.do(whitepaper_imports.resolve_conflict, resolution=resolution)
 
 
 # --- Preview and apply ---
@@ -63,16 +63,16 @@ def test_preview_changes_nothing(paper):
 
 
 def test_import_updates_edited_section_only(paper):
-    applied = paper.bring(paper.draft().replace("Our method.", "Our way."))
+    applied = paper.import_draft(paper.draft().replace("Our method.", "Our way."))
 
-    assert applied.is_taken
+    assert applied.is_applied
     assert paper.body("introduction") == INTRODUCTION.replace("method", "way")
     assert paper.body("outlook") == OUTLOOK
 
 
 def test_edit_appears_verbatim_in_next_draft(paper):
     first = paper.draft()
-    paper.bring(first.replace("Our method.", "Our *way*:  \n1. look\n2. ask"))
+    paper.import_draft(first.replace("Our method.", "Our *way*:  \n1. look\n2. ask"))
 
     second = paper.draft()
 
@@ -87,21 +87,21 @@ def test_apply_is_idempotent(paper):
 
     repeated = paper.take(preview)
 
-    assert repeated.is_taken
+    assert repeated.is_applied
     assert paper.kept("introduction").section.revision == revision
 
 
 def test_reimporting_same_file_changes_nothing(paper):
     edited = paper.draft().replace("Our method.", "Our way.")
-    paper.bring(edited)
+    paper.import_draft(edited)
 
     assert paper.look(edited).plan.changes_nothing
 
 
 def test_two_imports_from_one_base_are_merged(paper):
     base = paper.draft()
-    paper.bring(base.replace("Our mandate.", "Our task."))
-    paper.bring(base.replace("Our thanks.", "Many thanks."))
+    paper.import_draft(base.replace("Our mandate.", "Our task."))
+    paper.import_draft(base.replace("Our thanks.", "Many thanks."))
 
     assert paper.body("introduction") == "Our task.\n\nOur method.\n\nMany thanks.\n"
 
@@ -111,28 +111,28 @@ def test_stale_preview_is_refreshed_before_applying(paper):
     paper.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))
 
     repeated = paper.take(preview)
-    assert not repeated.is_taken
+    assert not repeated.is_applied
     assert [edit.fate for edit in repeated.plan.bodies] == [MergeOutcome.MERGED]
-    assert paper.take(preview).is_taken
+    assert paper.take(preview).is_applied
 
     assert "Our way.\n\nOur cordial thanks." in paper.body("introduction")
 
 
 def test_unplaced_text_gets_own_section(paper):
     base = paper.draft()
-    paper.bring(base.replace("## Outlook", "A thought.\n\n## Outlook"))
-    paper.bring(paper.draft().replace("## Outlook", "Another.\n\n## Outlook"))
+    paper.import_draft(base.replace("## Outlook", "A thought.\n\n## Outlook"))
+    paper.import_draft(paper.draft().replace("## Outlook", "Another.\n\n## Outlook"))
 
     assert paper.body(UNPLACED) == "A thought.\n\nAnother."
     assert "A thought.\n\nAnother." in paper.draft()
 
 
 def test_removed_unplaced_section_is_restored(paper):
-    paper.bring(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
+    paper.import_draft(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
     base = paper.draft()
     paper.change(UNPLACED, removed_at=paper.group.clock())
 
-    paper.bring(base.replace("## Outlook", "Another.\n\n## Outlook"))
+    paper.import_draft(base.replace("## Outlook", "Another.\n\n## Outlook"))
 
     assert paper.body(UNPLACED) == "A thought.\n\nAnother."
 
@@ -141,7 +141,7 @@ def test_single_section_file_is_merged(paper):
     file = file_of(paper.kept("introduction")).content.decode()
     paper.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))
 
-    applied = paper.bring(file.replace("Our method.", "Our way."))
+    applied = paper.import_draft(file.replace("Our method.", "Our way."))
 
     assert [edit.fate for edit in applied.plan.bodies] == [MergeOutcome.MERGED]
     assert "Our way.\n\nOur cordial thanks." in paper.body("introduction")
@@ -150,7 +150,7 @@ def test_single_section_file_is_merged(paper):
 def test_empty_section_file_imports_first_text(paper):
     file = file_of(paper.kept("analysis")).content.decode()
 
-    paper.bring(file.replace("-->\n\n<!--", "-->\nThe first words.\n<!--"))
+    paper.import_draft(file.replace("-->\n\n<!--", "-->\nThe first words.\n<!--"))
 
     assert paper.body("analysis") == "The first words."
 
@@ -172,7 +172,7 @@ def test_conflict_keeps_both_texts_and_imports_rest(paper):
     edited = edited.replace("The next edition follows.", "Two editions follow.")
     paper.write("introduction", INTRODUCTION.replace("Our method.", "As Slack has it."))
 
-    paper.bring(edited)
+    paper.import_draft(edited)
     (conflict,) = conflicts(paper)
 
     assert paper.body("outlook") == "Two editions follow.\n"
@@ -248,7 +248,7 @@ def test_stale_resolution_leaves_conflict_open(paper):
 def test_locked_section_accepts_text_after_unlock(paper):
     edited = paper.draft().replace("Our method.", "Our way.")
     paper.change("introduction", locked=True)
-    paper.bring(edited)
+    paper.import_draft(edited)
     (conflict,) = conflicts(paper)
 
     assert (conflict.fate, paper.body("introduction")) == (
@@ -267,7 +267,7 @@ def test_edit_to_removed_section_becomes_conflict(paper):
     edited = paper.draft().replace("The next edition follows.", "It never follows.")
     paper.change("outlook", removed_at=paper.group.clock())
 
-    paper.bring(edited)
+    paper.import_draft(edited)
     (conflict,) = conflicts(paper)
     view = paper.do(whitepaper_imports.get_conflict, conflict_id=conflict.id)
 
@@ -308,7 +308,7 @@ def test_discarded_import_cannot_be_applied(paper):
 
 
 def test_applied_import_cannot_be_discarded(paper):
-    preview = paper.bring(paper.draft().replace("Our method.", "Our way."))
+    preview = paper.import_draft(paper.draft().replace("Our method.", "Our way."))
 
     with pytest.raises(
         InvalidTransitionError, match=r"draft\.md has already been imported"
@@ -318,7 +318,7 @@ def test_applied_import_cannot_be_discarded(paper):
 
 def test_unconfirmed_imports_expire(paper):
     preview = paper.look(paper.draft().replace("Our method.", "Our way."))
-    applied = paper.bring(paper.draft().replace("Our method.", "Our way."))
+    applied = paper.import_draft(paper.draft().replace("Our method.", "Our way."))
 
     # Row timestamps come from the system clock.
     paper.group.clock.moment = system_clock() + timedelta(days=61)
@@ -326,7 +326,7 @@ def test_unconfirmed_imports_expire(paper):
 
     with pytest.raises(NotFoundError, match="This upload has expired"):
         paper.take(preview)
-    assert paper.take(applied).is_taken
+    assert paper.take(applied).is_applied
 
 
 def test_second_resolution_fails(paper):
@@ -378,7 +378,7 @@ def test_comments_over_limit_are_counted(paper):
     preview = paper.look(edited)
 
     result = paper.do(
-        whitepaper_imports.keep_as_comments, import_id=preview.import_id, most=2
+        whitepaper_imports.keep_as_comments, import_id=preview.import_id, limit=2
     )
 
     assert len(result.titles) <= 2

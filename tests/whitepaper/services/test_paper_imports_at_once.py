@@ -51,7 +51,7 @@ def submit(paper, form, change, base_revision=None):
 def confirm(paper, preview):
     """Apply the import, confirming again if the preview is stale."""
     result = paper.take(preview)
-    return result if result.is_taken else paper.take(result)
+    return result if result.is_applied else paper.take(result)
 
 
 def all_texts(paper):
@@ -96,9 +96,9 @@ def test_save_before_import_creates_conflict(paper):
 
     refreshed = paper.take(preview)
 
-    assert not refreshed.is_taken
+    assert not refreshed.is_applied
     assert [edit.fate for edit in refreshed.plan.bodies] == [MergeOutcome.CONFLICT]
-    assert confirm(paper, preview).is_taken
+    assert confirm(paper, preview).is_applied
     (conflict,) = paper.do(whitepaper_imports.list_conflicts)
     assert IN_SLACK[1] in paper.body("introduction")
     assert IN_SLACK[1] in conflict.current
@@ -122,7 +122,7 @@ def test_stale_modal_text_survives_two_imports(paper):
     base = paper.draft()
     form = open_modal(paper)
     for change in (BY_FILE, ELSEWHERE):
-        paper.bring(base.replace(*change))
+        paper.import_draft(base.replace(*change))
 
     submit(paper, form, IN_SLACK)
 

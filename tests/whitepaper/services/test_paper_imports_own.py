@@ -81,7 +81,7 @@ def preview_upload(paper, content, name="ours.docx"):
 
 def import_upload(paper, content, name="ours.docx"):
     result = paper.take(preview_upload(paper, content, name))
-    assert result.is_taken
+    assert result.is_applied
     return result.plan
 
 
@@ -117,7 +117,7 @@ def test_new_group_imports_word_paper(new_paper):
     document.add_picture(BytesIO(photo()))
     document.save(output)
     word = w.WordBuilder(output.getvalue())
-    data = word.saved(
+    data = word.save(
         w.para("Four regions.", word.note("As of May."), w.tracked("ins", " Or five.")),
         w.heading("Costs"),
         w.table(w.row("Year", "Euro"), w.row("2026", "50")),
@@ -276,7 +276,7 @@ def test_applied_import_matches_preview(paper, seed):
         )()
         before = load_paper(paper)
         result = paper.take(preview)
-        if not result.is_taken:  # nothing was applied; this is the new preview
+        if not result.is_applied:  # nothing was applied; this is the new preview
             assert load_paper(paper) == before
             preview, result = result, paper.take(result)
 
@@ -362,7 +362,7 @@ def test_text_replacing_prompt_in_word_fills_section(new_paper, edit, expected):
     word = WordEditor(render_docx(new_paper.draft()).content)
     edit(word)
 
-    plan = import_upload(new_paper, word.saved())
+    plan = import_upload(new_paper, word.save())
 
     assert new_paper.body("introduction") == expected
     assert (plan.generated, plan.unplaced) == ((), "")

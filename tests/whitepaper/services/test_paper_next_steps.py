@@ -50,7 +50,7 @@ def make_conflict(paper):
     """Create an import conflict."""
     edited = paper.draft().replace("Our method.", "One way.")
     paper.write("introduction", "Another way.")
-    paper.bring(edited)
+    paper.import_draft(edited)
 
 
 def status_text(paper, caller):

@@ -261,7 +261,7 @@ def test_output_has_no_placeholders_and_all_handwritten_text(snapshot):
     position = publications.markdown(draft, PublicationKind.POSITION, [])
     texts = [Page(draft.html).text, canvas_text(draft.markdown)]
     if snapshot.paper.is_published:
-        texts.append(Page(render_content(draft.markdown).edged).text)  # and Word
+        texts.append(Page(render_content(draft.markdown).editable).text)  # and Word
         assert "To be written" not in draft.markdown
 
     assert empty_headings(main) == empty_headings(render_content(position).main) == []

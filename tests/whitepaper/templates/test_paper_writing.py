@@ -65,7 +65,7 @@ SECTION = Section(
 )
 STORED = StoredSection(section=SECTION, has_lost_owner=True, owner_cluster_id=7)
 CARD = SectionCard(
-    kept=STORED, owner=hostile_text(150), may_write=True, is_overdue=True
+    stored=STORED, owner=hostile_text(150), may_write=True, is_overdue=True
 )
 OUTLINE = OutlineView(cards=(CARD,) * 40, removed=(STORED,) * 60, may_change=True)
 PERIOD = CommentPeriod(
@@ -86,7 +86,7 @@ COMMENT = Comment(
     answer=hostile_text(500),
     state=CommentState.DECLINED,
 )
-COMMENT_VIEW = CommentView(comment=COMMENT, by=hostile_text(150), taken_up=True)
+COMMENT_VIEW = CommentView(comment=COMMENT, author=hostile_text(150), is_consolidated=True)
 REVISIONS = tuple(
     Revision(
         section_id=1,
@@ -99,7 +99,7 @@ REVISIONS = tuple(
     for number in range(30, 0, -1)
 )
 HISTORY = SectionHistory(
-    kept=STORED,
+    stored=STORED,
     owner=hostile_text(150),
     revisions=REVISIONS,
     authors={1: hostile_text(150)},
@@ -107,47 +107,47 @@ HISTORY = SectionHistory(
     unsaved=UnsavedText(body="x", base_revision=1),
 )
 SECTION_COMMENTS = SectionComments(
-    kept=STORED,
-    said=(COMMENT_VIEW,) * 25,
-    window=PERIOD,
+    stored=STORED,
+    entries=(COMMENT_VIEW,) * 25,
+    period=PERIOD,
     is_late=True,
     may_comment=True,
     may_answer=True,
     has_cluster=True,
 )
 POSITION = PositionView(
-    kept=STORED,
+    stored=STORED,
     cluster=hostile_text(150),
     comment=COMMENT,
     colleagues=(COMMENT_VIEW,) * 3,
     is_late=True,
-    refused=COMMENT,
+    unsaved=COMMENT,
 )
 DIFF = RevisionDiff(
-    kept=STORED,
+    stored=STORED,
     revision=REVISIONS[0],
-    pieces=diff_texts(hostile_text(9000), "x " * 4000),
+    segments=diff_texts(hostile_text(9000), "x " * 4000),
 )
 POSTS = {
     "outline": outline_views.outline_list(OUTLINE),
     "outline's end": outline_views.outline_list(OUTLINE, offset=30),
-    "card": outline_views.section_card(CARD, OUTLINE, said="Saved.", waiting=3),
+    "card": outline_views.section_card(CARD, OUTLINE, notice="Saved.", open_comments=3),
     "removed": outline_views.removed_sections(OUTLINE),
     "out": outline_views.section_removed(STORED),
     "history": sections.history(HISTORY, offset=10),
     "difference": sections.difference(DIFF),
-    "saved": sections.saved(SectionSaveResult(kept=STORED, was_agreed=True)),
+    "saved": sections.saved(SectionSaveResult(stored=STORED, was_agreed=True)),
     "too long": sections.too_long(STORED),
     "file": sections.file_progress(STORED).delivered(UploadOutcome.UNCERTAIN),
     "overview": comments.overview(
         CommentsOverview(
-            sections=((STORED, 3, 2),) * 60, windows=(PERIOD,), may_open=True
+            sections=((STORED, 3, 2),) * 60, periods=(PERIOD,), may_open=True
         )
     ),
     "board": comments.section_comments(SECTION_COMMENTS, offset=10),
     "opened": comments.period_announcement(
         CommentPeriodNotice(
-            window=PERIOD, titles=(SECTION.title,) * 9, zone="Europe/Brussels"
+            period=PERIOD, titles=(SECTION.title,) * 9, zone="Europe/Brussels"
         )
     ),
     "answered": comments.reply_notification(
@@ -159,13 +159,13 @@ POSTS = {
 FORMS = {
     "new": outline_views.new_section_modal(
         STATE,
-        NewSectionOptions(known=DEFAULT_SECTIONS, sections=(STORED,) * 150),
+        NewSectionOptions(standard=DEFAULT_SECTIONS, sections=(STORED,) * 150),
         [f"t{number}" for number in range(120)],
     ),
     "settings": outline_views.settings_modal(
         STATE,
         SectionSettings(
-            kept=STORED,
+            stored=STORED,
             clusters=(Cluster(id=7, key="c", name=hostile_text(150), country="EE"),),
         ),
     ),
@@ -256,7 +256,7 @@ def test_generated_section_is_not_labelled_empty():
     generated = replace(
         SECTION, mode=SectionMode.GENERATED, state=SectionState.EMPTY, body=None
     )
-    card = replace(CARD, kept=StoredSection(section=generated))
+    card = replace(CARD, stored=StoredSection(section=generated))
 
     payload = json.dumps(outline_views.section_card(card, OUTLINE).arguments())
 

@@ -170,7 +170,7 @@ def test_reimported_draft_loses_nothing_silently(markdown, seed):
     author = RandomAuthor(seed, WordBuilder(render_docx(markdown).content))
 
     result = apply_word_edits(
-        author.word.saved(*author.blocks(), after="The start."), markdown
+        author.word.save(*author.blocks(), after="The start."), markdown
     )
 
     regions = {
@@ -186,7 +186,7 @@ def test_imported_manuscript_loses_nothing_silently(seed):
     author = RandomAuthor(seed, WordBuilder())
     blocks = w.heading("One"), para("Text."), w.heading("Two"), *author.blocks()
 
-    source = from_word(author.word.saved(*blocks))
+    source = from_word(author.word.save(*blocks))
 
     result, losses = split_chapters(source, "paper")
     author.check(result.chapters[1].body, losses, source.notes)

@@ -198,7 +198,7 @@ def body(result, key="analysis"):
 
 @pytest.mark.parametrize(("blocks", "expected"), SUPPORTED.values(), ids=SUPPORTED)
 def test_supported_feature_is_converted(word, markdown, blocks, expected):
-    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
 
     assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
     assert (result.losses, result.notes) == ((), ())
@@ -208,7 +208,7 @@ def test_supported_feature_is_converted(word, markdown, blocks, expected):
 def test_unsupported_feature_is_reported_as_loss(
     word, markdown, blocks, expected, loss
 ):
-    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
 
     assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
     assert loss in result.losses
@@ -219,7 +219,7 @@ def test_smartart_keeps_text():
     points = "<a:p><a:t>Plan</a:t></a:p><a:p><a:t>Buy</a:t></a:p>"
     data = word.part("data", f"<dgm:dataModel {w.NAMESPACES}>{points}</dgm:dataModel>")
 
-    result = from_word(word.saved(para(w.drawing(f'<dgm:relIds r:dm="{data}"/>'))))
+    result = from_word(word.save(para(w.drawing(f'<dgm:relIds r:dm="{data}"/>'))))
 
     assert result.markdown == "Plan\n\nBuy"
     assert result.losses == [(LossKind.DIAGRAM, "Plan")]
@@ -229,7 +229,7 @@ def test_smartart_keeps_text():
 def test_new_note_has_text_and_reference(word, markdown, kind):
     mark = word.note("Page 12.", kind=kind, properties=_BOLD)
 
-    data = word.saved(para(run("Costs fell", _BOLD), mark), after="The start.")
+    data = word.save(para(run("Costs fell", _BOLD), mark), after="The start.")
 
     result = apply_word_edits(data, markdown)
     assert "**Costs fell**[^note1]\n" in body(result)
@@ -241,7 +241,7 @@ def test_punctuation_edit_in_note_is_detected(word, markdown):
     notes = word.files["word/footnotes.xml"]
     word.files["word/footnotes.xml"] = notes.replace(b"1.5", b"15")
 
-    result = body(apply_word_edits(word.saved(), markdown))
+    result = body(apply_word_edits(word.save(), markdown))
 
     assert "About 15 million." in result
     assert "1.5" not in result
@@ -251,7 +251,7 @@ def test_tracked_change_in_note_is_suggestion(word, markdown):
     mark = word.note("Page ", w.tracked("del", "12"), w.tracked("ins", "14"))
 
     result = apply_word_edits(
-        word.saved(para("Costs.", mark), after="The start."), markdown
+        word.save(para("Costs.", mark), after="The start."), markdown
     )
 
     assert "[^note1]: Page 12" in body(result)
@@ -272,7 +272,7 @@ def test_tracked_move_is_one_suggestion(word, markdown):
         tracked_move("moveFrom"),
     )
 
-    result = apply_word_edits(word.saved(*blocks, after="The start."), markdown)
+    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
 
     assert "Middle.\n\nMore.\n\nMoved." in body(result)
     (note,) = result.notes
@@ -284,7 +284,7 @@ def test_comment_on_empty_paragraph_is_kept(exported, markdown):
     empty = word.find("The start.").insert_paragraph_before()
     word.document.add_comment(empty.add_run(), text="Add a story.", author="An editor")
 
-    (note,) = apply_word_edits(word.saved(), markdown).notes
+    (note,) = apply_word_edits(word.save(), markdown).notes
 
     assert (note.by, note.said) == ("An editor", "Add a story.")
 
@@ -293,7 +293,7 @@ def test_header_edit_is_reported_as_loss(exported, markdown):
     word = WordEditor(exported)
     word.document.sections[0].header.paragraphs[0].text = "Confidential"
 
-    assert apply_word_edits(word.saved(), markdown).losses == (
+    assert apply_word_edits(word.save(), markdown).losses == (
         (LossKind.MARGIN, "Confidential"),
     )
 
@@ -327,9 +327,9 @@ def test_first_release_draft_round_trips(first_release):
 
 def test_first_release_draft_imports_edits(first_release):
     word = WordEditor(first_release[0])
-    word.write("Our method.", " In short.")
+    word.append("Our method.", " In short.")
 
-    result = apply_word_edits(word.saved(), first_release[1])
+    result = apply_word_edits(word.save(), first_release[1])
 
     assert result.markdown == first_release[1].replace(
         "Our method.", "Our method. In short."

@@ -90,7 +90,7 @@ def test_unedited_file_changes_nothing(exported, markdown):
 def test_edit_keeps_surrounding_markup(word, markdown, words, expected):
     word.write(words, " More.")
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == expected
     assert result.notes == ()
@@ -100,7 +100,7 @@ def test_table_keeps_columns(word, markdown):
     cell = word.document.tables[0].cell(1, 1)
     cell.paragraphs[0].runs[0].text = "a | b"
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == [
         "- | Late dialogue | contracting authority | 3 |",
@@ -112,7 +112,7 @@ def test_paragraphs_are_added_and_deleted(word, markdown):
     word.add_before("What helps", "Somebody added *this*.")
     word.delete("The end.")
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == [
         "+ Somebody added \\*this\\*.",
@@ -123,7 +123,7 @@ def test_paragraphs_are_added_and_deleted(word, markdown):
 def test_generated_edit_is_reported_with_location(word, markdown):
     word.replace("Doctors on screens (P-2)", "Doctors on television (P-2)")
 
-    (note,) = apply_word_edits(word.saved(), markdown).notes
+    (note,) = apply_word_edits(word.save(), markdown).notes
 
     assert (note.before, note.after) == (
         "#### Doctors on screens (P-2)",
@@ -136,7 +136,7 @@ def test_tracked_changes_and_comments_keep_authors(word, markdown):
     word.track("The end.", " Or not.", author="A reviewer")
     word.comment("A quotation", "Whose?", author="An editor")
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert result.markdown == markdown
     assert [
@@ -151,7 +151,7 @@ def test_tracked_paragraphs_become_suggestions(word, markdown):
     word.track_deletion("The end.", author="A reviewer")
     word.track_paragraph("A quotation", "A new beginning.", author="An editor")
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert result.markdown == markdown
     assert [(note.by, note.before, note.after) for note in result.notes] == [
@@ -167,19 +167,19 @@ def test_picture_is_added_kept_and_removed(word, markdown):
         if paragraph.text == "The end."
     )
     end.insert_paragraph_before().add_run().add_picture(BytesIO(photo()))
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
     (new,) = result.pictures
     assert f"+ ![Picture]({new.name})" in changed_lines(markdown, result.markdown)
 
     pictures = [replace(SQUARE, name=COVERAGE), new]
     reopened = WordEditor(render_docx(result.markdown, pictures=pictures).content)
-    assert apply_word_edits(reopened.saved(), result.markdown) == replace(
+    assert apply_word_edits(reopened.save(), result.markdown) == replace(
         result, pictures=()
     )
 
     drawing = reopened.document.inline_shapes[-1]._inline
     drawing.getparent().remove(drawing)
-    without_picture = apply_word_edits(reopened.saved(), result.markdown).markdown
+    without_picture = apply_word_edits(reopened.save(), result.markdown).markdown
     assert changed_lines(result.markdown, without_picture) == [
         f"- ![Picture]({new.name})"
     ]
@@ -209,7 +209,7 @@ def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
     )
     last._p.getparent().remove(last._p)
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     assert "The end. Moved." in result.markdown
     assert any(last.text in note.before and not note.after for note in result.notes)
@@ -240,11 +240,11 @@ def test_random_edits_lose_no_sentence(word, markdown, seed):
     sentences = []
     for number in range(50):
         sentence = f"Sentence {number} of {rng.choice(_WORDS)}."
-        removed = word.edit_somewhere(rng, sentence)
+        removed = word.edit_randomly(rng, sentence)
         sentences = [text for text in sentences if text not in removed]
         sentences += [sentence] if sentence not in removed else []
 
-    result = apply_word_edits(word.saved(), markdown)
+    result = apply_word_edits(word.save(), markdown)
 
     output = "\n".join([result.markdown, *(note.after for note in result.notes)])
     assert [text for text in sentences if text not in output] == []

@@ -81,7 +81,7 @@ def parse_partial(text: str) -> str:
         {f"{candidate}"[:length] for candidate in days if isinstance(candidate, date)}
     )
     if not readings and isinstance(days[0], InvalidDate):
-        raise ValueError(f"{quoted} {days[0].why}. {_EXAMPLES}")
+        raise ValueError(f"{quoted} {days[0].reason}. {_EXAMPLES}")
     if len(readings) > 1 or (is_short and not _SURE_MONTH.search(kinds)):
         problem = "is ambiguous" if len(readings) > 1 else "needs a four-digit year"
         raise ValueError(f"{quoted} {problem}. Enter {' or '.join(readings)}.")

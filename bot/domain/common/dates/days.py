@@ -56,7 +56,7 @@ class PastDate(_Parsed):
 class InvalidDate(_Parsed):
     """Words that give no valid day; ``reason`` completes a sentence quoting them."""
 
-    why: str
+    reason: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +70,7 @@ class DateSpan:
 DateReading = ExactDate | AmbiguousDate | PastDate | InvalidDate
 DateMeaning = date | DateSpan | AmbiguousDate | PastDate | InvalidDate
 _DATE_FORMAT = "{:%A %-d %B %Y}"
-UNCLEAR = InvalidDate(why="doesn't give a specific day")
+UNCLEAR = InvalidDate(reason="doesn't give a specific day")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,7 +94,7 @@ def explain_reading(reading: DateReading) -> str:
         case PastDate(day=day):
             predicate = f"is in the past: {_DATE_FORMAT.format(day)}"
         case InvalidDate():
-            predicate = reading.why
+            predicate = reading.reason
         case _:
             predicate = f"is {_DATE_FORMAT.format(reading.day)}"
     return f"“{reading.words}” {predicate}."
@@ -103,11 +103,11 @@ def explain_reading(reading: DateReading) -> str:
 def day_of(year: int, month: int, day: int) -> date | InvalidDate:
     """Return the date, or why it doesn't exist."""
     if not (year and 1 <= month < len(month_name)):
-        return InvalidDate(why=f"isn't a valid date: there's no month {month}")
+        return InvalidDate(reason=f"isn't a valid date: there's no month {month}")
     last = monthrange(year, month)[1]
     if not 1 <= day <= last:
         return InvalidDate(
-            why=f"isn't a valid date: {month_name[month]} {year} has {last} days"
+            reason=f"isn't a valid date: {month_name[month]} {year} has {last} days"
         )
     return date(year, month, day)
 
@@ -205,7 +205,7 @@ def nth_weekday(span: DateSpan, nth: int, weekday: int) -> DateMeaning:
     return (
         day
         if day <= span.last
-        else InvalidDate(why="isn't a valid date: that period has no such day")
+        else InvalidDate(reason="isn't a valid date: that period has no such day")
     )
 
 

@@ -188,7 +188,7 @@ def _months(v: TokenValues, today: date) -> DateMeaning | None:
     }:
         return None  # "March next week", "the first week"
     if not 1 <= nth <= _YEAR // length:
-        return InvalidDate(why=f"isn't a valid date: there's no month {nth}")
+        return InvalidDate(reason=f"isn't a valid date: there's no month {nth}")
     span = days.months(date(year or today.year, length * (nth - 1) + 1, 1), length)
     if year is None and span.last < today:
         return _months({**v, "year": today.year + 1}, today)
@@ -204,7 +204,7 @@ def _numbered_week(v: TokenValues, today: date) -> DateMeaning:
             first = date.fromisocalendar(year + 1, v["week_number"], 1)
     except ValueError:
         return InvalidDate(
-            why=f"isn't a valid date: that year has no week {v['week_number']}"
+            reason=f"isn't a valid date: that year has no week {v['week_number']}"
         )
     return days.week_of(first)
 

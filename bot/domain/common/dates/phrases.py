@@ -72,7 +72,7 @@ class DatePhrase:
     """A date in a line: its leading words, its meaning and its position."""
 
     lead: Lead
-    meant: DateMeaning
+    meaning: DateMeaning
     start: int
     end: int
     has_hour: bool = False
@@ -85,10 +85,10 @@ class DatePhrase:
     @property
     def is_range(self) -> bool:
         """Whether it is more than one day."""
-        return isinstance(self.meant, AmbiguousDate) and self.meant.is_range
+        return isinstance(self.meaning, AmbiguousDate) and self.meaning.is_range
 
     @property
-    def belongs(self) -> bool:
+    def is_descriptive(self) -> bool:
         """Whether the date only describes something: "the minutes of 3 March"."""
         return len(self.lead) == 1 and self.lead[0] in _POSSESSIVE and not self.is_range
 
@@ -110,9 +110,9 @@ def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
             (attempt for attempt in attempts if attempt[1]), (at + 1, None)
         )
         if phrase:
-            is_changed = not phrase.belongs and _is_changed(run, at, end, phrase.lead)
+            is_changed = not phrase.is_descriptive and _is_changed(run, at, end, phrase.lead)
             start = run[at - 1 if at else at].start
-            yield replace(phrase, meant=UNCLEAR, start=start) if is_changed else phrase
+            yield replace(phrase, meaning=UNCLEAR, start=start) if is_changed else phrase
         at = end
 
 
@@ -147,12 +147,12 @@ def _one(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     if meaning is None:
         return None
     if isinstance(meaning, date) and meaning > now.day + _FARTHEST:
-        meaning = InvalidDate(why="is more than twenty years away")
+        meaning = InvalidDate(reason="is more than twenty years away")
     if _OPEN_ENDED.intersection(lead):
         meaning = UNCLEAR  # "after 3 March", "not before 3 March"
     return DatePhrase(
         lead=lead,
-        meant=_before(meaning, core) if TokenKind.BEFORE in lead else meaning,
+        meaning=_before(meaning, core) if TokenKind.BEFORE in lead else meaning,
         start=tokens[0].start,
         end=tokens[-1].end,
         has_hour=TokenKind.TIME in _kinds_in(tokens, match, "early", "late"),
@@ -176,8 +176,8 @@ def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
 
 def combine(date_phrases: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
     """Combine several dates into one ambiguous phrase."""
-    meaning = days.any_of((phrase.meant for phrase in date_phrases), is_range=is_range)
-    return replace(date_phrases[0], meant=meaning or UNCLEAR, end=date_phrases[-1].end)
+    meaning = days.any_of((phrase.meaning for phrase in date_phrases), is_range=is_range)
+    return replace(date_phrases[0], meaning=meaning or UNCLEAR, end=date_phrases[-1].end)
 
 
 def _meaning(
@@ -313,7 +313,7 @@ def find(text: str, now: DateContext) -> DueDateMatch:
     phrase = None if bare_date else _due(text, now)
     if phrase is None:
         return DueDateMatch(title=text, whole=text)
-    rest = _CLAUSE.match(text, phrase.end) if phrase.meant is UNCLEAR else None
+    rest = _CLAUSE.match(text, phrase.end) if phrase.meaning is UNCLEAR else None
     words = text[phrase.start : rest.end() if rest else phrase.end].strip()
     reading, title = _reading(phrase, words, now.day), text
     is_last, is_heading = _is_last(text, phrase), _is_heading(text, phrase)
@@ -322,7 +322,7 @@ def find(text: str, now: DateContext) -> DueDateMatch:
         reading = AmbiguousDate(
             days=(reading.day,), words=words, has_hour=phrase.has_hour
         )
-    keeps_date = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
+    keeps_date = phrase.meaning is UNCLEAR or phrase.is_range or phrase.has_hour
     is_deadline = _DEADLINE.match(text, phrase.start) and not _LASTING.search(text)
     if is_last and not (
         keeps_date or (is_until and not is_deadline) or TokenKind.IS in phrase.lead
@@ -348,18 +348,18 @@ def _due(text: str, now: DateContext) -> DatePhrase | None:
         return combine(candidates)
     earlier = (token for token in tokens if token.end <= candidates[0].start)
     is_changed = _CHANGED.search(encode(earlier, *candidates[0].lead))
-    return replace(candidates[0], meant=UNCLEAR) if is_changed else candidates[0]
+    return replace(candidates[0], meaning=UNCLEAR) if is_changed else candidates[0]
 
 
 def _is_due(phrase: DatePhrase, text: str, today: date) -> bool:
     """Whether a date could be a due date rather than part of the task."""
-    if phrase.belongs or phrase.is_strong:
-        return not phrase.belongs
-    if isinstance(phrase.meant, InvalidDate) and _RATIO.search(text, phrase.start):
+    if phrase.is_descriptive or phrase.is_strong:
+        return not phrase.is_descriptive
+    if isinstance(phrase.meaning, InvalidDate) and _RATIO.search(text, phrase.start):
         return False  # "agree on 50/50"
     reading = _reading(phrase, "", today)
     is_over = isinstance(reading, PastDate) and reading.instead is None
-    if is_over and not isinstance(phrase.meant, date):
+    if is_over and not isinstance(phrase.meaning, date):
         return False  # "what was said yesterday", "published in 2021"
     if phrase.lead or _is_last(text, phrase) or _is_heading(text, phrase):
         return True
@@ -377,7 +377,7 @@ def _is_heading(text: str, phrase: DatePhrase) -> bool:
 
 
 def _reading(phrase: DatePhrase, words: str, today: date) -> DateReading:
-    meaning = phrase.meant
+    meaning = phrase.meaning
     if isinstance(meaning, DateSpan) and meaning.last < today:
         meaning = days.ended(meaning, today)
     if isinstance(meaning, DateSpan):  # "by March" may mean either end

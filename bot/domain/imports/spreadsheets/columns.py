@@ -141,18 +141,18 @@ def match_columns(
     rows: Sequence[Sequence[str]],
     *,
     labels: Mapping[str, str],
-    told: ColumnMapping | None = None,
+    mapping: ColumnMapping | None = None,
 ) -> tuple[TableKind, Sequence[MatchedColumn]]:
     """Return a table's most likely kind and its matched columns.
 
     ``labels`` maps the questions on the group's own form to their fields.
     """
-    if told and len(told.fields) == len(heads):
-        return told.kind, [
+    if mapping and len(mapping.fields) == len(heads):
+        return mapping.kind, [
             MatchedColumn(head, is_kept=True)
             if field == KEPT
             else MatchedColumn(head, field)
-            for head, field in zip(heads, told.fields, strict=True)
+            for head, field in zip(heads, mapping.fields, strict=True)
         ]
     filled = [
         [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
@@ -170,7 +170,7 @@ def match_columns(
         column: _assign_columns(
             column, heads, column_types, labels if column is TableKind.PRACTICES else {}
         )
-        for column in ([told.kind] if told else TableKind)
+        for column in ([mapping.kind] if mapping else TableKind)
     }
     scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(TableKind.DATES):

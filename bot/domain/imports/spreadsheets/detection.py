@@ -82,8 +82,8 @@ class DetectedTable:
     sheet: str
     columns: Sequence[MatchedColumn]
     rows: Sequence[SheetRow]
-    left: Sequence[str]
-    around: Sequence[str] = ()
+    skipped: Sequence[str]
+    context: Sequence[str] = ()
     is_guess: bool = False
 
     def column(self, field: str) -> Sequence[str]:
@@ -196,7 +196,7 @@ def _stacked_tables(
     skipped = [_skip_reason(sheet, number, row) for number, row in rest]
     context = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
     return [
-        replace(table, left=() if at else skipped, around=context)
+        replace(table, skipped=() if at else skipped, context=context)
         for at, table in enumerate(table for table in detected if table.rows)
     ]
 
@@ -218,7 +218,7 @@ def _table(
     rows, records = sheet.rows, []
     full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
     headings = [label_and_link(cell)[0] for cell in rows[head]]
-    kind, matched_columns = match_columns(headings, full, labels=labels, told=mapping)
+    kind, matched_columns = match_columns(headings, full, labels=labels, mapping=mapping)
     columns = [
         column._replace(heading=f"Column {at + 1}")
         if not column.heading and any(row[at] for row in rows[head + 1 : end])
@@ -246,7 +246,7 @@ def _table(
         sheet=sheet.name,
         columns=columns,
         rows=records,
-        left=(),
+        skipped=(),
     )
 
 

@@ -49,6 +49,6 @@ class ImportPlan:
             yield from table.rows
 
     @property
-    def taken(self) -> int:
+    def importable_count(self) -> int:
         """The number of rows that will be saved."""
         return sum(not row.refusal for row in self.rows())

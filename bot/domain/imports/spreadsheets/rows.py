@@ -59,37 +59,37 @@ class RowReader:
     table: DetectedTable
     row: SheetRow
     today: date
-    doubts: list[str] = field(default_factory=list)
-    kept: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    extra_text: list[str] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         for name, text in self.row.struck:
             heading = self.table.heading(name).removeprefix(KEPT)
-            self.doubts.append(f"{heading} “{shortened(text, 30)}” is crossed out")
+            self.warnings.append(f"{heading} “{shortened(text, 30)}” is crossed out")
 
     def __getitem__(self, name: str) -> str:
         return normalise_line(self.row.cells.get(name, ""))
 
-    def doubt(self, name: str, problem: str) -> None:
+    def warn(self, name: str, problem: str) -> None:
         """Add a warning about a cell."""
-        self.doubts.append(
+        self.warnings.append(
             f"{self.table.heading(name)} “{shortened(self[name], 30)}” {problem}"
         )
 
-    def keep(self, name: str, problem: str = "isn't recognised") -> None:
+    def keep_as_text(self, name: str, problem: str = "isn't recognised") -> None:
         """Preserve a non-empty cell in the record's free text, with a warning."""
         line = f"{self.table.heading(name)}: {self.row.cells.get(name)}"
-        if self[name] and line not in self.kept:
-            self.doubt(name, f"{problem}, so it will be kept as text")
-            self.kept.append(line)
+        if self[name] and line not in self.extra_text:
+            self.warn(name, f"{problem}, so it will be kept as text")
+            self.extra_text.append(line)
 
     def label(self, name: str, *, is_kept: bool = False) -> str:
         """Return a cell's text without its link, which is either kept or reported."""
         text, link = label_and_link(self[name])
         if link and is_kept:
-            self.kept.append(link)
+            self.extra_text.append(link)
         elif link:
-            self.doubts.append(f"the link on “{shortened(text, 30)}” will be skipped")
+            self.warnings.append(f"the link on “{shortened(text, 30)}” will be skipped")
         return text
 
     def name(self) -> str:
@@ -154,33 +154,33 @@ class RowReader:
             (token.value for token in tokenise(cell) if token.kind in kinds), None
         )
         if weekday not in {None, days[0].weekday()}:
-            self.doubt(name, f"is a {days[0]:%A}")
+            self.warn(name, f"is a {days[0]:%A}")
         if self.table.kind is TableKind.DATES and date_cells.has_extra_words(
             read_times(cell).rest
         ):
-            self.doubt(name, f"was read as {days[0]:%-d %B %Y}")
+            self.warn(name, f"was read as {days[0]:%-d %B %Y}")
         return tuple(days)
 
     def due(self) -> date | None:
         """Return the due date; a cell with extra detail is also kept as text."""
         days, cell = self.days("due"), self["due"]
         if not days or days[-1] < self.today:
-            self.keep("due", "is in the past" if days else "isn't a date")
+            self.keep_as_text("due", "is in the past" if days else "isn't a date")
             return None
         if days[1:] or date_cells.has_extra_words(cell[:_LONGEST]) or _has_hour(cell):
-            self.keep("due", "contains more than a date")
+            self.keep_as_text("due", "contains more than a date")
         return days[-1]
 
     def _date(self, name: str, cell: str) -> str:
         text, is_guess = date_cells.normalise_cell(cell, self.table.date_order)
         if is_guess:
-            self.doubt(name, f"was read as {text}")
+            self.warn(name, f"was read as {text}")
         if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # Excel's month format
             with suppress(ValueError):
                 return f"{short[1]} {dates.parse_partial(f'{short[1]}-{short[2]}')[:4]}"
         return text
 
-    def address(self, name: str) -> str:
+    def url(self, name: str) -> str:
         """Return a cell's URL, adding the scheme if it is missing."""
         text, link = label_and_link(self[name])
         if link or cell_type(text) != "link":
@@ -210,7 +210,7 @@ class RowReader:
         if is_done or DONE_AND_MORE.match(words) or state is ActionStatus.DONE:
             raise InvalidInputError({"status": "It's already done."})
         if state is None:
-            self.keep("status")
+            self.keep_as_text("status")
         return state or ActionStatus.OPEN
 
     def _is_finished(self, heading: str, cell: str) -> bool:
@@ -241,15 +241,15 @@ class RowReader:
             if not problems:
                 break
             for problem in problems:
-                name = problem.place.cell
+                name = problem.position.cell
                 if _NUMBER.fullmatch(answers.pop(name)) and name == "funding_total":
-                    self.keep(name, "has no currency")
+                    self.keep_as_text(name, "has no currency")
                 else:
-                    self.keep(name)
+                    self.keep_as_text(name)
         content = parsed.content
         if len(self["place"]) > _PLACE:
-            self.keep("place", "is too long")
-        self.kept += [
+            self.keep_as_text("place", "is too long")
+        self.extra_text += [
             f"{key.removeprefix(KEPT)}: {text}"
             for key, text in self.row.cells.items()
             if key.startswith(KEPT)
@@ -260,7 +260,7 @@ class RowReader:
             title=content.title or shortened(first, LIMITS["title"]),
             country=content.country or self.country("place"),
             nuts_name=shortened(self["place"], _PLACE) or None,
-            description="\n\n".join(filter(None, (content.description, *self.kept))),
+            description="\n\n".join(filter(None, (content.description, *self.extra_text))),
         )
 
     def _answer(self, name: str, text: str) -> str:
@@ -271,7 +271,7 @@ class RowReader:
             if date_cells.split_range(text[:_LONGEST]) or date_cells.has_extra_words(
                 text[:_LONGEST]
             ):
-                self.keep(name, "contains more than a date")
+                self.keep_as_text(name, "contains more than a date")
             return self._date(name, self[name])
         if name == "stage":
             return next(
@@ -280,9 +280,9 @@ class RowReader:
         if name == "funding_total":
             return self._amount(name)
         if name != "description" and len(text) > LIMITS.get(name, len(text)):
-            self.keep(name, "is too long")
+            self.keep_as_text(name, "is too long")
             return shortened(text, LIMITS[name])
-        return (self.address(name) or text) if name == "links" else text
+        return (self.url(name) or text) if name == "links" else text
 
     def _amount(self, name: str) -> str:
         """Return a rounded amount, using the heading's currency if it has none."""
@@ -294,7 +294,7 @@ class RowReader:
             rounded = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
             text = text.replace(cents[0], str(rounded))
             if int(cents[2]):
-                self.doubt(name, "was rounded")
+                self.warn(name, "was rounded")
         unit = None if _SCALED.search(heading) else _CURRENCY.search(heading)
         return f"{text} {unit[0]}" if unit and _NUMBER.fullmatch(text) else text
 

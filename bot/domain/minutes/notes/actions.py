@@ -71,7 +71,7 @@ class ActionReader:
         owners = action.owners or self.people.within(action.text)
         return replace(action, text=as_sentence(action.text), owners=owners)
 
-    def read_each(
+    def read_all(
         self, text: str, owners: tuple[str, ...] = ()
     ) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""

@@ -88,7 +88,7 @@ class ItemCollector:
         is_nested = item and line.indent > item.indent and line.checked is None
         if done := done_by_number(line.text):
             for action in done:
-                self._keep(action, line)
+                self._collect(action, line)
             self._add_marked(line)
             return
         if self._add_marked(line) or (item and self._add_detail(line)):
@@ -97,9 +97,9 @@ class ItemCollector:
         if is_nested and not is_separate:
             self._guess(line)
         elif self._section in _LISTS:
-            self._add_listed(line)
+            self._add_list_entry(line)
         elif self._section not in ATTENDANCE and line.checked is not None:
-            self._keep(self._reader.read(line.text), line)
+            self._collect(self._reader.read(line.text), line)
         else:
             self._item = None
             self._guess(line)
@@ -107,7 +107,7 @@ class ItemCollector:
     def _add_marked(self, line: NotesLine) -> bool:
         items = list(marked_items(line.text, self._previous, self._reader))
         for item in items:
-            self._keep(item, line)
+            self._collect(item, line)
         return bool(items)
 
     def _add_detail(self, line: NotesLine) -> bool:
@@ -134,14 +134,14 @@ class ItemCollector:
         self._actions[-1] = number, action
         return True
 
-    def _add_listed(self, line: NotesLine) -> None:
+    def _add_list_entry(self, line: NotesLine) -> None:
         """Add an entry of a list of actions or decisions."""
         if self._subheading and _leaves(self._subheading[0], line):
             self._subheading = None
         if (owners := self._subheading_owners(line)) is not None:
             self._subheading, self._item = (line, owners), None
             return
-        section, actions = self._section, self._reader.read_each(line.text)
+        section, actions = self._section, self._reader.read_all(line.text)
         action = actions[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
         if self._subheading and not action.owners and (line.is_bullet or is_task):
@@ -161,7 +161,7 @@ class ItemCollector:
             section is NotesSection.MIXED and not is_task
         ):
             text = as_sentence(_DECISION_NUMBER.sub("", line.text))
-            self._keep(ProposedDecision(text=text, selected=text[-1:] != "?"), line)
+            self._collect(ProposedDecision(text=text, selected=text[-1:] != "?"), line)
             self._item = line
         else:
             is_item = is_task or (line.is_bullet and not line.text.endswith("?"))
@@ -169,7 +169,7 @@ class ItemCollector:
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
             for entry in actions if actions[1:] else [action]:
-                self._keep(replace(entry, selected=is_new), line)
+                self._collect(replace(entry, selected=is_new), line)
 
     def _subheading_owners(self, line: NotesLine) -> tuple[str, ...] | None:
         """Return the owners, if any, that a subheading names; None for an item."""
@@ -203,7 +203,7 @@ class ItemCollector:
             is_old = self._section is NotesSection.REVIEW and isinstance(
                 item, ProposedAction
             )
-            self._keep(replace(item, selected=not is_old), line)
+            self._collect(replace(item, selected=not is_old), line)
         for cell in () if items else line.cells:
             for paragraph in cell.split("; "):
                 self._add_marked(NotesLine(text=paragraph))
@@ -235,7 +235,7 @@ class ItemCollector:
         )
         return bool(people.names(subject)) and (is_task or people.is_person(subject))
 
-    def _keep(self, item: ProposedAction | ProposedDecision, line: NotesLine) -> None:
+    def _collect(self, item: ProposedAction | ProposedDecision, line: NotesLine) -> None:
         self._item = None
         has_words = any(char.isalpha() for char in item.text)
         is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))

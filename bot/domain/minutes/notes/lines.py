@@ -58,7 +58,7 @@ class NotesLine:
     is_numbered: bool = False
     is_bold: bool = False
     is_struck: bool = False
-    is_apart: bool = False
+    follows_blank: bool = False
     follows_rule: bool = False
     has_children: bool = False
     checked: bool | None = None
@@ -163,7 +163,7 @@ def _line(raw: str, *, follows_blank: bool, follows_rule: bool) -> NotesLine:
         is_numbered=bool(bullet and bullet["number"]),
         is_bold=bool(_BOLD.fullmatch(text)),
         is_struck=bool(_STRUCK.match(text)),
-        is_apart=follows_blank,
+        follows_blank=follows_blank,
         follows_rule=follows_rule,
         checked=bool(checkbox["done"]) if checkbox and not heading else None,
         cells=tuple(map(_plain, cells)),
@@ -180,7 +180,7 @@ def _continues(
 ) -> bool:
     """Whether a line continues the previous one, whose length was ``width``."""
     first, last = group[0], group[-1]
-    is_new = line.is_apart or line.is_bullet or line.level or line.cells
+    is_new = line.follows_blank or line.is_bullet or line.level or line.cells
     is_closed = first.level or first.cells or last.is_bold or last.text.endswith(":")
     if is_new or is_closed or _LABEL.match(line.text):
         return False

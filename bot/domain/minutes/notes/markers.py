@@ -63,7 +63,7 @@ def marked_items(
                 text=as_sentence(body.removeprefix("that ") or sentence)
             )
         else:
-            actions = reader.read_each(body, marker.owners)
+            actions = reader.read_all(body, marker.owners)
             yield from (
                 actions if actions[1:] else [_action(body, sentence, marker, reader)]
             )

@@ -102,7 +102,7 @@ class _OpenSection:
     first: NotesLine | None = None
     has_subheadings: bool = False
 
-    def take(self, line: NotesLine) -> None:
+    def add_line(self, line: NotesLine) -> None:
         """Infer the list's layout from its first lines."""
         first = self.first
         is_heading = (
@@ -151,8 +151,8 @@ class _OpenSection:
         if self.section in ATTENDANCE:
             is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
         else:
-            is_entry = first.is_apart and not line.is_short
-        return line.is_title or line.is_numbered or (line.is_apart and not is_entry)
+            is_entry = first.follows_blank and not line.is_short
+        return line.is_title or line.is_numbered or (line.follows_blank and not is_entry)
 
 
 def with_sections(
@@ -183,7 +183,7 @@ def with_sections(
             yield from labelled
         else:
             if stack:
-                stack[-1].take(line)
+                stack[-1].add_line(line)
             yield (stack[-1].section if stack else NotesSection.OTHER), line
 
 

@@ -78,7 +78,7 @@ def row_items(
         return
     due = reader.due(row.get("due") or row.get("date", ""))
     reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
-    for action in reader.read_each(text, owners):
+    for action in reader.read_all(text, owners):
         yield replace(
             action,
             due=due or action.due,

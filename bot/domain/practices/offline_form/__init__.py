@@ -69,7 +69,7 @@ def read(
     parsed = _split_answers(name, decoded.text, questions)
     results = [parse_answers(answers, questions) for answers in parsed.practices]
     country = next((practice.content.country for practice, _ in results), None)
-    if decoded.way and country and page is None:
+    if decoded.code_page and country and page is None:
         decoded = decode(data, _SAVE_AS, country=country)
         parsed = _split_answers(name, decoded.text, questions)
         results = [parse_answers(answers, questions) for answers in parsed.practices]
@@ -78,15 +78,15 @@ def read(
         message = _UNANSWERED if decoded.text.strip() else _EMPTY
         problems.append(FileProblem(FilePosition(), "", message))
     notes = [*parsed.notes]
-    if decoded.way is not None and not decoded.ways:
-        note = f"This file isn't UTF-8, so I read it as {CODE_PAGES[decoded.way.page]}."
-        notes.append(f"{note} Is “{decoded.way.word}” spelt correctly?")
+    if decoded.code_page is not None and not decoded.candidates:
+        note = f"This file isn't UTF-8, so I read it as {CODE_PAGES[decoded.code_page.page]}."
+        notes.append(f"{note} Is “{decoded.code_page.word}” spelt correctly?")
     return ParsedForm(
         digest=hashlib.sha256(data).hexdigest(),
         practices=tuple(practice for practice, _ in results),
         problems=tuple(problems),
         notes=tuple(notes),
-        ways=decoded.ways,
+        encodings=decoded.candidates,
     )
 
 

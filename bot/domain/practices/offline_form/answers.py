@@ -50,7 +50,7 @@ class FormQuestion:
     help: str = ""
     limit: int | None = None
     is_required: bool = False
-    words: Mapping[str, str] = field(default_factory=dict)
+    options: Mapping[str, str] = field(default_factory=dict)
     is_listed: bool = True
 
     @property
@@ -58,10 +58,10 @@ class FormQuestion:
         """The help lines shown under the question."""
         lines = [self.help] if self.help else []
         if self.kind is AnswerKind.CHOICE and self.is_listed:
-            lines.append(f"Choose one: {'; '.join(self.words.values())}.")
+            lines.append(f"Choose one: {'; '.join(self.options.values())}.")
         if self.kind is AnswerKind.CHOICES:
             amount = f"up to {self.limit}" if self.limit else "any"
-            labels = "; ".join(self.words.values())
+            labels = "; ".join(self.options.values())
             lines.append(f"Choose {amount}, one per line: {labels}.")
         if self.is_required:
             lines.append("Needed before it can be submitted.")
@@ -131,12 +131,12 @@ class ParsedForm:
     practices: Sequence[ParsedPractice] = ()
     problems: Sequence[FileProblem] = ()
     notes: Sequence[str] = ()
-    ways: Sequence[EncodingCandidate] = ()
+    encodings: Sequence[EncodingCandidate] = ()
 
     @property
     def is_valid(self) -> bool:
         """Whether the form can be imported."""
-        return bool(self.practices) and not self.problems and not self.ways
+        return bool(self.practices) and not self.problems and not self.encodings
 
 
 _LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
@@ -181,10 +181,10 @@ def parse_answers(
         has_total = "funding_total" in answers
         errors.setdefault("funding_total" if has_total else "funding_eu", message)
     for name, error in errors.items():
-        parser.complain(name, error)
+        parser.add_error(name, error)
     labels = {question.name: question.label for question in questions}
     problems = [
-        FileProblem(answers[name].place, labels.get(name, name), message)
+        FileProblem(answers[name].position, labels.get(name, name), message)
         for name, message in parser.problems.items()
     ]
     missing = tuple(
@@ -203,7 +203,7 @@ class _AnswerParser:
     questions: Sequence[FormQuestion]
     problems: dict[str, str] = field(default_factory=dict)
 
-    def complain(self, name: str, text: str) -> None:
+    def add_error(self, name: str, text: str) -> None:
         """Record the first error of an answer; unanswered questions have none."""
         if name in self.answers:
             self.problems.setdefault(name, text)
@@ -233,10 +233,10 @@ class _AnswerParser:
         if len(options) == 1:
             return _stored(question.name, options[0])
         if options:
-            labels = " or ".join(question.words[option] for option in options)
-            self.complain(question.name, f"Please specify which you mean: {labels}.")
+            labels = " or ".join(question.options[option] for option in options)
+            self.add_error(question.name, f"Please specify which you mean: {labels}.")
         else:
-            self.complain(question.name, self._not_known(question, line))
+            self.add_error(question.name, self._unknown_option_error(question, line))
         return None
 
     def _choices(self, question: FormQuestion, text: str) -> tuple[str, ...]:
@@ -254,22 +254,22 @@ class _AnswerParser:
                 )
                 if not values:
                     rest = " ".join(words).rstrip(".;")
-                    self.complain(question.name, self._not_known(question, rest))
+                    self.add_error(question.name, self._unknown_option_error(question, rest))
                     return tuple(chosen)
                 chosen |= dict.fromkeys(values)
                 words = words[end + (words[end : end + 1] in _AND) :]
         if question.limit and len(chosen) > question.limit:
-            self.complain(question.name, f"Choose up to {question.limit}.")
+            self.add_error(question.name, f"Choose up to {question.limit}.")
         return tuple(chosen)
 
-    def _not_known(self, question: FormQuestion, text: str) -> str:
+    def _unknown_option_error(self, question: FormQuestion, text: str) -> str:
         """Return an error that lists the options, or the question this may answer."""
         excerpt = text if len(text) <= _SHOWN else text[: _SHOWN - 1] + "…"
         message = f"I don't recognise “{excerpt}”."
         others = [other for other in self.questions if _could_answer(other, text)]
         if len(others) == 1:
             return f"{message} Is it the answer to “{others[0].label}”?"
-        labels = question.words.values()
+        labels = question.options.values()
         options = list(labels) if question.is_listed else names.similar(text, labels)
         return f"{message} Choose from: {'; '.join(options)}." if options else message
 
@@ -286,14 +286,14 @@ def _stored(name: str, slug: str) -> Any:
 
 def _matching_options(question: FormQuestion, text: str) -> Sequence[str]:
     """Return the options that the text could refer to."""
-    if text in question.words:
+    if text in question.options:
         return (text,)
     if question.name in _NAMED:
         matches = _NAMED[question.name](text)
         if matches or not question.is_listed:
             return matches
-    spellings = [(slug, slug) for slug in question.words]
-    spellings += [(label, slug) for slug, label in question.words.items()]
+    spellings = [(slug, slug) for slug in question.options]
+    spellings += [(label, slug) for slug, label in question.options.items()]
     former = former_wording.OPTIONS.get(question.name, {})
     spellings += [(label, slug) for slug, label in former.items()]
     match = names.same_as(text, spellings)
@@ -306,4 +306,4 @@ def _could_answer(question: FormQuestion, text: str) -> bool:
         return is_web_link(text)
     if question.name == "funding_total":
         return money.is_budget(text)
-    return bool(question.words) and bool(_matching_options(question, text))
+    return bool(question.options) and bool(_matching_options(question, text))

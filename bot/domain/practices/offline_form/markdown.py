@@ -84,7 +84,7 @@ class _Reformatting:
     width: int = 0
     is_escaped: bool = False
 
-    def undone(self, text: str) -> str:
+    def undo(self, text: str) -> str:
         """Undo the reformatting of an answer."""
         parts: list[str] = []
         above = ""
@@ -156,10 +156,10 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     """Return the raw answers by practice and question, and any structural errors."""
     text, reformatting = _without_help(text, questions)
     parser = _MarkdownParser(index_questions(questions))
-    for number, line in enumerate(_headed(text.split("\n"), parser.known), start=1):
+    for number, line in enumerate(_headed(text.split("\n"), parser.questions), start=1):
         if len(parser.problems) >= MOST_PROBLEMS:
             break
-        parser.take(number, line)
+        parser.add_line(number, line)
     answers = [_answers(practice, reformatting) for practice in parser.practices]
     return SplitForm(practices=[*filter(None, answers)], problems=parser.problems)
 
@@ -186,43 +186,43 @@ def _headed(lines: Sequence[str], index: Mapping[str, FormQuestion]) -> Sequence
 
 @dataclass(slots=True)
 class _MarkdownParser:
-    known: Mapping[str, FormQuestion]
+    questions: Mapping[str, FormQuestion]
     practices: list[_Practice] = field(default_factory=list)
     problems: list[FileProblem] = field(default_factory=list)
     answer: _Lines | None = None
-    is_lost: bool = False
+    has_stray_text: bool = False
 
-    def take(self, number: int, line: str) -> None:
+    def add_line(self, number: int, line: str) -> None:
         """Process the next line of the file."""
         title, heading = _TITLE.fullmatch(line), _HEADING.fullmatch(line)
         if title and names.keys(title[1]) & _BEGINS:
-            self._begin(number)
+            self._start_practice(number)
         elif heading:
-            self._ask(number, heading[1])
+            self._start_question(number, heading[1])
         elif self.answer is not None:
             self.answer.append((number, _ESCAPED.sub(r"\1", line)))
-        elif line.strip() and not self.is_lost:
-            self.is_lost = True
+        elif line.strip() and not self.has_stray_text:
+            self.has_stray_text = True
             message = (
                 "This text comes before the first question, so I can't tell where it "
                 "belongs."
             )
             self.problems.append(FileProblem(FilePosition(number), "", message))
 
-    def _begin(self, number: int) -> None:
+    def _start_practice(self, number: int) -> None:
         if len(self.practices) == MOST_PRACTICES:
             message = f"A file can contain up to {MOST_PRACTICES} practices."
             self.problems.append(FileProblem(FilePosition(number), "", message))
         self.practices.append({})
-        self.answer, self.is_lost = None, False
+        self.answer, self.has_stray_text = None, False
 
-    def _ask(self, number: int, heading: str) -> None:
-        question, answer = find(heading, self.known), ""
+    def _start_question(self, number: int, heading: str) -> None:
+        question, answer = find(heading, self.questions), ""
         if (
             question is None
         ):  # the answer may follow on the same line: ## Title: Remote checks
             label, _, answer = heading.partition(":")
-            question = find(label, self.known) if answer else None
+            question = find(label, self.questions) if answer else None
         if question is None:
             excerpt = normalise_line(heading)[:_SHOWN]
             message = (
@@ -252,6 +252,6 @@ def _answers(practice: _Practice, reformatting: _Reformatting) -> RawAnswers:
     for name, (_, lines) in practice.items():
         first_line = next((number for number, text in lines if text.strip()), None)
         if first_line is not None:
-            text = reformatting.undone("\n".join(text for _, text in lines))
+            text = reformatting.undo("\n".join(text for _, text in lines))
             answers[name] = RawAnswer(FilePosition(first_line), text)
     return answers

@@ -37,14 +37,14 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
         return question_in(cell) is not None or cell.strip().title() == QUESTION
 
     table = tables.read(text, is_name)
-    if table.broken is not None:
+    if table.broken_row is not None:
         message = (
             "I can't read the table from this row on, because a quotation mark is "
             "missing."
         )
-        position = FilePosition(table.broken + 1, table.cell(table.broken, 0))
+        position = FilePosition(table.broken_row + 1, table.cell(table.broken_row, 0))
         return SplitForm(problems=[FileProblem(position, "", message)])
-    if not table.met and text.strip():
+    if not table.label_count and text.strip():
         message = (
             "I can't find any of the form's questions in this table. One column must "
             f"list them, from “{questions[0].label}” to “{questions[-1].label}”."
@@ -52,11 +52,11 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
         return SplitForm(problems=[FileProblem(FilePosition(), "", message)])
     parser = _TableParser(table)
     for row_index, row in enumerate(table.rows):
-        label = row[table.names] if table.names < len(row) else ""
-        parser.take(row_index, label, question_in(label))
+        label = row[table.label_column] if table.label_column < len(row) else ""
+        parser.add_row(row_index, label, question_in(label))
         if len(parser.problems) >= MOST_PROBLEMS:
             break
-    return parser.found()
+    return parser.result()
 
 
 @dataclass(slots=True)
@@ -64,37 +64,37 @@ class _TableParser:
     """Assigns the cells of a table to questions and practices."""
 
     table: DelimitedTable
-    heads: Sequence[str] = ()
+    headings: Sequence[str] = ()
     current: FormQuestion | None = None
-    first: dict[str, FilePosition] = field(default_factory=dict)
+    positions: dict[str, FilePosition] = field(default_factory=dict)
     practices: dict[int, dict[str, RawAnswer]] = field(default_factory=dict)
     problems: list[FileProblem] = field(default_factory=list)
     notes: dict[str, None] = field(default_factory=dict)
 
-    def take(self, row_index: int, label: str, question: FormQuestion | None) -> None:
+    def add_row(self, row_index: int, label: str, question: FormQuestion | None) -> None:
         """Process the next row; one without a label continues the question above."""
-        position = self._place(row_index, self.table.names)
+        position = self._position(row_index, self.table.label_column)
         cells = [*self.table.rows[row_index]]
         if names.are_same(label, QUESTION):
-            self.heads = cells
-            if not self.first:  # rows above the header are the table's title
+            self.headings = cells
+            if not self.positions:  # rows above the header are the table's title
                 self.problems.clear()
-        elif question and question.name in self.first:
+        elif question and question.name in self.positions:
             message = (
-                f"This question appears twice. See also: {self.first[question.name]}."
+                f"This question appears twice. See also: {self.positions[question.name]}."
             )
             self.problems.append(FileProblem(position, question.label, message))
             self.current = None
         elif question or not label.strip():
             self.current = question or self.current
             if question:
-                self.first[question.name] = position
+                self.positions[question.name] = position
             for column, cell in enumerate(cells):
-                if column != self.table.names and cell.strip() and self.current:
-                    self._answer(
-                        self.current, self._place(row_index, column), column, cell
+                if column != self.table.label_column and cell.strip() and self.current:
+                    self._add_answer(
+                        self.current, self._position(row_index, column), column, cell
                     )
-        elif self.first or sum(bool(cell.strip()) for cell in cells) > 1:
+        elif self.positions or sum(bool(cell.strip()) for cell in cells) > 1:
             excerpt = normalise_line(label)[:_SHOWN]
             message = (
                 f"I don't recognise the question “{excerpt}”. Please leave the "
@@ -103,7 +103,7 @@ class _TableParser:
             self.problems.append(FileProblem(position, "", message))
             self.current = None
 
-    def found(self) -> SplitForm:
+    def result(self) -> SplitForm:
         """Return each practice's raw answers, and any structural errors."""
         if len(self.practices) > MOST_PRACTICES:
             message = f"A file can contain up to {MOST_PRACTICES} practices."
@@ -113,14 +113,14 @@ class _TableParser:
             practices=practices, problems=self.problems, notes=[*self.notes]
         )
 
-    def _answer(
+    def _add_answer(
         self, question: FormQuestion, position: FilePosition, column: int, cell: str
     ) -> None:
         line = normalise_line(cell)
         if any(hint[:_HINT_PREFIX] in line for hint in question.all_hints):
             return
-        heading = self.heads[column] if column < len(self.heads) else ""
-        if self.heads and column >= len(self.heads):
+        heading = self.headings[column] if column < len(self.headings) else ""
+        if self.headings and column >= len(self.headings):
             message = (
                 "This is beyond the last column. If an answer contains the column "
                 "separator, put that answer in quotation marks."
@@ -132,7 +132,7 @@ class _TableParser:
         elif (
             heading.strip()
             and not _is_answer(heading)
-            and any(map(_is_answer, self.heads))
+            and any(map(_is_answer, self.headings))
         ):
             message = (
                 f"I skipped the column “{heading}”. If it contains a practice, rename "
@@ -143,9 +143,9 @@ class _TableParser:
             answers = self.practices.setdefault(column, {})
             above = answers.get(question.name)
             text = f"{above.text}\n{cell}" if above else cell
-            answers[question.name] = RawAnswer(above.place if above else position, text)
+            answers[question.name] = RawAnswer(above.position if above else position, text)
 
-    def _place(self, row: int, column: int) -> FilePosition:
+    def _position(self, row: int, column: int) -> FilePosition:
         return FilePosition(row + 1, self.table.cell(row, column))
 
 

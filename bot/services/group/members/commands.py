@@ -86,8 +86,8 @@ def ending_for_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice 
 
 
 def _last_day(member: Member) -> date | None:
-    is_guest = member.place.role is Role.EXTERNAL
-    return member.place.expires_on if is_guest and member.is_active else None
+    is_guest = member.membership.role is Role.EXTERNAL
+    return member.membership.expires_on if is_guest and member.is_active else None
 
 
 def _warnings(
@@ -101,7 +101,7 @@ def _warnings(
     if last_day is None or group.sig.end_of(last_day) <= now:
         return
     was_planned = any(key.startswith(prefix) for key in existing_keys)
-    for recipient in expiry_recipients(group.members, guest.place):
+    for recipient in expiry_recipients(group.members, guest.membership):
         due = warning_due(group.sig, recipient, last_day)
         if due > now or was_planned:
             yield work.message(
@@ -115,7 +115,7 @@ def _warnings(
 
 
 def _prefix(guest: Member) -> str:
-    membership = guest.place
+    membership = guest.membership
     return (
         f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
     )
@@ -201,7 +201,7 @@ def change(
     group, person = queries.lock(work.session, work.sig.id), account.find(work.session)
     member = group.find(person.id) if person else None
     blank = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
-    membership = member.place if member else blank
+    membership = member.membership if member else blank
     if cluster_id not in {None, membership.cluster_id, *(c.id for c in group.active)}:
         raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
     is_outside = account.team_id != group.sig.team_id
@@ -261,7 +261,7 @@ def end_membership(work: UnitOfWork, person_id: int) -> Member:
     if membership is None:
         raise NotFoundError(queries.NOT_A_MEMBER)
     person = member_rows.person(work.session, person_id)
-    return Member(person=person, place=membership, joined_at=work.now)
+    return Member(person=person, membership=membership, joined_at=work.now)
 
 
 # Who is told when the last chair is deactivated: the first of these sets that has
@@ -322,7 +322,7 @@ def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
     if is_back:
         return
     reassign_actions_of(work, person.id)
-    was_chair = group.member(person.id).place.role is Role.CHAIR
+    was_chair = group.member(person.id).membership.role is Role.CHAIR
     if was_chair and not first_by_role(group.members, {Role.CHAIR}):
         prefix = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
         for recipient in first_by_role(group.members, *_VACANCY_RECIPIENTS):

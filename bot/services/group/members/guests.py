@@ -46,7 +46,7 @@ def invitation_form(
         entry = group.entry(person_id)
     return InvitationForm(
         sponsors=_sponsors(group, work.caller),
-        usual_end=work.today + rules.DEFAULT_DURATION,
+        default_end=work.today + rules.DEFAULT_DURATION,
         latest_end=rules.latest_end(work.today),
         entry=entry,
     )
@@ -54,13 +54,13 @@ def invitation_form(
 
 @command(Permission.INVITE_EXTERNAL)
 def invite(
-    work: UserUnitOfWork, *, account: SlackAccount, version: int, typed: FormValues
+    work: UserUnitOfWork, *, account: SlackAccount, version: int, values: FormValues
 ) -> MemberEntry:
     """Create or edit an invitation, notifying a new guest once; idempotent.
 
     ``version`` is the membership version shown in the form, or 0 for a new guest.
     """
-    form, session, sig_id = FormReader(typed), work.session, work.sig.id
+    form, session, sig_id = FormReader(values), work.session, work.sig.id
     group = queries.lock(session, sig_id)
     person = account.find(session)
     existing = (
@@ -118,7 +118,7 @@ def invitation_for_message(
 ) -> GuestNotice | None:
     """Return the guest for an invitation, or None if they are no longer a guest."""
     entry = queries.entry(work, message.object_id)
-    is_guest = entry.member.place.role is Role.EXTERNAL
+    is_guest = entry.member.membership.role is Role.EXTERNAL
     return GuestNotice(sig=work.sig, entry=entry) if is_guest else None
 
 
@@ -143,7 +143,7 @@ def _require_sponsor(
     work: UserUnitOfWork, group: GroupSnapshot, person_id: int
 ) -> Membership:
     """Return a guest's membership, checking that the caller may manage it."""
-    membership = group.member(person_id).place
+    membership = group.member(person_id).membership
     if membership.role is not Role.EXTERNAL:
         raise NotFoundError("This person isn't a guest of the group.")
     rules.require_sponsor(group.member(work.caller.person.id), membership)

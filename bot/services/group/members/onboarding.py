@@ -53,7 +53,7 @@ class JoinResult:
 
     caller: Caller
     cluster: Cluster | None = None
-    voice: Person | None = None
+    voter: Person | None = None
     has_proposed: bool = False
     has_changed: bool = False
     is_repeated: bool = False
@@ -166,7 +166,7 @@ def join(
         return JoinResult(
             caller=Caller(sig=sig, person=person, actor=actor),
             cluster=group.cluster(actor.cluster_id),
-            voice=group.member(voter).person if voter and voter != person.id else None,
+            voter=group.member(voter).person if voter and voter != person.id else None,
             has_proposed=is_added,
             has_changed=has_changed,
             is_repeated=not audit.claim_idempotency_key(

@@ -87,9 +87,9 @@ class GroupSnapshot:
             organisation, kind = organisations.get(member.person.id, ("", ""))
             yield MemberEntry(
                 member=member,
-                cluster=self.cluster(member.place.cluster_id),
-                sponsor=self.cluster(member.place.sponsor_cluster_id),
-                is_voting=voters.get(member.place.cluster_id or 0) == member.person.id,
+                cluster=self.cluster(member.membership.cluster_id),
+                sponsor=self.cluster(member.membership.sponsor_cluster_id),
+                is_voting=voters.get(member.membership.cluster_id or 0) == member.person.id,
                 organisation=organisation,
                 kind=kind,
             )
@@ -155,7 +155,7 @@ def member_card(work: UserUnitOfWork, *, person_id: int) -> MemberCard:
     return MemberCard(
         entry=member_entry,
         may_manage=work.may(Permission.MANAGE_MEMBERS),
-        may_invite=may_invite and is_sponsor(reader, member_entry.member.place),
+        may_invite=may_invite and is_sponsor(reader, member_entry.member.membership),
     )
 
 
@@ -168,7 +168,7 @@ def id_of(work: UserUnitOfWork, *, user_id: str) -> int:
 
 
 def _order(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
-    cluster, membership = entry.cluster, entry.member.place
+    cluster, membership = entry.cluster, entry.member.membership
     return (
         membership.role is Role.EXTERNAL,
         cluster is None,
@@ -182,7 +182,7 @@ def _order(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
 
 def _fits(entry: MemberEntry, text: str) -> bool:
     prefix = text.strip().casefold().replace(" ", "_").removesuffix("s")
-    role = entry.member.place.role
+    role = entry.member.membership.role
     if role.value.startswith(prefix) or (prefix == "guest" and role is Role.EXTERNAL):
         return True
     clusters = [c for c in (entry.cluster, entry.sponsor) if c]

@@ -33,7 +33,7 @@ def used_channels(db: Database, team_id: str) -> tuple[str, ...]:
 
 
 def record_state(
-    db: Database, clock: Clock, *, team_id: str, channel_id: str, sighting: ChannelState
+    db: Database, clock: Clock, *, team_id: str, channel_id: str, state: ChannelState
 ) -> None:
     """Record a channel's state, notifying the leaders once of any change.
 
@@ -42,9 +42,9 @@ def record_state(
     with db.begin() as session:
         group = sig_rows.by_channel(session, team_id, channel_id)
         if group is not None:
-            _update_main_channel(_work(session, group, clock), sighting)
+            _update_main_channel(_work(session, group, clock), state)
         for sig in sig_rows.by_chairs_channel(session, team_id, channel_id):
-            _update_chairs_channel(_work(session, sig, clock), sighting)
+            _update_chairs_channel(_work(session, sig, clock), state)
 
 
 def _work(session: Session, sig: Sig, clock: Clock) -> UnitOfWork:

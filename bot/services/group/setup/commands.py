@@ -61,7 +61,7 @@ class SetupResult:
     """
 
     sig: Sig
-    is_theirs: bool
+    is_created: bool
     may_change: bool
 
 
@@ -121,7 +121,7 @@ def create_group(
     *,
     founder: Founder,
     channel_id: str,
-    typed: SettingsValues,
+    values: SettingsValues,
     is_shared: bool = False,
 ) -> SetupResult:
     """Create a group in the channel, with the founder as its chair.
@@ -135,7 +135,7 @@ def create_group(
         SetupNeededError: The channel is a chairs' private channel.
     """
     require_founder(founder)
-    new = group_settings.apply_settings(typed, FIELDS, to=Sig())
+    new = group_settings.apply_settings(values, FIELDS, to=Sig())
     new = replace(
         new, team_id=founder.team_id, channel_id=channel_id, is_shared=is_shared
     )
@@ -148,7 +148,7 @@ def create_group(
                 existing
             ) == group_settings.form_values(new)
             return SetupResult(
-                sig=existing, is_theirs=is_leader and is_same, may_change=is_leader
+                sig=existing, is_created=is_leader and is_same, may_change=is_leader
             )
         _require_no_leaders(session, founder.team_id, channel_id)
         require_new_name(session, founder.team_id, new)
@@ -161,7 +161,7 @@ def create_group(
         if sig.objectives:
             save_objectives(work, sig)
         _announce(work, "set_up")
-    return SetupResult(sig=sig, is_theirs=True, may_change=True)
+    return SetupResult(sig=sig, is_created=True, may_change=True)
 
 
 def move(

@@ -119,7 +119,7 @@ def conflict(
     work: UserUnitOfWork,
     *,
     version: int,
-    typed: SettingsValues,
+    values: SettingsValues,
     fields: Collection[str],
 ) -> Sig | None:
     """Return the stored group if someone else has saved it since ``version``.
@@ -127,7 +127,7 @@ def conflict(
     Input that matches what is stored is a repeated submission, not a conflict.
     """
     stored = sig_rows.get(work.session, work.sig.id)
-    is_new = group_settings.apply_settings(typed, fields, to=stored) != stored
+    is_new = group_settings.apply_settings(values, fields, to=stored) != stored
     return stored if is_new and stored.version != version else None
 
 
@@ -136,14 +136,14 @@ def save(
     work: UserUnitOfWork,
     *,
     version: int,
-    typed: SettingsValues,
+    values: SettingsValues,
     fields: Collection[str],
 ) -> GroupSettings:
     """Save the named fields, leaving the other settings unchanged."""
     session = work.session
     lock_globally(session)  # the name must stay unique
     before = sig_rows.lock(session, work.sig.id)
-    updated = group_settings.apply_settings(typed, fields, to=before)
+    updated = group_settings.apply_settings(values, fields, to=before)
     if updated == before:
         return _settings(session, before)
     if updated.name != before.name:

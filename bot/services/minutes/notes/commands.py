@@ -66,7 +66,7 @@ def save(
     can be saved again. An attendance report or a transcript only changes the
     attendance.
     """
-    draft = drafts.load(work, token).ticked(ticks or {})
+    draft = drafts.load(work, token).with_ticks(ticks or {})
     meeting = _held_meeting(work, draft)
     _save_attendance(work, meeting, draft.attendance)
     selected = [item for item in draft.items if item.selected]

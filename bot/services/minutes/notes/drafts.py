@@ -65,7 +65,7 @@ def tick(
     work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
 ) -> NotesPreview:
     """Tick or untick items, by their index, and return the preview."""
-    return _stored(work, load(work, token).ticked(ticks))
+    return _stored(work, load(work, token).with_ticks(ticks))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -82,10 +82,10 @@ def choose_owner(
 
 @command(Permission.WRITE_MINUTES)
 def correct(
-    work: UserUnitOfWork, *, token: str, index: int, typed: FormValues
+    work: UserUnitOfWork, *, token: str, index: int, values: FormValues
 ) -> NotesPreview:
     """Correct and tick an item; an index past the end adds one."""
-    draft, form = load(work, token), FormReader(typed)
+    draft, form = load(work, token), FormReader(values)
     kinds = [NotesItemKind.DECISION.value, NotesItemKind.ACTION.value]
     kind = NotesItemKind(form.choice("kind", kinds) or NotesItemKind.ACTION)
     text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
@@ -101,14 +101,14 @@ def correct(
 
 @command(Permission.WRITE_MINUTES)
 def change_meeting(
-    work: UserUnitOfWork, *, token: str, typed: FormValues
+    work: UserUnitOfWork, *, token: str, values: FormValues
 ) -> tuple[NotesPreview, int | date | None]:
     """Change the draft's attendance or meeting.
 
     If the meeting changes, also return its number or date. The text must then be parsed
     again, because due dates and matching actions depend on the meeting.
     """
-    draft, form = load(work, token), FormReader(typed)
+    draft, form = load(work, token), FormReader(values)
     clusters = list(work.directory().clusters.values())
     present, apologies = (
         form.choices(name, clusters) for name in ("present", "apologies")
@@ -175,7 +175,7 @@ def owner_choices(work: UserUnitOfWork, *, names: SlackNames) -> dict[str, str]:
         if member.is_active and (key := directory.people.get(member.person.id)):
             name = names.get(member.person.user_id or "") or member.person.display_name
             cluster = directory.names.get(
-                directory.clusters.get(member.place.cluster_id or 0, "")
+                directory.clusters.get(member.membership.cluster_id or 0, "")
             )
             choices[key] = (name or directory.names[key]) + (
                 f" ({cluster})" if cluster else ""

@@ -151,7 +151,7 @@ def _attendance(
     """
     stored = meeting.attendance if meeting else Attendance()
     people = work.directory().people
-    external = {m.person.id for m in work.roster() if m.place.role is Role.EXTERNAL}
+    external = {m.person.id for m in work.roster() if m.membership.role is Role.EXTERNAL}
 
     def resolve(
         attendees: Iterable[Attendee],
@@ -194,7 +194,7 @@ def _items(
 ) -> tuple[NotesItem, ...]:
     """Return the proposed items, each linked to any stored record it duplicates."""
     directory, number = work.directory(), meeting.number if meeting else 0
-    stored = action_rows.all_actions(work.session, work.sig.id, who=directory)
+    stored = action_rows.all_actions(work.session, work.sig.id, parties=directory)
     titles = {a.number: a.title for a in stored}
     decisions = [
         NotesItem(kind=NotesItemKind.DECISION, text=d.text, selected=d.selected)
@@ -245,7 +245,7 @@ def _action(
         text=action.text or titles.get(number, ""),
         selected=action.selected,
         owners=tuple(dict.fromkeys(keys)),
-        written=", ".join(m.written for m in matches if not m.owner),
+        written=", ".join(m.text for m in matches if not m.owner),
         candidates={
             owners.key_of(owner, directory): owners.label_of(owner)
             for owner in (ambiguous.candidates if ambiguous else ())

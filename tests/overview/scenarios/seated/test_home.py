@@ -190,7 +190,7 @@ def test_change_before_crash_is_shown_after_restart(slack, start, clock):
     first.close()
     second = composition.build(first._settings, clock=clock)
     rsvps.answer(
-        second.deps.db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.NO
+        second.deps.db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.NO
     )
     second.close()
     clock.later(seconds=10)
@@ -210,7 +210,7 @@ def test_stale_publish_does_not_overwrite_newer_home(
     slack.wait_until(lambda: home.screen(db, clock, origin=origin).tab.shown_hash)
     old = home.screen(db, clock, origin=origin)
     member_caller = caller(convenor, "UMEMBER")
-    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.YES)
+    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
     assert tabs.show(origin)
 
     tabs._publish(origin, old, old.tab.shown_hash)
@@ -229,7 +229,7 @@ def test_unrecorded_published_view_is_replaced(slack, convenor, clock, sig, meet
     clock.later(seconds=10)
     member_caller = caller(convenor, "UMEMBER")
     db = convenor.deps.db
-    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, said=Rsvp.YES)
+    rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
 
     convenor.tick()
 

@@ -23,10 +23,10 @@ class Group:
     database: object
     sig: object
     people: dict
-    passed: timedelta = field(default_factory=timedelta)
+    elapsed: timedelta = field(default_factory=timedelta)
 
     def clock(self):
-        return NOW + self.passed
+        return NOW + self.elapsed
 
     def do(self, use_case, who, **arguments):
         caller = self.people[who]

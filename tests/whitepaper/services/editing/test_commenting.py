@@ -20,7 +20,7 @@ def add_comment(group, user, text="I agree.", key="analysis", nonce=None, **valu
         user,
         section_id=group.section(key).id,
         nonce=nonce or f"{user} {text} {key}",
-        typed={"text": text} | values,
+        values={"text": text} | values,
     )
 
 
@@ -30,7 +30,7 @@ def open_period(group, days=14, nonce="w", **values):
         comment_periods.open_period,
         "chair",
         nonce=nonce,
-        typed={"until": until.isoformat()} | values,
+        values={"until": until.isoformat()} | values,
     )
 
 
@@ -40,7 +40,7 @@ def save_position(group, user, text, *, version, consolidates=()):
         user,
         section_id=group.section("analysis").id,
         version=version,
-        typed={"text": text, "consolidates": list(consolidates)},
+        values={"text": text, "consolidates": list(consolidates)},
     )
 
 
@@ -61,13 +61,13 @@ def test_period_is_announced_once_with_reminder(group):
     assert repeated == period
     assert (announcement.recipient, announcement.due_at) == ("CSIG", group.clock())
     assert reminder.due_at == period.closes_at - timedelta(days=2)
-    assert comment_periods.opened_for_message(group.database, reminder).window == period
+    assert comment_periods.opened_for_message(group.database, reminder).period == period
 
 
 def test_invalid_closing_date_is_rejected(group):
     for values in ({"until": "2020-01-01"}, {"until": ""}, {"until": "soon"}):
         with pytest.raises(InvalidInputError) as error:
-            group.do(comment_periods.open_period, "chair", nonce="w", typed=values)
+            group.do(comment_periods.open_period, "chair", nonce="w", values=values)
 
         assert set(error.value.fields) == {"until"}
 
@@ -75,8 +75,8 @@ def test_invalid_closing_date_is_rejected(group):
 def test_ending_period_early_cancels_reminder(group):
     period = open_period(group)
 
-    group.passed = timedelta(hours=1)
-    group.do(comment_periods.end_period, "chair", window_id=period.id)
+    group.elapsed = timedelta(hours=1)
+    group.do(comment_periods.end_period, "chair", period_id=period.id)
 
     reminder = group.message(f"comments_reminder:{period.id}")
     assert reminder.state is MessageState.CANCELLED
@@ -87,7 +87,7 @@ def test_ending_period_early_cancels_reminder(group):
 def test_late_comment_is_deferred(group):
     open_period(group, days=3)
     in_time = add_comment(group, "member", "In time.")
-    group.passed = timedelta(days=5)
+    group.elapsed = timedelta(days=5)
 
     late = add_comment(group, "member", "Too late.")
 
@@ -97,13 +97,13 @@ def test_late_comment_is_deferred(group):
 
 def test_next_period_reopens_unanswered_late_comments(group):
     open_period(group, days=3)
-    group.passed = timedelta(days=5)
+    group.elapsed = timedelta(days=5)
     late, answered = (
         add_comment(group, "member", "Late."),
         add_comment(group, "member", "Settled."),
     )
     values = {"state": "kept", "answer": "Not this year."}
-    group.do(comments.answer, "editor", comment_id=answered.id, version=1, typed=values)
+    group.do(comments.answer, "editor", comment_id=answered.id, version=1, values=values)
 
     open_period(group, nonce="next")
 
@@ -116,7 +116,7 @@ def test_next_period_reopens_unanswered_late_comments(group):
 
 def test_period_covers_only_its_sections(group):
     open_period(group, days=3, sections=["introduction"])
-    group.passed = timedelta(days=5)
+    group.elapsed = timedelta(days=5)
 
     assert not add_comment(group, "member").is_late
     assert add_comment(group, "member", key="introduction").is_late
@@ -193,7 +193,7 @@ def test_reply_notifies_author_privately(group):
     values = {"state": "accepted", "answer": "Yes, in the second paragraph."}
 
     answered = group.do(
-        comments.answer, "editor", comment_id=comment.id, version=1, typed=values
+        comments.answer, "editor", comment_id=comment.id, version=1, values=values
     )
     with pytest.raises(StaleVersionError):
         group.do(
@@ -201,7 +201,7 @@ def test_reply_notifies_author_privately(group):
             "chair",
             comment_id=comment.id,
             version=1,
-            typed={"state": "declined"},
+            values={"state": "declined"},
         )
 
     message = group.message(f"comment:{comment.id}:v{answered.version}:answered")
@@ -222,7 +222,7 @@ def test_member_cannot_reply(group):
             "other",
             comment_id=comment.id,
             version=1,
-            typed={"state": "declined"},
+            values={"state": "declined"},
         )
 
 

@@ -54,7 +54,7 @@ def test_commenting_counts_as_editing(group):
         "member",
         section_id=group.section("analysis").id,
         nonce="n",
-        typed={"text": "Please mention Greece."},
+        values={"text": "Please mention Greece."},
     )
 
     assert roles(group, "member") == {CreditRole.WRITING_EDITING}
@@ -73,7 +73,7 @@ def test_override_equal_to_derived_roles_is_cleared(group):
     write(group, "editor", "Third.", key="outlook")
     with group.database.read() as session:
         contributors = credit_rows.contributors(session, group.sig.id)
-    assert all(contributor.corrected is None for contributor in contributors)
+    assert all(contributor.override is None for contributor in contributors)
 
 
 def test_empty_override_removes_all_roles(group):

@@ -78,14 +78,14 @@ def test_titles_and_comments_cannot_ping_or_forge_headings(group):
         with suppress(ConvenorError):
             values = {"title": text[:150]}
             added = group.do(
-                outline_service.add, "chair", nonce=str(number), typed=values
+                outline_service.add, "chair", nonce=str(number), values=values
             )
             group.do(
                 comments.add_comment,
                 "member",
                 section_id=added.id,
                 nonce=str(number),
-                typed={"text": text[:3000], "proposal": text[:3000]},
+                values={"text": text[:3000], "proposal": text[:3000]},
             )
             view = group.do(comments.section_comments, "editor", name=added.id)
             payload = json.dumps(comment_views.section_comments(view).arguments())

@@ -49,7 +49,7 @@ def update_settings(group, key, **changes):
         "chair",
         section_id=stored.id,
         version=stored.version,
-        typed=settings_form(stored, **changes),
+        values=settings_form(stored, **changes),
     )
 
 
@@ -118,8 +118,8 @@ def test_custom_title_survives_template(group):
 
 def test_custom_section_key_is_permanent(group):
     values = {"title": "Ética y datos", "after": str(group.section("practices").id)}
-    added = group.do(outline.add, "chair", nonce="n", typed=values)
-    repeated = group.do(outline.add, "chair", nonce="n", typed=values)
+    added = group.do(outline.add, "chair", nonce="n", values=values)
+    repeated = group.do(outline.add, "chair", nonce="n", values=values)
     update_settings(group, added.section.key, title="Ethics")
 
     assert (added.section.key, repeated.id) == ("etica_y_datos", added.id)
@@ -134,7 +134,7 @@ def test_readding_standard_section_restores_text(group):
     assert "outlook" not in group.order()
 
     values = {"known": "outlook"}
-    group.do(outline.add, "chair", nonce="n", typed=values)
+    group.do(outline.add, "chair", nonce="n", values=values)
 
     assert group.section("outlook").body == BODY
     assert not group.section("outlook").section.is_removed
@@ -143,7 +143,7 @@ def test_readding_standard_section_restores_text(group):
 @pytest.mark.parametrize("title", ["", "!!!", "practices", "Рractices"])
 def test_duplicate_or_empty_title_is_rejected(group, title):
     with pytest.raises(InvalidInputError) as error:
-        group.do(outline.add, "chair", nonce="n", typed={"title": title})
+        group.do(outline.add, "chair", nonce="n", values={"title": title})
 
     assert "title" in error.value.fields
 
@@ -176,7 +176,7 @@ def test_repeated_move_is_applied_once(group):
     position = group.order().index("introduction") + 1
 
     for _ in range(2):
-        group.do(outline.move, "chair", section_id=section_id, place=position, step=-1)
+        group.do(outline.move, "chair", section_id=section_id, position=position, step=-1)
 
     assert group.order().index("introduction") == position - 2
 
@@ -236,7 +236,7 @@ def test_stale_settings_are_rejected(group):
             "chair",
             section_id=stored.id,
             version=stored.version,
-            typed=settings_form(stored, title="Two"),
+            values=settings_form(stored, title="Two"),
         )
 
 

@@ -39,7 +39,7 @@ def change_owner(group, user):
     person = group.people[user].person.user_id
     values = {"title": "Analysis", "mode": "handwritten", "person": person}
     target = {"section_id": stored.id, "version": stored.version}
-    group.do(outline.update_settings, "chair", **target, typed=values)
+    group.do(outline.update_settings, "chair", **target, values=values)
 
 
 def test_text_is_stored_verbatim_with_author_and_reason(group):
@@ -168,7 +168,7 @@ def test_only_owner_and_editors_write(group):
         "chair",
         section_id=stored.id,
         version=stored.version,
-        typed={"title": "Analysis", "mode": "handwritten", "cluster": str(cluster)},
+        values={"title": "Analysis", "mode": "handwritten", "cluster": str(cluster)},
     )
     for user in ("member", "colleague"):
         save(group, user, f"By {user}.")
