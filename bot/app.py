@@ -197,7 +197,7 @@ class Convenor:
 
     def _warm_up(self) -> None:
         with suppress(ConvenorError):  # the first form will load it instead
-            practices.remember(self.deps.db)
+            practices.warm_duplicate_cache(self.deps.db)
 
     def set_up_in(self, team_id: str) -> None:
         """Set up the group in this workspace's configured channel, once."""

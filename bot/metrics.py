@@ -16,8 +16,8 @@ logger = logging.getLogger(__name__)
 
 CONTENT_TYPE = prometheus.CONTENT_TYPE_LATEST
 # Slack waits three seconds for the response to a submission.
-_SECONDS = (0.05, 0.25, 1, 3, 10)
-_GIVEN_WAY_SECONDS = 1.0
+_BUCKETS = (0.05, 0.25, 1, 3, 10)
+_MAX_YIELD_SECONDS = 1.0
 
 
 class InFlight:
@@ -46,7 +46,7 @@ class InFlight:
 
     def yield_to_requests(self) -> None:
         """Wait for requests, which have a 3-second deadline: threads share one core."""
-        self.wait_until_idle(_GIVEN_WAY_SECONDS)
+        self.wait_until_idle(_MAX_YIELD_SECONDS)
 
 
 class Metrics:
@@ -60,7 +60,7 @@ class Metrics:
             "convenor_request_seconds",
             "Time spent handling requests from Slack.",
             ["feature", "outcome"],
-            buckets=_SECONDS,
+            buckets=_BUCKETS,
             registry=registry,
         )
         self._ready = prometheus.Gauge(

@@ -38,7 +38,7 @@ MEGABYTES = 1000
 CHILDREN = 2
 # Elapsed time is limited too, generously: a busy machine is not the file's fault.
 _ELAPSED_PER_CPU_SECOND = 10
-_LARGEST_RESULT = 100_000_000
+_MAX_RESULT_BYTES = 100_000_000
 _IDLE_SECONDS = 60
 # A job that takes longer gets a lower priority, and its child is not reused.
 _USUAL_SECONDS = 3
@@ -260,7 +260,7 @@ def serve(seconds: float, megabytes: int) -> None:
             return
         for timer, limit in timers.items():
             signal.setitimer(timer, limit)
-        response = _outcome(job)
+        response = _run_job(job)
         remaining = [signal.setitimer(timer, 0)[0] for timer in timers]
         pickle.dump(
             (response, all(remaining) and _megabytes() < _USUAL_MEGABYTES), responses
@@ -276,11 +276,11 @@ def _megabytes(field: int = _RESIDENT) -> float:
     return 0
 
 
-def _outcome(job: bytes) -> bytes:
+def _run_job(job: bytes) -> bytes:
     try:
         function, args, kwargs = pickle.loads(job)  # noqa: S301 - from our parent
-        response = _pickled((function(*args, **kwargs), None))
-        if len(response) <= _LARGEST_RESULT:
+        response = _dumps((function(*args, **kwargs), None))
+        if len(response) <= _MAX_RESULT_BYTES:
             return response
     except (MemoryError, RecursionError):
         pass  # answered below, once the traceback has let go of the memory
@@ -288,25 +288,25 @@ def _outcome(job: bytes) -> bytes:
         if not isinstance(error, ConvenorError):
             error.add_note("".join(traceback.format_tb(error.__traceback__)))
         try:
-            return _pickled((None, error))
+            return _dumps((None, error))
         except (pickle.PicklingError, TypeError, AttributeError):
-            return _pickled((None, RuntimeError(type(error).__name__)))
-    return _pickled((None, LimitExceededError()))
+            return _dumps((None, RuntimeError(type(error).__name__)))
+    return _dumps((None, LimitExceededError()))
 
 
 class _Pickler(pickle.Pickler):
     def reducer_override(self, value: Any) -> Any:
         """Rebuild our errors without their constructors, whose arguments are gone."""
         if isinstance(value, ConvenorError):
-            return _error, (type(value), value.args), vars(value)
+            return _rebuild_error, (type(value), value.args), vars(value)
         return NotImplemented
 
 
-def _pickled(value: object) -> bytes:
+def _dumps(value: object) -> bytes:
     file = io.BytesIO()
     _Pickler(file).dump(value)
     return file.getvalue()
 
 
-def _error(kind: type[Exception], args: tuple[object, ...]) -> Exception:
+def _rebuild_error(kind: type[Exception], args: tuple[object, ...]) -> Exception:
     return kind.__new__(kind, *args)

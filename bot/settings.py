@@ -11,7 +11,7 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.privacy import RetentionCategory, RetentionPeriods
-from bot.domain.email.server import MailServer, read_server
+from bot.domain.email.server import MailServer, parse_server_url
 from bot.domain.group.models import DEFAULT_NAME, DEFAULT_ZONE
 from bot.domain.meetings.calendars import parse_email_address
 from bot.domain.practices import DEFAULT_REVIEWS
@@ -20,8 +20,8 @@ SLACK_API_URL = "https://slack.com/api/"
 DATABASE_URL = "sqlite:///convenor.db"
 _CHANNEL = re.compile(r"[CG][A-Z0-9]{2,}", re.ASCII)
 _KEY_LENGTH = 32
-_LAST_PORT = 65535
-_HERE = {"localhost", "127.0.0.1", "::1"}
+_MAX_PORT = 65535
+_LOCAL_HOSTS = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
 _PERIODS = {
     category: f"convenor_keep_{category}_days" for category in RetentionCategory
@@ -131,8 +131,8 @@ class Settings(DatabaseSettings):
     @field_validator("port", mode="before")
     @classmethod
     def _port(cls, value: Any) -> Any:
-        if not str(value).isdecimal() or int(value) > _LAST_PORT:
-            raise ValueError(f"must be a number from 0 to {_LAST_PORT}")
+        if not str(value).isdecimal() or int(value) > _MAX_PORT:
+            raise ValueError(f"must be a number from 0 to {_MAX_PORT}")
         return value
 
     @field_validator("slack_api_url")
@@ -181,7 +181,7 @@ class Settings(DatabaseSettings):
         if value is None:
             return None
         parts = urlsplit(value)
-        is_local = parts.scheme == "http" and parts.hostname in _HERE
+        is_local = parts.scheme == "http" and parts.hostname in _LOCAL_HOSTS
         has_extras = parts.query or parts.fragment or parts.username
         if (
             not (parts.scheme == "https" or is_local)
@@ -195,7 +195,7 @@ class Settings(DatabaseSettings):
     @classmethod
     def _smtp_url(cls, value: SecretStr | None) -> SecretStr | None:
         if value is not None:
-            read_server(value.get_secret_value())
+            parse_server_url(value.get_secret_value())
         return value
 
     @field_validator("convenor_mail_from")
@@ -259,7 +259,7 @@ class Settings(DatabaseSettings):
     def mail_server(self) -> MailServer | None:
         """The SMTP server; None if email is off."""
         address = self.convenor_smtp_url
-        return read_server(address.get_secret_value()) if address else None
+        return parse_server_url(address.get_secret_value()) if address else None
 
     @property
     def keys(self) -> list[str]:

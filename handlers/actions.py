@@ -11,7 +11,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, ActionDraft
-from bot.domain.actions.lists import ActionFilter, read_filter
+from bot.domain.actions.lists import ActionFilter, parse_filter
 from bot.domain.actions.rules import ActionDetails, ActionResult
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, parse
@@ -47,7 +47,7 @@ class _Operation(NamedTuple):
     """
 
     use_case: Callable[..., ActionResult]
-    confirm: Callable[[ActionResult], Post] = confirmations.changed
+    confirm: Callable[[ActionResult], Post] = confirmations.status_changed
     parameter: str = ""
     form: Callable[[ActionDetails], View] | None = None
 
@@ -62,14 +62,16 @@ _DUE = _Operation(
     edit_modals.due,
 )
 _BLOCK = _Operation(action_commands.block, parameter="reason", form=edit_modals.block)
-_CANCEL = _Operation(action_commands.cancel, parameter="reason", form=edit_modals.cancel)
+_CANCEL = _Operation(
+    action_commands.cancel, parameter="reason", form=edit_modals.cancel
+)
 _EVIDENCE = _Operation(
     action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
 )
 _ASSIGN = _Operation(assignments.assign, confirmations.assigned, "typed")
 # Keyed by action id. The subcommand is the id without its prefix.
 _OPERATIONS: Mapping[str, _Operation] = {
-    formatting.DONE: _Operation(action_commands.done, parameter="evidence"),
+    formatting.DONE: _Operation(action_commands.complete, parameter="evidence"),
     formatting.START: _Operation(action_commands.start),
     formatting.REOPEN: _Operation(action_commands.reopen),
     formatting.UNBLOCK: _Operation(action_commands.unblock),
@@ -115,18 +117,20 @@ def register(on: Router) -> None:
     on.form(create_modal.FORM, on_submit=_record, expand=_expanded_form)
     on.shortcut(SAVE_ACTION_SHORTCUT, handler=_save_message)
     # The caller cannot be identified until the group has been chosen.
-    on.form(previews.WHICH, on_submit=_submit_group, anybody=True)
+    on.form(previews.GROUP_FORM, on_submit=_submit_group, anybody=True)
     on.subcommand(
         COMMAND,
         "mine",
         handler=lambda request, _: _list(request, ActionFilter(is_mine=True)),
     )
     on.subcommand(
-        COMMAND, "list", handler=lambda request, text: _list(request, read_filter(text))
+        COMMAND,
+        "list",
+        handler=lambda request, text: _list(request, parse_filter(text)),
     )
     on.action(cards.BEFORE, cards.AFTER, handler=_turn_page)
     on.subcommand(COMMAND, "show", handler=_show)
-    on.action(formatting.SHOW, handler=lambda request: _show(*_pressed(request)))
+    on.action(formatting.SHOW, handler=lambda request: _show(*_button_target(request)))
     on.subcommand(COMMAND, "export", handler=_export)
     for action_id, operation in _OPERATIONS.items():
         word = action_id.removeprefix("action_")
@@ -244,16 +248,16 @@ def _save_message(request: Request) -> None:
         request.require(Permission.RECORD_ACTION)
 
     def open_form() -> None:
-        message = shortcuts.read(request, drafts.parse_message, drafts.mentioned)
+        message = shortcuts.read(request, drafts.parse_message, drafts.message_mentions)
         # One message creates one action item, no matter who saves it.
         ts = request.args.body["message"]["ts"]
         source = f"message:{request.origin.team_id}:{request.channel}:{ts}"
         if len(groups) > 1:
-            request.open_modal(previews.which_group(groups, message, source=source))
+            request.open_modal(previews.group_form(groups, message, source=source))
         else:
             request.open_modal(_message_form(request, message, source))
 
-    shortcuts.in_waiting_view(
+    shortcuts.in_loading_view(
         request, open_form, title=previews.SAVE_AS, message=previews.SAVING
     )
 
@@ -285,13 +289,15 @@ def _message_form(request: Request, message: drafts.SourceMessage, source: str) 
 
 
 def _list(request: Request, filters: ActionFilter) -> None:
-    request.reply(cards.listing(request.read(action_queries.listed, filters=filters)))
+    request.reply(
+        cards.listing(request.read(action_queries.list_actions, filters=filters))
+    )
 
 
 def _turn_page(request: Request) -> None:
     page = cards.read_page(request.value)
     listing = request.for_group(page.sig_id).read(
-        action_queries.listed, filters=page.filters
+        action_queries.list_actions, filters=page.filters
     )
     request.reply(cards.listing(listing, offset=page.offset), instead=True)
 
@@ -308,7 +314,7 @@ def _show(request: Request, reference: str | int) -> None:
 def _export(request: Request, filters: str) -> None:
     listing = request.read(action_queries.export, text=filters)
     make = partial(files.export_files, listing, group=request.caller.sig.name)
-    request.send_files(make, files.sending(listing))
+    request.send_files(make, files.delivery_messages(listing))
 
 
 def _run_command(word: str, operation: _Operation, request: Request, rest: str) -> None:
@@ -323,7 +329,7 @@ def _run_command(word: str, operation: _Operation, request: Request, rest: str) 
 
 
 def _run_button(operation: _Operation, request: Request) -> None:
-    _run(operation, *_pressed(request))
+    _run(operation, *_button_target(request))
 
 
 def _run(
@@ -339,10 +345,14 @@ def _run(
             operation.form(request.read(action_queries.editable, number=number))
         )
     else:
-        arguments: dict[str, Any] = {operation.parameter: argument} if operation.parameter else {}
+        arguments: dict[str, Any] = (
+            {operation.parameter: argument} if operation.parameter else {}
+        )
         if operation is _ASSIGN:
             arguments["names"] = slack_names(request)
-        post = operation.confirm(request.save(operation.use_case, number=number, **arguments))
+        post = operation.confirm(
+            request.save(operation.use_case, number=number, **arguments)
+        )
         # Replace ephemeral replies only, never a permanent message.
         request.reply(
             post,
@@ -358,7 +368,7 @@ def _submit(request: Request) -> Post:
     )
 
 
-def _pressed(request: Request) -> tuple[Request, int]:
+def _button_target(request: Request) -> tuple[Request, int]:
     """Return the request scoped to the action's group, and the action's number."""
     sig_id, number = request.numbers
     return request.for_group(sig_id), number

@@ -22,11 +22,11 @@ _ENDS = {cards.CLOSE: decisions.close, cards.WITHDRAW: decisions.withdraw}
 
 
 def register(on: Router) -> None:
-    on.subcommand(COMMAND, "", handler=_by_text)
+    on.subcommand(COMMAND, "", handler=_show_or_open)
     on.subcommand(COMMAND, "list", handler=lambda request, _: _list(request))
     on.subcommand(COMMAND, "show", handler=_show)
     on.subcommand(COMMAND, "supersede", handler=_supersede)
-    on.fallback(COMMAND, handler=_by_text)
+    on.fallback(COMMAND, handler=_show_or_open)
     on.action(buttons.DECISION, handler=_open)
     on.action(
         cards.SHOW,
@@ -40,17 +40,17 @@ def register(on: Router) -> None:
         handler=lambda request: _open(request, supersedes=request.value),
     )
     on.action(*_VOTES, handler=_vote)
-    on.pagination(cards.FEATURE, decisions.listed, cards.listing)
+    on.pagination(cards.FEATURE, decisions.list_decisions, cards.listing)
     on.form(
         cards.NEW_FORM,
         on_submit=_submit_new,
-        expand=lambda request: _new(request, request.modal_state),
+        expand=lambda request: _new_form(request, request.modal_state),
     )
     on.form(cards.VOTES_FORM, on_submit=_submit_votes)
     on.form(cards.WORDING_FORM, on_submit=_submit_wording)
 
 
-def _by_text(request: Request, text: str) -> None:
+def _show_or_open(request: Request, text: str) -> None:
     if is_reference(text, RecordKind.DECISION):
         _show(request, text)
     else:
@@ -58,7 +58,7 @@ def _by_text(request: Request, text: str) -> None:
 
 
 def _list(request: Request) -> None:
-    request.reply(cards.listing(request.read(decisions.listed)))
+    request.reply(cards.listing(request.read(decisions.list_decisions)))
 
 
 def _show(request: Request, name: str) -> None:
@@ -92,14 +92,14 @@ def _supersede(request: Request, names: str) -> None:
 
 def _open(request: Request, *, text: str = "", supersedes: str = "") -> None:
     request.open_modal(
-        _new(request, request.new_modal_state(), text=text, supersedes=supersedes)
+        _new_form(request, request.new_modal_state(), text=text, supersedes=supersedes)
     )
 
 
-def _new(
+def _new_form(
     request: Request, state: RecordModalState, *, text: str = "", supersedes: str = ""
 ) -> View:
-    choices = request.read(decisions.form, supersedes=supersedes)
+    choices = request.read(decisions.form_options, supersedes=supersedes)
     return cards.new_form(state, choices, text=text)
 
 
@@ -128,7 +128,9 @@ def _open_votes(request: Request) -> None:
 def _submit_votes(request: Request) -> Post:
     number = request.modal_state.record_id
     choices = {c: request.inputs.get(c.value) or () for c in VoteChoice}
-    return cards.card(request.save(decisions.enter_votes, number=number, choices=choices))
+    return cards.card(
+        request.save(decisions.enter_votes, number=number, choices=choices)
+    )
 
 
 def _end(request: Request) -> None:
@@ -137,7 +139,9 @@ def _end(request: Request) -> None:
 
 
 def _reword(request: Request) -> None:
-    decision = request.read(decisions.to_reword, number=int(request.value)).decision
+    decision = request.read(
+        decisions.get_rewordable, number=int(request.value)
+    ).decision
     request.open_modal(
         cards.wording_form(
             request.new_modal_state(decision.number, decision.version), decision

@@ -16,15 +16,15 @@ def register(on: Router) -> None:
 
 
 def _show(request: Request, _: str) -> None:
-    subscriptions = request.read(subscription_service.subscriptions)
+    subscriptions = request.read(subscription_service.list_subscriptions)
     if not (subscriptions.own or subscriptions.others):
         _require_mail(request)
-    request.reply(subscription_views.subscriptions(subscriptions))
+    request.reply(subscription_views.subscription_list(subscriptions))
 
 
 def _open(request: Request) -> None:
     request = request.for_group(int(request.value))
-    request.read(subscription_service.subscriptions)
+    request.read(subscription_service.list_subscriptions)
     _require_mail(request)
     if request.action_id == subscription_views.OWN:
         request.open_modal(subscription_views.own_form(request.new_modal_state()))
@@ -47,10 +47,10 @@ def _submit(request: Request) -> Post:
 def _stop(request: Request) -> None:
     sig_id, person_id = request.numbers
     request = request.for_group(sig_id)
-    request.save(subscription_service.stop, person_id=person_id)
+    request.save(subscription_service.unsubscribe, person_id=person_id)
     request.reply(
-        subscription_views.subscriptions(
-            request.read(subscription_service.subscriptions)
+        subscription_views.subscription_list(
+            request.read(subscription_service.list_subscriptions)
         ),
         instead=True,
     )
@@ -58,4 +58,4 @@ def _stop(request: Request) -> None:
 
 def _require_mail(request: Request) -> None:
     if not request.deps.has_links:
-        raise UnavailableError(subscription_views.SWITCHED_OFF)
+        raise UnavailableError(subscription_views.NOT_CONFIGURED)

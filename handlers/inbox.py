@@ -4,7 +4,7 @@ from bot.domain.common.permissions import Permission
 from bot.services import inbox, practices
 from bot.services.practices import reviews
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import find, pressed
+from handlers.practices.helpers import find_practice, read_button
 from handlers.practices.reviews import open_review
 from templates import inbox as inbox_views
 from templates.practices import buttons
@@ -35,14 +35,14 @@ def _accept_all(request: Request) -> None:
 
 
 def _remind(request: Request) -> None:
-    request, target = pressed(request)
+    request, target = read_button(request)
     idea = request.save(practices.remind_author, practice_id=target.practice_id)
     request.reply(inbox_views.reminded(idea))
 
 
 def _review(request: Request, name: str) -> None:
     if name:
-        open_review(request, find(request, name).id)
+        open_review(request, find_practice(request, name).id)
         return
     requested = [(task.practice, task.review) for task in request.read(reviews.queue)]
     may_accept = request.caller.may(request.deps.clock, Permission.ACCEPT_PRACTICE)

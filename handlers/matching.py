@@ -37,7 +37,7 @@ def register(on: Router) -> None:
     on.action(offer_views.EDIT, handler=_edit)
     on.action(offer_views.CLOSE, handler=_close)
     on.action(offer_views.REOPEN, handler=_reopen)
-    on.pagination(offer_views.MATCHES, matching.matches, offer_views.matches)
+    on.pagination(offer_views.MATCHES, matching.list_matches, offer_views.matches)
     on.action(offer_views.INTRODUCE, handler=_introduce)
     on.action(matching_messages.YES, matching_messages.NO, handler=_answer)
 
@@ -58,24 +58,22 @@ def _offer(request: Request, rest: str) -> None:
 
 
 def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> None:
-    options = request.read(matching.choices)
+    options = request.read(matching.form_options)
     state = OfferModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
-    form = OfferFormValues(
-        values=OfferInput(kind=kind, text=text, until=options.until)
-    )
+    form = OfferFormValues(values=OfferInput(kind=kind, text=text, until=options.until))
     request.open_modal(offer_views.offer_modal(state, form, options.themes))
 
 
 def _edit(request: Request) -> None:
     offer = request.read(
-        matching.editable, offer_id=offer_views.read_row(request.value)[0]
+        matching.get_editable, offer_id=offer_views.read_row(request.value)[0]
     )
     state = OfferModalState(
         sig_id=request.caller.sig.id, offer_id=offer.id, version=offer.version
     )
-    themes = request.read(matching.choices).themes
+    themes = request.read(matching.form_options).themes
     request.open_modal(
         offer_views.offer_modal(state, offer_views.form_values(offer), themes)
     )
@@ -87,9 +85,11 @@ def _expanded_form(request: Request) -> View:
         offer_views.read_form_values(request.view),
     )
     if state.offer_id is not None and not form.practice:
-        offer = request.read(matching.editable, offer_id=state.offer_id)
+        offer = request.read(matching.get_editable, offer_id=state.offer_id)
         form = replace(form, practice=offer_views.form_values(offer).practice)
-    return offer_views.offer_modal(state, form, request.read(matching.choices).themes)
+    return offer_views.offer_modal(
+        state, form, request.read(matching.form_options).themes
+    )
 
 
 def _submit(request: Request) -> Post | View:
@@ -100,11 +100,11 @@ def _submit(request: Request) -> Post | View:
     values, confirmed = form.values, state.confirmed
     if state.offer_id is None:
         saved = request.save(
-            matching.state, nonce=state.nonce, values=values, confirmed=confirmed
+            matching.create_offer, nonce=state.nonce, values=values, confirmed=confirmed
         )
     else:
         saved = request.save(
-            matching.change,
+            matching.update_offer,
             offer_id=state.offer_id,
             version=state.version,
             values=values,
@@ -116,7 +116,7 @@ def _submit(request: Request) -> Post | View:
         state = replace(state, version=saved.newer.version)
     if saved.contacts:
         state = replace(state, confirmed=fingerprint(values.text))
-    themes = request.read(matching.choices).themes
+    themes = request.read(matching.form_options).themes
     return offer_views.offer_modal(
         state, form, themes, contacts=saved.contacts, newer=saved.newer
     )
@@ -124,13 +124,15 @@ def _submit(request: Request) -> Post | View:
 
 def _search(request: Request, text: str) -> SelectOptions:
     return offer_views.practice_options(
-        request.read(matching.practices_to_choose, text=text)
+        request.read(matching.search_practices, text=text)
     )
 
 
 def _list(request: Request, position: OfferListPosition, *, notice: str = "") -> Post:
     return offer_views.listing(
-        request.read(matching.listed, offer_filter=position.filter), position, notice=notice
+        request.read(matching.list_offers, offer_filter=position.filter),
+        position,
+        notice=notice,
     )
 
 
@@ -155,14 +157,14 @@ def _reopen(request: Request) -> None:
 
 
 def _matches(request: Request) -> None:
-    request.reply(offer_views.matches(request.read(matching.matches)))
+    request.reply(offer_views.matches(request.read(matching.list_matches)))
 
 
 def _introduce(request: Request) -> None:
     need_id, offer_id, offset = request.numbers
     match = request.save(matching.propose, need_id=need_id, offer_id=offer_id)
     matches, confirmation = (
-        request.read(matching.matches),
+        request.read(matching.list_matches),
         offer_views.introduction_requested(match),
     )
     request.reply(

@@ -19,7 +19,7 @@ def register(on: Router) -> None:
     on.form(merger_modals.STEP_2, on_submit=_commit)
     on.action(merger_modals.BACK, handler=_go_back)
     on.action(merger_views.UNDO, handler=_undo)
-    on.action(merger_views.BEFORE, merger_views.AFTER, handler=_change_page)
+    on.action(merger_views.PREVIOUS, merger_views.NEXT, handler=_change_page)
 
 
 def _merge(request: Request, rest: str) -> None:
@@ -32,7 +32,7 @@ def _merge(request: Request, rest: str) -> None:
 
 
 def _open(request: Request) -> None:
-    choices = request.read(mergers.choices)
+    choices = request.read(mergers.form_data)
     if not choices.clusters:
         request.reply(paragraph(merger_views.NO_CLUSTERS))
         return
@@ -62,7 +62,7 @@ def _go_back(request: Request) -> None:
 
 
 def _expanded_form(request: Request) -> View:
-    clusters = request.read(mergers.choices).clusters
+    clusters = request.read(mergers.form_data).clusters
     return merger_modals.step_1(merger_modals.read(request.view), clusters)
 
 
@@ -79,6 +79,6 @@ def _change_page(request: Request) -> None:
 
 def _list(request: Request, offset: int = 0) -> Post:
     page = request.read(
-        mergers.list_successions, limit=merger_views.PAGE, offset=offset
+        mergers.list_successions, limit=merger_views.PAGE_SIZE, offset=offset
     )
     return merger_views.listing(page, sig_id=request.caller.sig.id)

@@ -41,7 +41,7 @@ def _poll_command(request: Request, text: str) -> None:
     match text.lower().split():
         case [] | ["new", *_]:
             draft, nonce = (
-                _blank(request, text.partition(" ")[2]),
+                _default_draft(request, text.partition(" ")[2]),
                 request.new_modal_state().nonce,
             )
             state = PollModalState(
@@ -50,13 +50,15 @@ def _poll_command(request: Request, text: str) -> None:
             request.open_modal(poll_modals.collapsed(state, draft))
         case ["list"]:
             request.reply(
-                cards.listing(request.read(polls.listed), sig_id=request.caller.sig.id)
+                cards.listing(
+                    request.read(polls.list_polls), sig_id=request.caller.sig.id
+                )
             )
         case _:
-            request.reply(cards.card(request.read(polls.numbered, text=text)))
+            request.reply(cards.card(request.read(polls.get_by_number, text=text)))
 
 
-def _blank(request: Request, first_day: str) -> PollDraft:
+def _default_draft(request: Request, first_day: str) -> PollDraft:
     """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
     draft, now = (
         request.read(polls.form_defaults),
@@ -76,7 +78,7 @@ def _blank(request: Request, first_day: str) -> PollDraft:
 
 
 def _turn_page(request: Request) -> None:
-    all_polls, offset = request.read(polls.listed), int(request.value)
+    all_polls, offset = request.read(polls.list_polls), int(request.value)
     request.reply(
         cards.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
         instead=True,
@@ -148,7 +150,7 @@ def _decide(request: Request) -> None:
 
 def _open_change(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
-    poll = request.for_group(sig_id).read(polls.to_change, poll_id=poll_id)
+    poll = request.for_group(sig_id).read(polls.get_editable, poll_id=poll_id)
     request.open_modal(_FORMS[request.action_id](_form_state(sig_id, poll), poll))
 
 

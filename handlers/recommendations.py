@@ -28,7 +28,7 @@ from templates.common.messages import Post
 from templates.recommendations import modals as recommendation_modals
 
 COMMAND = "/whitepaper"
-_USUAL_CONSULTATION = timedelta(weeks=2)
+_DEFAULT_ROUND = timedelta(weeks=2)
 # The modal that each button opens.
 _FORMS = {
     cards.ASK: recommendation_modals.ROUND,
@@ -130,7 +130,9 @@ def _expanded_edit_modal(request: Request) -> View:
 def _submit_recommendation(request: Request) -> Post | AnyView:
     state, values = request.modal_state, request.inputs
     if not state.record_id:
-        created = request.save(recommendations.propose, nonce=state.nonce, values=values)
+        created = request.save(
+            recommendations.propose, nonce=state.nonce, values=values
+        )
         return cards.saved_confirmation(created)
     outcome = request.save(
         recommendations.edit,
@@ -148,7 +150,7 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
 def _open_step_modal(request: Request) -> None:
     request, view = _button_target(request)
     record = view.record
-    closes_on = today(request.deps.clock, request.caller.sig) + _USUAL_CONSULTATION
+    closes_on = today(request.deps.clock, request.caller.sig) + _DEFAULT_ROUND
     request.open_modal(
         recommendation_modals.step_modal(
             _FORMS[request.action_id],

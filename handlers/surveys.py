@@ -21,11 +21,11 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "ask", handler=_handle_command)
     on.form(survey_modals.NEW, on_submit=_submit_survey, push=True)
     on.form(survey_modals.SEND, on_submit=_send, closes_all=True)
-    on.form(survey_modals.SAY, on_submit=_submit_answer)
-    on.form(survey_modals.MORE_TIME, on_submit=_submit_deadline)
-    on.action(cards.SHARE, handler=_start_for_call)
+    on.form(survey_modals.ANSWER_FORM, on_submit=_submit_answer)
+    on.form(survey_modals.DEADLINE_FORM, on_submit=_submit_deadline)
+    on.action(cards.SHARE, handler=_share_practice)
     on.action(cards.ANSWER, handler=_open_answer)
-    on.action(cards.NOTHING, handler=_say_nothing)
+    on.action(cards.NOTHING, handler=_answer_nothing)
     on.action(cards.SHOW, handler=_show)
     on.action(*_CHAIR_ACTIONS, handler=_handle_chair_action)
     on.action(cards.EXTEND, handler=_open_deadline)
@@ -46,7 +46,7 @@ def _handle_command(request: Request, text: str) -> None:
 
 def _submit_survey(request: Request) -> View:
     """Push the preview on top of the form, so that Back preserves the input."""
-    draft = request.read(surveys.draft, values=request.inputs)
+    draft = request.read(surveys.preview_survey, values=request.inputs)
     return survey_modals.preview(
         replace(SurveyModalState.read(request.view), **request.inputs), draft
     )
@@ -54,12 +54,14 @@ def _submit_survey(request: Request) -> View:
 
 def _send(request: Request) -> Post:
     state = SurveyModalState.read(request.view)
-    return cards.sent(request.save(surveys.ask, nonce=state.nonce, values=state.values))
+    return cards.sent(
+        request.save(surveys.send_survey, nonce=state.nonce, values=state.values)
+    )
 
 
 def _open_answer(request: Request) -> None:
     survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.answerable, survey_id=survey_id)
+    survey = request.for_group(sig_id).read(surveys.get_answerable, survey_id=survey_id)
     request.open_modal(
         survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=survey_id), survey)
     )
@@ -72,7 +74,7 @@ def _submit_answer(request: Request) -> Post:
     )
 
 
-def _say_nothing(request: Request) -> None:
+def _answer_nothing(request: Request) -> None:
     survey_id, sig_id = request.numbers
     survey = request.for_group(sig_id).save(
         surveys.answer, survey_id=survey_id, values={}
@@ -114,8 +116,8 @@ def _submit_deadline(request: Request) -> Post:
     )
 
 
-def _start_for_call(request: Request) -> None:
+def _share_practice(request: Request) -> None:
     survey_id, sig_id = request.numbers
     request = request.for_group(sig_id)
-    request.read(surveys.answerable, survey_id=survey_id)
+    request.read(surveys.get_answerable, survey_id=survey_id)
     open_new(request, PracticeContent(), call_id=survey_id)

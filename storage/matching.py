@@ -9,7 +9,7 @@ from sqlmodel import Session
 from bot.domain.group.clusters import OrganisationStatus, Theme
 from bot.domain.group.themes import successors
 from bot.domain.matching import Introduction, Offer
-from bot.domain.matching.pairs import ClusterSuccessors, holders
+from bot.domain.matching.pairs import ClusterSuccessors, current_successors
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column, first_or_raise
 from storage.common.statements import insert_new, update_versioned
@@ -45,8 +45,8 @@ def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
     )
 
 
-_KEPT = Repository(OfferRow, offers, _NO_OFFER)
-offer, lock_offer, first = _KEPT.get, _KEPT.lock, _KEPT.first
+_OFFER_RECORDS = Repository(OfferRow, offers, _NO_OFFER)
+offer, lock_offer, first = _OFFER_RECORDS.get, _OFFER_RECORDS.lock, _OFFER_RECORDS.first
 
 
 def add_offer(session: Session, offer: Offer) -> Offer:
@@ -66,13 +66,15 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
     return offer(session, before.sig_id, before.id)
 
 
-def cluster_holders(session: Session, sig_id: int) -> ClusterSuccessors:
+def cluster_successors(session: Session, sig_id: int) -> ClusterSuccessors:
     """Return the current successors of each of the group's clusters."""
     rows = CLUSTERS.rows(session, sig_id=sig_id)
     statuses = {row.id: OrganisationStatus(row.status) for row in rows}
     part_rows = PARTS.rows(session, sig_id=sig_id, undone_at=None)
     parts = [(row.predecessor_id, row.successor_id) for row in part_rows]
-    return holders(statuses, [(old, new) for old, new in parts if old and new])
+    return current_successors(
+        statuses, [(old, new) for old, new in parts if old and new]
+    )
 
 
 def propose(session: Session, new: Introduction) -> tuple[Introduction, bool]:

@@ -20,10 +20,10 @@ from storage.tables.practices import WORDS
 _FOLDER = Path(__file__).parent / "migrations"
 _VERSION = sa.table("alembic_version", sa.column("version_num", sa.String))
 # An arbitrary advisory lock id; it serialises processes that start together.
-_LOCK = 7_270_831
+_LOCK_ID = 7_270_831
 # Another process may be migrating, which takes longer than any other change.
-_PATIENCE_MILLISECONDS = 120_000
-_NEWER = (
+_LOCK_TIMEOUT_MS = 120_000
+_NEWER_SCHEMA = (
     "This database was created by a newer version of Convenor. Install that version "
     "to use it."
 )
@@ -44,7 +44,7 @@ def is_current(database_url: str) -> bool:
         UnavailableError: The URL is invalid.
         NotSavedError: The database cannot be reached.
     """
-    if _is_yet_to_be_made(database_url):
+    if _is_missing_file(database_url):
         return False
     with _connection(database_url) as connection:
         return revision_of(connection) == head()
@@ -59,12 +59,12 @@ def revision_of(connection: sa.Connection) -> str | None:
 
 def present(database_url: str) -> str | None:
     """Return the revision at a URL; raise ``UnavailableError`` if it is too new."""
-    if _is_yet_to_be_made(database_url):
+    if _is_missing_file(database_url):
         return None
     with _connection(database_url) as connection:
         revision = revision_of(connection)
     if revision is not None and revision > head():
-        raise UnavailableError(_NEWER)
+        raise UnavailableError(_NEWER_SCHEMA)
     return revision
 
 
@@ -72,7 +72,7 @@ def replace(
     database_url: str, revision: str, fill: Callable[[sa.Connection], None]
 ) -> None:
     """Atomically recreate the schema at ``revision``, ``fill`` it and upgrade it."""
-    with _changing(database_url) as connection:
+    with _locked_connection(database_url) as connection:
         cascade = " CASCADE" if connection.dialect.name == "postgresql" else ""
         search.drop(connection)
         for name in (*metadata.tables, WORDS, _VERSION.name):
@@ -89,7 +89,7 @@ def upgrade(database_url: str, revision: str = "head") -> None:
         UnavailableError: The URL is invalid, or a newer version created the database.
         NotSavedError: The database cannot be reached, or its data breaks a constraint.
     """
-    with _changing(database_url) as connection:
+    with _locked_connection(database_url) as connection:
         _migrate(connection, revision)
 
 
@@ -100,17 +100,17 @@ def downgrade(database_url: str, revision: str) -> None:
         UnavailableError: The URL or the revision is invalid.
         NotSavedError: The database cannot be reached, or its data breaks a constraint.
     """
-    with _changing(database_url) as connection:
+    with _locked_connection(database_url) as connection:
         _migrate(connection, revision, is_downgrade=True)
 
 
 @contextmanager
-def _changing(database_url: str) -> Iterator[sa.Connection]:
+def _locked_connection(database_url: str) -> Iterator[sa.Connection]:
     """Open the migration's transaction, waiting for any other migration to finish."""
     with _connection(database_url) as connection:
         # SQLite's BEGIN IMMEDIATE has locked the file already.
         if connection.dialect.name == "postgresql":
-            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
+            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK_ID})")
         yield connection
 
 
@@ -126,7 +126,7 @@ def _migrate(connection: sa.Connection, to: str, *, is_downgrade: bool = False) 
     try:
         (command.downgrade if is_downgrade else command.upgrade)(settings, to)
     except util.CommandError as error:
-        raise UnavailableError(_NEWER) from error
+        raise UnavailableError(_NEWER_SCHEMA) from error
     _check_references(connection)
     if revision_of(connection) == head() and not search.exists(connection):
         search.create(connection)
@@ -140,7 +140,7 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
     engine = make_engine(
         read_url(database_url),
         clock=system_clock,
-        lock_timeout_ms=_PATIENCE_MILLISECONDS,
+        lock_timeout_ms=_LOCK_TIMEOUT_MS,
         poolclass=sa.NullPool,
     )
     if engine.dialect.name == "sqlite":
@@ -164,7 +164,7 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
         engine.dispose()
 
 
-def _is_yet_to_be_made(database_url: str) -> bool:
+def _is_missing_file(database_url: str) -> bool:
     """Whether it is a SQLite file yet to be created; connecting would create it."""
     url = read_url(database_url)
     file = Path(str(url.database))

@@ -59,7 +59,7 @@ def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
 
 _RECORDS = Repository(PollRow, polls, _NOT_FOUND)
 get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
-numbered = Repository(PollRow, polls, _NOT_FOUND, key="number").get
+get_by_number = Repository(PollRow, polls, _NOT_FOUND, key="number").get
 
 
 def save(session: Session, poll: Poll, **links: int) -> Poll:

@@ -111,7 +111,7 @@ _POSITIONS = TableQuery(
 )
 
 
-def _proposed(
+def _load_records(
     session: Session, sig_id: int, **where: Any
 ) -> tuple[RecommendationRecord, ...]:
     """Return recommendations by number, each with its last round."""
@@ -139,8 +139,13 @@ def _proposed(
 _NOT_FOUND = (
     "There's no recommendation R-{}. See /whitepaper recommendations for the full list."
 )
-_RECORDS = Repository(RecommendationRow, _proposed, _NOT_FOUND, key="number")
-listed, first, find, lock = _RECORDS.all, _RECORDS.first, _RECORDS.get, _RECORDS.lock
+_RECORDS = Repository(RecommendationRow, _load_records, _NOT_FOUND, key="number")
+list_records, first, find, lock = (
+    _RECORDS.all,
+    _RECORDS.first,
+    _RECORDS.get,
+    _RECORDS.lock,
+)
 
 
 def by_source(
@@ -223,4 +228,4 @@ def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
 def open_rounds(session: Session, sig_id: int) -> tuple[RecommendationRecord, ...]:
     """Return the recommendations whose round has not been tallied yet."""
     rounds = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
-    return _proposed(session, sig_id, id=[row.recommendation_id for row in rounds])
+    return _load_records(session, sig_id, id=[row.recommendation_id for row in rounds])

@@ -34,7 +34,7 @@ from storage.tables import (
 _GONE = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _STALE = "Someone else has just changed this survey. See /sig ask list."
 _NOT_FOUND = "I can't find that survey in this group. See /sig ask list."
-_CALLS = TableQuery(Survey, CallRow, "-id")
+_SURVEYS = TableQuery(Survey, CallRow, "-id")
 _ANSWERS = TableQuery(
     SurveyAnswer, CallAnswerRow, "said_at", cluster=(CallAnswerRow.cluster_id, *KEY)
 )
@@ -45,9 +45,9 @@ def add(session: Session, sig_id: int, survey: Survey) -> Survey:
     return get(session, sig_id, insert_record(session, CallRow, survey, sig_id=sig_id))
 
 
-def calls(session: Session, sig_id: int, **where: Any) -> tuple[Survey, ...]:
+def list_surveys(session: Session, sig_id: int, **where: Any) -> tuple[Survey, ...]:
     """Return a group's surveys, optionally filtered, newest first."""
-    surveys = _CALLS.all(session, sig_id=sig_id, **where)
+    surveys = _SURVEYS.all(session, sig_id=sig_id, **where)
     ids = [survey.id for survey in surveys]
     answers = _ANSWERS.by(session, "call_id", call_id=ids)
     shared = _practices(session, ids) if ids else {}
@@ -57,12 +57,12 @@ def calls(session: Session, sig_id: int, **where: Any) -> tuple[Survey, ...]:
     )
 
 
-def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Survey, ...]:
+def list_open(session: Session, sig_id: int, now: datetime) -> tuple[Survey, ...]:
     """Return the open surveys, newest first."""
-    return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
+    return list_surveys(session, sig_id, closes_at=After(now), is_withdrawn=False)
 
 
-_RECORDS = Repository(CallRow, calls, _NOT_FOUND)
+_RECORDS = Repository(CallRow, list_surveys, _NOT_FOUND)
 get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
 
 

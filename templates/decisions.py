@@ -33,7 +33,7 @@ from templates.meetings.attendance import MARK
 _TEXT = 2400
 _ASIDE = 1200
 _LINE = 300
-_SHOWN = 1500
+_QUOTE = 1500
 
 VOTE = {choice: f"decision_vote_{choice.value}" for choice in VoteChoice}
 ENTER = "decision_enter"
@@ -56,7 +56,7 @@ _KIND_LABELS = {
     DecisionKind.VOTE: "Vote: one vote per cluster",
     DecisionKind.WRITTEN: "Written procedure: clusters vote by a deadline",
 }
-_COUNTED = "The votes cast so far will be counted. This can't be undone."
+_CLOSE_WARNING = "The votes cast so far will be counted. This can't be undone."
 
 
 def card(view: DecisionView, *, is_public: bool = False) -> Post:
@@ -134,7 +134,7 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonE
         yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
-        confirm = Confirm("Close the vote?", _COUNTED, "Close vote", "Keep open")
+        confirm = Confirm("Close the vote?", _CLOSE_WARNING, "Close vote", "Keep open")
         yield button("Close vote", CLOSE, value, confirm=confirm)
         warning = f"Voting on {recorded.ref} will stop. Its number won't be reused."
         confirm = Confirm(
@@ -165,7 +165,11 @@ def listing(decisions: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
         rows.append(
             pagination.row(decision_line(entry) + newer, SHOW, entry.decision.number)
         )
-    head = f"*{page.total} decisions*{page.range_text}" if decisions[1:] else "*1 decision*"
+    head = (
+        f"*{page.total} decisions*{page.range_text}"
+        if decisions[1:]
+        else "*1 decision*"
+    )
     return Post.of(head, rows, page.buttons(FEATURE))
 
 
@@ -260,7 +264,7 @@ def votes_form(
     """Return the modal for entering all votes, pre-filled with those already cast."""
     names = {cluster.key: cluster.name for cluster in clusters}
     ballots = [b for b in decision.ballots if b.cluster in names]
-    text = mrkdwn(truncate(decision.decision.text, _SHOWN))
+    text = mrkdwn(truncate(decision.decision.text, _QUOTE))
     blocks: list[Content] = [forms.note(f"*{decision.ref}* {text}")]
     for choice in VoteChoice:
         voters = [b.cluster for b in ballots if b.choice is choice]
@@ -284,7 +288,7 @@ def wording_form(
         fields.input_for(_FIELDS["dissent"], (unsaved or stored).dissent, hint=None),
     ]
     if unsaved is not None:
-        current = mrkdwn(truncate(stored.text, _SHOWN))
+        current = mrkdwn(truncate(stored.text, _QUOTE))
         warning = (
             f":warning: Someone else has just edited this. It now reads: {current}"
         )

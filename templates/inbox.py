@@ -21,17 +21,17 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 from templates.group import members
 from templates.practices import buttons
-from templates.practices.formatting import named
+from templates.practices.formatting import quoted_title
 
 ACCEPT_ALL = "inbox_accept_all"
 ACCEPT_AND_DRAFT = "inbox_accept_and_draft"
 HEADING = "Needs your decision"
-_PREVIEW = 5
-_FULL = 18
-_TITLE = 150
+_PREVIEW_ITEMS = 5
+_MAX_ITEMS = 18
+_MAX_TITLE = 150
 
 
-def blocks(inbox: Inbox, *, limit: int = _PREVIEW) -> list[Block]:
+def blocks(inbox: Inbox, *, limit: int = _PREVIEW_ITEMS) -> list[Block]:
     """Return the inbox with a button for each item, or no blocks if it is empty."""
     if not inbox:
         return []
@@ -39,7 +39,7 @@ def blocks(inbox: Inbox, *, limit: int = _PREVIEW) -> list[Block]:
     more = []
     if 1 < len(inbox.acceptable) <= limit:
         more.append(_accept_all("Accept all practices", ACCEPT_ALL, inbox))
-    if len(inbox) > limit and limit < _FULL:
+    if len(inbox) > limit and limit < _MAX_ITEMS:
         label = f"Show all {len(inbox)}"
         more.append(home_buttons.button(label, home_buttons.INBOX, inbox.sig_id))
     counter = f"{limit} of {len(inbox)}" if len(inbox) > limit else len(inbox)
@@ -50,7 +50,7 @@ def listing(inbox: Inbox) -> Post:
     """Return the inbox as a message of its own."""
     if not inbox:
         return paragraph(f"Nothing needs your decision. {_new_ideas(inbox)}".strip())
-    body = blocks(inbox, limit=_FULL)
+    body = blocks(inbox, limit=_MAX_ITEMS)
     lines = (b.text.text for b in body if isinstance(b, SectionBlock) and b.text)
     text = fallback_text(*filter(None, lines))
     return Post.of("", body, _new_ideas(inbox), text=text)
@@ -58,7 +58,7 @@ def listing(inbox: Inbox) -> Post:
 
 def waiting_for_draft(inbox: Inbox) -> Post | None:
     """List what a draft omits, and offer to accept it and create a new draft."""
-    waiting, ideas = inbox.acceptable[:_FULL], len(inbox.ideas) + inbox.new_ideas
+    waiting, ideas = inbox.acceptable[:_MAX_ITEMS], len(inbox.ideas) + inbox.new_ideas
     note = (
         f"{_ideas(ideas)} not included: no permission to publish yet." if ideas else ""
     )
@@ -69,7 +69,9 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
         f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval* and "
         "not yet in this draft:"
     )
-    lines = [f"• {named(p)}{' (edited)' * p.has_pending_revision}" for p in waiting]
+    lines = [
+        f"• {quoted_title(p)}{' (edited)' * p.has_pending_revision}" for p in waiting
+    ]
     accept = _accept_all("Accept and update draft", ACCEPT_AND_DRAFT, inbox)
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 
@@ -90,7 +92,7 @@ def accepted(total: int, refused: list[str], *, draft_of: int | None) -> Post:
 def reminded(practice: Practice) -> Post:
     """Confirm that the author of an idea will be asked."""
     return paragraph(
-        f"I'll ask the author of {named(practice)} for permission to publish it."
+        f"I'll ask the author of {quoted_title(practice)} for permission to publish it."
     )
 
 
@@ -106,7 +108,7 @@ def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
 
 def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
     """Return a button that accepts only the revisions that were listed."""
-    practices = inbox.acceptable[:_FULL]
+    practices = inbox.acceptable[:_MAX_ITEMS]
     numbers = (number for p in practices for number in (p.id, p.revision))
     return button(text, action_id, inbox.sig_id, *numbers, style="primary")
 
@@ -120,12 +122,12 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
         yield [section(text, members.confirm_button(proposal))]
     for record in inbox.recommendations:
-        title = mrkdwn(truncate(record.recommendation.title, _TITLE))
+        title = mrkdwn(truncate(record.recommendation.title, _MAX_TITLE))
         text = f"*{record.ref}* {title}\nProposed recommendation"
         decide = recommendations.open_button(record)
         yield [section(text, button("Decide", str(decide.action_id), decide.value))]
     for idea in inbox.ideas:
-        text = f"{named(idea)}\nIdea, no permission to publish yet"
+        text = f"{quoted_title(idea)}\nIdea, no permission to publish yet"
         remind = buttons.button("Ask the author", buttons.REMIND, idea)
         yield [section(text, remind if idea.author_user_id else buttons.read(idea))]
 
@@ -138,7 +140,7 @@ def _practice(practice: Practice) -> list[Block]:
     if practice.status is PracticeStatus.UNDER_REVIEW:
         facts.append("(under review)")
     view_button = buttons.compare(practice) if is_edit else buttons.read(practice)
-    text = f"{named(practice)}\n{' '.join(facts)}"
+    text = f"{quoted_title(practice)}\n{' '.join(facts)}"
     return blocks_of(text, buttons.accept(practice), view_button)
 
 

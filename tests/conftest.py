@@ -41,7 +41,7 @@ if os.environ.get("CI"):
 
 # SQLite syncs to disk on each commit, so use a RAM-backed folder if there is one. Files
 # there survive a killed process just as they do on disk.
-if memory := postgres.memory():
+if memory := postgres.ram_folder():
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", memory)
 
 # Only the backup tests need daily backups.
@@ -59,7 +59,7 @@ _NO_SERVER = (
 def pytest_configure(config):
     """Switch to the simulated time before tests are collected."""
     try:
-        moment = moments.read(config.getoption("--at"))
+        moment = moments.parse_moment(config.getoption("--at"))
     except ValueError as error:
         raise pytest.UsageError(f"--at: {error}") from None
     travel = time_machine.travel(moment)

@@ -42,7 +42,7 @@ def current_database(url: str | None, message: str = _NO_GROUP) -> Iterator[Data
 def open_group(url: str | None, sig_id: int | None) -> Iterator[tuple[Database, Sig]]:
     """Open the database and yield it with the requested group, or the only one."""
     with current_database(url) as database:
-        yield database, setup.only(database, sig_id)
+        yield database, setup.get_or_only(database, sig_id)
 
 
 def echo(lines: Iterable[object]) -> None:

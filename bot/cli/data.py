@@ -22,9 +22,9 @@ from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common.database import open_database
 
-_HEAD = 10_000
+_HEAD_BYTES = 10_000
 _SAVE_AS = "Please save it as CSV (UTF-8)."
-_NO_FORM = (
+_SPONSOR_NOT_NEEDED = (
     "{file} is a whole group (JSON), so it doesn't need a sponsor. Run the command "
     "without --sponsor."
 )
@@ -75,7 +75,7 @@ def import_command(
         with current_database(url) as database:
             upload.import_new(database)
     elif sponsor is not None:
-        raise UnavailableError(_NO_FORM.format(file=file))
+        raise UnavailableError(_SPONSOR_NOT_NEEDED.format(file=file))
     else:
         data = read_up_to(file, MAX_BYTES)
         _upgrade(url)
@@ -99,7 +99,7 @@ def _is_exported_table(file: Path) -> bool:
     if file.suffix.lower() != ".csv":
         return False
     # The column headings read the same in every encoding that spreadsheets use.
-    head = read_up_to(file, _HEAD).decode("utf-8-sig", "replace")
+    head = read_up_to(file, _HEAD_BYTES).decode("utf-8-sig", "replace")
     return exchange_tables.table_name(file.name, head) is not None
 
 
@@ -128,7 +128,7 @@ def export_command(
         paths = exchange.export(database, sig, directory)
         if everything:
             paths += (directory / "everything.zip",)
-            sig_id = setup.only(database, sig).id
+            sig_id = setup.get_or_only(database, sig).id
             backups.write(database, system_clock, paths[-1], sig_id=sig_id)
     echo(paths)
 

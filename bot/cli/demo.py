@@ -46,7 +46,7 @@ _WELCOME = (
     "others are doing. Convenor's Home tab shows what needs your attention. As chair, "
     "I use /whitepaper draft to turn it all into our paper."
 )
-_PAPER = (
+_PAPER_COMMENT = (
     "Here's our paper so far. Feel free to edit it, track changes or add comments, "
     "then share it here again."
 )
@@ -129,7 +129,7 @@ def running(
             chair.say(CHANNEL, _WELCOME)
             word, markdown = paper.with_suffix(".docx"), paper.with_suffix(".md")
             file = word if word.exists() else markdown
-            chair.upload(CHANNEL, file.name, file.read_bytes(), comment=_PAPER)
+            chair.upload(CHANNEL, file.name, file.read_bytes(), comment=_PAPER_COMMENT)
             yield replace(stage, paper=paper, meets_at=meets_at)
 
 

@@ -35,8 +35,8 @@ from templates.whitepaper.documents.export import export, file_name, word_file
 # The date that the sample file represents.
 AS_OF = date(2021, 11, 15)
 _WEEK = timedelta(weeks=1)
-_DAYS = frozenset({"due", "done_on", "given_on", "moved_from"})
-_WALL, _INSTANT = "starts_local", "starts_utc"
+_DATE_KEYS = frozenset({"due", "done_on", "given_on", "moved_from"})
+_LOCAL_KEY, _UTC_KEY = "starts_local", "starts_utc"
 
 
 def weeks_until(today: date) -> int:
@@ -52,18 +52,18 @@ def shift_dates(value: Any, weeks: int) -> Any:
     if not isinstance(value, Mapping):
         return value
     shifted = {key: _shift_value(key, item, weeks) for key, item in value.items()}
-    if _INSTANT in shifted:
+    if _UTC_KEY in shifted:
         # The wall time is authoritative; its UTC offset changes with daylight saving.
-        wall = datetime.fromisoformat(shifted[_WALL])
+        wall = datetime.fromisoformat(shifted[_LOCAL_KEY])
         instant = resolve(wall, shifted["tz"]).starts_at
-        shifted[_INSTANT] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
+        shifted[_UTC_KEY] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
     return shifted
 
 
 def _shift_value(key: str, value: Any, weeks: int) -> Any:
-    if key in _DAYS and isinstance(value, str):
+    if key in _DATE_KEYS and isinstance(value, str):
         return (date.fromisoformat(value) + weeks * _WEEK).isoformat()
-    if key == _WALL:
+    if key == _LOCAL_KEY:
         later = datetime.fromisoformat(value) + weeks * _WEEK
         return later.isoformat(timespec="minutes")
     return shift_dates(value, weeks)
@@ -74,7 +74,7 @@ CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
 ZONE = "Europe/Brussels"
 _SATURDAY = 5
-_A_FORTNIGHT, _HALF_A_YEAR = timedelta(days=14), timedelta(days=180)
+_FORTNIGHT, _HALF_YEAR = timedelta(days=14), timedelta(days=180)
 _IN_CONTACT = {"echalliance", "scanbalt"}
 _OFFERS = (
     (
@@ -91,9 +91,9 @@ _OFFERS = (
     ),
     ("need", "cl-dk", "ai", "Data for testing a triage model."),
 )
-_LOCKED = "executive_summary"
+_LOCKED_SECTION = "executive_summary"
 # This user has not replied yet, so there is something to try in the demo.
-_LATE = "UFRANCE"
+_UNANSWERED_USER = "UFRANCE"
 _DAYS_TO_CALL = 2
 
 
@@ -158,7 +158,11 @@ CAST = (
 )
 
 
-_AUTHORS = {user.membership["cluster"]: user.key for user in CAST if "cluster" in user.membership}
+_AUTHORS = {
+    user.membership["cluster"]: user.key
+    for user in CAST
+    if "cluster" in user.membership
+}
 
 
 def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
@@ -168,24 +172,24 @@ def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
         The start of the new group's next meeting.
     """
     with contextlib.suppress(NotFoundError):
-        setup.only(db)
+        setup.get_or_only(db)
         return None
-    sample = json.dumps(sample_of(team_id, today=clock().date())).encode()
+    sample = json.dumps(load_sample(team_id, today=clock().date())).encode()
     exchange.import_file(db, clock, sample)
     for user in CAST:
         if user.is_known:
             onboarding.join(
                 db, clock, user.origin(team_id), nonce=user.user_id, zone=user.zone
             )
-    chair = _chair(db, team_id)
+    chair = _find_chair(db, team_id)
     scheduled = _schedule_calls(db, clock, chair)
     poll = _open_poll(db, clock, chair)
     for user in CAST:
-        has_answered = user.is_known and user.user_id != _LATE
+        has_answered = user.is_known and user.user_id != _UNANSWERED_USER
         caller = callers.find(db, user.origin(team_id)) if has_answered else None
         if caller is not None and caller.actor.cluster_id is not None:
             _answer(db, clock, caller, scheduled.meetings[0], poll)
-    _draft(db, clock, chair)
+    _save_draft(db, clock, chair)
     return scheduled.meetings[0].starts_at
 
 
@@ -194,7 +198,9 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
 
     It is the stored edition, so it can be edited and imported again.
     """
-    edition, images = whitepaper.edition(db, clock, _chair(db, team_id), version="")
+    edition, images = whitepaper.get_edition(
+        db, clock, _find_chair(db, team_id), version=""
+    )
     for file_format in (ExportFormat.MARKDOWN, ExportFormat.HTML):
         path = folder / file_name(edition.version, file_format)
         path.write_bytes(export(edition, file_format, pictures=images).content)
@@ -204,7 +210,7 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
     return path
 
 
-def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
+def load_sample(team_id: str, *, today: date) -> dict[str, Any]:
     """Return the sample group, in the week of ``today``, with the demo's people."""
     weeks = weeks_until(today)
     sample: dict[str, Any] = shift_dates(json.loads(SAMPLE.read_text("utf-8")), weeks)
@@ -218,14 +224,14 @@ def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
     for network in sample["networks"]:
         network["name"] = network["name"].partition(" (in the seed")[0]
         if network["id"] in _IN_CONTACT:
-            network["last_contact_on"] = (today - _A_FORTNIGHT).isoformat()
+            network["last_contact_on"] = (today - _FORTNIGHT).isoformat()
             network["next_step"] = "Ask for one practice"
     for practice in sample["practices"]:
         if author := _AUTHORS.get(practice["cluster"]):
             practice["author"] = author
     for section in sample["white_paper"]["sections"]:
         # One lock shows what it does; the other sections are there to be tried.
-        section["locked"] = section["key"] == _LOCKED
+        section["locked"] = section["key"] == _LOCKED_SECTION
     return sample
 
 
@@ -239,8 +245,8 @@ def _offers(today: date) -> Iterator[dict[str, Any]]:
             "contact": _AUTHORS[cluster],
             "theme": theme,
             "text": text,
-            "stated_on": (today - _A_FORTNIGHT).isoformat(),
-            "until": (today + _HALF_A_YEAR).isoformat(),
+            "stated_on": (today - _FORTNIGHT).isoformat(),
+            "until": (today + _HALF_YEAR).isoformat(),
             "may_print": False,
             "state": "open",
         }
@@ -263,7 +269,7 @@ def _add_demo_users(sample: dict[str, Any], team_id: str) -> None:
             sample["members"].append(member | dict(user.membership) | account)
 
 
-def _chair(db: Database, team_id: str) -> Caller:
+def _find_chair(db: Database, team_id: str) -> Caller:
     caller = callers.find(db, CAST[0].origin(team_id))
     if caller is None:
         raise NotFoundError("The chair of the demo has left the group.")
@@ -291,7 +297,9 @@ def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeeti
 def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:
     defaults = polls.form_defaults(db, clock, chair)
     values = {**defaults.values, "title": "Workshop: next year's priorities"}
-    suggestion = polls.suggest(db, clock, chair, values=values, slot_count=defaults.slot_count)
+    suggestion = polls.suggest(
+        db, clock, chair, values=values, slot_count=defaults.slot_count
+    )
     return polls.open_poll(db, clock, chair, nonce="workshop", values=suggestion.values)
 
 
@@ -305,7 +313,7 @@ def _answer(
     polls.answer(db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers)
 
 
-def _draft(db: Database, clock: Clock, chair: Caller) -> None:
+def _save_draft(db: Database, clock: Clock, chair: Caller) -> None:
     snapshot, as_of = whitepaper.load_snapshot(db, clock, caller=chair)
     draft = documents.build_draft(
         snapshot, as_of=as_of, draw=figures.render_for_readers

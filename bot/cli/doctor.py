@@ -18,7 +18,7 @@ from bot import settings as configuration
 from bot.cli import extras
 from bot.cli.doctor_server import CheckResult, check_backups, check_database, check_port
 from bot.delivery import NotSentError
-from bot.delivery.email import connected
+from bot.delivery.email import connect
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.settings import Settings, SettingsError
@@ -31,14 +31,14 @@ from templates.whitepaper.documents import custom_templates
 # Slack refuses signatures that are older than five minutes.
 _MAX_SKEW_SECONDS = 120
 _MAIL_SECONDS = 10
-_INSTALL = (
+_REINSTALL = (
     "The app has been uninstalled or the workspace is deactivated. Reinstall the app "
     "(OAuth & Permissions) and copy its new token. Messages are held until then."
 )
 _ASK_ADMIN = "Ask a workspace admin for details."
 _BAD_APP_TOKEN = errors.WRONG_TOKEN | {"missing_scope"}
-_GONE = errors.UNINSTALLED | errors.WRONG_TOKEN
-_FAILED = (SlackApiError, *errors.CALL_ERRORS)
+_TOKEN_REJECTED = errors.UNINSTALLED | errors.WRONG_TOKEN
+_SLACK_ERRORS = (SlackApiError, *errors.CALL_ERRORS)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 
@@ -63,31 +63,31 @@ def doctor() -> None:
 
 def run_checks() -> Iterator[CheckResult]:
     """Run the checks, skipping those that depend on a failed one."""
-    yield _time_zones()
+    yield _check_time_zones()
     try:
         settings = configuration.load()
     except SettingsError as error:
         yield CheckResult("Settings", str(error))
         return
     yield CheckResult("Settings")
-    yield from _templates(settings)
+    yield from _check_templates(settings)
     yield (database := check_database(settings))
     yield check_backups(settings, has_database=database.advice is None)
     yield check_port(settings)
-    yield from _mail(settings)
-    yield from _address(settings)
+    yield from _check_mail(settings)
+    yield from _check_public_url(settings)
     if token := settings.slack_bot_token:
         slack = workspaces.client(settings, token.get_secret_value())
-        yield from _slack(settings, slack)
+        yield from _check_slack(settings, slack)
     elif database.advice is None:
-        yield from _hosted(settings)
+        yield from _check_workspaces(settings)
     for extra, feature in extras.missing().items():
         yield CheckResult(
             f"{feature} are off (optional; {extras.install_command(extra)})"
         )
 
 
-def _templates(settings: Settings) -> Iterator[CheckResult]:
+def _check_templates(settings: Settings) -> Iterator[CheckResult]:
     """Check the group's custom templates, if any."""
     folder = settings.convenor_templates
     if folder is None:
@@ -101,13 +101,13 @@ def _templates(settings: Settings) -> Iterator[CheckResult]:
     yield CheckResult(f"White paper templates ({names})")
 
 
-def _mail(settings: Settings) -> Iterator[CheckResult]:
+def _check_mail(settings: Settings) -> Iterator[CheckResult]:
     """Sign in to the mail server, if one is configured, without sending anything."""
     if settings.mail_server is None:
         return
     name = f"Mail server {settings.mail_server.host}"
     try:
-        with connected(settings.mail_server, seconds=_MAIL_SECONDS):
+        with connect(settings.mail_server, seconds=_MAIL_SECONDS):
             yield CheckResult(name)
     except NotSentError as error:
         check = " Check CONVENOR_SMTP_URL: host, port, user and password."
@@ -117,7 +117,7 @@ def _mail(settings: Settings) -> Iterator[CheckResult]:
         )
 
 
-def _address(settings: Settings) -> Iterator[CheckResult]:
+def _check_public_url(settings: Settings) -> Iterator[CheckResult]:
     """Check that links in emails reach the bot, if email is configured."""
     url = settings.convenor_url
     if settings.mail_server is None:
@@ -145,12 +145,12 @@ def _address(settings: Settings) -> Iterator[CheckResult]:
     )
 
 
-def _hosted(settings: Settings) -> Iterator[CheckResult]:
+def _check_workspaces(settings: Settings) -> Iterator[CheckResult]:
     """Check the token of each workspace that has installed the app."""
     address = f"{settings.convenor_url}/slack/install"
     yield CheckResult(f"Workspaces can install the app at {address}")
     if token := settings.slack_app_token:
-        yield _app_token(workspaces.client(settings), token.get_secret_value())
+        yield _check_app_token(workspaces.client(settings), token.get_secret_value())
     if not migrate.is_current(settings.database_url):
         return
     with closing(open_database(settings.database_url)) as database:
@@ -167,16 +167,16 @@ def _hosted(settings: Settings) -> Iterator[CheckResult]:
                     )
             except SettingsError as error:
                 advice = str(error)
-            except _FAILED as error:
+            except _SLACK_ERRORS as error:
                 hint = (
                     "If this persists while the bot is running, ask a workspace "
                     f"admin to open {address}"
                 )
-                advice = _advice_for(error, _GONE, hint)
+                advice = _advice_for(error, _TOKEN_REJECTED, hint)
             yield CheckResult(name, advice)
 
 
-def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
+def _check_slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
     requested_at = system_clock().timestamp()
     try:
         response = client.auth_test()
@@ -185,16 +185,18 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
         yield CheckResult("Bot token", _advice_for(error, errors.WRONG_TOKEN, advice))
         return
     except errors.CALL_ERRORS as error:
-        yield CheckResult("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
+        yield CheckResult(
+            "Bot token", f"{settings.slack_api_url}: {_connection_advice(error)}"
+        )
         return
     yield CheckResult(
         f"Bot token (workspace {response.get('team') or response['team_id']})"
     )
     headers = {name.lower(): value for name, value in response.headers.items()}
-    yield _clock_skew(headers, requested_at)
-    yield from _scopes(headers)
+    yield _check_clock(headers, requested_at)
+    yield from _check_scopes(headers)
     if token := settings.slack_app_token:
-        yield _app_token(client, token.get_secret_value())
+        yield _check_app_token(client, token.get_secret_value())
     channel = settings.convenor_channel
     if channel is None:
         yield CheckResult(
@@ -202,16 +204,16 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
             "in Slack)"
         )
         return
-    yield _channel(client, channel)
+    yield _check_channel(client, channel)
     for chair in settings.convenor_chairs:
-        yield _chair(client, chair)
+        yield _check_chair(client, chair)
 
 
-def _chair(client: WebClient, chair: str) -> CheckResult:
+def _check_chair(client: WebClient, chair: str) -> CheckResult:
     name = f"Chair {chair}"
     try:
         user = client.users_info(user=chair)["user"]
-    except _FAILED as error:
+    except _SLACK_ERRORS as error:
         advice = (
             "No user has this ID. In Slack, open the profile, click the three dots "
             "and select Copy member ID."
@@ -226,11 +228,11 @@ def _chair(client: WebClient, chair: str) -> CheckResult:
     return CheckResult(name)
 
 
-def _channel(client: WebClient, channel: str) -> CheckResult:
+def _check_channel(client: WebClient, channel: str) -> CheckResult:
     name = f"Channel {channel}"
     try:
         info = client.conversations_info(channel=channel)["channel"]
-    except _FAILED as error:
+    except _SLACK_ERRORS as error:
         advice = "Check the ID and make sure the bot is in the channel."
         return CheckResult(name, _advice_for(error, {"channel_not_found"}, advice))
     title = info.get("name", channel)
@@ -242,11 +244,11 @@ def _channel(client: WebClient, channel: str) -> CheckResult:
     return CheckResult(f"{name} (#{title})")
 
 
-def _app_token(client: WebClient, token: str) -> CheckResult:
+def _check_app_token(client: WebClient, token: str) -> CheckResult:
     name = "App-level token for Socket Mode"
     try:
         client.apps_connections_open(app_token=token)
-    except _FAILED as error:
+    except _SLACK_ERRORS as error:
         advice = "It needs the permission connections:write (Basic Information)."
         return CheckResult(name, _advice_for(error, _BAD_APP_TOKEN, advice))
     return CheckResult(name)
@@ -255,23 +257,23 @@ def _app_token(client: WebClient, token: str) -> CheckResult:
 def _advice_for(error: Exception, codes: Collection[str], advice: str) -> str:
     """Return ``advice`` if Slack's error is one of ``codes``, else general advice."""
     if not isinstance(error, SlackApiError):
-        return _reason(error)
+        return _connection_advice(error)
     refusal = errors.classify(error)
     if refusal.code in codes:
         hint = advice
     elif refusal.code in errors.UNINSTALLED:
-        hint = _INSTALL
+        hint = _REINSTALL
     else:
         hint = "Try again in a minute." if refusal.is_temporary else _ASK_ADMIN
     return f"Slack returned {refusal.code}. {hint}"
 
 
-def _reason(error: Exception) -> str:
+def _connection_advice(error: Exception) -> str:
     reason = getattr(error, "reason", None) or type(error).__name__
     return f"Slack isn't responding: {reason}. Is this machine online?"
 
 
-def _scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
+def _check_scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
     granted = {name.strip() for name in headers.get("x-oauth-scopes", "").split(",")}
     if granted == {""}:
         yield CheckResult("Permissions (not reported by this server)")
@@ -287,7 +289,7 @@ def _scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:
             yield CheckResult(f"Permission {scope} is off (optional: {reason})")
 
 
-def _clock_skew(headers: Mapping[str, str], requested_at: float) -> CheckResult:
+def _check_clock(headers: Mapping[str, str], requested_at: float) -> CheckResult:
     if "date" not in headers:
         return CheckResult("Clock (not reported by this server)")
     skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - requested_at)
@@ -297,7 +299,7 @@ def _clock_skew(headers: Mapping[str, str], requested_at: float) -> CheckResult:
     return CheckResult("Clock")
 
 
-def _time_zones() -> CheckResult:
+def _check_time_zones() -> CheckResult:
     try:
         for zone in _ZONES:
             ZoneInfo(zone)

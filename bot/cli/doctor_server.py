@@ -16,8 +16,8 @@ from storage import migrate
 from storage.common.database import open_database
 from storage.common.heartbeat import BackupStatus
 
-_SECONDS = 3
-_LONGEST_ANSWER = 10_000
+_TIMEOUT_SECONDS = 3
+_MAX_RESPONSE_BYTES = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,9 +85,11 @@ def check_port(settings: Settings) -> CheckResult:
 
 def _is_convenor(host: str, port: int) -> bool:
     try:
-        with closing(HTTPConnection(host, port, timeout=_SECONDS)) as connection:
+        with closing(
+            HTTPConnection(host, port, timeout=_TIMEOUT_SECONDS)
+        ) as connection:
             connection.request("GET", "/readyz")
-            body = json.loads(connection.getresponse().read(_LONGEST_ANSWER))
+            body = json.loads(connection.getresponse().read(_MAX_RESPONSE_BYTES))
     except (OSError, HTTPException, ValueError):
         return False
     return isinstance(body, dict) and body.keys() == {"ready", "problems"}

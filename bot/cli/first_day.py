@@ -42,30 +42,30 @@ _GROUP = {
     "objectives": "Share what works in digital healthcare.",
 }
 _LINK = "https://meet.example.org/sig"
-_TYPED = {
+_FORM_VALUES = {
     "title": "Innovation vouchers for hospital pilots",
     "what": "Start-ups get a voucher that pays a hospital to test their product.",
     "where": "Porto, Portugal",
     "result": "14 pilots in two years; 5 led to a contract.",
 }
-_COMMAND = (
+_COMMAND_TEXT = (
     "Digital discharge letters for care homes\n"
     "Hospitals in Bremen, Germany, send discharge letters straight to the care home's "
     "software. The pilot cut phone calls about medication by 40 %."
 )
-_PASTED = (
+_DIRECT_MESSAGE = (
     "Video visits for wound care\n"
     "Location: Odense, Denmark\n"
     "Challenge\nPatients travelled an hour for a ten-minute check.\n"
     "Solution\nHome nurses film the wound while a specialist joins by video.\n"
     "Results\nHospital visits fell by a third in 2025."
 )
-_POSTED = (
+_CHANNEL_MESSAGE = (
     "A test lab for health apps\n"
     "Our project in Braga, Portugal, lets developers try their apps against a copy of "
     "the national health record. It reduced integration time by 55 % in 2025."
 )
-_WORD = (
+_WORD_PARAGRAPHS = (
     "Data stewards for small hospitals",
     "Location: Kiel, Germany",
     "Six small hospitals share two data stewards, who prepare their data for research.",
@@ -73,9 +73,12 @@ _WORD = (
     "All six hospitals now take part in a national registry.",
 )
 _TITLES = (
-    _TYPED["title"],
-    _WORD[0],
-    *(text.partition("\n")[0] for text in (_COMMAND, _PASTED, _POSTED)),
+    _FORM_VALUES["title"],
+    _WORD_PARAGRAPHS[0],
+    *(
+        text.partition("\n")[0]
+        for text in (_COMMAND_TEXT, _DIRECT_MESSAGE, _CHANNEL_MESSAGE)
+    ),
 )
 
 
@@ -155,18 +158,20 @@ def _share_five(
     stage: DemoStage, bruno: SimulatedUser, clara: SimulatedUser, david: SimulatedUser
 ) -> None:
     stage.type_command(bruno, "/practice")
-    _share(stage, bruno, "fills in the form and ticks the box.", _TYPED)
-    stage.narrate(clara, "types /practice, followed by a description:", _COMMAND)
-    clara.command("/practice", _COMMAND, channel=CHANNEL)
+    _share(stage, bruno, "fills in the form and ticks the box.", _FORM_VALUES)
+    stage.narrate(clara, "types /practice, followed by a description:", _COMMAND_TEXT)
+    clara.command("/practice", _COMMAND_TEXT, channel=CHANNEL)
     _share(stage, clara, "checks the prefilled form and ticks the box.")
-    stage.narrate(david, "pastes a description into a message to Convenor:", _PASTED)
-    david.say(stage.slack.workspace.direct_channel(david.id).id, _PASTED)
+    stage.narrate(
+        david, "pastes a description into a message to Convenor:", _DIRECT_MESSAGE
+    )
+    david.say(stage.slack.workspace.direct_channel(david.id).id, _DIRECT_MESSAGE)
     _check_and_share(stage, david, "Video visits")
     stage.narrate(clara, "sends Convenor a Word file.")
     direct = stage.slack.workspace.direct_channel(clara.id).id
     clara.upload(direct, "data-stewards.docx", _word_file())
-    _check_and_share(stage, clara, _WORD[0])
-    message = bruno.say(CHANNEL, _POSTED)
+    _check_and_share(stage, clara, _WORD_PARAGRAPHS[0])
+    message = bruno.say(CHANNEL, _CHANNEL_MESSAGE)
     bruno.message_shortcut(SAVE_SHORTCUT, CHANNEL, message.ts)
     _share(stage, bruno, "chooses [Save as practice] on a message, and ticks the box.")
 
@@ -199,7 +204,9 @@ def _submit(
 def _word_file() -> bytes:
     """Return a minimal Word file; the demo runs without the libraries for Word."""
     schemas = "http://schemas.openxmlformats.org"
-    body = "".join(f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in _WORD)
+    body = "".join(
+        f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in _WORD_PARAGRAPHS
+    )
     main = (
         "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main"
     )

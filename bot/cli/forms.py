@@ -33,7 +33,7 @@ from bot.services import exchange, practices
 from bot.services.actions import common
 from bot.services.group import setup
 from bot.services.group.members import today
-from bot.services.imports.spreadsheets import apply_plan, for_operator
+from bot.services.imports.spreadsheets import apply_plan, operator_caller
 from bot.settings import load_database_url
 from bot.uploads import spreadsheets, workbooks
 from bot.uploads.classification import classify
@@ -53,13 +53,13 @@ commands = typer.Typer(
     help="Collect practices from people outside Slack.", no_args_is_help=True
 )
 _NO_GROUP = "There is no group yet. Run: convenor import FILE.json"
-_NOTHING = "Nothing was imported."
+_NOT_IMPORTED = "Nothing was imported."
 _IN_SLACK = "Send them to Convenor in Slack, where you can check them first."
 _ONLY_TABLES = "To import only its tables, use --as."
-_DOCUMENTS = (".xlsx", ".docx", ".pdf", ".pptx", ".eml")
+_DOCUMENT_SUFFIXES = (".xlsx", ".docx", ".pdf", ".pptx", ".eml")
 _PROSE = {None, ContentKind.PRACTICE}
-_HEAD = 10_000
-_PAPER = b"<!-- sig:begin "
+_HEAD_BYTES = 10_000
+_PAPER_MARKER = b"<!-- sig:begin "
 Encoding = Annotated[
     str | None,
     typer.Option(help="The file's encoding if it is ambiguous, such as cp1250."),
@@ -80,7 +80,7 @@ def form_command(
     themes, group = DEFAULT_THEMES, None
     if migrate.is_current(url):  # use the group's themes if there is a group
         with current_database(url) as database:
-            themes, group = practices.form_for(database, sig)
+            themes, group = practices.offline_form_themes(database, sig)
     elif sig is not None:
         raise NotFoundError(_NO_GROUP)
     name = group.name if group else "our group"
@@ -136,8 +136,8 @@ class FileImport:
     def is_edited_export(self) -> bool:
         """Whether it is an edited copy of a table that was exported from Slack."""
         data = self.source[1] if self.file.exists() else b""
-        is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_export(
-            data[:_HEAD]
+        is_ours = _is_practice_export(data[:_HEAD_BYTES]) or action_tables.is_export(
+            data[:_HEAD_BYTES]
         )
         return is_ours and not workbooks.is_table(data)
 
@@ -147,7 +147,7 @@ class FileImport:
         try:
             offline_form.require_form(self.file.name, 0)
         except InvalidInputError:
-            return self.file.name.lower().endswith(_DOCUMENTS)
+            return self.file.name.lower().endswith(_DOCUMENT_SUFFIXES)
         return True
 
     def import_new(self, db: Database) -> None:
@@ -160,7 +160,7 @@ class FileImport:
         """
         data = self.source[1]
         workbooks.require_size(self.file.stat().st_size, MAX_BYTES)
-        if _PAPER in data and not self.kind:
+        if _PAPER_MARKER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
             raise ConvenorError(f"{self.file} is a draft of the white paper. {advice}")
         classification = self._classify()
@@ -173,7 +173,7 @@ class FileImport:
 
             typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
             whitepaper.import_paper(
-                db, setup.only(db, self.sig_id), self.file, yes=self.yes
+                db, setup.get_or_only(db, self.sig_id), self.file, yes=self.yes
             )
         else:
             self._import_practices(db, classification.text)
@@ -183,7 +183,7 @@ class FileImport:
         name, data = self.source
         if self.kind:
             return Classification(kind=ContentKind.TABLE)
-        is_document = name.lower().endswith(_DOCUMENTS)
+        is_document = name.lower().endswith(_DOCUMENT_SUFFIXES)
         if not is_document and (self.sponsor or self.encoding or not data.strip()):
             is_table = workbooks.is_table(data)
             return Classification(
@@ -202,26 +202,28 @@ class FileImport:
 
     def _import_practices(self, db: Database, text: str) -> None:
         """Import a completed form, or a document that describes one practice."""
-        (name, data), sig = self.source, setup.only(db, self.sig_id)
-        if name.lower().endswith(_DOCUMENTS):
+        (name, data), sig = self.source, setup.get_or_only(db, self.sig_id)
+        if name.lower().endswith(_DOCUMENT_SUFFIXES):
             practice = ParsedPractice(content=run(extract_practice, text))
             parsed = ParsedForm(digest=digest(text), practices=[practice])
         else:
-            questions = offline_form_views.questions(practices.form_for(db, sig.id)[0])
+            questions = offline_form_views.questions(
+                practices.offline_form_themes(db, sig.id)[0]
+            )
             parsed = run(offline_form.read, name, data, questions, page=self.encoding)
         typer.echo(practice_views.plain_text(self.file.name, parsed))
         if not parsed.is_valid:
-            typer.echo(_NOTHING, err=True)
+            typer.echo(_NOT_IMPORTED, err=True)
             raise typer.Exit(1)
-        cluster = practices.sponsor(db, sig, self.sponsor).cluster
+        cluster = practices.find_sponsor(db, sig, self.sponsor).cluster
         if self.yes or typer.confirm(f"Import for {cluster.name}?"):
             self._save_drafts(db, sig, parsed)
         else:
-            typer.echo(_NOTHING)
+            typer.echo(_NOT_IMPORTED)
 
     def _import_table(self, db: Database, data: bytes) -> None:
         """Preview each row of a spreadsheet, ask for confirmation and save."""
-        caller = for_operator(db, setup.only(db, self.sig_id), self.sponsor)
+        caller = operator_caller(db, setup.get_or_only(db, self.sig_id), self.sponsor)
         mapping = ColumnMapping(self.kind) if self.kind else None
         plan = spreadsheets.plan(
             db, system_clock, caller, data, mapping=mapping, page=self.encoding
@@ -234,11 +236,11 @@ class FileImport:
                 )
             )
         else:
-            typer.echo(_NOTHING)
+            typer.echo(_NOT_IMPORTED)
 
     def import_edits(self, db: Database) -> None:
         """Preview the changes in an edited table, ask for confirmation and save."""
-        sig = setup.only(db, self.sig_id)
+        sig = setup.get_or_only(db, self.sig_id)
         edits = _read_edited_table(db, sig, self.source[1])
         typer.echo(returned_views.plain_text(self.file.name, edits))
         if edits.problems:
@@ -271,16 +273,18 @@ class FileImport:
             )
 
 
-def _is_of_practices(data: bytes) -> bool:
+def _is_practice_export(data: bytes) -> bool:
     return reimport.is_table(data, practice_files.COLUMNS)
 
 
 def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
     with db.read() as session:
-        if not _is_of_practices(data):
+        if not _is_practice_export(data):
             names, day = directory(session, sig.id), today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, parties=names)
             action_views = common.views_of(session, sig.id, items, parties=names)
             return run(action_tables.read, data, action_views, names.names, today=day)
-        rows = practice_rows.numbered(session, sig.id)
-    return run(practice_files.read, data, rows, practices.form_for(db, sig.id)[0])
+        rows = practice_rows.list_numbered(session, sig.id)
+    return run(
+        practice_files.read, data, rows, practices.offline_form_themes(db, sig.id)[0]
+    )

@@ -23,12 +23,12 @@ _HEADINGS = {
 }
 
 
-def as_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
+def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     """Return the meeting, who was present, the decisions and the actions."""
     draft, meeting = preview.draft, meeting or preview.meeting
     value = {
         "meeting": str(meeting.ref) if meeting else None,
-        "present": [*_present(preview), *draft.strangers],
+        "present": [*_attendees(preview), *draft.strangers],
         "decisions": [
             {"text": item.text, "selected": item.selected}
             for item in _items_of_kind(preview, NotesItemKind.DECISION)
@@ -46,12 +46,12 @@ def as_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     return json.dumps(value, ensure_ascii=False, indent=2)
 
 
-def as_lines(preview: NotesPreview) -> Iterator[str]:
+def preview_lines(preview: NotesPreview) -> Iterator[str]:
     """Yield the preview as text; [x] marks what will be saved."""
     draft, meeting = preview.draft, preview.meeting
     name = f"{meeting.ref} {meeting.title}" if meeting else "A new meeting"
     yield f"{name}, {long_date(draft.held_on)}"
-    yield f"Present: {', '.join(_present(preview)) or 'no members named'}"
+    yield f"Present: {', '.join(_attendees(preview)) or 'no members named'}"
     if draft.attendance.apologies:
         yield f"Apologies: {', '.join(_names(preview, draft.attendance.apologies))}"
     if draft.strangers:
@@ -116,7 +116,7 @@ def _names(preview: NotesPreview, keys: Iterable[str]) -> list[str]:
     ]
 
 
-def _present(preview: NotesPreview) -> list[str]:
+def _attendees(preview: NotesPreview) -> list[str]:
     attendance = preview.draft.attendance
     return _names(preview, (*attendance.present, *attendance.external_present))
 

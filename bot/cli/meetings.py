@@ -26,7 +26,7 @@ from bot.domain.minutes.drafts import NotesPreview
 from bot.services.group import owners
 from bot.services.group.callers import Caller
 from bot.services.group.owners import SlackNames
-from bot.services.imports.spreadsheets import for_operator
+from bot.services.imports.spreadsheets import operator_caller
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts, offline
 from bot.settings import SettingsError, load
@@ -37,7 +37,7 @@ from templates.minutes import document
 commands = typer.Typer(
     help="Create minutes from a file of notes.", no_args_is_help=True
 )
-_AT_ONCE = 8
+_LOOKUP_THREADS = 8
 
 
 @commands.command("import")
@@ -73,15 +73,18 @@ def import_notes(
     with ExitStack() as stack:
         try:
             db, group = stack.enter_context(open_group(database_url, sig))
-            chair = for_operator(db, group, None)
+            chair = operator_caller(db, group, None)
         except NotFoundError as error:
             if not is_preview or number or sig:
                 raise
             typer.echo(f"Names are shown as written. {error}", err=True)
-            _show(offline.without_group(text, system_clock().date()), as_json=as_json)
+            _show(
+                offline.preview_without_group(text, system_clock().date()),
+                as_json=as_json,
+            )
             return
         names = _slack_names(db, chair)
-        preview = offline.preview(
+        preview = offline.preview_file(
             db, system_clock, chair, text=text, names=names, name=file.name, held=number
         )
         if is_preview:
@@ -101,17 +104,17 @@ def _slack_names(db: Database, chair: Caller) -> SlackNames:
     if settings.slack_bot_token is None:
         return {}
     client = workspaces.client(settings, settings.slack_bot_token.get_secret_value())
-    ids = owners.accounts(db, system_clock, chair)
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
-        names = pool.map(partial(lookups.names_of, client), ids)
+    ids = owners.user_ids(db, system_clock, chair)
+    with ThreadPoolExecutor(_LOOKUP_THREADS) as pool:
+        names = pool.map(partial(lookups.profile_names, client), ids)
         return {user: name[0] for user, name in zip(ids, names, strict=True) if name}
 
 
 def _show(preview: NotesPreview, *, as_json: bool) -> None:
     echo(
-        [meeting_preview.as_json(preview)]
+        [meeting_preview.preview_json(preview)]
         if as_json
-        else meeting_preview.as_lines(preview)
+        else meeting_preview.preview_lines(preview)
     )
     for remark in meeting_preview.remarks(preview, with_earlier=as_json):
         typer.echo(remark, err=True)
@@ -141,10 +144,10 @@ def _save(
     if not (yes or typer.confirm("Save?")):
         typer.echo("Nothing was saved.")
         return
-    drafts.keep(db, system_clock, chair, draft=preview.draft)
+    drafts.store(db, system_clock, chair, draft=preview.draft)
     saved = note_commands.save(
         db, system_clock, chair, token=preview.draft.token, compose=document.compose
     )
     if as_json:  # a new meeting has no number until it is saved
-        typer.echo(meeting_preview.as_json(preview, saved.record.meeting))
+        typer.echo(meeting_preview.preview_json(preview, saved.record.meeting))
     typer.echo(meeting_preview.saved_summary(saved), err=as_json)

@@ -13,7 +13,7 @@ from bot.services import whitepaper
 from templates.whitepaper import site as pages
 
 # Lists the files written, so that the next run can remove what is no longer public.
-_WRITTEN = ".convenor-site"
+_INDEX_FILE = ".convenor-site"
 
 
 def site(
@@ -28,7 +28,7 @@ def site(
         published = whitepaper.latest_published(database, group.id)
     files = pages.files(draft, pictures, published)
     _remove_obsolete(folder, files)
-    write_all(folder, {_WRITTEN: "\n".join(files).encode(), **files})
+    write_all(folder, {_INDEX_FILE: "\n".join(files).encode(), **files})
     typer.echo(f"Practices: {draft.counts.practices}. Open {folder / 'index.html'}")
     if published is None:
         typer.echo("The white paper will be included once it has been published.")
@@ -36,7 +36,7 @@ def site(
 
 def _remove_obsolete(folder: Path, names: Collection[str]) -> None:
     """Delete obsolete files of the previous run; refuse to overwrite any others."""
-    index = folder / _WRITTEN
+    index = folder / _INDEX_FILE
     previous = set(index.read_text().split("\n")) if index.exists() else set()
     existing = {path.name for path in folder.glob("*")}
     if others := sorted(existing.intersection(names) - previous):

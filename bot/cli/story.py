@@ -24,8 +24,8 @@ from templates.meetings.rsvps import YES
 from templates.whitepaper.imports import APPLY
 
 # Longer messages are truncated to keep the walkthrough short.
-_LINES = 6
-_WIDTH = 200
+_MAX_LINES = 6
+_MAX_WIDTH = 200
 _DRAFT_SECONDS = 120
 
 _TITLE = "Remote heart checks in villages without a doctor"
@@ -36,10 +36,10 @@ _IDEA: Mapping[str, Any] = {
     "where": "Estonia",
     "result": "412 checks in 2025; 37 people were referred to hospital in time.",
 }
-_WANTED = "send the figures for the remote checks"
+_TASK = "send the figures for the remote checks"
 # Falls on the group's meeting day, and therefore on a working day.
-_DAYS = timedelta(days=8)
-_POINT = "Licence for the paper"
+_DUE_IN = timedelta(days=8)
+_AGENDA_ITEM = "Licence for the paper"
 _SENTENCE = "Members with good contacts in a network introduce the group to it."
 _SECTION = "networks"
 
@@ -125,11 +125,13 @@ class DemoStage:
         lines = [
             text_content(mrkdwn(line, context)).rstrip() for line in text.splitlines()
         ]
-        for line in lines[:_LINES]:
-            text_line = line if len(line) <= _WIDTH else f"{line[:_WIDTH].rstrip()} …"
+        for line in lines[:_MAX_LINES]:
+            text_line = (
+                line if len(line) <= _MAX_WIDTH else f"{line[:_MAX_WIDTH].rstrip()} …"
+            )
             typer.echo(f"  | {text_line}")
-        if len(lines) > _LINES:
-            typer.echo(f"  | … and {len(lines) - _LINES} more lines")
+        if len(lines) > _MAX_LINES:
+            typer.echo(f"  | … and {len(lines) - _MAX_LINES} more lines")
 
 
 def play(stage: DemoStage) -> None:
@@ -187,15 +189,15 @@ def _accept(stage: DemoStage, author: SimulatedUser, chair: SimulatedUser) -> No
 
 
 def _propose(stage: DemoStage, secretariat: SimulatedUser) -> None:
-    stage.type_command(secretariat, "/meeting", f"agenda {_POINT}")
-    stage.wait_for_modal(secretariat, _POINT)
+    stage.type_command(secretariat, "/meeting", f"agenda {_AGENDA_ITEM}")
+    stage.wait_for_modal(secretariat, _AGENDA_ITEM)
     secretariat.fill({"minutes": "10"})
     expect(not secretariat.submit().errors, "the agenda")
-    agenda = stage.ephemeral(secretariat, _POINT, "minutes allocated")
+    agenda = stage.ephemeral(secretariat, _AGENDA_ITEM, "minutes allocated")
     lines = [
         line
         for line in agenda.text.splitlines()
-        if any(part in line for part in ("Agenda for", "allocated", _POINT))
+        if any(part in line for part in ("Agenda for", "allocated", _AGENDA_ITEM))
     ]
     narration = "enters a duration and sees the agenda:"
     stage.narrate(secretariat, narration, "\n".join(lines))
@@ -219,8 +221,8 @@ def _attend(stage: DemoStage, member: SimulatedUser) -> None:
 
 def _act(stage: DemoStage, chair: SimulatedUser, owner: SimulatedUser) -> None:
     """Turn a request in the channel into an action item, and complete it."""
-    due = (stage.clock.now() + _DAYS).date()
-    text = f"@{owner.user.name} {_WANTED} by {due:%-d %B}"
+    due = (stage.clock.now() + _DUE_IN).date()
+    text = f"@{owner.user.name} {_TASK} by {due:%-d %B}"
     stage.narrate(chair, "writes in the channel:", text)
     message = chair.say(CHANNEL, text)
     stage.narrate(
@@ -229,13 +231,13 @@ def _act(stage: DemoStage, chair: SimulatedUser, owner: SimulatedUser) -> None:
         "due date are already filled in.",
     )
     chair.message_shortcut(SAVE_ACTION_SHORTCUT, CHANNEL, message.ts)
-    stage.wait_for_modal(chair, _WANTED)
+    stage.wait_for_modal(chair, _TASK)
     expect(due.isoformat() in str(chair.view), "the due date")
     expect(not chair.submit().errors, "the action item")
-    card = stage.message(owner, _WANTED, DONE)
+    card = stage.message(owner, _TASK, DONE)
     stage.narrate(owner, "sees in the channel:", card.text)
     owner.press(card, DONE)
-    done = stage.message(owner, _WANTED, "white_check_mark")
+    done = stage.message(owner, _TASK, "white_check_mark")
     stage.narrate(owner, "sends the figures, presses [Done] and sees:", done.text)
 
 
@@ -263,7 +265,7 @@ def save_draft(
     stage: DemoStage, chair: SimulatedUser, folder: str, *passages: str
 ) -> list[Path]:
     """Wait for a draft that contains these passages; save and return its files."""
-    message = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
+    message = stage.slack.wait_until(lambda: _latest_draft(chair), _DRAFT_SECONDS)
     stage.narrate(chair, "sees in the channel:", message.text)
     directory, paths = stage.folder / folder, []
     directory.mkdir(exist_ok=True)
@@ -276,7 +278,7 @@ def save_draft(
     return paths
 
 
-def _draft(chair: SimulatedUser) -> SlackMessage | None:
+def _latest_draft(chair: SimulatedUser) -> SlackMessage | None:
     """Return the bot's latest message with a Markdown draft attached."""
     for message in reversed(chair.messages(CHANNEL)):
         is_paper = any(file.name.endswith(".md") for file in message.files)

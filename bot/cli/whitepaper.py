@@ -23,7 +23,7 @@ from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.group.models import Sig
-from bot.domain.practices.images import ALT_LIMIT, Picture, name_of
+from bot.domain.practices.images import ALT_LIMIT, Picture, image_name
 from bot.domain.practices.images import MAX_BYTES as PICTURE_BYTES
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
@@ -118,7 +118,7 @@ def write(
         paper, images = build_draft(database, group, as_of)
         editable_formats = {ExportFormat.MARKDOWN, ExportFormat.DOCX} & {*formats}
         if editable_formats and kind is PublicationKind.REPORT:
-            whitepaper_rules.remember_export(database, group.id, paper.markdown)
+            whitepaper_rules.save_export_base(database, group.id, paper.markdown)
     files = publications.files(paper, kind, images, forms=formats, numbers=numbers)
     return write_all(output, files)
 
@@ -159,7 +159,7 @@ def picture(
         submitted = whitepaper.snapshot_for_operator(database, group.id).practices
         if number and number not in {practice.number for practice in submitted}:
             raise NotFoundError(f"This group has no submitted practice P-{number}.")
-        new = Picture(name=name_of(number), alt=alt_text, content=content)
+        new = Picture(name=image_name(number), alt=alt_text, content=content)
         image_service.save_all(database, group.id, [new])
     typer.echo("Image saved. It will appear in the booklet, slides and website.")
 
@@ -186,7 +186,12 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
     data = read_up_to(file, MAX_BYTES)
     custom = custom_templates.load(load_templates_folder())
     data, notes = whitepaper_rules.parse_upload(
-        database, sig.id, data, custom, name=file.name, sidecar_files=_pictures(file, data)
+        database,
+        sig.id,
+        data,
+        custom,
+        name=file.name,
+        sidecar_files=_pictures(file, data),
     )
     preview = whitepaper_imports.preview_import_as(
         database, sig, file_name=file.name, data=data, notes=notes

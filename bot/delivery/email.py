@@ -40,21 +40,21 @@ from templates.email.messages import (
 logger = logging.getLogger(__name__)
 # The total time a worker may spend on one email.
 LEASE = timedelta(hours=1)
-_SECONDS = 5 * 60
+_REPLY_TIMEOUT = 5 * 60
 _DATA_TIMEOUT = 10 * 60
 _QUIT_TIMEOUT = 5
 # The time allowed before sending the body, which itself takes up to half an hour.
 _ENVELOPE_TIMEOUT = LEASE / 2
 # Retries back off to about every two hours. Many servers greylist unknown senders, and
 # an outage can last days (RFC 5321, section 4.5.4.1).
-_LATER = timedelta(minutes=5)
-_RETRY_DELAYS = (_LATER, 3 * _LATER, 9 * _LATER, 27 * _LATER)
-_DAYS = timedelta(days=5)
+_FIRST_RETRY = timedelta(minutes=5)
+_RETRY_DELAYS = (_FIRST_RETRY, 3 * _FIRST_RETRY, 9 * _FIRST_RETRY, 27 * _FIRST_RETRY)
+_RETRY_PERIOD = timedelta(days=5)
 _NAMESPACE = uuid.UUID("c2f0a1de-93f1-4c0e-8d0f-0f5c6b8f6a7d")
 _PERMANENT_ERROR = 500
 _UNCONFIRMED = "I couldn't confirm whether the email was sent"
 _RETRIES_EXHAUSTED = "the mail server didn't accept it after several attempts"
-_NO_ADDRESS = "the mail server rejected this address ({})"
+_ADDRESS_REJECTED = "the mail server rejected this address ({})"
 # Exchange Online: "550 5.7.30 Basic authentication is not supported for Client
 # Submission", "535 5.7.139 … SmtpClientAuthentication is disabled for the Tenant".
 _PASSWORDS_OFF = re.compile(
@@ -62,11 +62,11 @@ _PASSWORDS_OFF = re.compile(
     r"|security defaults",
     re.IGNORECASE,
 )
-_MICROSOFT = (
+_MICROSOFT_HINT = (
     "Microsoft 365 no longer accepts a password for sending mail. Use a Microsoft 365 "
     "connector, Azure Communication Services or another mail service (docs/e-mail.md)"
 )
-_REFUSED = "the mail server rejected this email ({})"
+_REJECTED = "the mail server rejected this email ({})"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,13 +119,15 @@ class EmailSender:
         mailbox = email_notifications.mailbox_of(self.db, message)
         links = EmailLinks(self.url, mailbox) if self.url and mailbox else None
         if message.kind is MessageKind.LETTER:
-            content = email_notifications.for_message(
+            content = email_notifications.load_message(
                 self.db, message, now=headers["date"]
             )
             if content is None or links is None:
                 return None
-            return request_email(content, links, **headers | {"to": links.mailbox.address})
-        invitation = calendars.mail_for_message(self.db, message, now=headers["date"])
+            return request_email(
+                content, links, **headers | {"to": links.mailbox.address}
+            )
+        invitation = calendars.load_email(self.db, message, now=headers["date"])
         return (
             invitation_email(
                 invitation[0], links=links, **headers | {"to": invitation[1]}
@@ -140,7 +142,7 @@ class EmailSender:
         with self._connect(server, now) as smtp:
             self._send_envelope(smtp, address)
             if self.clock() - now > _ENVELOPE_TIMEOUT:
-                raise NotSentError("the mail server was too slow", wait=_LATER)
+                raise NotSentError("the mail server was too slow", wait=_FIRST_RETRY)
             _send_body(smtp, data)
 
     @contextmanager
@@ -151,7 +153,7 @@ class EmailSender:
         self.paused_until.clear()
         with ExitStack() as stack:
             try:
-                smtp = stack.enter_context(connected(server, self.context))
+                smtp = stack.enter_context(connect(server, self.context))
             except NotSentError as error:
                 self.paused_until.append(now + error.wait)
                 raise
@@ -159,18 +161,18 @@ class EmailSender:
 
     def _send_envelope(self, smtp: smtplib.SMTP, address: str) -> None:
         try:
-            _require(smtp.mail(str(self.mail_from))[0], rejection=_REFUSED)
-            _require(smtp.rcpt(address)[0], rejection=_NO_ADDRESS)
+            _check_reply(smtp.mail(str(self.mail_from))[0], rejection=_REJECTED)
+            _check_reply(smtp.rcpt(address)[0], rejection=_ADDRESS_REJECTED)
         except OSError as error:
             raise _not_sent(error) from None
 
 
 @contextmanager
-def connected(
+def connect(
     server: MailServer,
     context: ssl.SSLContext | None = None,
     *,
-    seconds: float = _SECONDS,
+    seconds: float = _REPLY_TIMEOUT,
 ) -> Iterator[smtplib.SMTP]:
     """Open an encrypted, authenticated connection to the server.
 
@@ -189,7 +191,7 @@ def connected(
     finally:
         # The email has been accepted by now, so the reply to QUIT does not matter.
         with suppress(OSError):
-            _wait_at_most(smtp, _QUIT_TIMEOUT)
+            _set_timeout(smtp, _QUIT_TIMEOUT)
             smtp.quit()
         smtp.close()
 
@@ -216,7 +218,7 @@ def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtpli
     return smtp
 
 
-def _wait_at_most(smtp: smtplib.SMTP, seconds: float) -> None:
+def _set_timeout(smtp: smtplib.SMTP, seconds: float) -> None:
     if smtp.sock is not None:
         smtp.sock.settimeout(seconds)
 
@@ -229,14 +231,14 @@ def _send_body(smtp: smtplib.SMTP, data: bytes) -> None:
         UndeliverableError: The error is permanent, or the connection dropped first.
     """
     try:
-        _wait_at_most(smtp, _DATA_TIMEOUT)
+        _set_timeout(smtp, _DATA_TIMEOUT)
         code, _ = smtp.data(data)
     except smtplib.SMTPDataError as error:
         code = error.smtp_code
     except OSError:
         logger.warning("No reply from the mail server; the email may have been sent.")
         raise UndeliverableError(_UNCONFIRMED) from None
-    _require(code, rejection=_REFUSED)
+    _check_reply(code, rejection=_REJECTED)
 
 
 def _retry_delay(message: OutboxMessage, *, now: datetime) -> timedelta:
@@ -247,25 +249,27 @@ def _retry_delay(message: OutboxMessage, *, now: datetime) -> timedelta:
     Raises:
         UndeliverableError: There are no attempts left.
     """
-    deadline = (message.first_tried_at or now) + _DAYS
-    deadline = min(deadline, message.not_after or deadline) - _LATER
+    deadline = (message.first_tried_at or now) + _RETRY_PERIOD
+    deadline = min(deadline, message.not_after or deadline) - _FIRST_RETRY
     if now >= deadline:
         raise UndeliverableError(_RETRIES_EXHAUSTED)
     return min(_RETRY_DELAYS[: message.attempts][-1], deadline - now)
 
 
-def _require(code: int, *, rejection: str) -> None:
+def _check_reply(code: int, *, rejection: str) -> None:
     """Raise unless the SMTP reply code means success (RFC 5321, section 4.2.1)."""
     if code in {250, 251, 252}:
         return
     if code >= _PERMANENT_ERROR:
         raise UndeliverableError(rejection.format(code))
-    raise NotSentError(f"the mail server replied with code {code}", wait=_LATER)
+    raise NotSentError(f"the mail server replied with code {code}", wait=_FIRST_RETRY)
 
 
 def _not_sent(error: Exception) -> NotSentError:
     code = getattr(error, "smtp_code", "")
     if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
-        return NotSentError(_MICROSOFT, wait=_LATER)
+        return NotSentError(_MICROSOFT_HINT, wait=_FIRST_RETRY)
     reason = f"{type(error).__name__} {code}".strip()
-    return NotSentError(f"no connection to the mail server ({reason})", wait=_LATER)
+    return NotSentError(
+        f"no connection to the mail server ({reason})", wait=_FIRST_RETRY
+    )

@@ -25,7 +25,7 @@ from templates.common.files import OutgoingFile
 from templates.meetings.invitations import ics_file
 from templates.surveys import files as survey_files
 
-_DOUBTFUL = "Could not check whether the file was uploaded"
+_UNVERIFIED = "Could not check whether the file was uploaded"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,7 +56,7 @@ class FileUploader:
         thread_ts = None if is_below else notice_ts
         if message.is_uncertain:
             messages = history(workspace.client, channel, thread_ts, notice_ts)
-            if file_id := _find(messages, files[0].name, workspace.bot_user_id):
+            if file_id := _find_file(messages, files[0].name, workspace.bot_user_id):
                 return file_id
         response = workspace.client.files_upload_v2(
             file_uploads=[file.upload for file in files],
@@ -68,9 +68,9 @@ class FileUploader:
     def _files(self, message: OutboxMessage) -> Sequence[OutgoingFile]:
         """Generate a message's files from current data."""
         if message.kind is MessageKind.CALL_FILES:
-            answers = surveys.for_message(self.db, message)
+            answers = surveys.load_message(self.db, message)
             return survey_files.files(answers) if answers else ()
-        invitation = calendars.file_for_message(self.db, message, now=self.clock())
+        invitation = calendars.load_file(self.db, message, now=self.clock())
         if invitation is None:
             return ()
         content = ics_file(invitation, mail_from=self.mail_from)
@@ -78,7 +78,7 @@ class FileUploader:
         return (OutgoingFile(name=name, title=name, content=content, description=""),)
 
 
-def _find(
+def _find_file(
     messages: Iterable[Mapping[str, Any]], name: str, bot: str | None
 ) -> str | None:
     """Return the id of the bot's file with this name, if it has been uploaded."""
@@ -88,6 +88,6 @@ def _find(
                 return str(file["id"])
     except SlackApiError as error:
         if errors.classify(error).is_unavailable:
-            raise UndeliverableError(_DOUBTFUL) from None
+            raise UndeliverableError(_UNVERIFIED) from None
         raise
     return None

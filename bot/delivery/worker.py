@@ -36,11 +36,11 @@ LEASE = timedelta(seconds=60)
 # lease left, another worker may look the message up before the post has arrived.
 _MARGIN = 3
 _NEVER_POSTED = {MessageState.CANCELLED, MessageState.MISSED, MessageState.FAILED}
-_SUMMARIES = {MessageKind.ACTION_DIGEST, MessageKind.ACTION_DIGEST_REFRESH}
+_DIGESTS = {MessageKind.ACTION_DIGEST, MessageKind.ACTION_DIGEST_REFRESH}
 _TOO_LATE = "too late to be useful"
 # Temporary errors are retried after 1, 1, 3, 7... minutes, for almost a day.
-_TRIES = 28
-_LONGEST_PAUSE = timedelta(hours=1)
+_MAX_ATTEMPTS = 28
+_MAX_BACKOFF = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +89,7 @@ class OutboxWorker:
         scheme, _, address = message.recipient.partition(":")
         workspace = self.workspaces.of_message(message)
         if workspace is None:
-            self._retry_at(message, self.clock() + _LONGEST_PAUSE, is_attempt=False)
+            self._retry_at(message, self.clock() + _MAX_BACKOFF, is_attempt=False)
         elif address:
             self._send_by_carrier(message, scheme)
         elif message.kind in UPDATES:
@@ -119,7 +119,7 @@ class OutboxWorker:
             ):
                 logger.info("Message %s is held back by the weekly limit.", message.id)
             elif self._has_time(since=now):
-                post = notices.marked_late(post, late=now - message.due_at > LATE)
+                post = notices.mark_late(post, late=now - message.due_at > LATE)
                 self._confirm(message, *poster.post(message, post, destination))
         except SlackApiError as error:
             self._handle_error(message, errors.classify(error))
@@ -131,7 +131,7 @@ class OutboxWorker:
     def _render(self, message: OutboxMessage) -> Post | None:
         """Render a message; a weekly digest includes the deferred ones."""
         post = RENDERERS[message.kind](self.db, message)
-        if post is None or message.kind not in _SUMMARIES:
+        if post is None or message.kind not in _DIGESTS:
             return post
         deferred = message_limits.included_in_digest(self.db, message) or ()
         return with_deferred(
@@ -221,7 +221,7 @@ class OutboxWorker:
                 failure.code,
             )
             self._retry_at(message, now + self.lease, is_attempt=False)
-        elif not failure.is_temporary or message.attempts >= _TRIES:
+        elif not failure.is_temporary or message.attempts >= _MAX_ATTEMPTS:
             self._fail(message, self._reason(message, failure))
         else:
             logger.info("Message %s will be retried: %s", message.id, failure.code)
@@ -245,8 +245,8 @@ class OutboxWorker:
 
     def _backoff(self, message: OutboxMessage) -> timedelta:
         """Return the exponential backoff for a message's next attempt."""
-        doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
-        return min(self.lease * doubled, _LONGEST_PAUSE)
+        doubled = (1 << min(message.attempts - 1, _MAX_ATTEMPTS)) - 1
+        return min(self.lease * doubled, _MAX_BACKOFF)
 
     def _retry_uncertain(self, message: OutboxMessage, reason: str) -> None:
         """Retry after one lease, with a lookup first: Slack may have the message."""
@@ -296,7 +296,11 @@ class OutboxWorker:
                 )
             elif until is not None:
                 outbox.hold(
-                    session, message, worker=self.worker, until=until, is_attempt=is_attempt
+                    session,
+                    message,
+                    worker=self.worker,
+                    until=until,
+                    is_attempt=is_attempt,
                 )
 
     def _finish(self, message: OutboxMessage, state: MessageState, reason: str) -> None:

@@ -42,7 +42,7 @@ def _read(name: str, data: bytes) -> str:
     if data.startswith(b"PK\x03\x04"):
         return office.read(data, _SAVE_AS)
     if data.startswith(_OLE):
-        raise unreadable_file(_why_not_ole(data))
+        raise unreadable_file(_ole_error_message(data))
     if _PDF.match(data[:1024].lstrip()) or (
         name.lower().endswith(".pdf") and _PDF.search(data[:1024])
     ):
@@ -55,7 +55,7 @@ def _read(name: str, data: bytes) -> str:
     return eml.read_html(text) if _HTML.match(text) else text
 
 
-def _why_not_ole(data: bytes) -> str:
+def _ole_error_message(data: bytes) -> str:
     if _OUTLOOK in data:
         return (
             "I can't read Outlook (.msg) files. Please save the email as .eml or PDF, "

@@ -7,11 +7,11 @@ from itertools import pairwise
 
 from bot.domain.common.errors import InvalidInputError
 
-_DEEPEST = 6
-_LONGEST_HEADING = 200
-_LONGEST_BOLD_HEADING = 100
-_LARGER = 1.15
-_OPENING = 12  # the title is the largest text among this many opening paragraphs
+_MAX_DEPTH = 6
+_MAX_HEADING_LENGTH = 200
+_MAX_BOLD_HEADING = 100
+_HEADING_SIZE_RATIO = 1.15
+_TITLE_WINDOW = 12  # the title is the largest text among this many opening paragraphs
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,16 +56,21 @@ def with_visual_headings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
         if not block.level and not block.is_row:
             fonts[block.size, block.is_bold] += len(block.text)
     size, is_bold = max(fonts, key=fonts.__getitem__, default=(0, False))
-    opening = [block.size for block in blocks if block.text.strip()][:_OPENING]
+    opening = [block.size for block in blocks if block.text.strip()][:_TITLE_WINDOW]
     largest = max(opening, default=0)
 
     def level(block: TextBlock) -> int:
         text = block.text.strip()
-        if block.level or block.depth or block.is_row or len(text) > _LONGEST_HEADING:
+        if (
+            block.level
+            or block.depth
+            or block.is_row
+            or len(text) > _MAX_HEADING_LENGTH
+        ):
             return block.level
-        if size and block.size > size * _LARGER:
+        if size and block.size > size * _HEADING_SIZE_RATIO:
             return 1 if block.size >= largest else 2
-        is_short = len(text) <= _LONGEST_BOLD_HEADING and not text.endswith(".")
+        is_short = len(text) <= _MAX_BOLD_HEADING and not text.endswith(".")
         return 3 if block.is_bold and not is_bold and is_short else 0
 
     return [replace(block, level=level(block)) for block in blocks]
@@ -91,7 +96,7 @@ def unreadable_file(message: str) -> InvalidInputError:
 def _as_markdown(block: TextBlock) -> str:
     line = " ".join(block.text.split())
     if block.level:
-        return f"{'#' * min(block.level, _DEEPEST)} {line}"
+        return f"{'#' * min(block.level, _MAX_DEPTH)} {line}"
     if block.depth:
-        return f"{'  ' * (min(block.depth, _DEEPEST) - 1)}- {line}"
+        return f"{'  ' * (min(block.depth, _MAX_DEPTH) - 1)}- {line}"
     return "\n".join(filter(None, map(str.strip, block.text.split("\n"))))

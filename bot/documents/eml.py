@@ -18,8 +18,8 @@ from bot.domain.common.encodings import decode
 _HEADER = re.compile(rb"^([\w-]+):", re.MULTILINE)
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
 # A pasted email has "From:" and "Subject:" too, but none of these.
-_TECHNICAL = {b"mime-version", b"message-id", b"received", b"content-type"}
-_ADVICE = "Please paste its text instead."
+_TECHNICAL_HEADERS = {b"mime-version", b"message-id", b"received", b"content-type"}
+_PASTE_HINT = "Please paste its text instead."
 _INVISIBLE = {"title", "style", "script", "template", "noscript"}
 _HEADINGS = {f"h{level}": level for level in range(1, 7)}
 _BLOCKS = {"p", "div", "li", "ul", "ol", "blockquote", "pre", "dt", "dd", *_HEADINGS}
@@ -34,7 +34,7 @@ def is_message(data: bytes) -> bool:
     names = {name.lower() for name in _HEADER.findall(head)}
     starts = _HEADER.match(head) or head.startswith(b"From ")
     has_sender = names & {b"from", b"subject"}
-    return bool(starts and has_sender and names & _TECHNICAL)
+    return bool(starts and has_sender and names & _TECHNICAL_HEADERS)
 
 
 def read(data: bytes) -> str:
@@ -53,10 +53,10 @@ def read(data: bytes) -> str:
         try:
             text = content.decode(body.get_content_charset() or "utf-8")
         except (LookupError, ValueError):  # mail programs often declare it wrongly
-            text = decode(content, _ADVICE).text
+            text = decode(content, _PASTE_HINT).text
     # The header parser raises all of these on malformed input.
     except (MessageError, LookupError, ValueError, AttributeError, RecursionError):
-        raise unreadable_file(f"This email is damaged. {_ADVICE}") from None
+        raise unreadable_file(f"This email is damaged. {_PASTE_HINT}") from None
     is_html = body.get_content_subtype() == "html"
     return f"{subject}\n\n{read_html(text) if is_html else text}"
 
@@ -71,7 +71,7 @@ def read_html(html: str) -> str:
         AssertionError,
         ValueError,
     ):  # html.parser raises these for a malformed declaration
-        raise unreadable_file(f"This file is damaged. {_ADVICE}") from None
+        raise unreadable_file(f"This file is damaged. {_PASTE_HINT}") from None
     reader.end_row()
     return as_text(reader.blocks)
 

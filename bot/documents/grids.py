@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-_THIN = 2.5  # points; a border is a line, or a rectangle no thicker than this
-_MOST_RULES = 3000  # a page with more is a drawing
-_FEWEST_BORDERS = 3  # two are only a frame
+_MAX_THICKNESS = 2.5  # points; a border is a line, or a rectangle no thicker than this
+_MAX_RULES = 3000  # a page with more is a drawing
+_MIN_BORDERS = 3  # two are only a frame
 
 
 class Cell(NamedTuple):
@@ -35,32 +35,36 @@ class Grid:
         numbers = [arg for arg in operands if isinstance(arg, int | float)]
         match operator, numbers:
             case b"m", [x, y]:
-                self._pen = on_page(x, y, cm)
+                self._pen = to_page_coords(x, y, cm)
             case b"l", [x, y]:
-                start, self._pen = self._pen, on_page(x, y, cm)
+                start, self._pen = self._pen, to_page_coords(x, y, cm)
                 self._add(start, self._pen)
             case b"re", [x, y, width, height]:
-                self._add(on_page(x, y, cm), on_page(x + width, y + height, cm))
+                self._add(
+                    to_page_coords(x, y, cm), to_page_coords(x + width, y + height, cm)
+                )
 
     def _add(self, start: tuple[float, float], end: tuple[float, float]) -> None:
         (left, right), (low, high) = map(sorted, zip(start, end, strict=True))
-        if high - low <= _THIN < right - left:
+        if high - low <= _MAX_THICKNESS < right - left:
             self._horizontal.append(_Rule(low, left, right))
-        elif right - left <= _THIN < high - low:
+        elif right - left <= _MAX_THICKNESS < high - low:
             self._vertical.append(_Rule(left, low, high))
 
     def cell(self, x: float, y: float) -> Cell | None:
         """Return the cell that contains text starting at this point, if any."""
-        if len(self._horizontal) + len(self._vertical) > _MOST_RULES:
+        if len(self._horizontal) + len(self._vertical) > _MAX_RULES:
             return None
         borders: list[float] = []
         for at in sorted(
             rule.at for rule in self._vertical if rule.start <= y + 1 <= rule.end
         ):
-            if not borders or at - borders[-1] > 2 * _THIN:  # not a double line
+            if (
+                not borders or at - borders[-1] > 2 * _MAX_THICKNESS
+            ):  # not a double line
                 borders.append(at)
         column = sum(at <= x + 1 for at in borders)
-        if len(borders) < _FEWEST_BORDERS or not 0 < column < len(borders):
+        if len(borders) < _MIN_BORDERS or not 0 < column < len(borders):
             return None
         middle = (borders[column - 1] + borders[column]) / 2
         above = (
@@ -72,6 +76,6 @@ class Grid:
         return None if top is None else Cell(round(top), column - 1, len(borders) - 1)
 
 
-def on_page(x: float, y: float, cm: Sequence[float]) -> tuple[float, float]:
+def to_page_coords(x: float, y: float, cm: Sequence[float]) -> tuple[float, float]:
     """Return a point after the page's current transformation."""
     return x * cm[0] + y * cm[2] + cm[4], x * cm[1] + y * cm[3] + cm[5]

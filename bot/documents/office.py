@@ -24,18 +24,18 @@ from bot.documents.blocks import (
     with_visual_headings,
 )
 
-_LARGEST_PART = 30_000_000
-_DAMAGED = (
+_MAX_PART_BYTES = 30_000_000
+_PARSE_ERRORS = (
     *(BadZipFile, zlib.error, EOFError, OSError),
     *(LookupError, ValueError, SyntaxError, RuntimeError),
 )
 # Tracked deletions, former formatting, and the copy of a text box for older programs.
-_UNSEEN = {"del", "moveFrom", "Fallback", "pPrChange", "rPrChange"}
+_IGNORED_TAGS = {"del", "moveFrom", "Fallback", "pPrChange", "rPrChange"}
 _CHARACTERS = {"tab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _HEADING = re.compile(r"heading (\d)")
 _OFF = {"0", "false", "off"}
 _BODY_TEXT = 9  # the outline level of body text
-_SLIDE_FURNITURE = {"sldNum", "dt", "ftr", "hdr"}
+_FOOTER_PLACEHOLDERS = {"sldNum", "dt", "ftr", "hdr"}
 
 
 def read(data: bytes, hint: str) -> str:
@@ -51,11 +51,11 @@ def read(data: bytes, hint: str) -> str:
                 (path for kind, path in targets if kind == "officeDocument"), ""
             )
             if main.startswith("word/"):
-                return as_text(_Word(file, main).read())
+                return as_text(_WordReader(file, main).read())
             if main.startswith("ppt/"):
                 return as_text(_slides(file, main))
             is_open_document = "content.xml" in file.namelist()
-    except _DAMAGED:
+    except _PARSE_ERRORS:
         raise unreadable_file(
             f"This file is damaged, so I can't open it. {hint}"
         ) from None
@@ -65,9 +65,9 @@ def read(data: bytes, hint: str) -> str:
     raise unreadable_file(f"I can't read {kind} files. {hint}")
 
 
-def _part(file: ZipFile, path: str) -> Element:
+def _read_part(file: ZipFile, path: str) -> Element:
     """Return an XML part without namespaces (Strict Office files have other ones)."""
-    if file.getinfo(path).file_size > _LARGEST_PART:
+    if file.getinfo(path).file_size > _MAX_PART_BYTES:
         raise unreadable_file(
             "This document is too long. Please send only the part you need."
         )
@@ -85,7 +85,7 @@ def _part(file: ZipFile, path: str) -> Element:
             element[:] = [
                 child
                 for child in element
-                if child.tag.rpartition("}")[2] not in _UNSEEN
+                if child.tag.rpartition("}")[2] not in _IGNORED_TAGS
             ]
     return root
 
@@ -95,7 +95,7 @@ def _relationships(file: ZipFile, path: str) -> dict[str, tuple[str, str]]:
     folder, name = posixpath.split(path)
     listing = posixpath.join(folder, "_rels", f"{name}.rels")
     relationships = {}
-    for entry in _part(file, listing) if listing in file.namelist() else ():
+    for entry in _read_part(file, listing) if listing in file.namelist() else ():
         target = entry.get("Target", "")
         if entry.get("TargetMode") != "External":
             target = posixpath.normpath(posixpath.join(folder, target)).lstrip("/")
@@ -134,14 +134,14 @@ def _is_on(path: str, *sources: Element) -> bool:
     return (_setting(path, *sources) or "0") not in _OFF
 
 
-class _Word:
+class _WordReader:
     """The body of a Word document, without headers, footers, notes and comments."""
 
     def __init__(self, file: ZipFile, main: str) -> None:
-        self._body = _part(file, main)
+        self._body = _read_part(file, main)
         self._targets = _relationships(file, main)
         path = dict(self._targets.values()).get("styles")
-        styles = _part(file, path) if path else Element("styles")
+        styles = _read_part(file, path) if path else Element("styles")
         self._styles = {style.get("styleId"): style for style in styles.iter("style")}
         self._defaults = [
             *styles.findall("style[@type='paragraph'][@default='1']")[:1],
@@ -218,11 +218,12 @@ def _slides(file: ZipFile, main: str) -> Iterator[TextBlock]:
     """Yield the visible slides in order, each title first, without speaker notes."""
     targets = _relationships(file, main)
     paths = (
-        targets[node.attrib["r:id"]][1] for node in _part(file, main).findall("*/sldId")
+        targets[node.attrib["r:id"]][1]
+        for node in _read_part(file, main).findall("*/sldId")
     )
     level = 1
     for path in dict.fromkeys(paths):
-        slide = _part(file, path)
+        slide = _read_part(file, path)
         if slide.get("show") in _OFF:
             continue
         blocks = [b for node in _outermost(slide, "sp", "tbl") for b in _shape(node)]
@@ -247,7 +248,7 @@ def _shape(shape: Element) -> Iterator[TextBlock]:
         return
     placeholder = shape.find("nvSpPr/nvPr/ph")
     kind = "" if placeholder is None else placeholder.get("type", "body")
-    if kind in _SLIDE_FURNITURE or shape.find("*/cNvPr[@hidden='1']") is not None:
+    if kind in _FOOTER_PLACEHOLDERS or shape.find("*/cNvPr[@hidden='1']") is not None:
         return
     paragraphs = shape.findall("txBody/p")
     if kind in {"title", "ctrTitle"}:

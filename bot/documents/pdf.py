@@ -18,9 +18,9 @@ from bot.documents.blocks import (
     unreadable_file,
     with_visual_headings,
 )
-from bot.documents.grids import Grid, on_page
+from bot.documents.grids import Grid, to_page_coords
 
-_PASTE = "Please send the original document or paste the text."
+_PASTE_HINT = "Please send the original document or paste the text."
 _BULLET = re.compile(r"[•▪●■◦‣➢➤►✓❖\ue000-\uf8ff]\s*|[-\u2013*o·]\s+")
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
@@ -30,9 +30,9 @@ _BOLD = re.compile(r"bold|black|heavy|demi|cmbx", re.IGNORECASE)
 _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl"})
 # A scan may carry a little real text, such as a stamp or a page number.
 _LETTERS_PER_PAGE = 10
-_LONGEST_HEADER = 150
-_LARGEST_IN_TABLE = 14  # points
-_USUAL_LEADING = 1.2
+_MAX_HEADER_LENGTH = 150
+_MAX_TABLE_FONT_SIZE = 14  # points
+_DEFAULT_LEADING = 1.2
 _PARAGRAPH_GAP = 1.25
 _SHORT_LINE = 0.75
 
@@ -59,10 +59,10 @@ def read(data: bytes) -> str:
     letters = sum(map(str.isalpha, text))
     if letters < _LETTERS_PER_PAGE * max(1, sum(map(bool, pages))):
         raise unreadable_file(
-            f"This PDF is a scan or image with no text in it. {_PASTE}"
+            f"This PDF is a scan or image with no text in it. {_PASTE_HINT}"
         )
     if letters < sum(not char.isprintable() or char == "\ufffd" for char in text) * 4:
-        raise unreadable_file(f"I can't extract the text from this PDF. {_PASTE}")
+        raise unreadable_file(f"I can't extract the text from this PDF. {_PASTE_HINT}")
     lines = [line for page in _without_headers_and_footers(pages) for line in page]
     return as_text(with_visual_headings([*_blocks(lines)]))
 
@@ -79,7 +79,7 @@ def _pages(data: bytes) -> list[list[_Line]]:
         raise
     except Exception:  # noqa: BLE001 - pypdf documents that broken files raise anything
         raise unreadable_file(
-            f"This PDF is damaged, so I can't open it. {_PASTE}"
+            f"This PDF is damaged, so I can't open it. {_PASTE_HINT}"
         ) from None
     raise unreadable_file(
         "This PDF is password-protected. Please send a copy without a password."
@@ -92,14 +92,14 @@ def _lines(page: Any) -> Iterator[_Line]:
     grid = Grid()
 
     def visit(text: str, cm: Any, tm: Any, font: Any, size: float) -> None:
-        x, y = on_page(tm[4], tm[5], cm)
+        x, y = to_page_coords(tm[4], tm[5], cm)
         size = round(abs(size) * math.hypot(*tm[2:4]) * math.hypot(*cm[2:4]) * 2) / 2
         is_bold = bool(font and _BOLD.search(str(font.get("/BaseFont", ""))))
         for index, part in enumerate(text.translate(_LIGATURES).split("\n")):
             if index:
                 lines.append([])
             lines[-1].append(
-                _Line(part, x, y - index * size * _USUAL_LEADING, size, is_bold)
+                _Line(part, x, y - index * size * _DEFAULT_LEADING, size, is_bold)
             )
 
     def top_of(pieces: Sequence[_Line]) -> int | None:
@@ -130,7 +130,7 @@ def _table_row(lines: Sequence[Sequence[_Line]], grid: Grid) -> _Line | None:
     """Return lines as a row, unless the rules are only part of the page's design."""
     if (
         max(piece.size for line in lines for piece in _visible(line))
-        > _LARGEST_IN_TABLE
+        > _MAX_TABLE_FONT_SIZE
     ):
         return None
     texts, column, columns = defaultdict[int, str](str), 0, 0
@@ -177,9 +177,9 @@ def _without_headers_and_footers(
         dropped = {
             line
             for line in edge
-            if len(line.text) <= _LONGEST_HEADER
+            if len(line.text) <= _MAX_HEADER_LENGTH
             and counts[key(line)] >= min_repeats
-            and _is_apart(line, ordered[number - 1])
+            and _is_in_margin(line, ordered[number - 1])
         } | {
             line
             for line in ordered[number - 1][:1] + ordered[number - 1][-1:]
@@ -189,7 +189,7 @@ def _without_headers_and_footers(
         yield [line for line in page if line not in dropped]
 
 
-def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
+def _is_in_margin(line: _Line, ordered: Sequence[_Line]) -> bool:
     """Return whether a line is in a margin, separated from the body by a gap."""
     for edge in (ordered[:4], ordered[:-5:-1]):
         if line in edge:
@@ -203,7 +203,7 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[TextBlock]:
     # Measure the normal line spacing from lines that wrap mid-sentence.
     wrapped = [(a, b) for a, b in pairwise(lines) if a.size and b.text[0].islower()]
     steps = [(a.y - b.y) / a.size for a, b in wrapped if a.y > b.y]
-    leading = max(median(steps), 1) if steps else _USUAL_LEADING
+    leading = max(median(steps), 1) if steps else _DEFAULT_LEADING
     groups = [[line] for line in lines[:1]]
     for index, line in enumerate(lines[1:], start=1):
         nearby = sorted(
@@ -215,7 +215,7 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[TextBlock]:
             groups.append([line])
     indents: list[float] = []
     for group in groups:
-        first, text = group[0], _joined(group)
+        first, text = group[0], _join_lines(group)
         if not first.is_row and (bullet := _BULLET.match(text)):
             indents = [*(x for x in indents if x < first.x - first.size / 2), first.x]
             yield TextBlock(text[bullet.end() :], depth=len(indents), size=first.size)
@@ -254,7 +254,7 @@ def _continues(
     return is_full or (is_open and last.is_bold and line.is_bold)
 
 
-def _joined(lines: Sequence[_Line]) -> str:
+def _join_lines(lines: Sequence[_Line]) -> str:
     """Join lines, rejoining words that were hyphenated at a line break."""
     parts = []
     for line, following in pairwise(lines):

@@ -14,15 +14,17 @@ from bot.domain.common.records import (
 )
 from bot.domain.group.clusters import RegisterRecord
 
-_ANYWHERE = "Leave blank if it's open to several countries."
-_ALWAYS = "The last day to apply. Leave blank if there's no deadline."
+_COUNTRY_HINT = "Leave blank if it's open to several countries."
+_DEADLINE_HINT = "The last day to apply. Leave blank if there's no deadline."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FundingScheme(RegisterRecord):
     """A funding scheme that members can apply for."""
 
-    country: Annotated[str | None, Country(), FieldLabel("Country", _ANYWHERE)] = None
+    country: Annotated[str | None, Country(), FieldLabel("Country", _COUNTRY_HINT)] = (
+        None
+    )
     eligible: Annotated[
         str | None,
         ShortText(300),
@@ -31,6 +33,9 @@ class FundingScheme(RegisterRecord):
     ] = None
     starts_on: Annotated[date | None, Day(), FieldLabel("Opens")] = None
     ends_on: Annotated[
-        date | None, Day(), FieldLabel("Closes", _ALWAYS), FormOptions(first=True)
+        date | None,
+        Day(),
+        FieldLabel("Closes", _DEADLINE_HINT),
+        FormOptions(first=True),
     ] = None
     website: Annotated[str | None, UrlField(), FieldLabel("Website")] = None

@@ -20,7 +20,7 @@ MAX_NEW = 10
 MAX_PREDECESSORS = 20
 _FIRST_YEAR = 1900
 _UNKNOWN = "I can't find one of these clusters. Please select them again."
-_ENDING = {
+_SELECT_PREDECESSORS = {
     SuccessionKind.MERGER: "Please select the clusters to merge.",
     SuccessionKind.SPLIT: "Please select one cluster to split.",
     SuccessionKind.RENAME: "Please select one cluster to rename.",
@@ -104,31 +104,32 @@ def new_cluster(
         )
     country = plan.country or parents[0].country
     in_country = all(parent.country == country for parent in parents)
-    nuts = _shared([(parent.nuts, parent.nuts_name) for parent in parents])
+    nuts = _common_value([(parent.nuts, parent.nuts_name) for parent in parents])
     is_split = plan.kind is SuccessionKind.SPLIT
     return Cluster(
         key=key,
         name=name,
-        kind=_shared([parent.kind for parent in parents]) or "cluster_organisation",
+        kind=_common_value([parent.kind for parent in parents])
+        or "cluster_organisation",
         country=country,
         nuts=nuts[0] if nuts and in_country else None,
         nuts_name=nuts[1] if nuts and in_country else None,
-        zone=_shared([parent.zone for parent in parents]) if in_country else None,
-        networks=joined_networks(parents),
+        zone=_common_value([parent.zone for parent in parents]) if in_country else None,
+        networks=combined_networks(parents),
         # After a split, only the new clusters know which of them keeps each office.
-        hubs=() if is_split else joined_hubs(parents),
+        hubs=() if is_split else combined_hubs(parents),
         s3_priorities=tuple(
             dict.fromkeys(item for parent in parents for item in parent.s3_priorities)
         ),
     )
 
 
-def joined_networks(parents: Sequence[Cluster]) -> tuple[str, ...]:
+def combined_networks(parents: Sequence[Cluster]) -> tuple[str, ...]:
     """Return the clusters' networks without duplicates."""
     return tuple(dict.fromkeys(slug for parent in parents for slug in parent.networks))
 
 
-def joined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
+def combined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
     """Return the clusters' hubs, with their head offices added as hubs."""
     by_city: dict[str, Hub] = {}
     for parent in parents:
@@ -138,7 +139,7 @@ def joined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
     return tuple(by_city.values())
 
 
-def _shared(values: Sequence[T]) -> T | None:
+def _common_value(values: Sequence[T]) -> T | None:
     first = values[0]
     return first if all(value == first for value in values) else None
 
@@ -151,7 +152,7 @@ class Parties:
     existing: tuple[Cluster, ...]
 
 
-def normalised(plan: SuccessionPlan) -> SuccessionPlan:
+def normalise_plan(plan: SuccessionPlan) -> SuccessionPlan:
     """Return the plan with its text normalised and duplicate selections removed."""
     names = (normalise_line(name) for name in plan.new)
     return replace(
@@ -163,7 +164,7 @@ def normalised(plan: SuccessionPlan) -> SuccessionPlan:
     )
 
 
-def check(
+def validate_plan(
     plan: SuccessionPlan, clusters: Iterable[Cluster], lineage: Lineage, *, today: date
 ) -> Parties:
     """Validate a plan and return the clusters involved.
@@ -177,11 +178,11 @@ def check(
         existing=tuple(by_id[id_] for id_ in plan.successors if id_ in by_id),
     )
     problems = {
-        "predecessors": _predecessors(plan, parties, lineage),
-        "successors": _existing(plan, parties, lineage),
-        "new": _new(plan, parties, by_id.values()),
-        "country": _country(plan, parties),
-        "effective_on": _day(plan, parties, lineage, today=today),
+        "predecessors": _predecessors_error(plan, parties, lineage),
+        "successors": _successors_error(plan, parties, lineage),
+        "new": _new_names_error(plan, parties, by_id.values()),
+        "country": _country_error(plan, parties),
+        "effective_on": _date_error(plan, parties, lineage, today=today),
         "note": length_error(plan.note, MAX_NOTE),
     }
     if errors := {name: message for name, message in problems.items() if message}:
@@ -189,23 +190,25 @@ def check(
     return parties
 
 
-def _predecessors(plan: SuccessionPlan, parties: Parties, lineage: Lineage) -> str:
+def _predecessors_error(
+    plan: SuccessionPlan, parties: Parties, lineage: Lineage
+) -> str:
     number = len(plan.predecessors)
     if len(parties.predecessors) != number:
         return _UNKNOWN
     if not number:
-        return _ENDING[plan.kind]
+        return _SELECT_PREDECESSORS[plan.kind]
     if plan.kind is not SuccessionKind.MERGER and number > 1:
-        return f"{_ENDING[plan.kind]} To combine several, select Merger."
+        return f"{_SELECT_PREDECESSORS[plan.kind]} To combine several, select Merger."
     # One cluster joining an existing one also counts as two.
     if plan.kind is SuccessionKind.MERGER and number + len(plan.successors) < 2:  # noqa: PLR2004 - one is nothing to merge
         return "A merger needs at least two clusters. Please select the others too."
     if number > MAX_PREDECESSORS:
         return f"Please select no more than {MAX_PREDECESSORS} clusters at a time."
-    return _all_active(parties.predecessors, lineage)
+    return _inactive_error(parties.predecessors, lineage)
 
 
-def _existing(plan: SuccessionPlan, parties: Parties, lineage: Lineage) -> str:
+def _successors_error(plan: SuccessionPlan, parties: Parties, lineage: Lineage) -> str:
     if len(parties.existing) != len(plan.successors):
         return _UNKNOWN
     if plan.kind is SuccessionKind.RENAME and parties.existing:
@@ -230,10 +233,10 @@ def _existing(plan: SuccessionPlan, parties: Parties, lineage: Lineage) -> str:
                     f"{lineage.historic_name(cluster.key)} is a predecessor of "
                     f"{predecessor.name}, so it can't take over from it."
                 )
-    return _all_active(parties.existing, lineage) or _number_of_successors(plan)
+    return _inactive_error(parties.existing, lineage) or _successor_count_error(plan)
 
 
-def _number_of_successors(plan: SuccessionPlan) -> str:
+def _successor_count_error(plan: SuccessionPlan) -> str:
     """Return an error if there are several successors and this is not a split."""
     is_split = plan.kind is SuccessionKind.SPLIT
     if not is_split and plan.successors and len(plan.successors) + len(plan.new) > 1:
@@ -241,7 +244,9 @@ def _number_of_successors(plan: SuccessionPlan) -> str:
     return ""
 
 
-def _new(plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]) -> str:
+def _new_names_error(
+    plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]
+) -> str:
     number = len(plan.successors) + len(plan.new)
     if plan.kind is SuccessionKind.SPLIT and number < 2:  # noqa: PLR2004 - one is no split
         return "A split needs at least two clusters. Please enter one name per line."
@@ -252,10 +257,12 @@ def _new(plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]) ->
     if len(plan.new) > MAX_NEW:
         return f"Please enter no more than {MAX_NEW} names."
     problems = (length_error(name, MAX_NAME) for name in plan.new)
-    return next(filter(None, problems), "") or _name_taken(plan, parties, clusters)
+    return next(filter(None, problems), "") or _duplicate_name_error(
+        plan, parties, clusters
+    )
 
 
-def _name_taken(
+def _duplicate_name_error(
     plan: SuccessionPlan, parties: Parties, clusters: Iterable[Cluster]
 ) -> str:
     taken = [
@@ -283,7 +290,7 @@ def _name_taken(
     return ""
 
 
-def _country(plan: SuccessionPlan, parties: Parties) -> str:
+def _country_error(plan: SuccessionPlan, parties: Parties) -> str:
     if plan.country is not None and plan.country not in COUNTRIES:
         return "I don't recognise this country. Please choose one from the list."
     countries = {cluster.country for cluster in parties.predecessors}
@@ -295,7 +302,7 @@ def _country(plan: SuccessionPlan, parties: Parties) -> str:
     return ""
 
 
-def _day(
+def _date_error(
     plan: SuccessionPlan, parties: Parties, lineage: Lineage, *, today: date
 ) -> str:
     day = plan.effective_on
@@ -319,7 +326,7 @@ def _day(
     return ""
 
 
-def _all_active(clusters: Iterable[Cluster], lineage: Lineage) -> str:
+def _inactive_error(clusters: Iterable[Cluster], lineage: Lineage) -> str:
     for cluster in clusters:
         if lineage.has_ended(cluster.key):
             return (

@@ -34,11 +34,11 @@ TEXT_LIMIT = 300
 ANSWER_LIMIT = 1000
 MAX_DURATION = timedelta(days=366)
 _DEFAULT_DURATION = timedelta(days=14)
-_REMINDED_BEFORE = timedelta(days=2)
+_REMINDER_LEAD = timedelta(days=2)
 # For a short survey, the reminder is sent only in the last third of the period.
-_PART = 3
+_REMINDER_DIVISOR = 3
 # Answers longer than this are listed individually instead of being charted.
-_SHORT = 60
+_SHORT_ANSWER = 60
 _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
 # Option values used by the survey modals.
 NAMED, PRACTICES, QUESTION = "named", "practices", "question"
@@ -114,7 +114,7 @@ class Survey:
     def reminded_at(self) -> datetime:
         """When clusters that have not answered are reminded."""
         length = self.closes_at - self.opened_at
-        return self.closes_at - min(_REMINDED_BEFORE, length / _PART)
+        return self.closes_at - min(_REMINDER_LEAD, length / _REMINDER_DIVISOR)
 
     def last_day(self, zone: str) -> date:
         """Return the closing date in the group's time zone."""
@@ -132,7 +132,7 @@ class AnswerGroup:
     @property
     def is_short(self) -> bool:
         """Whether the answer is short or common enough to be counted."""
-        return len(self.text) <= _SHORT or len(self.clusters) > 1
+        return len(self.text) <= _SHORT_ANSWER or len(self.clusters) > 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -242,7 +242,7 @@ def parse_command(text: str, today: date) -> SurveyDefaults:
     )
 
 
-def read_day(form: FormReader, today: date) -> date:
+def read_closing_date(form: FormReader, today: date) -> date:
     """Read the closing date, recording any validation errors in ``form``."""
     day = form.day("until", missing="Please select a closing date.")
     if day is None:

@@ -17,32 +17,32 @@ FEATURE = Feature(
     listeners=(actions_handlers.register,),
     renderers={
         MessageKind.ACTION_RECORDED: renderer(
-            actions.for_message, action_views.announcement
+            actions.load_announcement, action_views.announcement
         ),
         MessageKind.ACTION_REFRESH: renderer(
-            actions.for_message, action_views.announcement
+            actions.load_announcement, action_views.announcement
         ),
         MessageKind.ACTION_CHANGED: renderer(
-            action_commands.for_notice, action_answers.notice
+            action_commands.load_notification, action_answers.notice
         ),
         MessageKind.ACTIONS_ASSIGNED: renderer(
-            action_notifications.assigned_for_message, action_reminders.assigned
+            action_notifications.load_assignments, action_reminders.assigned
         ),
         MessageKind.ACTIONS_CARRIED: renderer(
-            action_queries.for_message, action_reminders.carried_over
+            action_queries.load_escalation, action_reminders.carried_over
         ),
         MessageKind.ACTIONS_TO_ASSIGN: renderer(
-            action_queries.to_assign_for_message, action_reminders.to_assign
+            action_queries.load_unowned, action_reminders.to_assign
         ),
         MessageKind.ACTION_REMINDER: renderer(
-            action_notifications.for_message, action_reminders.reminder
+            action_notifications.load_reminder, action_reminders.reminder
         ),
         MessageKind.ACTION_REMINDER_REFRESH: renderer(
-            action_notifications.for_message, action_reminders.reminder
+            action_notifications.load_reminder, action_reminders.reminder
         ),
     },
     updates={
-        MessageKind.ACTION_REMINDER_REFRESH: action_notifications.earlier_of,
+        MessageKind.ACTION_REMINDER_REFRESH: action_notifications.load_original,
         MessageKind.ACTION_REFRESH: action_common.recorded_message,
     },
     group_jobs=(lambda db, clock, sig: jobs.plan_all(db, clock, [sig]),),

@@ -10,13 +10,13 @@ FEATURE = Feature(
     listeners=(decisions_handlers.register,),
     renderers={
         MessageKind.DECISION_RECORDED: renderer(
-            decisions.for_message, decision_views.public
+            decisions.load_decision, decision_views.public
         ),
         MessageKind.DECISION_REFRESH: renderer(
-            decisions.for_message, decision_views.public
+            decisions.load_decision, decision_views.public
         ),
         MessageKind.DECISION_DECIDED: renderer(
-            decisions.decided_for_message, decision_views.decided
+            decisions.load_result, decision_views.decided
         ),
     },
     updates={

@@ -6,5 +6,5 @@ from handlers import email as email_handlers
 
 FEATURE = Feature(
     listeners=(email_handlers.register,),
-    jobs=(notifications.plan_all,),
+    jobs=(notifications.enqueue_due,),
 )

@@ -23,10 +23,10 @@ def _greeting(db: Database, message: OutboxMessage) -> Post | None:
     return group_notices.greeting() if is_free else None
 
 
-_group = partial(renderer, setup.for_message)
+_group = partial(renderer, setup.load_message)
 
 
-_proposal = partial(renderer, members.proposal_for_message)
+_proposal = partial(renderer, members.load_proposal_message)
 
 
 FEATURE = Feature(
@@ -51,17 +51,17 @@ FEATURE = Feature(
         MessageKind.CLUSTER_PROPOSAL_REFRESH: _proposal(people.proposed),
         MessageKind.CLUSTER_PROPOSAL_DECIDED: _proposal(people.decided),
         MessageKind.EXTERNAL_INVITED: renderer(
-            members.invitation_for_message, people.invited
+            members.load_invitation_message, people.invited
         ),
         MessageKind.EXTERNAL_ENDING: renderer(
-            members.ending_for_message, people.access_expiring
+            members.load_expiry_message, people.access_expiring
         ),
         MessageKind.CHAIR_GONE: renderer(
-            members.chairless_for_message, people.chair_deactivated
+            members.load_vacancy_message, people.chair_deactivated
         ),
     },
     updates={
-        MessageKind.CLUSTER_PROPOSAL_REFRESH: members.question_of,
+        MessageKind.CLUSTER_PROPOSAL_REFRESH: members.load_original_request,
     },
     jobs=(form_drafts.delete_expired,),
 )

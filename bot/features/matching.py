@@ -10,18 +10,18 @@ FEATURE = Feature(
     listeners=(matching_handlers.register,),
     renderers={
         MessageKind.INTRODUCTION_ASKED: renderer(
-            matching.request_of, asking.introduction_request
+            matching.load_request, asking.introduction_request
         ),
         MessageKind.INTRODUCTION_ANSWERED: renderer(
-            matching.request_of, asking.introduction_request
+            matching.load_request, asking.introduction_request
         ),
-        MessageKind.INTRODUCTION: renderer(matching.together, asking.introduction),
+        MessageKind.INTRODUCTION: renderer(matching.load_agreed, asking.introduction),
         MessageKind.INTRODUCTION_DIRECT: renderer(
-            matching.direct, asking.direct_introduction
+            matching.load_direct, asking.direct_introduction
         ),
     },
     updates={
-        MessageKind.INTRODUCTION_ANSWERED: matching.question_of,
+        MessageKind.INTRODUCTION_ANSWERED: matching.load_original_request,
     },
     fallbacks={
         MessageKind.INTRODUCTION: matching.introduce_directly,

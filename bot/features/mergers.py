@@ -8,7 +8,7 @@ from bot.services import mergers
 from handlers import mergers as mergers_handlers
 from templates.mergers import messages as succession_views
 
-_succession = partial(renderer, mergers.for_message)
+_succession = partial(renderer, mergers.load_message)
 
 
 FEATURE = Feature(

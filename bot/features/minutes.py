@@ -20,34 +20,24 @@ FEATURE = Feature(
     ),
     renderers={
         MessageKind.MINUTES_MISSING: renderer(
-            meeting_reminders.missing_minutes_for_message, requests.request
+            meeting_reminders.load_missing_minutes, requests.minutes_request
         ),
-        MessageKind.MEETING_STARTED: renderer(
-            live.started_for_message, thread.thread_header
-        ),
-        MessageKind.MEETING_CLOSED: renderer(
-            live.ended_for_message, thread.thread_header
-        ),
-        MessageKind.MEETING_ENDED: renderer(
-            live.ended_for_message, thread.closing_summary
-        ),
-        MessageKind.MEETING_NOTE: renderer(
-            live.note_for_message, thread.noted_in_thread
-        ),
-        MessageKind.MEETING_NOTE_REFRESH: renderer(
-            live.note_for_message, thread.noted_in_thread
-        ),
+        MessageKind.MEETING_STARTED: renderer(live.load_started, thread.thread_header),
+        MessageKind.MEETING_CLOSED: renderer(live.load_ended, thread.thread_header),
+        MessageKind.MEETING_ENDED: renderer(live.load_ended, thread.closing_summary),
+        MessageKind.MEETING_NOTE: renderer(live.load_note, thread.thread_note),
+        MessageKind.MEETING_NOTE_REFRESH: renderer(live.load_note, thread.thread_note),
         MessageKind.NOTES_FORWARDED: renderer(
-            drafts.forwarded_for_message, notes_views.forwarded
+            drafts.load_forwarded, notes_views.forwarded
         ),
         MessageKind.MINUTES_CIRCULATED: renderer(
-            minutes.for_message, minutes_views.public
+            minutes.load_message, minutes_views.channel_post
         ),
         MessageKind.MINUTES_REFRESH: renderer(
-            minutes.for_message, minutes_views.public
+            minutes.load_message, minutes_views.channel_post
         ),
         MessageKind.MINUTES_CORRECTION: renderer(
-            minutes.correction_for_message, minutes_views.correction
+            minutes.load_correction, minutes_views.correction
         ),
     },
     updates={

@@ -20,7 +20,7 @@ from templates.common.messages import sentence
 from templates.overview import conversation, privacy
 from templates.overview import digests as digest_views
 
-_group = partial(renderer, setup.for_message)
+_group = partial(renderer, setup.load_message)
 
 
 FEATURE = Feature(
@@ -36,15 +36,15 @@ FEATURE = Feature(
     ),
     renderers={
         MessageKind.MEMBER_GREETING: _group(conversation.welcome),
-        MessageKind.ACTION_DIGEST: renderer(digests.for_message, digest_views.digest),
+        MessageKind.ACTION_DIGEST: renderer(digests.load_digest, digest_views.digest),
         MessageKind.ACTION_DIGEST_REFRESH: renderer(
-            digests.for_message, digest_views.digest
+            digests.load_digest, digest_views.digest
         ),
         # Only earlier releases wrote this one; a row may still be waiting.
         MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(jobs.INTERRUPTED),
-        MessageKind.ABSENCE: renderer(heartbeat.for_message, notices.outage),
+        MessageKind.ABSENCE: renderer(heartbeat.load_downtime, notices.outage),
         MessageKind.BACKUP_FAILED: renderer(
-            backups.for_message, lambda status: notices.backup_failed(status.last_good)
+            backups.load_failure, lambda status: notices.backup_failed(status.last_good)
         ),
         MessageKind.RETENTION: lambda _, message: privacy.retention_report(
             message.object_id
@@ -54,7 +54,7 @@ FEATURE = Feature(
         ),
     },
     updates={
-        MessageKind.ACTION_DIGEST_REFRESH: action_notifications.earlier_of,
+        MessageKind.ACTION_DIGEST_REFRESH: action_notifications.load_original,
     },
     jobs=(lambda db, clock: delivery.expire_held_messages(db, clock()),),
 )

@@ -9,17 +9,17 @@ from templates import polls as poll_cards
 FEATURE = Feature(
     listeners=(polls_handlers.register,),
     renderers={
-        MessageKind.POLL_OPENED: renderer(polls.for_message, poll_cards.question),
-        MessageKind.POLL_REFRESH: renderer(polls.for_message, poll_cards.question),
-        MessageKind.POLL_OVER: renderer(polls.for_message, poll_cards.question),
-        MessageKind.POLL_REMINDER: renderer(polls.for_message, poll_cards.reminder),
-        MessageKind.POLL_RESULT: renderer(polls.for_message, poll_cards.result),
-        MessageKind.POLL_RESULT_REFRESH: renderer(polls.for_message, poll_cards.result),
-        MessageKind.POLL_ZONE: renderer(polls.for_message, poll_cards.zone_corrected),
+        MessageKind.POLL_OPENED: renderer(polls.load_poll, poll_cards.question),
+        MessageKind.POLL_REFRESH: renderer(polls.load_poll, poll_cards.question),
+        MessageKind.POLL_OVER: renderer(polls.load_poll, poll_cards.question),
+        MessageKind.POLL_REMINDER: renderer(polls.load_poll, poll_cards.reminder),
+        MessageKind.POLL_RESULT: renderer(polls.load_poll, poll_cards.result),
+        MessageKind.POLL_RESULT_REFRESH: renderer(polls.load_poll, poll_cards.result),
+        MessageKind.POLL_ZONE: renderer(polls.load_poll, poll_cards.zone_corrected),
     },
     updates={
-        MessageKind.POLL_REFRESH: polls.announcement_of,
-        MessageKind.POLL_OVER: polls.announcement_of,
-        MessageKind.POLL_RESULT_REFRESH: polls.result_of,
+        MessageKind.POLL_REFRESH: polls.load_announcement,
+        MessageKind.POLL_OVER: polls.load_announcement,
+        MessageKind.POLL_RESULT_REFRESH: polls.load_result,
     },
 )

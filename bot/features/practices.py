@@ -20,19 +20,19 @@ from templates.practices import reviews as review_messages
 
 def _edited(db: Database, message: OutboxMessage) -> Post | None:
     """Tell an author about an editor's change; for an idea, also ask for consent."""
-    if question := practices.completed(db, message):
-        return follow_ups.completed(question)
+    if question := practices.load_completed_idea(db, message):
+        return follow_ups.idea_completed(question)
     return _practice(practice_notifications.edited)(db, message)
 
 
 def _review(view: Callable[[Practice, Review], Post]) -> MessageRenderer:
-    return renderer(reviews.task_of, lambda task: view(task.practice, task.review))
+    return renderer(reviews.load_task, lambda task: view(task.practice, task.review))
 
 
-_practice = partial(renderer, practices.for_message)
+_practice = partial(renderer, practices.load_message)
 
 
-_reviewed = partial(renderer, reviews.summary_for_message)
+_reviewed = partial(renderer, reviews.load_summary)
 
 
 _announced = _reviewed(
@@ -67,13 +67,13 @@ FEATURE = Feature(
         MessageKind.PRACTICE_PUBLISHED: _practice(practice_notifications.published),
         MessageKind.PRACTICE_SUPERSEDED: _practice(practice_notifications.superseded),
         MessageKind.PRACTICE_QUESTION: renderer(
-            practices.question_of, follow_ups.weekly
+            practices.load_question, follow_ups.weekly_question
         ),
         MessageKind.PRACTICE_PERMISSION: renderer(
-            practices.permission_of, follow_ups.permission
+            practices.load_permission_request, follow_ups.permission_request
         ),
         MessageKind.PRACTICE_IMPORTED: renderer(
-            practices.imported_for_message, imports.for_sponsor
+            practices.load_imported_draft, imports.for_sponsor
         ),
         MessageKind.REVIEW_ASKED: _review(review_messages.review_request),
         MessageKind.REVIEW_NUDGE: _review(review_messages.review_reminder),
@@ -96,7 +96,7 @@ FEATURE = Feature(
         ),
     },
     updates={
-        MessageKind.PRACTICE_REFRESH: practices.announcement_of,
+        MessageKind.PRACTICE_REFRESH: practices.load_announcement,
     },
-    jobs=(practices.ask_all,),
+    jobs=(practices.schedule_follow_ups,),
 )

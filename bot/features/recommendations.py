@@ -9,15 +9,17 @@ from templates import recommendations as advice
 FEATURE = Feature(
     listeners=(recommendations_handlers.register,),
     renderers={
-        MessageKind.ROUND_OPENED: renderer(rounds.for_message, advice.round_opened),
-        MessageKind.ROUND_REMINDER: renderer(rounds.for_message, advice.reminder),
-        MessageKind.ROUND_ENDED: renderer(rounds.for_message, advice.round_adopted),
-        MessageKind.ROUND_DISPUTED: renderer(rounds.for_message, advice.round_disputed),
+        MessageKind.ROUND_OPENED: renderer(rounds.load_message, advice.round_opened),
+        MessageKind.ROUND_REMINDER: renderer(rounds.load_message, advice.reminder),
+        MessageKind.ROUND_ENDED: renderer(rounds.load_message, advice.round_adopted),
+        MessageKind.ROUND_DISPUTED: renderer(
+            rounds.load_message, advice.round_disputed
+        ),
         MessageKind.RECOMMENDATION_PROPOSED: renderer(
-            rounds.for_message, advice.proposal_notice
+            rounds.load_message, advice.proposal_notice
         ),
         MessageKind.RECOMMENDATION_RULED: renderer(
-            rounds.for_message, advice.decision_announcement
+            rounds.load_message, advice.decision_announcement
         ),
     },
     jobs=(rounds.close_overdue_rounds,),

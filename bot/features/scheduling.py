@@ -29,18 +29,18 @@ from templates.scheduling import agendas as agenda_views
 
 def _rerender(db: Database, message: OutboxMessage) -> Post | None:
     """Re-render the earlier message that this one updates."""
-    earlier = rsvps.earlier_of(db, message)
+    earlier = rsvps.load_original(db, message)
     return FEATURE.renderers[earlier.kind](db, earlier) if earlier else None
 
 
 def _meeting(
     view: Callable[[MeetingView], Post],
-    find: MessageLoader[Meeting] = meeting_notifications.for_message,
+    find: MessageLoader[Meeting] = meeting_notifications.load_announcement,
 ) -> MessageRenderer:
     def render(db: Database, message: OutboxMessage) -> Post | None:
         meeting = find(db, message)
         return (
-            view(meeting_queries.for_card(db, message.sig_id, meeting))
+            view(meeting_queries.card_view(db, message.sig_id, meeting))
             if meeting
             else None
         )
@@ -49,16 +49,18 @@ def _meeting(
 
 
 def _reminder(db: Database, message: OutboxMessage) -> Post | None:
-    reminder = meeting_reminders.for_message(db, message)
+    reminder = meeting_reminders.load_reminder(db, message)
     if reminder is None:
         return None
     if reminder.stage is ReminderStage.SOON and (
-        work := action_notifications.open_actions(db, message)
+        work := action_notifications.load_open_actions(db, message)
     ):
-        return action_reminders.with_open_work(meeting_notices.reminder(reminder), work)
+        return action_reminders.with_open_actions(
+            meeting_notices.reminder(reminder), work
+        )
     if reminder.stage is not ReminderStage.AGENDA:
         return meeting_notices.reminder(reminder)
-    agenda = agendas.for_message(db, message)
+    agenda = agendas.load_agenda(db, message)
     return (
         meeting_notices.agenda(reminder, agenda_views.posted(agenda))
         if agenda
@@ -79,38 +81,37 @@ FEATURE = Feature(
     renderers={
         MessageKind.MEETING_ANNOUNCED: _meeting(meeting_notices.announced),
         MessageKind.MEETING_NUDGE: _meeting(
-            meeting_notices.rsvp_reminder, rsvps.unanswered
+            meeting_notices.rsvp_reminder, rsvps.load_nudge
         ),
         MessageKind.MEETING_MOVED: _meeting(meeting_notices.moved),
         MessageKind.MEETING_CHANGED: _meeting(meeting_notices.changed),
         MessageKind.MEETING_REOPENED: _meeting(meeting_notices.reopened),
         MessageKind.MEETING_CANCELLED: _meeting(meeting_notices.cancelled),
         MessageKind.MEETING_OVERTAKEN: renderer(
-            meeting_notifications.superseded_for_message, meeting_notices.superseded
+            meeting_notifications.load_superseded, meeting_notices.superseded
         ),
         MessageKind.MEETING_HOLIDAY: renderer(
-            meeting_notifications.question_for_message, meeting_notices.holiday_question
+            meeting_notifications.load_holiday_question,
+            meeting_notices.holiday_question,
         ),
         MessageKind.SERIES_ANNOUNCED: renderer(
-            meeting_notifications.series_for_message, meeting_notices.series
+            meeting_notifications.load_series, meeting_notices.series
         ),
         MessageKind.SERIES_ENDED: renderer(
-            meeting_notifications.series_for_message, meeting_notices.series_ended
+            meeting_notifications.load_series, meeting_notices.series_ended
         ),
         MessageKind.MEETING_REMINDER: _reminder,
         MessageKind.MEETING_LINK_MISSING: renderer(
-            meeting_reminders.missing_link_for_message, meeting_notices.missing_link
+            meeting_reminders.load_missing_link, meeting_notices.missing_link
         ),
-        MessageKind.MEETING_FILE_NOTE: renderer(
-            enclosing.note_for_message, calendars.note
-        ),
+        MessageKind.MEETING_FILE_NOTE: renderer(enclosing.load_note, calendars.note),
         MessageKind.MEETING_ANSWERS: _rerender,
         MessageKind.AGENDA_PROPOSED: renderer(
-            agendas.proposal_of, agenda_views.proposals
+            agendas.load_proposals, agenda_views.proposals
         ),
     },
     updates={
-        MessageKind.MEETING_ANSWERS: rsvps.earlier_of,
+        MessageKind.MEETING_ANSWERS: rsvps.load_original,
         MessageKind.MEETING_OVERTAKEN: meeting_notifications.superseded_message,
     },
     group_jobs=(

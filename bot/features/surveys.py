@@ -9,18 +9,20 @@ from templates.surveys import messages as call_cards
 FEATURE = Feature(
     listeners=(surveys_handlers.register,),
     renderers={
-        MessageKind.CALL_OPENED: renderer(surveys.for_message, call_cards.announcement),
-        MessageKind.CALL_REFRESH: renderer(
-            surveys.for_message, call_cards.announcement
+        MessageKind.CALL_OPENED: renderer(
+            surveys.load_message, call_cards.announcement
         ),
-        MessageKind.CALL_ASKED: renderer(surveys.for_message, call_cards.question),
-        MessageKind.CALL_REMINDER: renderer(surveys.for_message, call_cards.reminder),
-        MessageKind.CALL_OVER: renderer(surveys.for_message, call_cards.announcement),
-        MessageKind.CALL_RESULT: renderer(surveys.for_message, call_cards.result),
+        MessageKind.CALL_REFRESH: renderer(
+            surveys.load_message, call_cards.announcement
+        ),
+        MessageKind.CALL_ASKED: renderer(surveys.load_message, call_cards.question),
+        MessageKind.CALL_REMINDER: renderer(surveys.load_message, call_cards.reminder),
+        MessageKind.CALL_OVER: renderer(surveys.load_message, call_cards.announcement),
+        MessageKind.CALL_RESULT: renderer(surveys.load_message, call_cards.result),
     },
     updates={
-        MessageKind.CALL_REFRESH: surveys.announcement_of,
-        MessageKind.CALL_OVER: surveys.announcement_of,
+        MessageKind.CALL_REFRESH: surveys.load_announcement,
+        MessageKind.CALL_OVER: surveys.load_announcement,
     },
     group_jobs=(lambda db, clock, sig: surveys.plan_all(db, clock, [sig]),),
 )

@@ -10,19 +10,19 @@ FEATURE = Feature(
     listeners=(whitepaper_handlers.register,),
     renderers={
         MessageKind.PRACTICE_PROPOSAL: renderer(
-            comment_periods.for_message, comments.proposal
+            comment_periods.load_proposal, comments.proposal
         ),
         MessageKind.COMMENTS_OPENED: renderer(
-            comment_periods.opened_for_message, comments.period_announcement
+            comment_periods.load_period_notice, comments.period_announcement
         ),
         MessageKind.COMMENTS_REMINDER: renderer(
-            comment_periods.opened_for_message, comments.reminder
+            comment_periods.load_period_notice, comments.reminder
         ),
         MessageKind.COMMENT_ANSWERED: renderer(
-            comment_periods.answer_for_message, comments.reply_notification
+            comment_periods.load_reply_notice, comments.reply_notification
         ),
         MessageKind.EDITION_WITHDRAWN: renderer(
-            publishing.for_message, editions.withdrawal_announcement
+            publishing.load_message, editions.withdrawal_announcement
         ),
     },
     jobs=(imports.purge_expired_imports,),

@@ -32,10 +32,10 @@ __all__ = [
 
 # The subcommands of each slash command; an intent without one is never recognised.
 Commands = Mapping[str, Collection[str]]
-_LONGEST = 300
+_MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
-_SURE = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
-_OFFERED = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+_ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
+_OFFER_THRESHOLD = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
@@ -116,8 +116,10 @@ def recognise(
     text: str, commands: Commands, context: Context | None = None
 ) -> Recognition:
     """Recognise a request; after a slash command, only that command's intents count."""
-    line = with_references(normalise_line(text[: _LONGEST * 4])[:_LONGEST].strip(" ¿¡"))
-    if wish := _typed_command(line.strip(" .,;:!?"), commands):
+    line = with_references(
+        normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
+    )
+    if wish := _parse_command(line.strip(" .,;:!?"), commands):
         return Recognition(wish.line, [Choice(wish, f"Run {wish.line}")])
     if line.startswith("/"):
         command, _, line = line.partition(" ")
@@ -176,7 +178,7 @@ def _is_likely(predictions: Sequence[Prediction]) -> bool:
         for other in others[:1]
         if any({best.intent, other.intent} <= group for group in INTERCHANGEABLE)
     )
-    return probability > _SURE[intent.effect if intent else Effect.READS]
+    return probability > _ACT_THRESHOLD[intent.effect if intent else Effect.READS]
 
 
 def with_references(line: str) -> str:
@@ -193,7 +195,7 @@ def with_references(line: str) -> str:
     )
 
 
-def _typed_command(line: str, commands: Commands) -> Wish | None:
+def _parse_command(line: str, commands: Commands) -> Wish | None:
     """Read a command, with or without its slash: ``practice search diabetes``."""
     name, _, rest = line.partition(" ")
     has_slash, name, rest = name.startswith("/"), name.lower().lstrip("/"), rest.strip()
@@ -252,7 +254,9 @@ def _is_familiar(line: str, best: Prediction) -> bool:
 
 def _is_near(prediction: Prediction) -> bool:
     intent = INTENTS.get(prediction.intent)
-    return intent is not None and prediction.probability > _OFFERED[intent.effect]
+    return (
+        intent is not None and prediction.probability > _OFFER_THRESHOLD[intent.effect]
+    )
 
 
 def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:

@@ -106,7 +106,7 @@ def complete(
         old, values["successor"] = references[:2][::order]
         values[old[0]] = old
     values["other"] = next((ref for ref in references if ref[0] != "A"), "")
-    return INTENTS[_narrowed(intent, values)], values
+    return INTENTS[_narrow_intent(intent, values)], values
 
 
 def _free_text(intent: Intent, line: str) -> str:
@@ -126,7 +126,7 @@ def _free_text(intent: Intent, line: str) -> str:
         owner = text if label.endswith(text) else label
         prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
         text = prefix + statement[:end]
-    return _completed(intent, line, text)
+    return _extend_text(intent, line, text)
 
 
 def _content_words(text: str) -> list[str]:
@@ -135,7 +135,7 @@ def _content_words(text: str) -> list[str]:
     return [word for word in classifier.words_of(text) if word not in frame_words]
 
 
-def _completed(intent: Intent, line: str, text: str) -> str:
+def _extend_text(intent: Intent, line: str, text: str) -> str:
     """Complete the tagged text where the tagger stopped short."""
     before, _, rest = line.rpartition(text or "\0")
     if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
@@ -156,7 +156,7 @@ def _completed(intent: Intent, line: str, text: str) -> str:
     return text + last_words[0] if text and last_words else text
 
 
-def _narrowed(intent: Intent, values: Slots) -> str:
+def _narrow_intent(intent: Intent, values: Slots) -> str:
     name = intent.name
     if name in _SEARCHES and values["text"]:
         return "/sig search …"
@@ -227,7 +227,7 @@ def _time_slots(
         if duration and context and not phrases:
             is_extension = intent.name == "/action due" and " in " not in english
             due = context.due_dates.get(values["A"]) if is_extension else None
-            times["when"] = _long((due or context.today) + duration)
+            times["when"] = _format_day((due or context.today) + duration)
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
         first_day = re.search(
             r"\b(\d\d?)(?:, \d\d?)* (?:and|or|to|-) \d\d? ([A-Z]\w+)", english
@@ -236,7 +236,7 @@ def _time_slots(
         times["since"] = _day(start, context)
     elif context and intent.name == "/sig recap":
         since = slots.find_day(english, context.today, is_past=True)
-        times["since"] = _long(since) if since else ""
+        times["since"] = _format_day(since) if since else ""
     elif context and re.search(r"\blast year", english):
         times["year"] = str(context.today.year - 1)
     return times
@@ -252,7 +252,7 @@ def _meeting_slots(
     if intent.name == "/meeting move" and matches:
         last = matches[-1]
         is_target = len(matches) > 1 or _TARGET.search(english, 0, last.start())
-        is_source = english.startswith("'s", last.end()) or _on(
+        is_source = english.startswith("'s", last.end()) or _meetings_on(
             last[0], candidates, context
         )
         if is_target or "M" in values or not is_source:
@@ -261,13 +261,13 @@ def _meeting_slots(
     if "M" in values:
         candidates = [meeting for meeting in candidates if meeting.ref == values["M"]]
     elif matches and context:
-        if dated := _on(matches[0][0], candidates, context):
+        if dated := _meetings_on(matches[0][0], candidates, context):
             candidates = dated
         else:
             selected["unmatched"] = matches[0][0]
     meeting = candidates[0] if candidates and intent.name not in _UNDATED else None
     if meeting:
-        day = _long(meeting.starts_local)
+        day = _format_day(meeting.starts_local)
         selected |= {"M": meeting.ref, "meeting": f"{meeting.ref} ({day})"}
         selected["meeting_day"] = day
     if intent.name == "/meeting move":
@@ -283,7 +283,7 @@ def _candidates(intent: Intent, context: Context | None) -> Sequence[Meeting]:
     return context.past if intent.name in _ABOUT_THE_PAST else context.upcoming
 
 
-def _on(
+def _meetings_on(
     phrase: str, meetings: Sequence[Meeting], context: Context | None
 ) -> list[Meeting]:
     return [
@@ -301,27 +301,27 @@ def _new_time(
     if meeting and not target and shift:
         sign = -1 if slots.keyword("earlier", english) else 1
         start: datetime = meeting.starts_local + shift * sign
-        return f"{_long(start)} {time or f'{start:%H:%M}'}"
+        return f"{_format_day(start)} {time or f'{start:%H:%M}'}"
     if meeting and target in slots.WEEKDAYS:
         # A weekday alone is the one in the meeting's own week, unless that has passed.
         day = meeting.starts_local.date()
         day += timedelta(days=slots.WEEKDAYS.index(target) - day.weekday())
         if context and day >= context.today:
-            return f"{_long(day)} {time}".strip()
+            return f"{_format_day(day)} {time}".strip()
     if meeting and target in {"next week", "next month"} and context:
         day = meeting.starts_local.date()
         step = relativedelta(weeks=1 if target == "next week" else 4)
-        return f"{_long(day + step)} {time}".strip()
+        return f"{_format_day(day + step)} {time}".strip()
     return f"{_day([target] if target else [], context)} {time}".strip()
 
 
 def _day(phrases: Sequence[str], context: Context | None) -> str:
     """Return the first of the phrases as a full date, or in words without a context."""
     day = slots.resolve(phrases[0], context.today) if phrases and context else None
-    return _long(day) if day else "".join(phrases[:1])
+    return _format_day(day) if day else "".join(phrases[:1])
 
 
-def _long(day: date) -> str:
+def _format_day(day: date) -> str:
     return f"{day.day} {day:%B %Y}"
 
 

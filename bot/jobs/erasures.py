@@ -19,7 +19,7 @@ from storage.overview.privacy import erasure as erasure_rows
 from templates.common.messages import Post
 
 logger = logging.getLogger(__name__)
-_PAGE = 200
+_PAGE_SIZE = 200
 
 
 def finish(deps: Deps) -> None:
@@ -64,7 +64,7 @@ class _Redactor:
         """Redact a channel and its threads, newest message first."""
         try:
             for page in self.client.conversations_history(
-                channel=channel, latest=self.cursors[channel] or None, limit=_PAGE
+                channel=channel, latest=self.cursors[channel] or None, limit=_PAGE_SIZE
             ):
                 for message in page["messages"]:
                     self._redact_thread(channel, message)
@@ -78,7 +78,7 @@ class _Redactor:
             self._redact_message(channel, parent)
             if parent.get("reply_count"):
                 for page in self.client.conversations_replies(
-                    channel=channel, ts=parent["ts"], limit=_PAGE
+                    channel=channel, ts=parent["ts"], limit=_PAGE_SIZE
                 ):
                     for message in page["messages"]:
                         self._redact_message(channel, message)

@@ -16,7 +16,7 @@ from templates.email import outlook as outlook_views
 
 logger = logging.getLogger(__name__)
 _TITLE = "Our group"
-_GONE = {"canvas_not_found", "canvas_deleted"}
+_DELETED = {"canvas_not_found", "canvas_deleted"}
 
 
 def refresh(deps: Deps, sig: Sig) -> None:
@@ -36,7 +36,7 @@ def write(db: Database, client: WebClient, page: GroupPage, data: Outlook) -> st
     except errors.CALL_ERRORS as error:
         code = errors.error_code(error)
         logger.info("The page of group %s could not be updated: %s", page.sig_id, code)
-        if code in _GONE or not page.canvas_id:
+        if code in _DELETED or not page.canvas_id:
             outlook.save_page(db, replace(page, canvas_id=""))
         return code
     outlook.save_page(db, replace(page, canvas_id=canvas_id, fingerprint=digest(text)))

@@ -55,16 +55,16 @@ class BackgroundWorker:
         self._queued.clear()
         if self._ticked.is_set():
             self._ticked.clear()
-            _guarded("Planning", self._plan)
-        _guarded("Delivery", self._deliver)
+            _run_guarded("Planning", self._plan)
+        _run_guarded("Delivery", self._deliver)
         self._after()
 
     def _plan(self) -> None:
         for task in self._prepare():
-            _guarded("Planning", task)
+            _run_guarded("Planning", task)
 
 
-def _guarded(name: str, task: Callable[[], object]) -> None:
+def _run_guarded(name: str, task: Callable[[], object]) -> None:
     try:
         task()
     except NotSavedError:

@@ -17,7 +17,7 @@ RESPONSE_URL_SECONDS = 30 * 60
 
 # The `channel_type` of message events, by kind of channel.
 CHANNEL_TYPES = {"channels": "channel", "groups": "group", "im": "im", "mpim": "mpim"}
-_MESSAGES = {
+_MESSAGE_EVENTS = {
     channel_type: f"message.{kind}" for kind, channel_type in CHANNEL_TYPES.items()
 }
 # The simulated events, by the scope that they require
@@ -85,7 +85,7 @@ class AppInstallation:
         """Return whether the app subscribes to an event and has the scope for it."""
         name = event["type"]
         if name == "message":
-            name = _MESSAGES[event["channel_type"]]
+            name = _MESSAGE_EVENTS[event["channel_type"]]
         if name not in (_DEFAULT_EVENTS if self.events is None else self.events):
             return False
         needed = {scope for scope, names in _EVENTS.items() if scope and name in names}

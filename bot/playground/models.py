@@ -125,7 +125,7 @@ class SlackMessage:
         }
         body |= {key: value for key, value in optional.items() if value}
         if self.metadata is not None:
-            metadata = _copied(self.metadata)
+            metadata = _deep_copy(self.metadata)
             body["metadata"] = (
                 metadata if full_metadata else {"event_type": metadata["event_type"]}
             )
@@ -241,7 +241,7 @@ class SlackFile:
             "channels": [c for c in self.channels if c.startswith("C")],
             "groups": [c for c in self.channels if c.startswith("G")],
             "ims": [c for c in self.channels if c.startswith("D")],
-            "shares": _copied(self.shares),
+            "shares": _deep_copy(self.shares),
         }
 
 
@@ -272,9 +272,9 @@ class SlackView:
             "app_id": app,
             "app_installed_team_id": team,
             "bot_id": bot,
-            **_copied(self.body),
+            **_deep_copy(self.body),
             "hash": self.hash,
-            "state": {"values": _copied(self.values)},
+            "state": {"values": _deep_copy(self.values)},
             "root_view_id": self.root_view_id,
             "previous_view_id": self.previous_view_id,
         }
@@ -289,7 +289,7 @@ class DisplayedItem:
     body: Json
 
 
-def _copied(value: Json) -> Json:
+def _deep_copy(value: Json) -> Json:
     """Copy a value through JSON, which is three times as fast as a deep copy."""
     result: Json = json.loads(json.dumps(value))
     return result

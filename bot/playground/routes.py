@@ -61,7 +61,7 @@ class Endpoints:
         """Handle a Web API call, applying any injected faults."""
         name = request.path_params["method"]
         try:
-            token, args = await _arguments(request)
+            token, args = await _parse_request(request)
         except SlackError as error:
             return JSONResponse(error.to_json())
         await self.server.pause(self.faults.latency_of(name))
@@ -138,7 +138,7 @@ class Endpoints:
     async def respond(self, request: Request) -> Response:
         """Handle a POST to a response URL."""
         try:
-            body = _object(await request.body())
+            body = _parse_object(await request.body())
             use_response_url(self.sim, request.path_params["key"], body)
         except SlackError as error:
             self.sim.complaints.append(f"response_url: {error}")
@@ -148,12 +148,12 @@ class Endpoints:
         return PlainTextResponse("ok")
 
 
-async def _arguments(request: Request) -> tuple[str | None, Args]:
+async def _parse_request(request: Request) -> tuple[str | None, Args]:
     params: Json = dict(request.query_params)
     body = await request.body()
     kind = request.headers.get("content-type", "")
     if kind.startswith("application/json"):
-        params |= _object(body)
+        params |= _parse_object(body)
     elif kind.startswith(_FORM):
         fields = _form_fields(body, kind)
         params |= {name: data.decode() for name, data in fields.items()}
@@ -165,7 +165,7 @@ async def _arguments(request: Request) -> tuple[str | None, Args]:
     return credentials, Args(params)
 
 
-def _object(body: bytes) -> Json:
+def _parse_object(body: bytes) -> Json:
     try:
         parsed = json.loads(body or b"{}")
     except ValueError:

@@ -23,20 +23,20 @@ class ValueSlot(NamedTuple):
 _TEXT = ValueSlot("value", "initial_value", None)
 _ONE = ValueSlot("selected_option", "initial_option", None)
 _MANY = ValueSlot("selected_options", "initial_options", [])
-_THINGS = ("user", "channel", "conversation")
-TYPED = ("plain_text_input", "email_text_input", "url_text_input", "number_input")
+_ENTITIES = ("user", "channel", "conversation")
+TEXT_INPUTS = ("plain_text_input", "email_text_input", "url_text_input", "number_input")
 # The elements that hold a value; buttons and overflow menus do not.
 SLOTS = {
-    **dict.fromkeys(TYPED, _TEXT),
+    **dict.fromkeys(TEXT_INPUTS, _TEXT),
     **dict.fromkeys(("static_select", "external_select", "radio_buttons"), _ONE),
     **dict.fromkeys(("multi_static_select", "multi_external_select"), _MANY),
     **{
         f"{t}s_select": ValueSlot(f"selected_{t}", f"initial_{t}", None)
-        for t in _THINGS
+        for t in _ENTITIES
     },
     **{
         f"multi_{t}s_select": ValueSlot(f"selected_{t}s", f"initial_{t}s", [])
-        for t in _THINGS
+        for t in _ENTITIES
     },
     "checkboxes": _MANY,
     "rich_text_input": ValueSlot("rich_text_value", "initial_value", None),
@@ -143,7 +143,7 @@ _DOCUMENT = {
     "document_content": "DocumentContent",
 }
 # Slack's message for each kind of violation, and the offset that it adds to the limit.
-_PHRASES = {
+_MESSAGES = {
     "maxLength": ("must be less than {} characters", 1),
     "minLength": ("must be more than {} characters", -1),
     "maxItems": ("no more than {} items allowed", 0),
@@ -154,10 +154,10 @@ _PHRASES = {
     "const": ("must be {}", 0),
     "enum": ("must be one of {}", 0),
 }
-_OTHERWISE = "failed to match all allowed schemas"
+_FALLBACK_PHRASE = "failed to match all allowed schemas"
 
 
-def _bisected(rule: Json) -> Json:
+def _bisect(rule: Json) -> Json:
     """Rewrite a rule with one case per `type` as a binary search.
 
     Otherwise the validator raises and catches an exception for every case that does not
@@ -170,8 +170,8 @@ def _bisected(rule: Json) -> Json:
     types = [case["if"]["properties"]["type"]["const"] for case in cases[:half]]
     choice = {
         "if": {"properties": {"type": {"enum": types}}, "required": ["type"]},
-        "then": _bisected({"allOf": cases[:half]}),
-        "else": _bisected({"allOf": cases[half:]}),
+        "then": _bisect({"allOf": cases[:half]}),
+        "else": _bisect({"allOf": cases[half:]}),
     }
     return rule | {"allOf": [choice]}
 
@@ -180,7 +180,7 @@ def _bisected(rule: Json) -> Json:
 def validator() -> Callable[[Any], Any]:
     """Compile the schema lazily and once per process, as it takes 0.3 s."""
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
-    schema = json.loads(text, object_hook=_bisected)
+    schema = json.loads(text, object_hook=_bisect)
     properties: dict[str, Any] = {
         key: {"$ref": f"#/definitions/{name}"} for key, name in _DOCUMENT.items()
     }
@@ -198,7 +198,7 @@ def validator() -> Callable[[Any], Any]:
     return check
 
 
-def problem(name: str, value: Any) -> str | None:
+def find_error(name: str, value: Any) -> str | None:
     """Return Slack's validation error for a value, or None.
 
     `name` is the argument that it was passed as: blocks, view, attachments ...
@@ -210,7 +210,7 @@ def problem(name: str, value: Any) -> str | None:
     return None
 
 
-def at(pointer: str, message: str) -> str:
+def with_pointer(pointer: str, message: str) -> str:
     """Append a JSON pointer to a message, as Slack does."""
     return f"{message} [json-pointer:/{pointer}]"
 
@@ -219,14 +219,16 @@ def _slack_error_message(error: fastjsonschema.JsonSchemaValueException) -> str:
     pointer = "/".join(str(step) for step in error.path[1:])
     limit = error.rule_definition
     if error.rule == "enum" and pointer.endswith("/type"):
-        return at(pointer, f"unsupported type: {error.value}")
+        return with_pointer(pointer, f"unsupported type: {error.value}")
     if error.rule == "required" and isinstance(error.value, dict):
         missing = [name for name in limit if name not in error.value]
-        return at(pointer, f"missing required field: {', '.join(missing)}")
+        return with_pointer(pointer, f"missing required field: {', '.join(missing)}")
     if error.rule == "additionalProperties":
         unknown = set(error.value) - set(error.definition["properties"])
-        return at(pointer, f"invalid additional property: {', '.join(sorted(unknown))}")
+        return with_pointer(
+            pointer, f"invalid additional property: {', '.join(sorted(unknown))}"
+        )
     if error.rule == "anyOf" and {"required": ["fields"]} in limit:
-        return at(pointer, "must define either `text` or `fields`")
-    phrase, shift = _PHRASES.get(str(error.rule), (_OTHERWISE, 0))
-    return at(pointer, phrase.format(limit + shift if shift else limit))
+        return with_pointer(pointer, "must define either `text` or `fields`")
+    phrase, shift = _MESSAGES.get(str(error.rule), (_FALLBACK_PHRASE, 0))
+    return with_pointer(pointer, phrase.format(limit + shift if shift else limit))

@@ -11,7 +11,7 @@ from typing import Any
 from bot.playground import schema
 from bot.playground.methods import SlackError
 from bot.playground.models import Json
-from bot.playground.schema import SLOTS, at, choices, elements
+from bot.playground.schema import SLOTS, choices, elements, with_pointer
 
 TEXT_LIMIT = 40_000
 UPDATE_TEXT_LIMIT = 4_000  # bytes, although the docs say characters
@@ -66,7 +66,7 @@ def check_message(content: Json, *, is_change: bool = False) -> None:
 
 
 def _check_attachments(attachments: Any) -> None:
-    if problem := schema.problem("attachments", attachments):
+    if problem := schema.find_error("attachments", attachments):
         raise SlackError("invalid_attachments", problem)
     if len(attachments) > ATTACHMENTS_LIMIT:
         raise SlackError("too_many_attachments")
@@ -74,7 +74,7 @@ def _check_attachments(attachments: Any) -> None:
 
 def check_blocks(blocks: Any) -> None:
     """Validate a message's blocks."""
-    schema_error = schema.problem("blocks", blocks)
+    schema_error = schema.find_error("blocks", blocks)
     problems = (
         [schema_error] if schema_error else list(_problems(blocks, "blocks", "message"))
     )
@@ -92,9 +92,9 @@ def check_view(view: Any, *, kind: str) -> None:
     """
     if len(json.dumps(view).encode()) > VIEW_SIZE_LIMIT:
         raise SlackError("view_too_large")
-    problem = schema.problem("view", view)
+    problem = schema.find_error("view", view)
     if problem is None and view["type"] != kind:
-        problem = at("view/type", f"must be {kind}")
+        problem = with_pointer("view/type", f"must be {kind}")
     if problem:
         raise SlackError("invalid_arguments", problem)
     problems = list(_problems(view["blocks"], "view/blocks", kind))
@@ -130,44 +130,46 @@ def check_options(response: Any) -> list[Json]:
         raise SlackError("invalid_arguments", "either `options` or `option_groups`")
     (key,) = response.keys() & _OPTION_KEYS
     # An empty result is valid here, although a static menu needs an option.
-    if response[key] and (problem := schema.problem(key, response[key])):
+    if response[key] and (problem := schema.find_error(key, response[key])):
         raise SlackError("invalid_arguments", problem)
     return choices(response)
 
 
 def _problems(blocks: list[Json], pointer: str, surface: str) -> Iterator[str]:
-    yield from _repeated("block_id", blocks, pointer)
+    yield from _duplicate_ids("block_id", blocks, pointer)
     for index, block in enumerate(blocks):
         path = f"{pointer}/{index}"
         if block["type"] in _UNSUPPORTED_BLOCKS[surface]:
-            yield at(f"{path}/type", f"unsupported type: {block['type']}")
+            yield with_pointer(f"{path}/type", f"unsupported type: {block['type']}")
         block_elements = [element for _block, element in elements([block])]
-        yield from _repeated("action_id", block_elements, path)
+        yield from _duplicate_ids("action_id", block_elements, path)
         yield from _bad_urls(block, path)
         for element in block_elements:
             yield from _element_problems(element, path, surface)
-    yield from _too_long_together(blocks, pointer)
+    yield from _total_length_problems(blocks, pointer)
     if sum(bool(e.get("focus_on_load")) for _b, e in elements(blocks)) > 1:
-        yield at(pointer, "only one element can have `focus_on_load`")
+        yield with_pointer(pointer, "only one element can have `focus_on_load`")
 
 
-def _repeated(key: str, items: list[Json], pointer: str) -> Iterator[str]:
+def _duplicate_ids(key: str, items: list[Json], pointer: str) -> Iterator[str]:
     ids = [item[key] for item in items if key in item]
     for id_ in dict.fromkeys(ids):
         if ids.count(id_) > 1:
-            yield at(pointer, f"`{key}` {id_!r} already exists")
+            yield with_pointer(pointer, f"`{key}` {id_!r} already exists")
 
 
 def _element_problems(element: Json, pointer: str, surface: str) -> Iterator[str]:
     if element["type"] == "file_input" and surface != "modal":
-        yield at(pointer, "unsupported type: file_input")
+        yield with_pointer(pointer, "unsupported type: file_input")
     slot = SLOTS.get(element["type"])
     options = choices(element)
     if slot and options and slot.initial in element:
         initial = element[slot.initial]
         selection = initial if isinstance(initial, list) else [initial]
         if any(option not in options for option in selection):
-            yield at(pointer, f"`{slot.initial}` must match a provided option")
+            yield with_pointer(
+                pointer, f"`{slot.initial}` must match a provided option"
+            )
     if element["type"] == "plain_text_input":
         yield from _text_input_problems(element, pointer)
 
@@ -175,17 +177,19 @@ def _element_problems(element: Json, pointer: str, surface: str) -> Iterator[str
 def _text_input_problems(element: Json, pointer: str) -> Iterator[str]:
     max_length = element.get("max_length", 3000)
     if element.get("min_length", 0) > max_length:
-        yield at(pointer, "`min_length` must not be above `max_length`")
+        yield with_pointer(pointer, "`min_length` must not be above `max_length`")
     if len(element.get("initial_value") or "") > max_length:
         path = f"{pointer}/element/initial_value"
-        yield at(path, f"must be less than {max_length + 1} characters")
+        yield with_pointer(path, f"must be less than {max_length + 1} characters")
 
 
 def _inputs_without_submit(blocks: list[Json]) -> Iterator[str]:
     for index, block in enumerate(blocks):
         if block["type"] == "input":
             path = f"view/blocks/{index}/input"
-            yield at(path, "must define `submit` to use an `input` block in modals")
+            yield with_pointer(
+                path, "must define `submit` to use an `input` block in modals"
+            )
 
 
 def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
@@ -195,7 +199,7 @@ def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
     elif isinstance(value, dict):
         for key, item in value.items():
             if key in _URLS and not _is_url(item):
-                yield at(f"{pointer}/{key}", "invalid url")
+                yield with_pointer(f"{pointer}/{key}", "invalid url")
             if not isinstance(item, str):
                 yield from _bad_urls(item, f"{pointer}/{key}")
 
@@ -205,12 +209,12 @@ def _is_url(value: Any) -> bool:
     return isinstance(value, str) and value.lower().startswith(schemes)
 
 
-def _too_long_together(blocks: list[Json], pointer: str) -> Iterator[str]:
+def _total_length_problems(blocks: list[Json], pointer: str) -> Iterator[str]:
     for kind, limit in (("markdown", MARKDOWN_LIMIT), ("table", TABLE_LIMIT)):
         matching = [block for block in blocks if block["type"] == kind]
         if sum(map(len, _visible_text(matching))) > limit:
             message = f"must be less than {limit + 1} characters"
-            yield at(pointer, f"all {kind} blocks together {message}")
+            yield with_pointer(pointer, f"all {kind} blocks together {message}")
 
 
 def _visible_text(value: Any) -> Iterator[str]:

@@ -21,7 +21,7 @@ from bot.playground.models import (
 from bot.playground.schema import state_of, with_ids_and_defaults
 
 _POLL_INTERVAL = 0.02  # seconds
-_TEXTS_OF_VIEWS = ("private_metadata", "callback_id", "external_id")
+_VIEW_TEXT_FIELDS = ("private_metadata", "callback_id", "external_id")
 Clock = Callable[[], datetime]
 
 
@@ -268,7 +268,7 @@ class SimulatedWorkspace:
         with self.change():
             blocks = with_ids_and_defaults(body["blocks"], self.new_block_id)
             modal = body["type"] == "modal"
-            defaults: Json = dict.fromkeys(_TEXTS_OF_VIEWS, "")
+            defaults: Json = dict.fromkeys(_VIEW_TEXT_FIELDS, "")
             if modal:
                 defaults |= {"submit": None, "close": None}
                 defaults |= {"clear_on_close": False, "notify_on_close": False}

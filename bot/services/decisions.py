@@ -49,7 +49,7 @@ from storage.meetings import decisions as decision_rows
 
 
 @query(Permission.READ_DECISIONS)
-def listed(work: UserUnitOfWork) -> tuple[RecordedDecision, ...]:
+def list_decisions(work: UserUnitOfWork) -> tuple[RecordedDecision, ...]:
     """Return the decisions of the group, the newest first."""
     return decision_rows.all_decisions(work.session, work.sig.id)[::-1]
 
@@ -61,7 +61,7 @@ def get_decision(work: UserUnitOfWork, *, number: int) -> DecisionView:
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> DecisionView:
+def load_decision(work: UnitOfWork, message: OutboxMessage) -> DecisionView:
     """Return the decision that a message shows."""
     return decision_view(
         work, decision_rows.by_id(work.session, work.sig.id, message.object_id)
@@ -140,7 +140,7 @@ _NO_QUORUM = (
 
 
 @query(Permission.RECORD_DECISION)
-def form(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptions:
+def form_options(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptions:
     """Return the options for the new decision modal."""
     meeting, old = threads.open_meeting(work), None
     if supersedes.strip():
@@ -172,7 +172,7 @@ def record(
         if existing.decision.author_id != work.caller.person.id:
             raise NotAllowedError("This form belongs to someone else.")
         return existing
-    proposal = rules.checked(proposal, now=work.now, zone=sig.zone)
+    proposal = rules.validate_proposal(proposal, now=work.now, zone=sig.zone)
     meeting, old = _meeting_for(work, proposal), None
     if proposal.supersedes is not None:
         old = decision_rows.lock(session, sig.id, proposal.supersedes)
@@ -194,9 +194,11 @@ def record(
 
 
 @query(Permission.RECORD_DECISION)
-def to_reword(work: UserUnitOfWork, *, number: int) -> RecordedDecision:
+def get_rewordable(work: UserUnitOfWork, *, number: int) -> RecordedDecision:
     """Return a decision whose wording can still be corrected."""
-    return _rewordable(work, decision_rows.find(work.session, work.sig.id, number))
+    return _require_rewordable(
+        work, decision_rows.find(work.session, work.sig.id, number)
+    )
 
 
 @command(Permission.RECORD_DECISION)
@@ -204,7 +206,9 @@ def reword(
     work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> EditResult[RecordedDecision]:
     """Save corrected wording, unless someone else has edited it meanwhile."""
-    recorded = _rewordable(work, decision_rows.lock(work.session, work.sig.id, number))
+    recorded = _require_rewordable(
+        work, decision_rows.lock(work.session, work.sig.id, number)
+    )
     after = rules.reword(recorded.decision, values)
     if after == recorded.decision:
         return EditResult(stored=recorded)
@@ -267,11 +271,15 @@ def _new_decision(
         return rules.adopt(new, on=work.today, quorum=None)
     count = quorum_count(work, present)
     if not count.is_met:
-        raise InvalidInputError({"kind": _NO_QUORUM.format(rules.quorum_words(count))})
+        raise InvalidInputError(
+            {"kind": _NO_QUORUM.format(rules.describe_quorum(count))}
+        )
     return rules.adopt(new, on=work.today, quorum=True)
 
 
-def _rewordable(work: UserUnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+def _require_rewordable(
+    work: UserUnitOfWork, decision: RecordedDecision
+) -> RecordedDecision:
     if decision.is_open and decision.ballots:
         raise InvalidTransitionError(
             f"Clusters have already voted on the current wording of {decision.ref}. "
@@ -321,7 +329,9 @@ def votes_form(
     work: UserUnitOfWork, *, number: int
 ) -> tuple[RecordedDecision, tuple[Cluster, ...]]:
     """Return a decision whose votes the caller may enter, and the voting clusters."""
-    recorded = _enterable(work, decision_rows.find(work.session, work.sig.id, number))
+    recorded = _require_enterable(
+        work, decision_rows.find(work.session, work.sig.id, number)
+    )
     voting = seats_of(work).voting
     return recorded, tuple(c for c in work.active_clusters() if c.key in voting)
 
@@ -334,8 +344,10 @@ def enter_votes(
 
     Votes cast earlier are kept for clusters that the form leaves out.
     """
-    recorded = _enterable(work, decision_rows.lock(work.session, work.sig.id, number))
-    votes = rules.read_choices(choices)
+    recorded = _require_enterable(
+        work, decision_rows.lock(work.session, work.sig.id, number)
+    )
+    votes = rules.parse_votes(choices)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     if not votes.keys() <= cluster_ids.keys():
         unknown = (
@@ -346,7 +358,7 @@ def enter_votes(
         _cast(work, recorded, cluster_ids[key], choice)
     view = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
     if not view.count.is_met:
-        message = f"There's no quorum: {rules.quorum_words(view.count)}"
+        message = f"There's no quorum: {rules.describe_quorum(view.count)}"
         raise InvalidInputError({VoteChoice.FOR.value: message})
     return _close_vote(work, view)
 
@@ -360,7 +372,7 @@ def close(work: UserUnitOfWork, *, number: int) -> DecisionView:
         return view
     if not view.count.is_met and not recorded.is_over(work.now):
         raise InvalidTransitionError(
-            f"There's no quorum on {recorded.ref}: {rules.quorum_words(view.count)} "
+            f"There's no quorum on {recorded.ref}: {rules.describe_quorum(view.count)} "
             "Leave the vote open until more have voted, or withdraw the proposal."
         )
     closed = _close_vote(work, view)
@@ -385,9 +397,7 @@ def withdraw(work: UserUnitOfWork, *, number: int) -> DecisionView:
 
 
 @writing_message_loader
-def decided_for_message(
-    work: UnitOfWork, message: OutboxMessage
-) -> DecisionView | None:
+def load_result(work: UnitOfWork, message: OutboxMessage) -> DecisionView | None:
     """Close a written procedure that has reached its deadline, and return it.
 
     The result message is due at the deadline, so loading it is what closes the
@@ -409,9 +419,7 @@ def decided_for_message(
 def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = view.count.is_met
-    decision = rules.apply_vote(
-        view.decision, view.tally, on=work.today, quorum=is_met
-    )
+    decision = rules.apply_vote(view.decision, view.tally, on=work.today, quorum=is_met)
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = decision_rows.lock(
             work.session, work.sig.id, decision.supersedes
@@ -444,7 +452,9 @@ def _require_open(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecis
     return decision
 
 
-def _enterable(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+def _require_enterable(
+    work: UnitOfWork, decision: RecordedDecision
+) -> RecordedDecision:
     if _require_open(work, decision).decision.kind != DecisionKind.VOTE:
         raise InvalidTransitionError(
             f"{decision.ref} is a written procedure, so each cluster votes for itself "

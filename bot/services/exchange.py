@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from pathlib import Path
 
-from bot.domain.actions.rules import changed
+from bot.domain.actions.rules import apply_changes
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import (
     ConvenorError,
@@ -65,7 +65,7 @@ _SINGLETON_LABELS = {
 }
 _MAX_PROBLEMS_SHOWN = 5
 # The keys of a JSON practice export made from Slack.
-_PRACTICES = ("schema_version", "practices", REFERS_TO)
+_PRACTICE_EXPORT_KEYS = ("schema_version", "practices", REFERS_TO)
 # The latest date anywhere on Earth is in UTC+14.
 _MAX_UTC_OFFSET = timedelta(hours=14)
 
@@ -87,9 +87,9 @@ class ImportReport(ImportDiff):
             return (f"Nothing to change: {reason}", *to_check)
         into = "a new group" if self.is_new_group else "the group"
         report = [f"Imported into {into}: {self.sig.name} (id {self.sig.id})"]
-        report += [f"  new: {_counted(*item)}" for item in self.added.items()]
+        report += [f"  new: {_describe_count(*item)}" for item in self.added.items()]
         report += [
-            f"  changed: {_counted(*item, is_listed=True)}"
+            f"  changed: {_describe_count(*item, is_listed=True)}"
             for item in self.changed.items()
         ]
         if self.unchanged:
@@ -112,7 +112,7 @@ def import_file(
         NotFoundError: The file or group does not exist, or the group is ambiguous.
         NotSavedError: The database rejected the changes; nothing was saved.
     """
-    raw = decode(source if isinstance(source, bytes) else _bytes_of(Path(source)))
+    raw = decode(source if isinstance(source, bytes) else _read_bytes(Path(source)))
     return _import(db, clock, lambda _: raw, sig_id)
 
 
@@ -130,7 +130,7 @@ def import_table(
     return _import(
         db,
         clock,
-        lambda group: exchange_tables.read_sheet(name, text, write(group)),
+        lambda group: exchange_tables.read_table(name, text, write(group)),
         sig_id,
     )
 
@@ -167,7 +167,11 @@ def practices_in(
 def _read_practices(
     data: bytes, group: ExchangeDocument, day: date
 ) -> tuple[ExchangeDocument, tuple[str, ...]]:
-    raw = {name: value for name, value in decode(data).items() if name in _PRACTICES}
+    raw = {
+        name: value
+        for name, value in decode(data).items()
+        if name in _PRACTICE_EXPORT_KEYS
+    }
     document, problems, _ = read(raw, group, today=day)
     return document, problems
 
@@ -207,7 +211,7 @@ def _changes_as_json(
             number = max(keys[RecordKind.ACTION], default=0) + 1
             keys[RecordKind.ACTION][number] = label(RecordKind.ACTION, number)
             item = ActionRecord(number=number, title="")
-        item = changed(item, change.values, today=today(clock, sig))
+        item = apply_changes(item, change.values, today=today(clock, sig))
         data.setdefault("action_items", []).append(serialise(item, keys))
     return data
 
@@ -220,7 +224,7 @@ def _import(
 ) -> ImportReport:
     with db.begin() as session:
         lock_globally(session)  # two concurrent first imports would create two groups
-        sig = sig_rows.chosen(session, sig_id)
+        sig = sig_rows.find_or_only(session, sig_id)
         is_new = sig is None
         group = (
             ExchangeDocument() if sig is None else exchange_rows.load(session, sig.id)
@@ -228,7 +232,7 @@ def _import(
         day = (clock() + _MAX_UTC_OFFSET).date()
         document, problems, parse_warnings = read(build_data(group), group, today=day)
         if problems:
-            raise _rejected(problems)
+            raise _rejection(problems)
         if sig is None:
             sig = sig_rows.add(session, next(iter(document.all(Sig)), Sig()))
             group = ExchangeDocument(
@@ -254,7 +258,7 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
         ConvenorError: The folder cannot be written.
     """
     with db.read() as session:
-        sig = sig_rows.chosen(session, sig_id)
+        sig = sig_rows.find_or_only(session, sig_id)
         if sig is None:
             raise NotFoundError(
                 "There's nothing to export, because no group has been set up yet."
@@ -272,7 +276,7 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
     return tuple(target / name for name in files)
 
 
-def _counted(name: str, ids: Sequence[str], *, is_listed: bool = False) -> str:
+def _describe_count(name: str, ids: Sequence[str], *, is_listed: bool = False) -> str:
     if name in _SINGLETON_LABELS:
         return _SINGLETON_LABELS[name]
     words = name.replace("_", " ")
@@ -281,7 +285,7 @@ def _counted(name: str, ids: Sequence[str], *, is_listed: bool = False) -> str:
     return f"{line} ({', '.join(ids)})" if is_listed else line
 
 
-def _bytes_of(path: Path) -> bytes:
+def _read_bytes(path: Path) -> bytes:
     try:
         with path.open("rb") as file:
             return file.read(MAX_BYTES + 1)
@@ -305,17 +309,17 @@ def _store(work: UnitOfWork, document: ExchangeDocument) -> None:
         "",
         *(entry.text for entry in imported.history),
     }:
-        sig_rows.keep_objectives(session, sig)
+        sig_rows.archive_objectives(session, sig)
     try:
         exchange_rows.save(session, sig.id, document=document)
     except InvalidInputError as error:
-        raise _rejected(tuple(error.fields.values())) from error
+        raise _rejection(tuple(error.fields.values())) from error
     if imported:
-        sig_rows.keep_objectives(session, imported, today(work.clock, imported))
+        sig_rows.archive_objectives(session, imported, today(work.clock, imported))
     work.audit("imported", "sig", sig.id)
 
 
-def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:
+def _rejection(problems: tuple[str, ...]) -> ImportRejectedError:
     count = "is 1 problem" if len(problems) == 1 else f"are {len(problems)} problems"
     summary = f"Nothing was imported: there {count} in this file."
     return ImportRejectedError(summary, problems)

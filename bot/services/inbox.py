@@ -30,7 +30,7 @@ def pending(work: UnitOfWork) -> Inbox:
         edits=tuple(p for p in in_review if p.has_pending_revision),
         ideas=stalled,
         new_ideas=len(ideas) - len(stalled),
-        recommendations=recommendations.listed(session, sig_id, status=proposed),
+        recommendations=recommendations.list_records(session, sig_id, status=proposed),
         clusters=cluster_proposals.undecided(session, sig_id),
     )
 

@@ -10,7 +10,7 @@ from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.successions import (
-    IMPORTED,
+    CANNOT_UNDO_IMPORTED,
     Lineage,
     Succession,
     SuccessionEntry,
@@ -23,14 +23,14 @@ from bot.domain.group.successions import (
 from bot.domain.mergers import (
     Parties,
     SuccessionPreview,
-    check,
-    joined_hubs,
-    joined_networks,
+    combined_hubs,
+    combined_networks,
     new_cluster,
-    normalised,
+    normalise_plan,
+    validate_plan,
 )
 from bot.services.group.members import replan
-from bot.services.group.members.commands import asking_for_owners
+from bot.services.group.members.commands import ask_for_owners_after
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -59,14 +59,14 @@ class MergerFormData:
 
 
 @query(Permission.MERGE_CLUSTERS)
-def choices(work: UserUnitOfWork) -> MergerFormData:
+def form_data(work: UserUnitOfWork) -> MergerFormData:
     return MergerFormData(clusters=work.active_clusters(), today=work.today)
 
 
 @query(Permission.MERGE_CLUSTERS)
 def preview(work: UserUnitOfWork, *, plan: SuccessionPlan) -> SuccessionPreview:
     """Return a plan's effects without changing anything."""
-    return _check_plan(work, normalised(plan))[1]
+    return _check_plan(work, normalise_plan(plan))[1]
 
 
 @command(Permission.MERGE_CLUSTERS)
@@ -82,12 +82,12 @@ def commit(
     sigs.lock_weakly(work.session, work.sig.id)
     if existing := merger_rows.first(work.session, work.sig.id, nonce=nonce):
         return existing
-    plan = normalised(plan)
+    plan = normalise_plan(plan)
     parties, current = _check_plan(work, plan)
     if current.digest != digest:
         return current
-    with asking_for_owners(work, f"succession:{nonce}"):
-        succession = _carry_out(work, plan, parties, nonce)
+    with ask_for_owners_after(work, f"succession:{nonce}"):
+        succession = _apply_plan(work, plan, parties, nonce)
     _after_change(work, succession, MessageKind.CLUSTERS_CHANGED, succession.kind.value)
     return succession
 
@@ -101,7 +101,7 @@ def undo(work: UserUnitOfWork, *, succession_id: int) -> Succession:
     if succession.undone_at is not None:
         return succession
     lineage = merger_rows.lineage(work.session, work.sig.id)
-    if reason := _obstacle(work, succession, lineage):
+    if reason := _undo_obstacle(work, succession, lineage):
         raise InvalidTransitionError(reason)
     undone = merger_rows.restore(work.session, work.sig.id, succession, now=work.now)
     _after_change(work, undone, MessageKind.CLUSTERS_RESTORED, "undone")
@@ -120,7 +120,7 @@ def list_successions(
     items = []
     for succession in history[offset : offset + limit]:
         is_undoable = may_undo and succession.undone_at is None
-        reason = _obstacle(work, succession, lineage) if is_undoable else ""
+        reason = _undo_obstacle(work, succession, lineage) if is_undoable else ""
         can_undo = is_undoable and not reason
         items.append(
             SuccessionEntry(succession=succession, obstacle=reason, can_undo=can_undo)
@@ -129,7 +129,7 @@ def list_successions(
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> Succession | None:
+def load_message(work: UnitOfWork, message: OutboxMessage) -> Succession | None:
     """Return the succession for a message, or None if the message is obsolete.
 
     If a change is undone before it was announced, neither message is sent.
@@ -152,15 +152,15 @@ def _check_plan(
     """Validate a plan and compute its preview."""
     session, sig_id = work.session, work.sig.id
     lineage, clusters = merger_rows.lineage(session, sig_id), work.clusters()
-    parties = check(plan, clusters, lineage, today=work.today)
+    parties = validate_plan(plan, clusters, lineage, today=work.today)
     old = parties.predecessors
     names = {
         network.slug: network.name for network in network_rows.networks(session, sig_id)
     }
     assets = replace(
-        merger_rows.stock(session, sig_id, [c.id for c in old]),
-        networks=tuple(names[slug] for slug in joined_networks(old)),
-        hubs=joined_hubs(old),
+        merger_rows.assets_of(session, sig_id, [c.id for c in old]),
+        networks=tuple(names[slug] for slug in combined_networks(old)),
+        hubs=combined_hubs(old),
     )
     new_names = (*(c.name for c in parties.existing), *plan.new)
     # A trial succession shows how the paper will name an ending cluster.
@@ -207,7 +207,7 @@ def _build_succession(
     )
 
 
-def _carry_out(
+def _apply_plan(
     work: UserUnitOfWork, plan: SuccessionPlan, parties: Parties, nonce: str
 ) -> Succession:
     session, sig_id, old = work.session, work.sig.id, parties.predecessors
@@ -224,10 +224,12 @@ def _carry_out(
     )
 
 
-def _obstacle(work: UserUnitOfWork, succession: Succession, lineage: Lineage) -> str:
+def _undo_obstacle(
+    work: UserUnitOfWork, succession: Succession, lineage: Lineage
+) -> str:
     """Return why a succession cannot be undone, or an empty string."""
-    if not merger_rows.is_made_here(work.session, succession.id):
-        return IMPORTED
+    if not merger_rows.has_undo_record(work.session, succession.id):
+        return CANNOT_UNDO_IMPORTED
     dependents = merger_rows.dependents(work.session, succession, lineage=lineage)
     return undo_obstacle(dependents) or name_problem(succession, work.clusters())
 

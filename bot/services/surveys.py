@@ -44,8 +44,8 @@ from storage.common.outbox_plans import (
 )
 from storage.group import mailboxes, sigs
 
-_IN_PRIVATE = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
-_IN_CHANNEL = (
+_DIRECT_KINDS = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
+_CHANNEL_KINDS = (
     MessageKind.CALL_OPENED,
     MessageKind.CALL_OVER,
     MessageKind.CALL_RESULT,
@@ -80,7 +80,7 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
         stale = [
             (sig, survey.id)
             for sig in only or sigs.all_sigs(session)
-            for survey in survey_rows.open_calls(session, sig.id, now)
+            for survey in survey_rows.list_open(session, sig.id, now)
             if not _plan(UnitOfWork(session=session, sig=sig, now=now), survey).is_empty
         ]
     for sig, survey_id in stale:
@@ -134,28 +134,29 @@ def views_of(
 
 def open_survey_views(work: UnitOfWork, actor: Actor) -> tuple[SurveyView, ...]:
     """Return the open surveys, soonest closing first."""
-    surveys = survey_rows.open_calls(work.session, work.sig.id, work.now)
+    surveys = survey_rows.list_open(work.session, work.sig.id, work.now)
     ordered = sorted(surveys, key=lambda survey: (survey.closes_at, survey.id))
     return views_of(work, ordered, actor)
 
 
-def waiting_for(
+def pending_surveys(
     work: UnitOfWork, reader: Member, members: Collection[Member]
 ) -> tuple[SurveyView, ...]:
     """Return the open surveys that the reader still has to answer."""
     surveys = (
-        survey_rows.open_calls(work.session, work.sig.id, work.now) if members else ()
+        survey_rows.list_open(work.session, work.sig.id, work.now) if members else ()
     )
     reader_id = reader.person.id
     pending = [
         survey
         for survey in surveys
-        if reader_id in {person.id for person in _to_ask(work, survey, members)}
+        if reader_id
+        in {person.id for person in _pending_recipients(work, survey, members)}
     ]
     return views_of(work, pending)
 
 
-def _to_ask(
+def _pending_recipients(
     work: UnitOfWork, survey: Survey, members: Collection[Member]
 ) -> list[Person]:
     """Return the reachable representatives of clusters that have not answered."""
@@ -165,7 +166,7 @@ def _to_ask(
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> SurveyView | None:
+def load_message(work: UnitOfWork, message: OutboxMessage) -> SurveyView | None:
     """Return the survey for a message, or None if the message is obsolete."""
     survey = survey_rows.get(work.session, work.sig.id, message.object_id)
     is_relevant = _is_relevant(work, message, survey)
@@ -173,15 +174,18 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> SurveyView | None:
 
 
 # The survey's post in the channel.
-announcement_of = earlier_message_loader(
+load_announcement = earlier_message_loader(
     lambda message: _channel_key(message.object_id)
 )
 
 
 def _is_relevant(work: UnitOfWork, message: OutboxMessage, survey: Survey) -> bool:
     """Return whether a message is still relevant at the time of sending."""
-    if message.kind in _IN_PRIVATE:
-        readers = {person.user_id for person in _to_ask(work, survey, work.roster())}
+    if message.kind in _DIRECT_KINDS:
+        readers = {
+            person.user_id
+            for person in _pending_recipients(work, survey, work.roster())
+        }
         return survey.is_open(work.now) and message.recipient in readers
     if message.kind is MessageKind.CALL_OPENED:
         return survey.is_open(work.now)
@@ -194,19 +198,19 @@ def _plan(work: UnitOfWork, survey: Survey) -> OutboxPlan:
     if not survey.is_withdrawn:
         messages += _direct_messages(work, survey) if survey.is_open(work.now) else ()
         messages += _channel_messages(work, survey)
-    kinds = (*_IN_PRIVATE, *_IN_CHANNEL)
+    kinds = (*_DIRECT_KINDS, *_CHANNEL_KINDS)
     planned = pending_rows(work.session, work.sig.id, kinds, [survey.id])
     return diff(work.session, messages, planned, change=changes, now=work.now)
 
 
 def _direct_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessage]:
     """Yield the question and one reminder for each cluster that has not answered."""
-    (question, reminder), stamp = _IN_PRIVATE, int(survey.closes_at.timestamp())
+    (question, reminder), stamp = _DIRECT_KINDS, int(survey.closes_at.timestamp())
     schedule = (
         (question, work.now, "asked"),
         (reminder, survey.reminded_at, f"reminder:{stamp}"),
     )
-    for person in _to_ask(work, survey, work.roster()):
+    for person in _pending_recipients(work, survey, work.roster()):
         for kind, at, label in schedule:
             key, to = f"call:{survey.id}:{label}:{person.id}", person.user_id
             due, end = work.sig.after_quiet_hours(at, person.zone), survey.closes_at
@@ -222,10 +226,13 @@ def _channel_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessag
     channel = sigs.get(work.session, work.sig.id).channel_id
     if channel is None:
         return
-    (opened, _, result, files), stamp = _IN_CHANNEL, int(survey.closes_at.timestamp())
-    keys = {kind: f"call:{survey.id}:{kind}:{stamp}" for kind in _IN_CHANNEL}
+    (opened, _, result, files), stamp = (
+        _CHANNEL_KINDS,
+        int(survey.closes_at.timestamp()),
+    )
+    keys = {kind: f"call:{survey.id}:{kind}:{stamp}" for kind in _CHANNEL_KINDS}
     keys[opened] = _channel_key(survey.id)
-    due = dict.fromkeys(_IN_CHANNEL, survey.closes_at) | {opened: work.now}
+    due = dict.fromkeys(_CHANNEL_KINDS, survey.closes_at) | {opened: work.now}
     if survey.closes_at == work.sig.end_of(survey.last_day(work.sig.zone)):
         morning = work.sig.after_quiet_hours(survey.closes_at, work.sig.zone)
         due |= {result: morning, files: morning}
@@ -264,9 +271,9 @@ def form_defaults(work: UserUnitOfWork, *, text: str) -> SurveyDefaults:
 
 
 @query(Permission.ASK_CLUSTERS)
-def draft(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
+def preview_survey(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
     """Return a preview of the survey and its recipients, without sending anything."""
-    survey = _read(work, "", values)
+    survey = _read_form(work, "", values)
     representatives, active = (
         reachable_representatives(work.roster()),
         work.active_clusters(),
@@ -291,12 +298,12 @@ def draft(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
 
 
 @command(Permission.ASK_CLUSTERS)
-def ask(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> SurveyView:
+def send_survey(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> SurveyView:
     """Send a survey to each cluster's representative; idempotent per ``nonce``."""
     sigs.lock(work.session, work.sig.id)  # also serialises the duplicate text check
     if existing := survey_rows.first(work.session, work.sig.id, nonce=nonce):
         return _view(work, existing)
-    survey = survey_rows.add(work.session, work.sig.id, _read(work, nonce, values))
+    survey = survey_rows.add(work.session, work.sig.id, _read_form(work, nonce, values))
     work.audit("asked", "call", survey.id)
     replan(work, survey)
     return _view(work, survey)
@@ -306,7 +313,7 @@ def ask(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> SurveyView:
 def list_surveys(work: UserUnitOfWork) -> tuple[SurveyView, ...]:
     """Return the group's surveys, newest first."""
     return views_of(
-        work, survey_rows.calls(work.session, work.sig.id), work.caller.actor
+        work, survey_rows.list_surveys(work.session, work.sig.id), work.caller.actor
     )
 
 
@@ -317,7 +324,7 @@ def get_survey(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
 
 
 @query(Permission.ANSWER_CALL)
-def answerable(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
+def get_answerable(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Return a survey that the caller can answer, with their cluster's answer."""
     cluster_of(work)
     survey = survey_rows.get(work.session, work.sig.id, survey_id)
@@ -355,7 +362,7 @@ def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> Surve
 def extend(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> SurveyView:
     """Change the closing date, reopening the survey if it has closed."""
     form = FormReader(values)
-    day = rules.read_day(form, work.today)
+    day = rules.read_closing_date(form, work.today)
     form.raise_errors()
     survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     return _save(work, survey, replace(survey, closes_at=work.sig.end_of(day)), "moved")
@@ -384,12 +391,12 @@ def _save(work: UserUnitOfWork, before: Survey, after: Survey, verb: str) -> Sur
     return _view(work, saved)
 
 
-def _read(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
+def _read_form(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
     form = FormReader(values)
     kind = form.choice("kind", (rules.PRACTICES, rules.QUESTION))
     text = form.line("text", rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
-    day = rules.read_day(form, work.today)
-    open_surveys = survey_rows.open_calls(work.session, work.sig.id, work.now)
+    day = rules.read_closing_date(form, work.today)
+    open_surveys = survey_rows.list_open(work.session, work.sig.id, work.now)
     if text.casefold() in {survey.text.casefold() for survey in open_surveys}:
         form.add_error("text", _DUPLICATE)
     form.raise_errors()

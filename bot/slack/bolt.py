@@ -24,7 +24,7 @@ def create_app(
     secret = settings.slack_signing_secret
     if settings.slack_bot_token and settings.slack_client_id:
         logger.warning("SLACK_CLIENT_ID is ignored while SLACK_BOT_TOKEN is set.")
-    with _without_variables_of_bolt():
+    with _hide_bolt_variables():
         return App(
             name="convenor",  # otherwise Bolt inspects its callers' source for a name
             client=client(settings),
@@ -63,7 +63,7 @@ def _authorizer(workspaces: Workspaces) -> Callable[..., AuthorizeResult | None]
 
 
 @contextmanager
-def _without_variables_of_bolt() -> Iterator[None]:
+def _hide_bolt_variables() -> Iterator[None]:
     """Hide variables that Bolt reads itself: it would store tokens unencrypted."""
     hidden = {name: os.environ.pop(name) for name in _VARIABLES if name in os.environ}
     try:

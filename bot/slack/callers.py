@@ -112,7 +112,7 @@ def newcomer_origin(args: Args, deps: Deps, *, team: str | None) -> Origin:
     origin = origin_of(args)
     if not origin.is_outside:
         origin = replace(origin, user_team_id=team)
-    if members.arrival(deps.db, origin).is_new:
+    if members.load_welcome(deps.db, origin).is_new:
         members.require_may_join(profile_of(args, origin))
     return origin
 

@@ -39,11 +39,11 @@ def create(
     document = {"type": "markdown", "markdown": markdown}
     try:
         try:
-            _for_one(client, user, title, document)
+            _create_for_user(client, user, title, document)
         except SlackApiError as error:
             if channel is None or error.response.get("error") not in _FREE_PLAN_ERRORS:
                 raise
-            _in_channel(client, channel, title, document)
+            _create_in_channel(client, channel, title, document)
             return CanvasLocation.IN_CHANNEL
     except SlackApiError as error:
         logger.info("The canvas was not created: %s", error.response.get("error"))
@@ -54,7 +54,7 @@ def create(
     return CanvasLocation.FOR_ONE
 
 
-def _for_one(
+def _create_for_user(
     client: WebClient, user: str, title: str, document: dict[str, str]
 ) -> None:
     """Create a canvas owned by the bot and give one user read access.
@@ -67,7 +67,7 @@ def _for_one(
     )
 
 
-def _in_channel(
+def _create_in_channel(
     client: WebClient, channel: str, title: str, document: dict[str, str]
 ) -> None:
     """Create the channel's canvas, or insert the text at the top of the existing one.

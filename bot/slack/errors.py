@@ -17,10 +17,10 @@ from bot.domain.group.models import ChannelStatus
 
 # Everything that a call to Slack can raise.
 CALL_ERRORS = (SlackClientError, OSError, HTTPException)
-_BUSY = {"ratelimited", "rate_limited"}
+_RATE_LIMITED = {"ratelimited", "rate_limited"}
 # Slack says that the call may have partly succeeded despite these.
-_DOUBTFUL = {"internal_error", "fatal_error"}
-_TEMPORARY = _BUSY | _DOUBTFUL | {"service_unavailable", "request_timeout"}
+_UNCERTAIN = {"internal_error", "fatal_error"}
+_TEMPORARY = _RATE_LIMITED | _UNCERTAIN | {"service_unavailable", "request_timeout"}
 UNINSTALLED = frozenset({"account_inactive", "token_revoked", "token_expired"})
 WRONG_TOKEN = frozenset({"invalid_auth", "not_authed", "not_allowed_token_type"})
 # The workspace is migrating to another organisation, or blocks this network.
@@ -32,17 +32,17 @@ _CLOSED = {
     "two_factor_setup_required",
 }
 _MISSING_SCOPE = "missing_scope"
-_OFF = UNINSTALLED | WRONG_TOKEN | _CLOSED | {_MISSING_SCOPE}
+_APP_DISABLED = UNINSTALLED | WRONG_TOKEN | _CLOSED | {_MISSING_SCOPE}
 # Without this scope the bot cannot even report that a scope is missing.
 _POSTING_SCOPE = "chat:write"
 # These reveal channel events that the bot missed while it was down.
-_LOST = {
+_CHANNEL_STATUS = {
     "is_archived": ChannelStatus.ARCHIVED,
     "is_inactive": ChannelStatus.ARCHIVED,
     "not_in_channel": ChannelStatus.LEFT,
 }
-_CANNOT_LOOK = {_MISSING_SCOPE, "unknown_method"}
-_WORD = re.compile(r"[a-z0-9_]{1,80}")
+_UNAVAILABLE = {_MISSING_SCOPE, "unknown_method"}
+_ERROR_CODE = re.compile(r"[a-z0-9_]{1,80}")
 _WAIT_SECONDS = 30.0
 
 
@@ -85,18 +85,20 @@ def classify(error: SlackApiError) -> SlackFailure:
     """
     code = str(error.response.get("error"))
     status = error.response.status_code
-    if status == HTTPStatus.TOO_MANY_REQUESTS or code in _BUSY:
-        return SlackFailure(code=code, policy=RetryPolicy.LATER, wait=_seconds(error))
-    if not _WORD.fullmatch(code):
+    if status == HTTPStatus.TOO_MANY_REQUESTS or code in _RATE_LIMITED:
+        return SlackFailure(
+            code=code, policy=RetryPolicy.LATER, wait=_retry_after(error)
+        )
+    if not _ERROR_CODE.fullmatch(code):
         return SlackFailure(
             code="service_unavailable", policy=RetryPolicy.LATER, is_uncertain=True
         )
     return SlackFailure(
         code=code,
-        policy=_meaning(code, needed=error.response.get("needed")),
-        is_uncertain=code in _DOUBTFUL,
-        is_unavailable=code in _CANNOT_LOOK,
-        channel_status=_LOST.get(code),
+        policy=_retry_policy(code, needed=error.response.get("needed")),
+        is_uncertain=code in _UNCERTAIN,
+        is_unavailable=code in _UNAVAILABLE,
+        channel_status=_CHANNEL_STATUS.get(code),
     )
 
 
@@ -111,10 +113,10 @@ def error_code(error: Exception) -> str:
 
 def is_app_disabled(code: str) -> bool:
     """Whether the code means that the app is disabled, whatever was requested."""
-    return code in _OFF
+    return code in _APP_DISABLED
 
 
-def _meaning(code: str, *, needed: str | None) -> RetryPolicy:
+def _retry_policy(code: str, *, needed: str | None) -> RetryPolicy:
     if code in _TEMPORARY:
         return RetryPolicy.LATER
     if code == _MISSING_SCOPE and needed and _POSTING_SCOPE not in needed:
@@ -122,6 +124,6 @@ def _meaning(code: str, *, needed: str | None) -> RetryPolicy:
     return RetryPolicy.OFF if is_app_disabled(code) else RetryPolicy.NEVER
 
 
-def _seconds(error: SlackApiError) -> float:
+def _retry_after(error: SlackApiError) -> float:
     header = str(error.response.headers.get("Retry-After", ""))
     return float(header) if header.isdecimal() else _WAIT_SECONDS

@@ -17,17 +17,17 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.domain.common.content import MAX_BYTES
 from bot.domain.common.errors import NotFoundError, UnavailableError
-from bot.domain.practices.offline_form import require_small
+from bot.domain.practices.offline_form import require_form_size
 from bot.slack import errors
 from bot.uploads import workbooks
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post
 
 logger = logging.getLogger(__name__)
-_SECONDS = 8
+_TIMEOUT_SECONDS = 8
 _FILES_PER_UPLOAD = 10
 _SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
-_GONE = {"file_not_found", "file_deleted"}
+_DELETED = {"file_not_found", "file_deleted"}
 _HOSTS = ("slack.com", "slack-gov.com")
 # Downloads can be redirected to signed addresses here, which need no token.
 _SIGNED_HOSTS = ("slack-files.com", "slack-edge.com")
@@ -35,7 +35,7 @@ _NOT_PERMITTED = (
     "I don't have permission to read files here. Ask your Convenor administrator to "
     "add the files:read permission and reinstall the app."
 )
-_NOT_THERE = "This file is no longer available. Please share it again."
+_FILE_DELETED = "This file is no longer available. Please share it again."
 _DOWNLOAD_FAILED = (
     "I couldn't download the file from Slack. Please try again in a minute."
 )
@@ -82,7 +82,9 @@ class FileUpload:
 
     def start(self, post: Post) -> None:
         """Post the progress message, or raise ``SlackApiError``."""
-        response = self.client.chat_postMessage(channel=self.recipient, **post.arguments())
+        response = self.client.chat_postMessage(
+            channel=self.recipient, **post.arguments()
+        )
         self.location = MessageLocation(str(response["channel"]), str(response["ts"]))
 
     def show(self, post: Post) -> None:
@@ -167,8 +169,8 @@ def fetch(
     client: WebClient,
     file_id: str,
     *,
-    seconds: int = _SECONDS,
-    require: Callable[[int], None] = require_small,
+    seconds: int = _TIMEOUT_SECONDS,
+    require: Callable[[int], None] = require_form_size,
 ) -> SharedFile:
     """Download a shared file into memory.
 
@@ -188,8 +190,8 @@ def fetch(
     except SlackApiError as error:
         failure = errors.classify(error)
         logger.warning("A shared file could not be looked up: %s.", failure.code)
-        if failure.code in _GONE:
-            raise NotFoundError(_NOT_THERE) from None
+        if failure.code in _DELETED:
+            raise NotFoundError(_FILE_DELETED) from None
         raise UnavailableError(
             _DOWNLOAD_FAILED if failure.is_temporary else _NOT_PERMITTED
         ) from None
@@ -216,7 +218,7 @@ def _download(client: WebClient, url: str, seconds: int) -> bytes:
     request = urllib.request.Request(  # noqa: S310 - checked above
         url, headers={"Authorization": f"Bearer {client.token}"}
     )
-    opener = urllib.request.build_opener(_WithinSlack(client))
+    opener = urllib.request.build_opener(_SlackRedirectHandler(client))
     try:
         with opener.open(request, timeout=seconds) as response:
             kind = response.headers.get_content_type()
@@ -247,10 +249,10 @@ def _is_slack_url(client: WebClient, url: str) -> bool:
     target, api = urlsplit(url), urlsplit(client.base_url)
     if (target.scheme, target.netloc) == (api.scheme, api.netloc):
         return True
-    return _is_on(url, _HOSTS)
+    return _is_hosted_on(url, _HOSTS)
 
 
-def _is_on(url: str, domains: Iterable[str]) -> bool:
+def _is_hosted_on(url: str, domains: Iterable[str]) -> bool:
     parts = urlsplit(url)
     host = f".{parts.hostname}"
     return parts.scheme == "https" and any(
@@ -258,7 +260,7 @@ def _is_on(url: str, domains: Iterable[str]) -> bool:
     )
 
 
-class _WithinSlack(urllib.request.HTTPRedirectHandler):
+class _SlackRedirectHandler(urllib.request.HTTPRedirectHandler):
     """Follows the redirects of Enterprise Grid, but only to Slack's own hosts."""
 
     def __init__(self, client: WebClient) -> None:
@@ -269,7 +271,7 @@ class _WithinSlack(urllib.request.HTTPRedirectHandler):
         request, url = super().redirect_request(*args), args[-1]
         if _is_slack_url(self._client, url):
             return request
-        if request is None or not _is_on(url, _SIGNED_HOSTS):
+        if request is None or not _is_hosted_on(url, _SIGNED_HOSTS):
             return None
         request.remove_header("Authorization")
         return request

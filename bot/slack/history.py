@@ -10,12 +10,12 @@ from bot.domain.common.content import ContentSource
 from bot.domain.common.errors import NotFoundError, UnavailableError
 from bot.slack.lookups import logger
 
-_GONE = "I can't find that message any more. Please send it again."
+_MESSAGE_DELETED = "I can't find that message any more. Please send it again."
 _NO_ANSWER = "Slack isn't responding. Please try again in a minute."
-_PAGE = 1000
+_PAGE_SIZE = 1000
 
 
-def message(client: WebClient, source: ContentSource) -> dict[str, Any]:
+def fetch_message(client: WebClient, source: ContentSource) -> dict[str, Any]:
     """Return a message in the shape of its event.
 
     Raises:
@@ -36,24 +36,24 @@ def message(client: WebClient, source: ContentSource) -> dict[str, Any]:
             response = client.conversations_history(channel=source.channel, **window)
     except SlackApiError as error:
         logger.info("A message cannot be read: %s", error.response.get("error"))
-        raise NotFoundError(_GONE) from None
+        raise NotFoundError(_MESSAGE_DELETED) from None
     except (SlackClientError, OSError):
         raise UnavailableError(_NO_ANSWER) from None
     for entry in response["messages"]:
         if entry["ts"] == source.ts:
             slack_input.normalise_message(entry)
             return {**entry, "channel": source.channel}
-    raise NotFoundError(_GONE)
+    raise NotFoundError(_MESSAGE_DELETED)
 
 
-def members(client: WebClient, channel: str) -> list[str]:
+def channel_members(client: WebClient, channel: str) -> list[str]:
     """Return the ids of a channel's members; none if the bot cannot see the channel.
 
     Raises:
         UnavailableError: Slack does not answer.
     """
     try:
-        pages = client.conversations_members(channel=channel, limit=_PAGE)
+        pages = client.conversations_members(channel=channel, limit=_PAGE_SIZE)
         return [str(user) for page in pages for user in page["members"]]
     except SlackApiError as error:
         logger.info(

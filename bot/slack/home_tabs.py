@@ -29,11 +29,11 @@ from templates.overview.home import page
 
 logger = logging.getLogger(__name__)
 
-_TRIES = 4
+_MAX_ATTEMPTS = 4
 _RELOAD_PAUSES = (0.1, 0.3)
 # Tier 4 allows a hundred calls a minute; users' clicks take priority.
-_AT_ONCE = 6
-_REST_SECONDS = 5.0
+_TABS_PER_ROUND = 6
+_PAUSE_SECONDS = 5.0
 _HASH_CONFLICT = "hash_conflict"
 
 
@@ -82,7 +82,7 @@ class HomeTabs:
         *,
         notice: str = "",
     ) -> bool:
-        for _ in range(_TRIES):
+        for _ in range(_MAX_ATTEMPTS):
             view = _view(screen, notice)
             try:
                 response = self.client.views_publish(
@@ -121,7 +121,11 @@ class HomeTabs:
         self, screen: HomeScreen, shown_hash: str | None, fingerprint: str
     ) -> None:
         home.record_published(
-            self.db, self.clock, screen=screen, shown_hash=shown_hash, fingerprint=fingerprint
+            self.db,
+            self.clock,
+            screen=screen,
+            shown_hash=shown_hash,
+            fingerprint=fingerprint,
         )
 
     def _record_rejection(self, screen: HomeScreen, error: SlackApiError) -> None:
@@ -156,7 +160,10 @@ class HomeRefresher:
         unchanged: list[HomeScreen] = []
         for origin in home.stale_tabs(self.db, self.clock):
             team = origin.team_id
-            if published[team] < _AT_ONCE and self.paused_until.get(team, now) <= now:
+            if (
+                published[team] < _TABS_PER_ROUND
+                and self.paused_until.get(team, now) <= now
+            ):
                 if screen := self._refresh_one(origin):
                     unchanged.append(screen)
                 else:
@@ -164,7 +171,7 @@ class HomeRefresher:
         home.record_unchanged(self.db, self.clock, screens=unchanged)
 
     def _refresh_one(self, origin: Origin) -> HomeScreen | None:
-        wait = _REST_SECONDS
+        wait = _PAUSE_SECONDS
         try:
             workspace = self.workspaces.of(origin.team_id)
             if workspace and (team := workspace.team_id):

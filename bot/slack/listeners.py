@@ -91,7 +91,10 @@ class SlashCommand:
         if self.fallback and self.takes_pasted_text and _is_pasted(word, text):
             self.fallback(args, text)
         elif help_topic in self.subcommands:
-            reply(args, help_views.show(self.name, self.permissions_of(args), word=help_topic))
+            reply(
+                args,
+                help_views.show(self.name, self.permissions_of(args), word=help_topic),
+            )
         elif word.lower() in self.subcommands:
             self.subcommands[word.lower()](args, rest.strip())
         elif word.lower() in {"", "help"}:
@@ -158,12 +161,13 @@ class Listeners:
         app.shortcut(ANYTHING, _matcher(self.shortcuts))(
             ack=_acknowledge, lazy=[shortcut]
         )
-        submit = _with_args(self._timed(_dispatcher(self.views)))
+        submit = _with_origin_on_ack(self._timed(_dispatcher(self.views)))
         app.view(ANYTHING, _matcher(self.views))(
             ack=self._with_follow_up(submit), lazy=[]
         )
         app.options(ANYTHING, _matcher(self.option_loaders))(
-            ack=_with_args(self._timed(_dispatcher(self.option_loaders))), lazy=[]
+            ack=_with_origin_on_ack(self._timed(_dispatcher(self.option_loaders))),
+            lazy=[],
         )
 
     def replay(
@@ -200,7 +204,11 @@ class Listeners:
         self.actions[action_id] = handler
 
     def view(
-        self, callback_id: str, *, on_submit: BoltHandler, after_ack: BoltHandler | None = None
+        self,
+        callback_id: str,
+        *,
+        on_submit: BoltHandler,
+        after_ack: BoltHandler | None = None,
     ) -> None:
         """Register a modal's submission handler."""
         self.views[callback_id] = on_submit
@@ -209,7 +217,9 @@ class Listeners:
 
     def event(self, name: str, *, handler: BoltHandler) -> None:
         """Register an event handler; it must be idempotent, as Slack may redeliver."""
-        self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(handler, name))])
+        self.app.event(name)(
+            ack=_acknowledge, lazy=[_log_errors(self._timed(handler, name))]
+        )
 
     def kind_of(self, file: SharedFile) -> FileKind:
         """Return the kind of a file or pasted text."""
@@ -221,7 +231,7 @@ class Listeners:
 
     def _timed(self, handler: BoltHandler, name: str = "") -> BoltHandler:
         def run(args: Args) -> None:
-            with self.metrics.time_request(name or _name(args.body)):
+            with self.metrics.time_request(name or _handler_name(args.body)):
                 handler(args)
 
         return run
@@ -241,7 +251,7 @@ class Listeners:
                 with suppress(
                     RuntimeError
                 ):  # shutting down: the input is already saved
-                    pool.submit(_logged(follow), args)
+                    pool.submit(_log_errors(follow), args)
 
         return run
 
@@ -278,7 +288,7 @@ def replayable_request(args: Args) -> dict[str, Any]:
     return {name: args.body[name] for name in names if name in args.body}
 
 
-def _name(body: Mapping[str, Any]) -> str:
+def _handler_name(body: Mapping[str, Any]) -> str:
     """Return the name under which a request's handler is registered."""
     (source, *_) = body.get("actions") or [body]
     names = (source.get(name) for name in ("command", "action_id", "callback_id"))
@@ -286,14 +296,14 @@ def _name(body: Mapping[str, Any]) -> str:
 
 
 def _matcher(handlers: Mapping[str, BoltHandler]) -> list[Callable[..., bool]]:
-    return [lambda body: _name(body) in handlers]
+    return [lambda body: _handler_name(body) in handlers]
 
 
 def _dispatcher(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
     """Return a handler that dispatches by name and ignores unknown names."""
 
     def run(args: Args) -> None:
-        if handler := handlers.get(_name(args.body)):
+        if handler := handlers.get(_handler_name(args.body)):
             handler(args)
 
     return run
@@ -303,7 +313,7 @@ def _acknowledge(args: Args) -> None:
     args.ack()
 
 
-def _with_args(handler: BoltHandler) -> Callable[[Args], None]:
+def _with_origin_on_ack(handler: BoltHandler) -> Callable[[Args], None]:
     """Wrap a handler that acknowledges, so that the next modal keeps the thread."""
 
     def run(args: Args) -> None:
@@ -320,7 +330,7 @@ def _with_args(handler: BoltHandler) -> Callable[[Args], None]:
     return run
 
 
-def _logged(handler: BoltHandler) -> BoltHandler:
+def _log_errors(handler: BoltHandler) -> BoltHandler:
     """Wrap a background handler: failures are logged, without user text."""
 
     def run(args: Args) -> None:

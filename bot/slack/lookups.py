@@ -12,10 +12,10 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 from bot.domain.common.errors import NotFoundError
 
 logger = logging.getLogger(__name__)
-_GONE = {"message_not_found", "message_deleted"}
+_DELETED = {"message_not_found", "message_deleted"}
 # A submission must be acknowledged in three seconds, so lookups are few and short.
-_SECONDS = 1
-_MOST = 3
+_TIMEOUT_SECONDS = 1
+_MAX_LOOKUPS = 3
 
 
 @dataclass(slots=True)
@@ -27,15 +27,15 @@ class MentionResolver:
 
     def __call__(self, mentioned: str) -> str | None:
         """Return the name of a mentioned person or channel."""
-        if mentioned not in self.cache and len(self.cache) < _MOST:
+        if mentioned not in self.cache and len(self.cache) < _MAX_LOOKUPS:
             self.cache[mentioned] = self._look_up(mentioned)
         return self.cache.get(mentioned)
 
     def _look_up(self, mentioned: str) -> str | None:
         quick_client = copy.copy(self.client)
-        quick_client.timeout = _SECONDS
+        quick_client.timeout = _TIMEOUT_SECONDS
         if mentioned.startswith(("U", "W")):
-            return names(quick_client, [mentioned]).get(mentioned)
+            return display_names(quick_client, [mentioned]).get(mentioned)
         try:
             channel = quick_client.conversations_info(channel=mentioned)["channel"]
         except (SlackClientError, OSError) as error:
@@ -49,7 +49,7 @@ class MentionResolver:
 def account(client: WebClient, user_id: str) -> dict[str, Any]:
     """Return an account, or nothing if Slack does not answer within a second."""
     quick_client = copy.copy(client)
-    quick_client.timeout = _SECONDS
+    quick_client.timeout = _TIMEOUT_SECONDS
     try:
         return dict(quick_client.users_info(user=user_id)["user"])
     except (SlackClientError, OSError) as error:
@@ -67,7 +67,7 @@ def permalink(client: WebClient, *, channel: str, ts: str) -> str:
         response = client.chat_getPermalink(channel=channel, message_ts=ts)
     except SlackApiError as error:
         code = error.response.get("error")
-        if code in _GONE:
+        if code in _DELETED:
             message = "That message has been deleted, so nothing was saved."
             raise NotFoundError(message) from None
         logger.info("A permalink could not be looked up: %s", code)
@@ -78,7 +78,7 @@ def permalink(client: WebClient, *, channel: str, ts: str) -> str:
     return str(response.get("permalink") or "")
 
 
-def names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
+def display_names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
     """Return users' display names by id, leaving out failed lookups."""
     by_id: dict[str, str] = {}
     for user_id in user_ids:
@@ -94,7 +94,7 @@ def names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
     return by_id
 
 
-def names_of(client: WebClient, user_id: str | None) -> list[str]:
+def profile_names(client: WebClient, user_id: str | None) -> list[str]:
     """Return all the names in a user's profile; empty if the lookup fails."""
     try:
         user = client.users_info(user=user_id)["user"] if user_id else {}

@@ -239,7 +239,7 @@ _INSTALL_PATH, _REDIRECT_PATH = "/slack/install", "/slack/oauth_redirect"
 # Only the browser that started the flow has this cookie, whichever process answers. The
 # prefix stops neighbouring hosts from setting it.
 _COOKIE = "__Host-convenor-install"
-_SECONDS = 600
+_COOKIE_SECONDS = 600
 
 
 def routes(workspaces: OAuthWorkspaces) -> list[Route]:
@@ -260,18 +260,20 @@ def _start_install(workspaces: OAuthWorkspaces, _: Request) -> Response:
     }
     slack = urljoin(settings.slack_api_url, "../oauth/v2/authorize")
     response = RedirectResponse(f"{slack}?{urlencode(parameters)}", 302)
-    response.set_cookie(_COOKIE, state, max_age=_SECONDS, secure=True, httponly=True)
+    response.set_cookie(
+        _COOKIE, state, max_age=_COOKIE_SECONDS, secure=True, httponly=True
+    )
     return response
 
 
 def _finish_install(workspaces: OAuthWorkspaces, request: Request) -> Response:
-    page = _installed(workspaces, request)
+    page = _install_result(workspaces, request)
     response = HTMLResponse(page.html, page.status)
     response.delete_cookie(_COOKIE, secure=True)
     return response
 
 
-def _installed(workspaces: OAuthWorkspaces, request: Request) -> WebPage:
+def _install_result(workspaces: OAuthWorkspaces, request: Request) -> WebPage:
     settings, parameters = workspaces.settings, request.query_params
     failed = partial(
         link_pages.install_failed, retry_url=f"{settings.convenor_url}{_INSTALL_PATH}"

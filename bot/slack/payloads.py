@@ -34,7 +34,7 @@ def add_origin(
     existing = parse_metadata(meta)
     if not meta or existing.get("c") not in {None, channel}:
         return meta
-    before = meta_of(body)
+    before = view_metadata(body)
     origin = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
     new = {
         name: value
@@ -52,7 +52,7 @@ def thread_of(body: Mapping[str, Any]) -> str | None:
     message, container = body.get("message") or {}, body.get("container") or {}
     thread = container.get("thread_ts") or message.get("thread_ts")
     if thread is None:
-        thread = meta_of(body).get("thread")
+        thread = view_metadata(body).get("thread")
     is_parent = thread in {container.get("message_ts"), message.get("ts")}
     return str(thread) if thread and not is_parent else None
 
@@ -70,7 +70,7 @@ def is_on_home(body: Mapping[str, Any]) -> bool:
 
 def is_from_home(body: Mapping[str, Any]) -> bool:
     """Whether the request comes from the Home tab or a modal opened from it."""
-    return is_on_home(body) or bool(meta_of(body).get("h"))
+    return is_on_home(body) or bool(view_metadata(body).get("h"))
 
 
 def group_of(body: Mapping[str, Any]) -> int | None:
@@ -78,7 +78,9 @@ def group_of(body: Mapping[str, Any]) -> int | None:
     message = (body.get("message") or {}).get("metadata") or {}
     from_message = (message.get("event_payload") or {}).get("g")
     group = (
-        meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or from_message
+        view_metadata(body).get("g")
+        or (body.get("answer_in") or {}).get("g")
+        or from_message
     )
     return group if isinstance(group, int) else None
 
@@ -89,11 +91,11 @@ def channel_of(body: Mapping[str, Any]) -> str | None:
         return str(body["channel_id"])
     if (body.get("channel") or {}).get("id"):
         return str(body["channel"]["id"])
-    channel = meta_of(body).get("c")
+    channel = view_metadata(body).get("c")
     return str(channel) if channel else None
 
 
-def meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
+def view_metadata(body: Mapping[str, Any]) -> dict[str, Any]:
     """Return the parsed ``private_metadata`` of the request's view."""
     return parse_metadata((body.get("view") or {}).get("private_metadata"))
 

@@ -53,7 +53,7 @@ _NAMESPACE = uuid.UUID("8a1c7d5e-6f3b-4e0c-9b57-2d1f4c0e6a90")
 # The lookup starts this long before the first attempt: our clock may have been off by a
 # time zone, and the history uses Slack's.
 _MAX_CLOCK_ERROR = timedelta(hours=26)
-_PAGE = 200
+_PAGE_SIZE = 200
 
 
 class DeliveryUnknownError(Exception):
@@ -162,7 +162,11 @@ def history(
     client: WebClient, channel: str, thread_ts: str | None, oldest: str
 ) -> Iterator[Mapping[str, Any]]:
     """Yield the messages of a channel or thread since ``oldest``."""
-    arguments: dict[str, Any] = {"channel": channel, "oldest": oldest, "limit": _PAGE}
+    arguments: dict[str, Any] = {
+        "channel": channel,
+        "oldest": oldest,
+        "limit": _PAGE_SIZE,
+    }
     read = client.conversations_history
     if thread_ts is not None:
         read = partial(client.conversations_replies, ts=thread_ts)

@@ -28,7 +28,7 @@ logger = logging.getLogger(__name__)
 BoltHandler = Callable[[Args], None]
 ErrorReporter = Callable[[Args, str], None]
 AnyView = View | dict[str, Any]
-_ERROR_TEXT = 300
+_MAX_ERROR_LENGTH = 300
 _CLOSED = (
     "You closed the window, but nothing you saved has been lost. Repeat the last step "
     "to see it again."
@@ -48,7 +48,7 @@ def register(app: App) -> None:
 
     @app.error
     def on_error(error: Exception, body: dict[str, Any]) -> BoltResponse:
-        problems = _problems(error)
+        problems = _error_messages(error)
         payload: dict[str, Any] | None = None
         if body.get("type") == "block_suggestion":
             payload = {"options": []}
@@ -166,7 +166,7 @@ def open_view(args: Args, view: View) -> None:
     if modals.collect(view):
         return
     if args.body.get("waiting_view"):
-        _replace_waiting(args, view)
+        _replace_loading_view(args, view)
         return
     if not modals.can_open(args):
         raise UnavailableError(_NO_FORM)
@@ -222,7 +222,7 @@ def open_loading_view(args: Args, view: View) -> bool:
     return response is not None
 
 
-def _replace_waiting(args: Args, view: View) -> None:
+def _replace_loading_view(args: Args, view: View) -> None:
     """Replace the loading modal, or tell the user if they have closed it."""
     args.body["view"] = {"id": args.body["waiting_view"]}
     if not update_view(args, view):
@@ -362,7 +362,7 @@ def _reply_in_conversation(args: Args, post: messages.Post) -> None:
         reply_directly(args, post)
 
 
-def _problems(error: Exception) -> dict[str, str]:
+def _error_messages(error: Exception) -> dict[str, str]:
     if isinstance(error, InvalidInputError):
         return error.fields
     if isinstance(error, ConvenorError):
@@ -401,5 +401,5 @@ def _field_errors(
         block = name if name in inputs else next(iter(inputs), None)
         if block is not None:
             combined = f"{by_block[block]} {message}" if block in by_block else message
-            by_block[block] = truncate(combined, _ERROR_TEXT)
+            by_block[block] = truncate(combined, _MAX_ERROR_LENGTH)
     return by_block

@@ -365,7 +365,7 @@ class Router:
                     args, partial(_finish_submission, self.request(args), outcome)
                 )
             if isinstance(outcome, View | dict):
-                args.ack(**_view_response(outcome, request.callback_id, above=push))
+                args.ack(**_view_ack(outcome, request.callback_id, above=push))
                 return
             after_ack = (
                 outcome
@@ -437,7 +437,7 @@ def _finish_submission(request: Request, post: Post | None) -> None:
         request.run(form_drafts.discard, view=str(request.view.get("root_view_id")))
 
 
-def _view_response(view: AnyView, before: str, *, above: bool) -> dict[str, Any]:
+def _view_ack(view: AnyView, before: str, *, above: bool) -> dict[str, Any]:
     """Return the response that shows a view; the same modal is updated, not pushed."""
     payload = expandable.collapse(view).to_dict() if isinstance(view, View) else view
     is_same = payload.get("callback_id") == before

@@ -47,7 +47,7 @@ EVENTS: Mapping[str, str] = {
     "message.im": "replying to direct messages",
 }
 # Only needed when one installation serves several workspaces.
-REMOVAL = ("app_uninstalled", "tokens_revoked")
+UNINSTALL_EVENTS = ("app_uninstalled", "tokens_revoked")
 SAVE_SHORTCUT = "save_as_practice"
 PROPOSE_SHORTCUT = "propose_practice"
 SAVE_ACTION_SHORTCUT = "save_as_action"

@@ -20,13 +20,13 @@ from templates.overview import conversation
 
 T = TypeVar("T")
 GROUP = "group"
-_OWN = "That's one of my own messages. Please choose another."
-NOT_IN = "You're no longer in this group."
+_OWN_MESSAGE = "That's one of my own messages. Please choose another."
+NOT_A_MEMBER = "You're no longer in this group."
 
 
 def groups_of(request: Request) -> tuple[Sig, ...]:
     """Return the groups that a message may be for."""
-    return practices.groups(request.deps.db, request.origin)
+    return practices.candidate_groups(request.deps.db, request.origin)
 
 
 def in_group(request: Request, sig_id: int) -> Request:
@@ -39,7 +39,7 @@ def in_group(request: Request, sig_id: int) -> Request:
     is_member = sig_id in {sig.id for sig in groups_of(request)}
     member = members.find(request.deps.db, origin) if is_member else None
     if member is None:
-        raise InvalidInputError({GROUP: NOT_IN})
+        raise InvalidInputError({GROUP: NOT_A_MEMBER})
     return replace(request, known_caller=member)
 
 
@@ -57,14 +57,16 @@ def read(
     identity = request.args.context
     by_bot = message.get("bot_id") and message.get("bot_id") == identity.bot_id
     if by_bot or message.get("user") == identity.bot_user_id:
-        raise InvalidInputError({"message": _OWN})
+        raise InvalidInputError({"message": _OWN_MESSAGE})
     client, channel = request.args.client, str(request.channel)
-    names = lookups.names(client, mentioned(message)).get
+    names = lookups.display_names(client, mentioned(message)).get
     permalink = lookups.permalink(client, channel=channel, ts=str(message["ts"]))
     return parse(message, names=names, permalink=permalink)
 
 
-def in_waiting_view(request: Request, work: AfterAck, *, title: str, message: str) -> None:
+def in_loading_view(
+    request: Request, work: AfterAck, *, title: str, message: str
+) -> None:
     """Run work that outlasts a trigger while a modal shows that it is in progress.
 
     Errors appear in the modal or, if it has been closed, in a private message.
@@ -81,7 +83,7 @@ def in_waiting_view(request: Request, work: AfterAck, *, title: str, message: st
         request.run_guarded(work, show_error)
 
 
-_NOWHERE = "You're not in a group yet. Type /sig in your group's channel to join."
+_NO_GROUP = "You're not in a group yet. Type /sig in your group's channel to join."
 _COMMANDS = {
     ACTION_SHORTCUT: {"command": "/action", "text": ""},
     MEETING_SHORTCUT: {"command": "/meeting", "text": "next"},
@@ -98,7 +100,7 @@ def _on_shortcut(request: Request) -> None:
     callback_id = str(request.args.body["callback_id"])
     groups = callers.groups_for(request.deps.db, request.origin)
     if not groups:
-        raise SetupNeededError(_NOWHERE)
+        raise SetupNeededError(_NO_GROUP)
     if len(groups) > 1:
         request.open_modal(conversation.which_group(groups, callback_id=callback_id))
     else:
@@ -111,7 +113,7 @@ def _on_group_selected(request: Request) -> View | None:
         sig.id: sig for sig in callers.groups_for(request.deps.db, request.origin)
     }
     if sig_id not in groups or callback_id not in _COMMANDS:
-        raise InvalidInputError({GROUP: NOT_IN})
+        raise InvalidInputError({GROUP: NOT_A_MEMBER})
     return in_same_modal(
         request.args, partial(_run, request, callback_id, groups[sig_id])
     )

@@ -5,7 +5,7 @@ from bot.domain.common import reimport
 from bot.domain.common.content import Classification, ContentKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.themes import DEFAULT_THEMES
-from bot.domain.imports.classification import NOTES, kind_of_prose
+from bot.domain.imports.classification import NOTES_THRESHOLD, classify_prose
 from bot.domain.minutes.notes import looks_like_notes
 from bot.domain.practices import offline_form
 from bot.domain.whitepaper.manuscripts import looks_like_a_paper
@@ -28,7 +28,7 @@ def classify(name: str, data: bytes) -> Classification:
     Raises:
         InvalidInputError: The file cannot be read.
     """
-    if kind := _own_kind(name, data):
+    if kind := _native_format(name, data):
         return Classification(kind=kind)
     is_table = workbooks.is_table(data)
     try:
@@ -38,11 +38,11 @@ def classify(name: str, data: bytes) -> Classification:
             return Classification(kind=ContentKind.TABLE)
         raise
     score = looks_like_notes(text)
-    if name and score < NOTES and looks_like_a_paper(text):
+    if name and score < NOTES_THRESHOLD and looks_like_a_paper(text):
         return Classification(kind=ContentKind.PAPER, text=text)
     if is_table and score < _CERTAINLY_NOTES:
         return Classification(kind=ContentKind.TABLE)
-    return Classification(kind=kind_of_prose(name, text, notes=score), text=text)
+    return Classification(kind=classify_prose(name, text, notes=score), text=text)
 
 
 def read_as(kind: ContentKind, name: str, data: bytes) -> str:
@@ -50,7 +50,7 @@ def read_as(kind: ContentKind, name: str, data: bytes) -> str:
     return "" if kind is ContentKind.TABLE else read_text(name, data)
 
 
-def _own_kind(name: str, data: bytes) -> ContentKind | None:
+def _native_format(name: str, data: bytes) -> ContentKind | None:
     if looks_like_a_draft(data) or snapshot_of(data):
         return ContentKind.PAPER
     if name and _is_export(data) and not workbooks.is_table(data):

@@ -12,7 +12,7 @@ from bot.domain.imports.spreadsheets.detection import (
     MAX_COLUMNS,
     MAX_LINES,
     SheetGrid,
-    too_large,
+    too_large_error,
 )
 
 # Excel escapes characters that XML cannot contain, e.g. _x000D_.
@@ -44,19 +44,19 @@ def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
     used = [at for at, cell in cells.items() if cell.value is not None]
     height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
     if height > MAX_LINES or width > MAX_COLUMNS:
-        raise too_large(rows=height, columns=width)
+        raise too_large_error(rows=height, columns=width)
     rows, unknown = [[""] * width for _ in range(height)], []
     for row, column in used:
         cell, formula = sheet.cell(row, column), cells[row, column].value
         link = _HYPERLINK.match(formula) if isinstance(formula, str) else None
         if link:
             text = _text(cell) or link[2] or link[1]
-            rows[row - 1][column - 1] = markup.linked(text, link[1])
+            rows[row - 1][column - 1] = markup.with_link(text, link[1])
         elif cell.data_type == "e" or (cell.value is None and cell.data_type == "n"):
             unknown.append(cell.coordinate)
         else:
             url = cell.hyperlink.target if cell.hyperlink else ""
-            rows[row - 1][column - 1] = markup.linked(_text(cell), url or "")
+            rows[row - 1][column - 1] = markup.with_link(_text(cell), url or "")
     for area in sheet.merged_cells.ranges:  # a merged cell applies to each of its rows
         for line in rows[area.min_row : area.max_row] if area.min_col <= width else ():
             line[area.min_col - 1] = rows[area.min_row - 1][area.min_col - 1]
@@ -110,14 +110,14 @@ def _text(cell: Any) -> str:
         for text, is_struck in parts
     )
     return "".join(
-        markup.struck(text) if is_struck else text for text, is_struck in texts
+        markup.strike_through(text) if is_struck else text for text, is_struck in texts
     )
 
 
 def _display_value(value: Any, number_format: str) -> str:
     """Format a value as Excel displays it: Mar-21 is a month, and 5 may be 5 €."""
     if isinstance(value, datetime | time):
-        return _moment(
+        return _format_datetime(
             value, re.sub(r'"[^"]*"|\[[^\]]*\]', "", number_format[:100]).lower()
         )
     if isinstance(value, timedelta):
@@ -133,7 +133,7 @@ def _display_value(value: Any, number_format: str) -> str:
     return str(value)
 
 
-def _moment(value: datetime | time, number_format: str) -> str:
+def _format_datetime(value: datetime | time, number_format: str) -> str:
     if isinstance(value, time):
         value, number_format = datetime.combine(date.min, value), "h"
     value += timedelta(seconds=1)  # time arithmetic can yield 13:59:59.999

@@ -13,8 +13,8 @@ from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.imports.spreadsheets.detection import (
     MAX_ROWS,
     DetectedTable,
-    tables_in,
-    too_large,
+    detect_tables,
+    too_large_error,
 )
 from bot.domain.imports.spreadsheets.plans import ImportPlan
 from bot.sandbox import isolated
@@ -46,7 +46,7 @@ def read(
     labels = {label: q.name for q in questions for label in q.all_labels}
     tables, notes = list[DetectedTable](), list[str]()
     for sheet in workbooks.sheets(data, page):
-        detected = tables_in(sheet, labels, mapping)
+        detected = detect_tables(sheet, labels, mapping)
         tables += detected
         notes += sheet.notes
         first = next((cell for row in sheet.rows for cell in row if cell), "")
@@ -56,7 +56,7 @@ def read(
     if not tables:
         raise InvalidInputError({"file": _NO_TABLE})
     if (rows := sum(len(table.rows) for table in tables)) > MAX_ROWS:
-        raise too_large(rows=rows)
+        raise too_large_error(rows=rows)
     return tables, notes
 
 
@@ -78,12 +78,14 @@ def plan(
     """
     tables, notes = read(data, mapping, page)
     may_schedule = caller.may(clock, Permission.SCHEDULE_MEETINGS)
-    planned = table_plans.plan(
+    planned = table_plans.plan_tables(
         db,
         clock,
         caller,
         tables=tables,
-        questions=offline_form.questions(practices.choices(db, clock, caller).themes),
+        questions=offline_form.questions(
+            practices.form_options(db, clock, caller).themes
+        ),
         defaults=creation.form_defaults(db, clock, caller) if may_schedule else {},
         has_mail=has_mail,
         slack_names=slack_names()

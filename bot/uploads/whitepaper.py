@@ -14,8 +14,8 @@ from bot.domain.whitepaper.markers import (
     Region,
     decode_draft,
     looks_like_a_draft,
-    read,
-    split,
+    parse_draft,
+    split_regions,
     with_bodies,
 )
 from bot.domain.whitepaper.reimport import GeneratedEdit
@@ -64,7 +64,9 @@ def parse_upload(
     if is_word:
         source = sandbox.run(manuscript.from_word, data)
     else:
-        source = sandbox.run(manuscript.from_markdown, decode_draft(data), sidecar_files or {})
+        source = sandbox.run(
+            manuscript.from_markdown, decode_draft(data), sidecar_files or {}
+        )
     draft = sandbox.run(
         unmarked.find_source_draft,
         source.markdown,
@@ -105,13 +107,15 @@ def _store_images(
     return [*notes, *map(as_note, losses)]
 
 
-def remember_export(db: Database, sig_id: int, markdown: str) -> None:
+def save_export_base(db: Database, sig_id: int, markdown: str) -> None:
     """Store an exported draft that is not one of the group's editions.
 
     A failure to save is harmless: the draft is rebuilt on re-import.
     """
     with suppress(NotSavedError):
-        import_bases.save_base(db, sig_id, markdown, draft=read(markdown.encode()))
+        import_bases.save_base(
+            db, sig_id, markdown, draft=parse_draft(markdown.encode())
+        )
 
 
 def rebuild_base(
@@ -128,7 +132,7 @@ def rebuild_base(
     Raises:
         ImportRejectedError: The file is not a draft, or its markers are broken.
     """
-    incoming = sandbox.run(read, data)
+    incoming = sandbox.run(parse_draft, data)
     rebuild_data, text = (
         import_bases.rebuild_data(db, sig_id, incoming),
         decode_draft(data),
@@ -139,7 +143,7 @@ def rebuild_base(
     snapshot, bodies = rebuild_data
     edition = documents.build_draft(snapshot, as_of=facts.as_of, custom=custom).edition
     base, is_exact = edition.markdown, edition.fingerprint.startswith(incoming.snapshot)
-    keys = [part.key for part in split(base) if isinstance(part, Region)]
+    keys = [part.key for part in split_regions(base) if isinstance(part, Region)]
     if not is_exact and (
         keys != [*bodies] or facts.layout != read_front_matter(base)[0].layout
     ):

@@ -11,11 +11,11 @@ from zipfile import ZipFile
 from bot.domain.common import reimport
 from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import ConvenorError, InvalidInputError
-from bot.domain.common.text import shortened
+from bot.domain.common.text import shorten
 from bot.domain.imports.spreadsheets import detection, markup
 from bot.domain.imports.spreadsheets.detection import MAX_COLUMNS, SheetGrid
 from bot.domain.practices.offline_form import markdown
-from bot.domain.practices.offline_form.answers import find, index_questions
+from bot.domain.practices.offline_form.answers import find_question, index_questions
 from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.sandbox import isolated
 from bot.uploads import excel
@@ -34,17 +34,17 @@ from templates.whitepaper.documents.word import (
 _MAX_UNZIPPED_BYTES, _MAX_TEXT_BYTES, _MAX_MERGED_CELLS = 10_000_000, 2_000_000, 200_000
 _MEGA, _HEAD = 1_000_000, 200_000
 _SAVE_AS = "Please save it as .xlsx, .docx or .csv, without a password."
-_DAMAGED = (*MALFORMED_FILE_ERRORS, ArithmeticError)
+_PARSE_ERRORS = (*MALFORMED_FILE_ERRORS, ArithmeticError)
 _RANGE = re.compile(
     rb"<(?:\w+:)?(?:mergeCell|hyperlink)\s[^<]*?ref\s*=\s*[\"']([^\"']+)"
 )
 _HIDDEN = re.compile(rb"<w:vanish(?: w:val=.(?:1|true|on).)? ?/>")
-_NUMBERED = re.compile(r"[AP]-\d+", re.IGNORECASE)
+_REFERENCE = re.compile(r"[AP]-\d+", re.IGNORECASE)
 # How many form questions identify a table as the practice form: in a column, and in a
 # row.
-_DOWN, _ACROSS = 3, 15
+_MIN_COLUMN_QUESTIONS, _MIN_ROW_QUESTIONS = 3, 15
 _FORM_LINES, _FORM_QUESTIONS = 300, 5
-_INTRODUCTION, _FEW = 250, 3
+_MAX_INTRO_LENGTH, _MAX_INTRO_PARAGRAPHS = 250, 3
 
 
 @isolated
@@ -62,10 +62,10 @@ def is_table(data: bytes) -> bool:
     first = sheet.rows[:50]
     start = "".join(cell for row in first for cell in row).lstrip()
     lines = [" ".join(row) for row in sheet.rows[:_FORM_LINES]]
-    if start.startswith(("{", "---")) or _questions_in(lines) > 1:
+    if start.startswith(("{", "---")) or _count_questions(lines) > 1:
         return False
     sample = SheetGrid(rows=[row[:MAX_COLUMNS] for row in first])
-    return not _is_own_export(sheet) and bool(detection.tables_in(sample, {}))
+    return not _is_own_export(sheet) and bool(detection.detect_tables(sample, {}))
 
 
 def _is_mostly_tables(data: bytes) -> bool:
@@ -80,13 +80,16 @@ def _is_mostly_tables(data: bytes) -> bool:
             len(cell) for s in all_sheets for row in s.rows for cell in row
         )
         prose = [el.text() for el in _document(data).elements() if el.tag != "table"]
-        has_records = any(detection.tables_in(s, {}) for s in all_sheets)
+        has_records = any(detection.detect_tables(s, {}) for s in all_sheets)
     except ConvenorError:
         return False
-    except _DAMAGED:
+    except _PARSE_ERRORS:
         return True  # an old or protected workbook: the reader will explain what to do
     # A title, a short introduction and a footnote do not count as prose.
-    is_short = sum(map(len, prose)) <= _INTRODUCTION and sum(map(bool, prose)) <= _FEW
+    is_short = (
+        sum(map(len, prose)) <= _MAX_INTRO_LENGTH
+        and sum(map(bool, prose)) <= _MAX_INTRO_PARAGRAPHS
+    )
     return has_records and (is_short or sum(map(len, prose)) <= table_size / 5)
 
 
@@ -113,7 +116,7 @@ def to_original_format(name: str, data: bytes) -> tuple[str, bytes]:
             return f"{name}.csv", export.as_csv
         is_text = MAIN.encode() in data and not _is_mostly_tables(data)
         lines = [*_paragraphs(_document(data))] if is_text else []
-    except (ConvenorError, *_DAMAGED):
+    except (ConvenorError, *_PARSE_ERRORS):
         return name, data  # the next reader will report the error
     return (
         (f"{name}.md", "\n\n".join(lines).encode()) if _is_form(lines) else (name, data)
@@ -138,13 +141,13 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
             for guess in [decoded.code_page]
             if guess
         ]
-        return [SheetGrid(rows=detection.sheet_of(decoded.text).rows, notes=notes)]
+        return [SheetGrid(rows=detection.parse_sheet(decoded.text).rows, notes=notes)]
     try:
         with ZipFile(BytesIO(data)) as file:
             _require_small(file)
             is_word = MAIN in file.namelist()
         return _word_tables(data) if is_word else [*excel.sheets(data)]
-    except _DAMAGED:
+    except _PARSE_ERRORS:
         raise InvalidInputError(
             {"file": f"I can't open this file. {_SAVE_AS}"}
         ) from None
@@ -185,17 +188,27 @@ def _has_form_layout(sheet: SheetGrid) -> bool:
     """Return whether the form's questions run down an early column or along a row."""
     questions = index_questions(offline_form.questions(()))
     question_columns = [
-        {at for at, text in enumerate(row[:MAX_COLUMNS]) if find(text[:100], questions)}
+        {
+            at
+            for at, text in enumerate(row[:MAX_COLUMNS])
+            if find_question(text[:100], questions)
+        }
         for row in sheet.rows[:100]
     ]
-    counts = (sum(at in row for row in question_columns) for at in range(_DOWN + 1))
-    return max(counts) >= _DOWN or max(map(len, question_columns), default=0) >= _ACROSS
+    counts = (
+        sum(at in row for row in question_columns)
+        for at in range(_MIN_COLUMN_QUESTIONS + 1)
+    )
+    return (
+        max(counts) >= _MIN_COLUMN_QUESTIONS
+        or max(map(len, question_columns), default=0) >= _MIN_ROW_QUESTIONS
+    )
 
 
 def _is_own_export(sheet: SheetGrid) -> bool:
     rows = sheet.rows[:100]
     cells = {cell.strip() for row in rows for cell in row}
-    is_numbered = reimport.VERSION in cells or any(map(_NUMBERED.fullmatch, cells))
+    is_numbered = reimport.VERSION in cells or any(map(_REFERENCE.fullmatch, cells))
     layouts = (practice_tables.COLUMNS, action_tables.COLUMNS)
     return _has_form_layout(sheet) or any(
         cols[0] in cells
@@ -209,24 +222,24 @@ def _has_titles(rows: Sequence[Sequence[str]], heading: str) -> bool:
     """Return whether a column holds titles where Convenor's export has references."""
     at = next((row.index(heading) for row in rows if heading in row), 0)
     return not any(
-        _NUMBERED.fullmatch(cell) for row in rows for cell in row[at : at + 1]
+        _REFERENCE.fullmatch(cell) for row in rows for cell in row[at : at + 1]
     ) and any(cell not in {"", heading} for row in rows for cell in row[at : at + 1])
 
 
-def _questions_in(lines: Sequence[str]) -> int:
+def _count_questions(lines: Sequence[str]) -> int:
     questions = index_questions(offline_form.questions(()))
-    matches = (find(line[:100], questions) for line in lines[:_FORM_LINES])
+    matches = (find_question(line[:100], questions) for line in lines[:_FORM_LINES])
     return len({q.name for q in matches if q})
 
 
 def _is_form(lines: Sequence[str]) -> bool:
     """Return whether the lines have the form's title or hints, or many questions."""
     is_marked = any(
-        line.strip().lower() == f"# {markdown.BEGIN}".lower()
+        line.strip().lower() == f"# {markdown.PRACTICE_HEADING}".lower()
         or line.lstrip().startswith(markdown.HELP)
         for line in lines[:_FORM_LINES]
     )
-    return _questions_in(lines) >= (1 if is_marked else _FORM_QUESTIONS)
+    return _count_questions(lines) >= (1 if is_marked else _FORM_QUESTIONS)
 
 
 @lru_cache(maxsize=1)  # needed both to classify the file and to read it
@@ -248,14 +261,16 @@ def _paragraphs(root: HtmlElement) -> Iterator[str]:
     for node in root.find("p", "li", "h1", "h2", "h3", "h4"):
         text, prefix = node.text(), {"li": "- ", "h1": "# "}.get(node.tag, "")
         yield (
-            f"## {text.lstrip('# ')}" if find(text[:100], questions) else prefix + text
+            f"## {text.lstrip('# ')}"
+            if find_question(text[:100], questions)
+            else prefix + text
         )
 
 
 def _word_tables(data: bytes) -> list[SheetGrid]:
     root = _document(data)
     texts = (el.text().strip() for el in root.elements() if el.tag != "table")
-    prose = shortened(" / ".join(filter(None, texts)), _INTRODUCTION)
+    prose = shorten(" / ".join(filter(None, texts)), _MAX_INTRO_LENGTH)
     notes = [f"Text outside the tables was skipped: “{prose}”"] * bool(prose)
     with ZipFile(BytesIO(data)) as file:
         parts = " ".join(file.namelist())
@@ -272,7 +287,7 @@ def _table(table: HtmlElement) -> SheetGrid:
         for cell in (*line.elements(), HtmlElement("td")):
             while (at, len(row)) in below:
                 row.append(below[at, len(row)])
-            text = _marked_up(cell).strip()
+            text = _cell_text(cell).strip()
             height, width = (
                 int(cell.attributes.get(span, 1)) for span in ("rowspan", "colspan")
             )
@@ -282,15 +297,15 @@ def _table(table: HtmlElement) -> SheetGrid:
     return SheetGrid(rows=rows)
 
 
-def _marked_up(node: HtmlElement | str) -> str:
+def _cell_text(node: HtmlElement | str) -> str:
     """Return a cell's text with its links, line breaks and strikethrough."""
     if isinstance(node, str):
         return node
-    text = "".join(map(_marked_up, node.children))
+    text = "".join(map(_cell_text, node.children))
     if node.tag == "s":
-        return markup.struck(text)
+        return markup.strike_through(text)
     if node.tag == "a" and not node.attributes.get("href", "#").startswith("#"):
-        return markup.linked(text, node.attributes["href"])
+        return markup.with_link(text, node.attributes["href"])
     if node.tag == "input":
         return "☒" if "checked" in node.attributes else "☐"
     is_block = node.tag in {"p", "li", "h1", "h2", "h3", "h4"}

@@ -26,8 +26,8 @@ from templates.overview.link_pages import WebPage
 # A view may have 250 kB; with everything around it a request stays below this.
 MAX_BODY_BYTES = 1_000_000
 _STAMP_DIGITS = 12
-_UNREADABLE = (ValueError, TypeError, LookupError, AttributeError, RecursionError)
-_ETAG = 32
+_PARSE_ERRORS = (ValueError, TypeError, LookupError, AttributeError, RecursionError)
+_ETAG_LENGTH = 32
 # Not stored by shared caches, and revalidated every time (RFC 9111, 5.2.2).
 _PRIVATE = {"Cache-Control": "private, no-cache"}
 _FORM_BYTES = 200_000
@@ -110,12 +110,12 @@ async def _events(service: BotService, request: Request) -> Response:
     # Bolt's own Starlette adapter would block the event loop here.
     if not _has_sane_signature(request):
         return PlainTextResponse("invalid request", status_code=401)
-    body = await _body_up_to(request, MAX_BODY_BYTES)
+    body = await _read_body(request, MAX_BODY_BYTES)
     if body is None:
         return PlainTextResponse("too large", status_code=413)
     try:
         bolt_request = to_bolt_request(request, body)
-    except _UNREADABLE:  # Bolt parses the body before it checks the signature
+    except _PARSE_ERRORS:  # Bolt parses the body before it checks the signature
         return PlainTextResponse("invalid request", status_code=401)
     with service.deps.metrics.in_flight.track():
         response = await run_in_threadpool(service.slack.dispatch, bolt_request)
@@ -132,7 +132,7 @@ def _metrics(service: BotService, _: Request) -> Response:
 
 async def _page(service: BotService, request: Request) -> Response:
     """Serve the page for an email link; the URL is a secret and is never logged."""
-    body = await _body_up_to(request, _FORM_BYTES) if request.method == "POST" else b""
+    body = await _read_body(request, _FORM_BYTES) if request.method == "POST" else b""
     if body is None:
         return PlainTextResponse(
             "Your text is too long. Please go back and shorten it.", 413
@@ -160,7 +160,7 @@ def _calendar(service: BotService, request: Request) -> Response:
         return PlainTextResponse("try again later", status_code=503)
     if data is None:
         return PlainTextResponse("not found", status_code=404, headers=_PRIVATE)
-    etag = f'"{hashlib.sha256(data).hexdigest()[:_ETAG]}"'
+    etag = f'"{hashlib.sha256(data).hexdigest()[:_ETAG_LENGTH]}"'
     headers = _PRIVATE | {"ETag": etag}
     if _matches_etag(request.headers.get("if-none-match", ""), etag):
         return Response(status_code=304, headers=headers)
@@ -174,7 +174,7 @@ def _matches_etag(if_none_match: str, etag: str) -> bool:
     return etag in etags or etags == {"*"}
 
 
-async def _body_up_to(request: Request, limit: int) -> bytes | None:
+async def _read_body(request: Request, limit: int) -> bytes | None:
     """Read the body; None if it exceeds the limit."""
     body = b""
     async for chunk in request.stream():

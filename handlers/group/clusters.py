@@ -26,7 +26,9 @@ def register(on: Router) -> None:
         form=_form,
     )
     edit = clusters.edit_profile
-    on.form(cluster_views.BASICS, on_submit=_submit_basics, expand=handlers.expanded_form)
+    on.form(
+        cluster_views.BASICS, on_submit=_submit_basics, expand=handlers.expanded_form
+    )
     handlers.bind_form(
         cluster_views.PROFILE, _profile, edit=edit, add=edit, whole=_expanded_profile
     )
@@ -52,7 +54,9 @@ def _submit_basics(request: Request) -> View:
 
 
 def _expanded_profile(request: Request) -> View:
-    cluster = request.read(clusters.editable, record_id=request.modal_state.record_id)
+    cluster = request.read(
+        clusters.get_editable, record_id=request.modal_state.record_id
+    )
     return _profile(request, request.modal_state, EditResult(stored=cluster))
 
 

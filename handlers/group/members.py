@@ -6,7 +6,7 @@ from datetime import date
 from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group.members import account_in
+from bot.domain.group.members import mentioned_user
 from bot.services.group import members
 from bot.services.group.members import SlackAccount
 from bot.slack.callers import account_of
@@ -23,41 +23,47 @@ _MAX_FILTER_LENGTH = 100
 
 
 def register(on: Router) -> None:
-    on.subcommand(COMMAND, "members", handler=_members)
-    on.action(messages.BEFORE, messages.AFTER, handler=_change_page)
+    on.subcommand(COMMAND, "members", handler=_command)
+    on.action(messages.PREVIOUS_PAGE, messages.NEXT_PAGE, handler=_change_page)
     on.action(messages.REMOVE, handler=_remove)
     on.action(messages.RESTORE, handler=_restore)
     on.action(messages.LEAVE, handler=_leave)
-    on.action(messages.CHANGE, handler=lambda request: _change(request, None))
+    on.action(messages.CHANGE, handler=lambda request: _open_role_form(request, None))
     on.action(
-        messages.CHANGE_ONE, handler=lambda request: _change(request, request.value)
+        messages.CHANGE_ONE,
+        handler=lambda request: _open_role_form(request, request.value),
     )
     on.form(
-        member_modals.WHO,
-        on_submit=lambda request: _change_form(request, str(request.inputs["person"])),
+        member_modals.SELECT_PERSON,
+        on_submit=lambda request: _role_form(request, str(request.inputs["person"])),
     )
-    on.form(member_modals.CHANGE, on_submit=_submit_change)
+    on.form(member_modals.CHANGE, on_submit=_submit_role)
     on.options(member_modals.CLUSTER_FIND, handler=_find_cluster)
-    on.action(messages.INVITE, handler=_invite)
+    on.action(messages.INVITE, handler=_open_invitation)
     on.action(
         messages.INVITATION,
-        handler=lambda request: _invite(request, person_id=int(request.value)),
+        handler=lambda request: _open_invitation(request, person_id=int(request.value)),
     )
     on.form(
         member_modals.INVITE, on_submit=_submit_invitation, expand=_expanded_invitation
     )
     on.action(messages.EXTEND, handler=_extend)
-    on.action(messages.LET_END, handler=_let_end)
+    on.action(messages.LET_EXPIRE, handler=_let_expire)
     # Button equivalents of commands, for guests: Slack only offers slash commands to
     # people in the bot's own workspace.
-    on.action(messages.SHARE, handler=lambda request: _practice(request, ""))
-    on.action(messages.MINE, handler=lambda request: _practice(request, "mine"))
+    on.action(
+        messages.SHARE, handler=lambda request: _run_practice_command(request, "")
+    )
+    on.action(
+        messages.MY_PRACTICES,
+        handler=lambda request: _run_practice_command(request, "mine"),
+    )
 
 
-def _members(request: Request, rest: str) -> None:
+def _command(request: Request, rest: str) -> None:
     word = rest.split(maxsplit=1)[0].lower() if rest else ""
     # Use the raw text: mentions in ``rest`` have already been decoded to names.
-    user = account_in(str(request.args.body.get("text") or ""))
+    user = mentioned_user(str(request.args.body.get("text") or ""))
     match word:
         case "show" | "remove" if user is None:
             request.reply(paragraph(messages.MENTION_REQUIRED))
@@ -68,12 +74,12 @@ def _members(request: Request, rest: str) -> None:
                 )
             )
         case "leave":
-            request.read(members.require_leavable)
+            request.read(members.require_can_leave)
             request.reply(messages.confirm_leaving(request.caller.sig))
         case "change":
-            _change(request, user)
+            _open_role_form(request, user)
         case "invite":
-            _invite(request, user=user)
+            _open_invitation(request, user=user)
         case "cluster":
             value = str(request.caller.sig.id)
             choose = {"action_id": messages.CHOOSE_CLUSTER, "value": value}
@@ -89,7 +95,7 @@ def _show_or_confirm_removal(request: Request, word: str, person_id: int) -> Pos
     if word == "show":
         return messages.card(request.read(members.member_card, person_id=person_id))
     return messages.confirm_removal(
-        request.read(members.to_remove, person_id=person_id)
+        request.read(members.get_removable, person_id=person_id)
     )
 
 
@@ -119,15 +125,15 @@ def _leave(request: Request) -> None:
     request.reply(messages.left(group_request.caller.sig), instead=True)
 
 
-def _change(request: Request, user: str | None) -> None:
+def _open_role_form(request: Request, user: str | None) -> None:
     request.require(Permission.MANAGE_MEMBERS)
     state = MemberModalState(sig_id=request.caller.sig.id)
     request.open_modal(
-        _change_form(request, user) if user else member_modals.select_person(state)
+        _role_form(request, user) if user else member_modals.select_person(state)
     )
 
 
-def _change_form(request: Request, user: str) -> View:
+def _role_form(request: Request, user: str) -> View:
     """Return the role form for an account; only unknown ones are looked up in Slack."""
     form = request.read(members.role_form, user_id=user)
     account = form.entry.member.person if form.entry else account_of(request.args, user)
@@ -141,8 +147,8 @@ def _change_form(request: Request, user: str) -> View:
     return member_modals.change(state, entry=form.entry, clusters=form.clusters)
 
 
-def _submit_change(request: Request) -> Post:
-    state, inputs = member_modals.read_about(request.view), request.inputs
+def _submit_role(request: Request) -> Post:
+    state, inputs = member_modals.read_state(request.view), request.inputs
     entry = request.save(
         members.change,
         account=_account(state),
@@ -159,7 +165,7 @@ def _find_cluster(request: Request, text: str) -> SelectOptions:
     return member_modals.options(matches, request.view)
 
 
-def _invite(
+def _open_invitation(
     request: Request, *, user: str | None = None, person_id: int | None = None
 ) -> None:
     form = request.read(members.invitation_form, person_id=person_id)
@@ -173,7 +179,7 @@ def _invite(
 
 
 def _expanded_invitation(request: Request) -> View:
-    state = member_modals.read_about(request.view)
+    state = member_modals.read_state(request.view)
     user = state.user if state.version else None
     person_id = request.read(members.id_of, user_id=user) if user else None
     form = request.read(members.invitation_form, person_id=person_id)
@@ -181,7 +187,7 @@ def _expanded_invitation(request: Request) -> View:
 
 
 def _submit_invitation(request: Request) -> Post:
-    state, user = member_modals.read_about(request.view), request.inputs.get("person")
+    state, user = member_modals.read_state(request.view), request.inputs.get("person")
     account = account_of(request.args, user) if user else _account(state)
     entry = request.save(
         members.invite, account=account, version=state.version, values=request.inputs
@@ -198,13 +204,13 @@ def _extend(request: Request) -> None:
     request.reply(messages.access_extended(entry, is_extended=True), instead=True)
 
 
-def _let_end(request: Request) -> None:
+def _let_expire(request: Request) -> None:
     sig_id, person_id, _ = messages.read_ids(request.value)
-    entry = request.for_group(sig_id).save(members.let_end, person_id=person_id)
+    entry = request.for_group(sig_id).save(members.let_expire, person_id=person_id)
     request.reply(messages.access_extended(entry, is_extended=False), instead=True)
 
 
-def _practice(request: Request, text: str) -> None:
+def _run_practice_command(request: Request, text: str) -> None:
     sig, payload = (
         request.for_group(int(request.value)).caller.sig,
         {"command": PRACTICE, "text": text},

@@ -14,9 +14,9 @@ _MAX_PARALLEL_LOOKUPS = 8
 
 def slack_names(request: Request) -> SlackNames:
     """Return full names by Slack user id, omitting users without a name."""
-    ids = request.read(owners.accounts)
+    ids = request.read(owners.user_ids)
     with ThreadPoolExecutor(_MAX_PARALLEL_LOOKUPS) as pool:
-        names = pool.map(partial(lookups.names_of, request.args.client), ids)
+        names = pool.map(partial(lookups.profile_names, request.args.client), ids)
         return {
             user: options[0]
             for user, options in zip(ids, names, strict=True)

@@ -19,7 +19,7 @@ def register(on: Router) -> None:
         on, spec, listing=network_views.listing, card=network_views.card, form=_form
     )
     bind_details(handlers, spec, _reopen_form)
-    handlers.bind_action("contact", network_views.RECORD, _contact)
+    handlers.bind_action("contact", network_views.LOG_CONTACT, _open_contact_form)
     handlers.bind_form(network_views.CONTACT, _reopen_contact, edit=log, add=log)
 
 
@@ -38,7 +38,7 @@ def _reopen_form(
     return network_views.details(state, result, request.inputs.get("liaison") or None)
 
 
-def _contact(request: Request, card: NetworkCard) -> None:
+def _open_contact_form(request: Request, card: NetworkCard) -> None:
     request.require(Permission.RECORD_CONTACT)
     state = request.new_modal_state().of(card.record)
     request.open_modal(

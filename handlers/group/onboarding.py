@@ -16,14 +16,14 @@ from bot.slack.router import Request, Router, SelectOptions
 from templates.common.messages import paragraph
 from templates.group import member_modals
 from templates.group import members as messages
-from templates.group.member_modals import MemberModalState, read_about
+from templates.group.member_modals import MemberModalState, read_state
 
 
 def register(on: Router) -> None:
     on.listeners.welcomes.append(
         lambda args, error: _welcome(on.request(args), error, replayable_request(args))
     )
-    on.form(member_modals.WELCOME, on_submit=_take_welcome, anybody=True)
+    on.form(member_modals.WELCOME, on_submit=_submit_welcome, anybody=True)
     on.form(
         member_modals.NOT_LISTED,
         on_submit=lambda request: _join(request, None, request.inputs),
@@ -31,11 +31,11 @@ def register(on: Router) -> None:
     )
     on.options(member_modals.CLUSTER_SEARCH, handler=_find_cluster)
     on.event("user_change", handler=_account_changed)
-    on.action(messages.CHOOSE_CLUSTER, handler=_choose)
+    on.action(messages.CHOOSE_CLUSTER, handler=_choose_cluster)
     on.action(messages.ADD_CLUSTER, messages.DECLINE_CLUSTER, handler=_decide)
 
 
-def _choose(request: Request) -> None:
+def _choose_cluster(request: Request) -> None:
     caller = request.for_group(int(request.value)).caller
     origin = replace(request.origin, sig_id=caller.sig.id)
     error = NewcomerError(replace(origin, user_team_id=caller.person.team_id))
@@ -46,7 +46,7 @@ def _welcome(
     request: Request, newcomer: NewcomerError, pending: dict[str, Any] | None
 ) -> None:
     """Open the welcome modal; ``pending`` is the request to resume afterwards."""
-    welcome = members.arrival(request.deps.db, newcomer.origin)
+    welcome = members.load_welcome(request.deps.db, newcomer.origin)
     if welcome.cluster is not None and not welcome.shows_notice:
         request.reply(messages.already_in_cluster(welcome.cluster.name))
         return
@@ -77,17 +77,17 @@ def _find_cluster(request: Request, text: str) -> SelectOptions:
     )
 
 
-def _take_welcome(request: Request) -> View | None:
-    choice = member_modals.read_chosen(request.view)
+def _submit_welcome(request: Request) -> View | None:
+    choice = member_modals.read_selection(request.view)
     if choice.is_unlisted:
-        return member_modals.not_listed(read_about(request.view))
+        return member_modals.not_listed(read_state(request.view))
     return _join(request, choice.cluster_id)
 
 
 def _join(
     request: Request, cluster_id: int | None, proposed: FormValues | None = None
 ) -> View | None:
-    state = read_about(request.view)
+    state = read_state(request.view)
     result = members.join(
         *request.deps.db_and_clock,
         newcomer_origin(request.args, request.deps, team=state.team),
@@ -96,15 +96,15 @@ def _join(
         cluster_id=cluster_id,
         proposed=proposed,
     )
-    return in_same_modal(request.args, partial(_go_on, request, result))
+    return in_same_modal(request.args, partial(_resume, request, result))
 
 
-def _go_on(request: Request, result: members.JoinResult) -> None:
+def _resume(request: Request, result: members.JoinResult) -> None:
     """Greet the new member and resume their original request."""
     if result.is_repeated:
         return
     request.deps.wake()
-    pending = read_about(request.view).asked
+    pending = read_state(request.view).asked
     if result.has_changed:
         voter = result.voter.user_id if result.voter else None
         request.reply(
@@ -141,5 +141,5 @@ def _account_changed(request: Request) -> None:
         is_deactivated=bool(user.get("deleted")),
         zone=user.get("tz"),
     )
-    members.account_changed(*request.deps.db_and_clock, event)
+    members.apply_account_event(*request.deps.db_and_clock, event)
     request.deps.wake()

@@ -33,7 +33,7 @@ from bot.services.group.setup import Founder
 from bot.slack.callers import profile_of
 from bot.slack.oauth import OAuthWorkspaces
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
-from bot.slack.scopes import REMOVAL
+from bot.slack.scopes import UNINSTALL_EVENTS
 from bot.slack.workspaces import Workspace
 from templates.group import checklist
 from templates.group import messages as group_views
@@ -54,8 +54,8 @@ _EVENT_STATES: Mapping[str, ChannelState] = {
     "channel_shared": ChannelState(is_shared=True),
     "channel_unshared": ChannelState(is_shared=False),
 }
-_THERE = ChannelState(status=ChannelStatus.OPEN)
-_NOT_THERE = ChannelState(status=ChannelStatus.LEFT)
+_OPEN = ChannelState(status=ChannelStatus.OPEN)
+_LEFT = ChannelState(status=ChannelStatus.LEFT)
 logger = logging.getLogger(__name__)
 _NO_ANSWER = (
     "I couldn't check the channel in Slack just now. Please try again in a minute."
@@ -76,17 +76,19 @@ def register(on: Router) -> None:
     on.action(group_views.MOVE, handler=_move, anybody=True)
     on.action(group_views.TAKE_OVER, handler=_take_over, anybody=True)
     on.options(group_modals.ZONE, handler=_find_zone)
-    on.action(group_views.CHANGE, handler=_change)
+    on.action(group_views.CHANGE, handler=_edit_settings)
     on.action(group_modals.OVERVIEW, handler=_show_settings)
     on.form(*group_modals.SETTINGS, on_submit=_submit_settings)
-    on.event(*_EVENT_STATES, handler=_changed)
+    on.event(*_EVENT_STATES, handler=_channel_changed)
     on.event("channel_id_changed", handler=_channel_id_changed)
-    on.event("member_joined_channel", handler=_joined)
+    on.event("member_joined_channel", handler=_member_joined)
     # A workspace uninstalled the app or revoked its tokens.
     if isinstance(workspaces := on.deps.workspaces, OAuthWorkspaces):
         on.event(
-            *REMOVAL,
-            handler=lambda request: workspaces.verify_uninstall(str(request.args.context.team_id)),
+            *UNINSTALL_EVENTS,
+            handler=lambda request: workspaces.verify_uninstall(
+                str(request.args.context.team_id)
+            ),
         )
 
 
@@ -96,13 +98,15 @@ def _set_up(request: Request, *, is_new: bool = False) -> None:
         _open_settings(request, sig)
         return
     channel = _channel(request)
-    status = _require_home(request.args.client, channel)
+    status = _require_usable_channel(request.args.client, channel)
     setup_service.require_free(
         request.deps.db, team_id=request.origin.team_id, channel_id=channel
     )
     founder = _founder(request)
     if not is_new and (
-        movable := setup_service.movable_groups(*request.deps.db_and_clock, founder=founder)
+        movable := setup_service.movable_groups(
+            *request.deps.db_and_clock, founder=founder
+        )
     ):
         request.reply(group_views.offer_move(movable, may_create=founder.is_admin))
         return
@@ -118,16 +122,16 @@ def _open_settings(request: Request, sig: Sig) -> None:
     """Open the settings of this channel's group."""
     if sig.state is SigState.ARCHIVED:
         # The channel is in use, so an unarchive event must have been missed.
-        _refresh_channel(request, _channel(request), _THERE)
+        _refresh_channel(request, _channel(request), _OPEN)
     if setup_service.is_leaderless(request.deps.db, sig.id):
         setup_service.require_successor(_founder(request), sig)
         request.reply(group_views.offer_chair(sig))
     else:
-        request.open_modal(_overview(request.read(setup_service.read)))
+        request.open_modal(_settings_overview(request.read(setup_service.read)))
 
 
 def _move(request: Request) -> None:
-    status = _require_home(request.args.client, _channel(request))
+    status = _require_usable_channel(request.args.client, _channel(request))
     sig = setup_service.move(
         *request.deps.db_and_clock,
         founder=_founder(request),
@@ -182,7 +186,7 @@ def _go_back(request: Request) -> None:
     request.update_modal(group_modals.setup(group_modals.read_form(request.view)))
 
 
-def _change(request: Request) -> None:
+def _edit_settings(request: Request) -> None:
     sig, step = request.read(setup_service.read).sig, int(request.value)
     state = SettingsModalState(
         channel=_channel(request), typed=form_values(sig), version=sig.version
@@ -191,14 +195,14 @@ def _change(request: Request) -> None:
 
 
 def _show_settings(request: Request) -> None:
-    request.update_modal(_overview(request.read(setup_service.read)))
+    request.update_modal(_settings_overview(request.read(setup_service.read)))
 
 
 def _submit_settings(request: Request) -> View:
     state = group_modals.read_form(request.view)
     version, values, fields = state.version or 0, state.typed, state.fields
     if stored := request.read(
-        setup_service.conflict, version=version, values=values, fields=fields
+        setup_service.find_conflict, version=version, values=values, fields=fields
     ):
         warning = group_views.conflict_warning(stored, state.step)
         return group_modals.settings(
@@ -209,10 +213,12 @@ def _submit_settings(request: Request) -> View:
     saved = request.save(
         setup_service.save, version=version, values=values, fields=fields
     )
-    return _overview(saved, note=group_views.SAVED)
+    return _settings_overview(saved, note=group_views.SAVED)
 
 
-def _overview(settings: setup_service.GroupSettings, *, note: str = "") -> View:
+def _settings_overview(
+    settings: setup_service.GroupSettings, *, note: str = ""
+) -> View:
     return group_views.overview(
         settings.sig, objectives_since=settings.objectives_since, note=note
     )
@@ -257,11 +263,11 @@ def refresh_channels(workspace: Workspace, deps: Deps) -> None:
         return
     for channel_id in setup_service.used_channels(deps.db, team_id):
         with _LOOKUP_LOCKS[channel_id]:
-            state = _look_up_channel(client, channel_id, hidden=_NOT_THERE)
+            state = _look_up_channel(client, channel_id, hidden=_LEFT)
             _record_state(deps, team_id, channel_id, state)
 
 
-def _changed(request: Request) -> None:
+def _channel_changed(request: Request) -> None:
     event = request.args.body["event"]
     _refresh_channel(request, str(event["channel"]), _EVENT_STATES[str(event["type"])])
 
@@ -276,16 +282,18 @@ def _channel_id_changed(request: Request) -> None:
     _refresh_channel(request, new, ChannelState())
 
 
-def _joined(request: Request) -> None:
+def _member_joined(request: Request) -> None:
     """Greet a channel the bot joined, or a new member (guests need an invitation)."""
     event, team_id = request.args.body["event"], request.origin.team_id
     channel_id, user = str(event["channel"]), str(event["user"])
     is_bot = user == request.args.context.bot_user_id
     is_used = channel_id in setup_service.used_channels(request.deps.db, team_id)
     if is_bot and is_used:
-        _refresh_channel(request, channel_id, _THERE)
+        _refresh_channel(request, channel_id, _OPEN)
     elif is_bot:
-        setup_service.greet(*request.deps.db_and_clock, team_id=team_id, channel_id=channel_id)
+        setup_service.greet(
+            *request.deps.db_and_clock, team_id=team_id, channel_id=channel_id
+        )
         request.deps.wake()
     elif is_used:
         origin = replace(request.origin, user_id=user, channel_id=channel_id)
@@ -325,7 +333,7 @@ def _look_up_channel(
     The result is empty if Slack does not answer.
     """
     try:
-        info = _info(client, channel)
+        info = _channel_info(client, channel)
     except UnavailableError:
         return ChannelState()
     if info is None:
@@ -333,14 +341,14 @@ def _look_up_channel(
     return _parse_channel(info) if info else ChannelState()
 
 
-def _require_home(client: WebClient, channel: str) -> ChannelState:
+def _require_usable_channel(client: WebClient, channel: str) -> ChannelState:
     """Check that a channel can be a group's main channel.
 
     Raises:
         SetupNeededError: The bot is not in it, or it is a direct message.
         UnavailableError: Slack did not answer.
     """
-    info = _info(client, channel)
+    info = _channel_info(client, channel)
     if info and (info.get("is_im") or info.get("is_mpim")):
         raise SetupNeededError(group_views.NOT_A_CHANNEL)
     if info is None or not info.get("is_member", True):
@@ -355,7 +363,7 @@ def _require_chairs_channel(client: WebClient, channel: str) -> None:
         InvalidInputError: The bot is not in it, or it is public, shared or archived.
         UnavailableError: Slack did not answer.
     """
-    info, field = _info(client, channel), "chairs_channel_id"
+    info, field = _channel_info(client, channel), "chairs_channel_id"
     if info is None or not info.get("is_member", True):
         raise InvalidInputError({field: group_views.INVITE_ME_THERE})
     if not info.get("is_private", True) or info.get("is_ext_shared"):
@@ -364,7 +372,7 @@ def _require_chairs_channel(client: WebClient, channel: str) -> None:
         raise InvalidInputError({field: group_views.ARCHIVED})
 
 
-def _info(client: WebClient, channel: str) -> dict[str, Any] | None:
+def _channel_info(client: WebClient, channel: str) -> dict[str, Any] | None:
     """Return a channel's details from Slack, or None if the bot cannot see it."""
     try:
         return dict(client.conversations_info(channel=channel)["channel"])

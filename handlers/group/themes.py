@@ -19,7 +19,7 @@ def register(on: Router) -> None:
     handlers = bind(
         on, spec, listing=theme_views.listing, card=theme_views.card, form=_form
     )
-    handlers.bind_action("merge", theme_views.ASK_MERGE, _ask_merge)
+    handlers.bind_action("merge", theme_views.ASK_MERGE, _open_merge_form)
     handlers.bind_form(theme_views.EDIT_FORM, _form, edit=themes.edit, add=themes.add)
     on.form(theme_views.MERGE, on_submit=_merge)
     on.action(theme_views.UNDO, handler=_undo)
@@ -32,12 +32,12 @@ def _form(
     result: EditResult[Theme],
     _card: object = None,
 ) -> View:
-    return theme_views.form(state, result, request.read(themes.listed))
+    return theme_views.form(state, result, request.read(themes.list_themes))
 
 
-def _ask_merge(request: Request, card: ThemeCard) -> None:
+def _open_merge_form(request: Request, card: ThemeCard) -> None:
     request.require(Permission.MANAGE_THEMES)
-    active = request.read(themes.listed)
+    active = request.read(themes.list_themes)
     if card.successor:
         request.reply(theme_views.card(card))
     elif active == (card.record,):

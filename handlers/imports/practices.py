@@ -2,7 +2,7 @@
 
 from bot import sandbox
 from bot.domain.common.content import ContentKind
-from bot.domain.practices.drafts import document_of_message, practice_from
+from bot.domain.practices.drafts import document_of_message, practice_from_document
 from bot.domain.practices.extraction import extract_practice
 from bot.services import practices
 from bot.slack.files import SharedFile
@@ -15,15 +15,15 @@ from templates.practices import short_form
 
 
 def register(on: Router) -> None:
-    on.content(ContentKind.PRACTICE, handler=_received)
+    on.content(ContentKind.PRACTICE, handler=_on_text)
 
 
-def _received(request: Request, _: SharedFile, text: str) -> None:
+def _on_text(request: Request, _: SharedFile, text: str) -> None:
     """Save a file or message as a draft, and open its form if a modal is waiting."""
     message = request.args.body.get(uploads.MESSAGE)
     names = MentionResolver(request.args.client)
     content = (
-        practice_from(document_of_message(message, names))
+        practice_from_document(document_of_message(message, names))
         if message
         else sandbox.run(extract_practice, text)
     )

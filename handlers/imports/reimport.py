@@ -27,7 +27,7 @@ from templates.practices import exports as practice_files
 def register(on: Router) -> None:
     """Register the spreadsheet re-import listeners."""
     on.content(ContentKind.EXPORT, handler=_on_file_shared)
-    on.action(reimport_views.TAKE, handler=_apply)
+    on.action(reimport_views.SAVE, handler=_apply)
 
 
 def _on_file_shared(request: Request, file: SharedFile, _: str) -> None:
@@ -87,12 +87,12 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
         )
     if action_tables.is_export(file.data):
         export = request.read(action_queries.export)
-        names = request.read(actions.parties)
+        names = request.read(actions.owner_names)
         owners = request.read(actions.owner_keys, names=slack_names(request))
         read = partial(action_tables.read, today=export.today, owners=owners)
         return run(read, file.data, export.actions, names)
-    themes = request.read(practices.choices).themes
-    stored = request.read(practices.listed)
+    themes = request.read(practices.form_options).themes
+    stored = request.read(practices.list_practices)
     if practice_files.is_json_export(file.data):
         records = exchange.practices_in(
             *request.deps.db_and_clock, caller=request.caller, data=file.data
@@ -105,7 +105,7 @@ def _validate(request: Request, change: RecordChange) -> Iterator[FileProblem | 
     """Dry-run a change and yield its errors and warnings."""
     try:
         if "content" not in change.values:
-            request.read(actions.check, change=change)
+            request.read(actions.check_change, change=change)
         elif change.record:
             checked = request.read(
                 practices.edit_warnings,

@@ -21,7 +21,7 @@ from bot.slack import history
 from bot.slack.callers import profile_of
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
-from bot.slack.shortcuts import in_waiting_view
+from bot.slack.shortcuts import in_loading_view
 from bot.uploads.classification import classify, read_as
 from handlers.group.names import plain_text, slack_names
 from templates.group import picker
@@ -31,7 +31,7 @@ from templates.whitepaper.documents.export import is_edition_file
 logger = logging.getLogger(__name__)
 # The key in the request body that holds a pasted message with its formatting.
 MESSAGE = "pasted_message"
-_NOT_YOURS = "Someone else shared this. Please send it to me yourself."
+_WRONG_SENDER = "Someone else shared this. Please send it to me yourself."
 _REQUIRED_PERMISSIONS = {
     ContentKind.PRACTICE: Permission.SUBMIT_PRACTICE,
     ContentKind.NOTES: Permission.TAKE_NOTES,
@@ -45,7 +45,7 @@ def register(on: Router) -> None:
     on.file("/practice import", handler=_classify)
     on.action(*upload_views.GROUPS, handler=_group_chosen)
     on.action(*upload_views.KINDS, handler=_kind_chosen)
-    on.action(upload_views.OTHER, handler=_ask_again)
+    on.action(upload_views.OTHER, handler=_reclassify)
 
 
 def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
@@ -65,7 +65,7 @@ def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
         )
     elif len(groups) > 1:
         request.reply(upload_views.group_prompt(groups, source_of(request)))
-    elif joinable := groups or _joinable(request):
+    elif joinable := groups or _joinable_groups(request):
         request.reply(upload_views.join_prompt(joinable, source_of(request)))
     else:
         request.reply(picker.NO_GROUP)
@@ -100,7 +100,7 @@ def _file_shared(request: Request) -> None:
         slack_files.name_of(request.args.client, file_id)
     ):
         return
-    if not practices.is_first_sight(
+    if not practices.claim_file_event(
         request.deps.db, request.deps.clock, file_id=file_id
     ):
         return
@@ -125,14 +125,14 @@ def _log_ignored(reason: str) -> None:
     logger.info("Ignored a file in a channel: %s", reason)
 
 
-def _joinable(request: Request) -> list[Sig]:
+def _joinable_groups(request: Request) -> list[Sig]:
     """Return the groups whose channel the sender is in."""
     members.require_may_join(profile_of(request.args, request.origin))
     client, user = request.args.client, request.origin.user_id
     return [
         sig
         for sig in callers.groups_in(request.deps.db, request.origin.team_id)
-        if user in history.members(client, str(sig.channel_id))
+        if user in history.channel_members(client, str(sig.channel_id))
     ]
 
 
@@ -143,7 +143,7 @@ def _fetch_and_route(request: Request) -> None:
 
 def _classify(request: Request, file: SharedFile) -> None:
     if file.user != request.caller.person.user_id:
-        raise NotAllowedError(_NOT_YOURS)
+        raise NotAllowedError(_WRONG_SENDER)
     classification = classify(file.name, file.data)
     if classification.kind is not None:
         _dispatch(request, classification.kind, file, classification.text)
@@ -172,12 +172,12 @@ def _allowed_kinds(request: Request) -> list[ContentKind]:
 
 
 def _group_chosen(request: Request) -> None:
-    request = _pressed(request)
+    request = _scope_to_button(request)
     request.run_job(lambda _: _fetch_and_route(request))
 
 
-def _ask_again(request: Request) -> None:
-    request = _pressed(request)
+def _reclassify(request: Request) -> None:
+    request = _scope_to_button(request)
     request.reply(
         upload_views.content_kind_prompt(
             _allowed_kinds(request), request.caller.sig.id, source_of(request)
@@ -186,23 +186,23 @@ def _ask_again(request: Request) -> None:
 
 
 def _kind_chosen(request: Request) -> None:
-    request, kind = _pressed(request), upload_views.KINDS[request.action_id]
+    request, kind = _scope_to_button(request), upload_views.KINDS[request.action_id]
 
     def run() -> None:
         file = _fetch(request)
         if file.user != request.caller.person.user_id:
-            raise NotAllowedError(_NOT_YOURS)
+            raise NotAllowedError(_WRONG_SENDER)
         _dispatch(request, kind, file, read_as(kind, file.name, file.data))
 
     if kind is ContentKind.PRACTICE:  # its form opens without a further click
-        in_waiting_view(
+        in_loading_view(
             request, run, title=upload_views.READING_TITLE, message=upload_views.READING
         )
     else:
         request.run_job(lambda _: run())
 
 
-def _pressed(request: Request) -> Request:
+def _scope_to_button(request: Request) -> Request:
     """Return the request scoped to the button's group and source."""
     sig_id, source = upload_views.read_value(request.value)
     request = request.for_group(sig_id)
@@ -212,7 +212,7 @@ def _pressed(request: Request) -> Request:
     if source.file_id:
         request.args.body["file_id"] = source.file_id
     else:
-        request.args.body[MESSAGE] = history.message(request.args.client, source)
+        request.args.body[MESSAGE] = history.fetch_message(request.args.client, source)
     return request
 
 

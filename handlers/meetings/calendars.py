@@ -69,10 +69,10 @@ def _show(request: Request, feed: CalendarFeed, *, instead: bool) -> None:
 
 
 def _guests(request: Request, _: str) -> None:
-    guest_list = request.read(guests.listed)
+    guest_list = request.read(guests.list_guests)
     can_send = request.deps.has_mail or guest_list.guests
     request.reply(
-        guest_views.listed(guest_list) if can_send else guest_views.EMAIL_DISABLED
+        guest_views.listing(guest_list) if can_send else guest_views.EMAIL_DISABLED
     )
 
 
@@ -87,7 +87,7 @@ def _invite(request: Request) -> None:
 
 def _invitation(request: Request) -> View:
     return guest_views.form(
-        RecordModalState(channel=request.channel), request.read(guests.form)
+        RecordModalState(channel=request.channel), request.read(guests.form_options)
     )
 
 

@@ -16,7 +16,7 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "rsvp", handler=_rsvp_command)
     on.subcommand(COMMAND, "remind", handler=_remind)
     on.action(*rsvp_views.ANSWERS, handler=_answer)
-    on.form(rsvp_views.WHO, on_submit=_submit_substitute)
+    on.form(rsvp_views.SUBSTITUTE_FORM, on_submit=_submit_substitute)
     on.action(
         rsvp_views.PEOPLE,
         *pagination.paging_action_ids(rsvp_views.FEATURE),
@@ -48,7 +48,7 @@ def _answer(request: Request) -> None:
 
 def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
     if reply is Rsvp.REPRESENTED:
-        view = request.read(rsvps.answerable, meeting_id=meeting_id)
+        view = request.read(rsvps.get_answerable, meeting_id=meeting_id)
         request.open_modal(
             rsvp_views.substitute_modal(request.new_modal_state(meeting_id), view)
         )

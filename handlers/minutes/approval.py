@@ -9,7 +9,12 @@ from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import MinutesSource, MinutesVersion, fits_form, spaced
+from bot.domain.minutes import (
+    MinutesSource,
+    MinutesVersion,
+    fits_form,
+    normalise_spacing,
+)
 from bot.sandbox import run
 from bot.services import minutes
 from bot.services.group.setup import channels
@@ -43,15 +48,17 @@ def register(on: Router) -> None:
     on.action(cards.UPLOAD, handler=_upload)
     on.action(cards.CIRCULATE, handler=_circulate)
     on.action(cards.APPROVE, handler=_approve)
-    on.action(cards.RIGHT, handler=_agree)
-    on.action(cards.CORRECT, handler=_correct)
-    on.action(cards.SETTLE, handler=_resolve_correction)
+    on.action(cards.CONFIRM, handler=_confirm)
+    on.action(cards.CORRECT, handler=_open_correction)
+    on.action(cards.RESOLVE, handler=_resolve_correction)
     on.action(
         cards.VERSIONS,
-        handler=lambda request: request.reply(cards.versions(_read(request))),
+        handler=lambda request: request.reply(cards.versions(_load_record(request))),
     )
     on.action(cards.RESTORE, handler=_restore)
-    on.action(cards.FILES, handler=lambda request: _send_files(request, _read(request)))
+    on.action(
+        cards.FILES, handler=lambda request: _send_files(request, _load_record(request))
+    )
     on.action(cards.CANVAS, handler=_make_canvas)
     on.form(cards.TEXT_FORM, on_submit=_submit_text)
     on.form(cards.CORRECTION_FORM, on_submit=_submit_correction)
@@ -133,20 +140,20 @@ def _answer_request(request: Request) -> None:
     request.reply(post, instead=True)
 
 
-def _read(request: Request) -> MinutesSource:
+def _load_record(request: Request) -> MinutesSource:
     """Return the record of the meeting that the clicked button refers to."""
     return request.read(live.get_record, text=str(request.numbers[0]))
 
 
-def _to_edit(request: Request) -> tuple[cards.EditBase, str]:
+def _load_for_edit(request: Request) -> tuple[cards.EditBase, str]:
     """Return the base revision and the text of the minutes, to edit or circulate."""
-    record = request.read(minutes.to_edit, number=request.numbers[0])
+    record = request.read(minutes.get_for_edit, number=request.numbers[0])
     base = cards.EditBase(record.meeting.number, record.revision, record.takes_in)
     return base, document.text_of(record)
 
 
 def _edit(request: Request) -> None:
-    base, text = _to_edit(request)
+    base, text = _load_for_edit(request)
     if fits_form(text):
         request.open_modal(cards.text_form(base, text))
     else:
@@ -154,10 +161,10 @@ def _edit(request: Request) -> None:
 
 
 def _upload(request: Request) -> None:
-    request.open_modal(cards.file_form(_to_edit(request)[0]))
+    request.open_modal(cards.file_form(_load_for_edit(request)[0]))
 
 
-def _write(request: Request, body: str, reason: str) -> Post | MinutesVersion:
+def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersion:
     """Save the text and return a confirmation, or the conflicting newer version."""
     base = cards.read_base(request.view)
     edited = request.save(
@@ -175,15 +182,17 @@ def _write(request: Request, body: str, reason: str) -> Post | MinutesVersion:
 
 def _submit_text(request: Request) -> Post | View:
     body, reason = cards.read_text(request.inputs), request.text("reason")
-    result = _write(request, body, reason)
+    result = _save_text(request, body, reason)
     if isinstance(result, Post):
         return result
     new_base = cards.read_base(request.view)._replace(revision=result.revision)
-    return cards.text_form(new_base, spaced(body), reason=reason, newer=result)
+    return cards.text_form(
+        new_base, normalise_spacing(body), reason=reason, newer=result
+    )
 
 
 def _submit_file(request: Request) -> AfterAck:
-    request.read(minutes.to_edit, number=cards.read_base(request.view).number)
+    request.read(minutes.get_for_edit, number=cards.read_base(request.view).number)
     if (file := uploads.read_file(request.view, cards.FILE)) is None:
         raise InvalidInputError({cards.FILE: "Please attach the file."})
     return partial(_save_upload, request, file.id)
@@ -193,7 +202,7 @@ def _save_upload(request: Request, file_id: str) -> None:
     """Download and save the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
-    result = _write(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
+    result = _save_text(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
     request.reply(result if isinstance(result, Post) else cards.upload_conflict(result))
 
 
@@ -203,7 +212,7 @@ def _circulate(request: Request) -> None:
     ):  # replies that no one has reviewed yet
         notes.receive(request, "", held=request.numbers[0])
         return
-    (number, revision), (base, body) = _button_value(request), _to_edit(request)
+    (number, revision), (base, body) = _button_value(request), _load_for_edit(request)
     record = request.save(
         minutes.circulate,
         number=number,
@@ -221,7 +230,7 @@ def _approve(request: Request) -> None:
     )
 
 
-def _agree(request: Request) -> None:
+def _confirm(request: Request) -> None:
     request.reply(
         cards.feedback_received(
             request.save(minutes.confirm, number=request.numbers[0])
@@ -229,8 +238,8 @@ def _agree(request: Request) -> None:
     )
 
 
-def _correct(request: Request) -> None:
-    meeting = request.read(minutes.to_correct, number=request.numbers[0])
+def _open_correction(request: Request) -> None:
+    meeting = request.read(minutes.get_for_correction, number=request.numbers[0])
     request.open_modal(
         cards.correction_form(request.new_modal_state(meeting.number), meeting)
     )
@@ -253,7 +262,7 @@ def _resolve_correction(request: Request) -> None:
 def _restore(request: Request) -> None:
     number, revision = _button_value(request)
     request.save(minutes.restore, number=number, revision=revision)
-    request.reply(cards.restored(_read(request)))
+    request.reply(cards.restored(_load_record(request)))
 
 
 def _send_files(request: Request, record: MinutesSource) -> None:
@@ -262,7 +271,7 @@ def _send_files(request: Request, record: MinutesSource) -> None:
 
 
 def _make_canvas(request: Request) -> None:
-    record = _read(request)
+    record = _load_record(request)
     is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
     location = canvases.create(
         request.args.client,
@@ -273,7 +282,9 @@ def _make_canvas(request: Request) -> None:
     )
     if location is not CanvasLocation.NOWHERE:
         request.reply(
-            cards.canvas_made(record, is_shared=location is CanvasLocation.IN_CHANNEL)
+            cards.canvas_created(
+                record, is_shared=location is CanvasLocation.IN_CHANNEL
+            )
         )
         return
     request.reply(cards.NO_CANVAS)

@@ -43,11 +43,13 @@ def _note(request: Request, text: str) -> None:
         _open_note(request)
         return
     source = f"command:{request.args.body['trigger_id']}"
-    request.reply(cards.note_saved(request.save(live.note, text=text, source=source)))
+    request.reply(
+        cards.note_saved(request.save(live.add_note, text=text, source=source))
+    )
 
 
 def _open_note(request: Request) -> None:
-    meeting = request.read(live.note_form)
+    meeting = request.read(live.meeting_for_note)
     request.open_modal(
         cards.note_form(request.new_modal_state(meeting.number, version=0), meeting)
     )
@@ -55,7 +57,7 @@ def _open_note(request: Request) -> None:
 
 def _submit_note(request: Request) -> Post:
     saved = request.save(
-        live.note,
+        live.add_note,
         text=request.text("text"),
         agenda_item_id=decisions.read_agenda_item(request.inputs),
         number=request.modal_state.record_id,
@@ -65,7 +67,7 @@ def _submit_note(request: Request) -> Post:
 
 
 def _open_edit(request: Request) -> None:
-    editable = request.read(live.note_to_change, note_id=int(request.value))
+    editable = request.read(live.get_note_for_edit, note_id=int(request.value))
     request.open_modal(
         cards.note_form(
             request.new_modal_state().of(editable.note), editable.meeting, editable.note
@@ -76,7 +78,7 @@ def _open_edit(request: Request) -> None:
 def _submit_edit(request: Request) -> Post | View:
     state = request.modal_state
     edited = request.save(
-        live.change_note,
+        live.edit_note,
         note_id=state.record_id,
         version=state.version,
         text=request.text("text"),
@@ -84,6 +86,6 @@ def _submit_edit(request: Request) -> Post | View:
     )
     if edited.unsaved is None:
         return cards.CHANGED
-    editable = request.read(live.note_to_change, note_id=state.record_id)
+    editable = request.read(live.get_note_for_edit, note_id=state.record_id)
     stored = edited.stored
     return cards.note_form(state.of(stored), editable.meeting, stored, edited.unsaved)

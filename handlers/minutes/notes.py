@@ -44,7 +44,7 @@ def register(on: Router) -> None:
     on.action(preview.TICK, handler=_save_checkboxes)
     on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
     on.action(preview.OWNER, handler=_choose_owner)
-    on.action(preview.CORRECT, preview.NEW_ITEM, handler=_correct)
+    on.action(preview.CORRECT, preview.NEW_ITEM, handler=_edit_item)
     on.form(notes.ITEM_FORM, on_submit=_submit_item)
     on.action(preview.MEETING, handler=_change_meeting)
     on.form(notes.MEETING_FORM, on_submit=_submit_meeting)
@@ -65,9 +65,9 @@ def receive(
     request: Request, text: str, *, file_name: str = "", held: int | date | None = None
 ) -> None:
     """Parse notes and show a preview. ``held`` is the meeting's number or date."""
-    result = request.run(drafts.keep, draft=_read(request, text, file_name, held))
+    result = request.run(drafts.store, draft=_read(request, text, file_name, held))
     if not result.may_save:
-        request.reply(notes.not_allowed(result))
+        request.reply(notes.offer_forwarding(result))
     elif is_from_home(
         request.args.body
     ):  # on Home, the preview would be a modal and easily lost
@@ -85,7 +85,7 @@ def _read(
 
     def read() -> NotesDraft:
         return request.read(
-            drafts.read, text=text, names=names, file_name=file_name, held=held
+            drafts.parse, text=text, names=names, file_name=file_name, held=held
         )
 
     if not text.strip() and isinstance(held, int):
@@ -104,7 +104,7 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
     try:
         replies = [
             reply
-            for thread in request.read(threads.of_meeting, number=number)
+            for thread in request.read(threads.list_threads, number=number)
             for reply in _replies(request, thread)
         ]
     except (SlackClientError, OSError) as error:
@@ -186,7 +186,7 @@ def _submit_notes(request: Request) -> AfterAck:
     return partial(request.run_in_background, work)
 
 
-def _locate(request: Request) -> tuple[Request, DraftItemRef]:
+def _draft_target(request: Request) -> tuple[Request, DraftItemRef]:
     """Return the request scoped to the draft's group, and the item referred to."""
     action = request.args.body["actions"][0]
     ref = DraftItemRef.read(action.get("value") or action["block_id"])
@@ -194,23 +194,25 @@ def _locate(request: Request) -> tuple[Request, DraftItemRef]:
 
 
 def _save_checkboxes(request: Request) -> None:
-    _current(*_locate(request))
+    _sync_checkboxes(*_draft_target(request))
 
 
-def _current(request: Request, ref: DraftItemRef) -> NotesPreview:
+def _sync_checkboxes(request: Request, ref: DraftItemRef) -> NotesPreview:
     """Save the state of the message's checkboxes and return the preview."""
     ticks = preview.read_checkboxes(request.args.body)
     return request.run(drafts.tick, token=ref.token, ticks=ticks)
 
 
 def _turn_page(request: Request) -> None:
-    request, ref = _locate(request)
-    request.reply(preview.preview(_current(request, ref), at=ref.item), instead=True)
+    request, ref = _draft_target(request)
+    request.reply(
+        preview.preview(_sync_checkboxes(request, ref), at=ref.item), instead=True
+    )
 
 
 def _choose_owner(request: Request) -> None:
-    request, ref = _locate(request)
-    _current(request, ref)
+    request, ref = _draft_target(request)
+    _sync_checkboxes(request, ref)
     updated = request.run(
         drafts.choose_owner, token=ref.token, index=ref.item, key=request.value
     )
@@ -224,9 +226,9 @@ def _state(request: Request, ref: DraftItemRef) -> NotesState:
     )
 
 
-def _correct(request: Request) -> None:
-    request, ref = _locate(request)
-    current = _current(request, ref)
+def _edit_item(request: Request) -> None:
+    request, ref = _draft_target(request)
+    current = _sync_checkboxes(request, ref)
     if request.action_id == preview.CORRECT:
         ref = ref._replace(item=int(request.value))
     owners = request.read(drafts.owner_choices, names=slack_names(request))
@@ -236,14 +238,16 @@ def _correct(request: Request) -> None:
 def _submit_item(request: Request) -> AfterAck:
     state = NotesState.read(request.view)
     updated = request.run(
-        drafts.correct, token=state.token, index=state.index, values=request.inputs
+        drafts.edit_item, token=state.token, index=state.index, values=request.inputs
     )
     return partial(_redraw, request, state, updated)
 
 
 def _change_meeting(request: Request) -> None:
-    request, ref = _locate(request)
-    request.open_modal(notes.meeting_form(_state(request, ref), _current(request, ref)))
+    request, ref = _draft_target(request)
+    request.open_modal(
+        notes.meeting_form(_state(request, ref), _sync_checkboxes(request, ref))
+    )
 
 
 def _submit_meeting(request: Request) -> AfterAck:
@@ -257,7 +261,7 @@ def _submit_meeting(request: Request) -> AfterAck:
         new = _read(request, old.text, old.file_name, held)
         if old.attendance.present:
             new = replace(new, attendance=old.attendance)
-        reparsed = request.run(drafts.keep, draft=new)
+        reparsed = request.run(drafts.store, draft=new)
         request.run(drafts.discard, token=old.token)
         _redraw(request, state, reparsed)
 
@@ -274,7 +278,7 @@ def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) ->
 
 
 def _save(request: Request) -> None:
-    request, ref = _locate(request)
+    request, ref = _draft_target(request)
     ticks = preview.read_checkboxes(request.args.body)
     result = request.save(
         note_commands.save, token=ref.token, ticks=ticks, compose=document.compose
@@ -283,13 +287,13 @@ def _save(request: Request) -> None:
 
 
 def _discard(request: Request) -> None:
-    request, ref = _locate(request)
+    request, ref = _draft_target(request)
     request.save(drafts.discard, token=ref.token)
     request.reply(notes.DISCARDED, instead=True)
 
 
 def _forward(request: Request) -> None:
-    request, ref = _locate(request)
+    request, ref = _draft_target(request)
     request.reply(
         notes.forward_confirmed(request.save(drafts.forward, token=ref.token)),
         instead=True,

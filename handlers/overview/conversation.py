@@ -55,7 +55,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 _MAX_GROUPS = 20
 # These commands have no form of their own to open.
-_OPEN = ("/sig", "/meeting", "/whitepaper")
+_BARE_COMMANDS = ("/sig", "/meeting", "/whitepaper")
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
 _RECAP_PERIOD = timedelta(days=35)
@@ -66,12 +66,12 @@ def register(on: Router) -> None:
     """Bind the listeners of this feature."""
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
-    for command in _OPEN:
+    for command in _BARE_COMMANDS:
         on.subcommand(command, "", handler=_answer, anybody=True)
         on.fallback(command, handler=partial(_on_sentence, command), anybody=True)
-    on.action(helps.ALL, handler=_every_command, anybody=True)
+    on.action(helps.ALL, handler=_show_all_commands, anybody=True)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
-    on.action(*groups, handler=_group_pressed, anybody=True)
+    on.action(*groups, handler=_on_group_selected, anybody=True)
     on.subcommand("/sig", "recap", handler=_recap)
     on.subcommand("/sig", "deadlines", handler=_deadlines)
     on.subcommand("/sig", "pending", handler=_pending)
@@ -95,7 +95,7 @@ def _on_sentence(command: str, request: Request, text: str) -> None:
         request.reply(helps.unknown(command, first))
 
 
-def _every_command(request: Request) -> None:
+def _show_all_commands(request: Request) -> None:
     command = request.listeners.commands[request.value]
     request.reply(helps.show(command.name, command.permissions_of(request.args)))
 
@@ -136,17 +136,17 @@ def _answer(request: Request, text: str) -> None:
     elif groups:
         _answer_in(request, groups[0], words)
     else:
-        _turn_away(request, request.origin)
+        _explain_no_group(request, request.origin)
 
 
-def _group_pressed(request: Request) -> None:
+def _on_group_selected(request: Request) -> None:
     sig_id, text = buttons.read(request.value)
     origin = replace(request.origin, channel_id=None)
     groups = {sig.id: sig for sig in callers.groups_for(request.deps.db, origin)}
     if sig_id in groups:
         _answer_in(request, groups[sig_id], text)
     else:
-        _turn_away(request, origin)
+        _explain_no_group(request, origin)
 
 
 def _answer_in(request: Request, sig: Sig, text: str) -> None:
@@ -201,7 +201,7 @@ def _commands(request: Request) -> Commands:
     return {name: spec.subcommands for name, spec in request.listeners.commands.items()}
 
 
-def _visible(
+def _read_if_allowed(
     request: Request, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
 ) -> T | None:
     """Run a query; None if its subject doesn't exist or the user may not see it."""
@@ -212,7 +212,7 @@ def _visible(
 
 
 def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
-    page = _visible(request, meeting_queries.listed, period=which)
+    page = _read_if_allowed(request, meeting_queries.list_meetings, period=which)
     return page.meetings if page else ()
 
 
@@ -221,10 +221,12 @@ def _today(request: Request) -> date:
 
 
 def _context(request: Request, text: str) -> Context:
-    register, due_dates = _visible(request, clusters.list_clusters), {}
+    register, due_dates = _read_if_allowed(request, clusters.list_clusters), {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
         details = (
-            _visible(request, action_queries.show, reference=ref) if ref[0] == "A" else None
+            _read_if_allowed(request, action_queries.show, reference=ref)
+            if ref[0] == "A"
+            else None
         )
         if details and details.view.action.due_on:
             due_dates[ref] = details.view.action.due_on
@@ -250,7 +252,7 @@ def _search(request: Request, text: str, *, only_exact: bool) -> Post | None:
     return search_views.results(results) if is_useful else None
 
 
-def _day_in(request: Request, text: str, *, is_past: bool) -> date:
+def _parse_day(request: Request, text: str, *, is_past: bool) -> date:
     day = slots.find_day(text, _today(request), is_past=is_past)
     if day is None:
         raise InvalidInputError({"day": _WHICH_DAY})
@@ -259,7 +261,7 @@ def _day_in(request: Request, text: str, *, is_past: bool) -> date:
 
 def _recap(request: Request, text: str) -> None:
     since = (
-        _day_in(request, text, is_past=True)
+        _parse_day(request, text, is_past=True)
         if text
         else _today(request) - _RECAP_PERIOD
     )
@@ -273,12 +275,12 @@ def _recap(request: Request, text: str) -> None:
     ]
     records = [
         record
-        for record in _visible(request, decisions.listed) or ()
+        for record in _read_if_allowed(request, decisions.list_decisions) or ()
         if (record.decision.decided_on or date.min) >= since
     ]
     new_practices = [
         practice
-        for practice in reversed(request.read(practices.listed))
+        for practice in reversed(request.read(practices.list_practices))
         if practice.submitted_at and practice.submitted_at >= start
     ]
     overview = request.read(home.read, offsets={})
@@ -287,16 +289,18 @@ def _recap(request: Request, text: str) -> None:
 
 def _deadlines(request: Request, _: str) -> None:
     open_polls = [
-        poll for poll in _visible(request, polls.listed) or () if poll.is_open
+        poll
+        for poll in _read_if_allowed(request, polls.list_polls) or ()
+        if poll.is_open
     ]
-    outline = _visible(request, outline_service.outline)
+    outline = _read_if_allowed(request, outline_service.outline)
     sections = [
         card.stored.section
         for card in (outline.cards if outline else ())
         if card.stored.section.state is not SectionState.AGREED
     ]
     comments, overview = (
-        _visible(request, comment_service.overview),
+        _read_if_allowed(request, comment_service.overview),
         request.read(home.read, offsets={}),
     )
     periods = [
@@ -323,10 +327,10 @@ def _pending(request: Request, text: str) -> None:
         ]
         poll_views = [
             request.read(polls.get_poll, poll_id=poll.id)
-            for poll in _visible(request, polls.listed) or ()
+            for poll in _read_if_allowed(request, polls.list_polls) or ()
             if poll.is_open
         ]
-        replies = _visible(request, rsvps.get_replies, text="")
+        replies = _read_if_allowed(request, rsvps.get_replies, text="")
         post = briefings.pending(request.caller.sig, surveys, poll_views, replies)
     request.reply(post)
 
@@ -336,7 +340,7 @@ def _pause(request: Request, text: str) -> None:
     if text.lower() in {"off", "always"}:
         person = request.save(privacy.set_reminders, enabled=text.lower() == "off")
     elif text:
-        until = _day_in(request, text, is_past=False)
+        until = _parse_day(request, text, is_past=False)
         person = request.save(privacy.set_reminders, enabled=True, paused_until=until)
     request.reply(briefings.pause(request.caller.sig, person, _today(request)))
 
@@ -352,7 +356,7 @@ def _join_link(request: Request, text: str) -> None:
 
 def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> None:
     """Invite someone to join; a guest is told why they can't."""
-    arrival = members.arrival(request.deps.db, origin)
+    arrival = members.load_welcome(request.deps.db, origin)
     if arrival.is_new:
         members.require_may_join(profile_of(request.args, origin))
     request.reply(
@@ -360,7 +364,7 @@ def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> No
     )
 
 
-def _turn_away(request: Request, origin: Origin) -> None:
+def _explain_no_group(request: Request, origin: Origin) -> None:
     """Explain how to join a group; a guest is told who can invite them."""
     members.require_may_join(profile_of(request.args, origin))
     request.reply(picker.NO_GROUP)

@@ -14,7 +14,7 @@ from bot.slack.home_tabs import HomeTabs
 from bot.slack.payloads import is_on_home
 from bot.slack.replies import reply_directly
 from bot.slack.router import Request, Router
-from bot.slack.shortcuts import NOT_IN
+from bot.slack.shortcuts import NOT_A_MEMBER
 from templates.common import buttons
 from templates.common.messages import paragraph
 from templates.group import checklist
@@ -35,7 +35,7 @@ def register(on: Router) -> None:
     on.action(buttons.GROUP, handler=_select_group)
     on.action(buttons.BEFORE, buttons.AFTER, handler=_turn_page)
     on.action(buttons.START, handler=_start)
-    on.action(buttons.HELP, buttons.MORE, handler=_hello)
+    on.action(buttons.HELP, buttons.MORE, handler=_show_help)
     on.action(checklist.INVITE, handler=_invite)
     on.action(*buttons.COMMANDS, handler=_run_command)
 
@@ -58,9 +58,11 @@ def _publish_home(request: Request, notice: str) -> None:
 
 def _select_group(request: Request) -> None:
     if not home.select_group(
-        *request.deps.db_and_clock, origin=request.origin, sig_id=int(request.value or 0)
+        *request.deps.db_and_clock,
+        origin=request.origin,
+        sig_id=int(request.value or 0),
     ):
-        raise NotAllowedError(NOT_IN)
+        raise NotAllowedError(NOT_A_MEMBER)
 
 
 def _turn_page(request: Request) -> None:
@@ -68,7 +70,7 @@ def _turn_page(request: Request) -> None:
     if not home.turn_page(
         *request.deps.db_and_clock, origin=request.origin, part=part, offset=offset
     ):
-        raise NotAllowedError(NOT_IN)
+        raise NotAllowedError(NOT_A_MEMBER)
 
 
 def _start(request: Request) -> None:
@@ -78,7 +80,9 @@ def _start(request: Request) -> None:
         return
     _publish_home(request, "")
     if not is_on_home(request.args.body):
-        request.reply(summary.screen(home.read(*request.deps.db_and_clock, caller, offsets={})))
+        request.reply(
+            summary.screen(home.read(*request.deps.db_and_clock, caller, offsets={}))
+        )
 
 
 def _invite(request: Request) -> None:
@@ -86,7 +90,7 @@ def _invite(request: Request) -> None:
     request = replace(request, known_caller=_caller_and_argument(request)[0])
     request.require(Permission.MANAGE_MEMBERS)
     client, sig = request.args.client, request.caller.sig
-    in_channel = history.members(client, str(sig.channel_id))
+    in_channel = history.channel_members(client, str(sig.channel_id))
     user_ids = [
         user for user in in_channel[:_MAX_INVITATIONS] if _may_join(request, user)
     ]
@@ -107,7 +111,7 @@ def _may_join(request: Request, user_id: str) -> bool:
     return True
 
 
-def _hello(request: Request) -> None:
+def _show_help(request: Request) -> None:
     caller, _ = _caller_and_argument(request)
     request.reply(
         conversation.hello(caller.sig, with_commands=request.action_id == buttons.HELP)

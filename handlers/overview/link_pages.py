@@ -100,7 +100,7 @@ def _meeting(request: LinkRequest) -> WebPage:
     meeting_id = request.link.record_id
     if request["do"] not in link_page_views.RSVP_LABELS:
         return link_page_views.meeting(
-            request.run(rsvps.answerable, meeting_id=meeting_id)
+            request.run(rsvps.get_answerable, meeting_id=meeting_id)
         )
     request.run(rsvps.answer, meeting_id=meeting_id, rsvp=Rsvp(request["do"]))
     return link_page_views.thanks()
@@ -124,7 +124,7 @@ def _poll(request: LinkRequest) -> WebPage:
 
 def _survey(request: LinkRequest) -> WebPage:
     """Answer a survey, or share a practice in response to it."""
-    survey = request.run(surveys.answerable, survey_id=request.link.record_id)
+    survey = request.run(surveys.get_answerable, survey_id=request.link.record_id)
     if not request["do"]:
         return link_page_views.survey(survey)
     if request["do"] != NOTHING and survey.survey.is_for_practices:
@@ -171,11 +171,11 @@ def _practice(request: LinkRequest) -> WebPage:
             needed=needed,
         )
         return link_page_views.thanks("Your practice has been submitted for approval.")
-    themes = request.run(practices.choices).themes
+    themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}
     if request["name"] in FOLLOW_UP_FIELDS:
         _answer(request, by_name[request["name"]])
-    pending = request.run(follow_ups.next_of, practice_id=practice_id)
+    pending = request.run(follow_ups.get_next_question, practice_id=practice_id)
     if pending is None:
         return link_page_views.thanks(
             "There are no more questions about this practice."
@@ -188,7 +188,7 @@ def _practice(request: LinkRequest) -> WebPage:
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
     practice_id, name = request.link.record_id, question.name
     if request["do"] == NOTHING:
-        request.run(follow_ups.leave_open, practice_id=practice_id, field=name)
+        request.run(follow_ups.skip_question, practice_id=practice_id, field=name)
         return
     parsed, problems = parse_answers(
         {name: RawAnswer(FilePosition(), _text(request))}, [question]
@@ -212,18 +212,18 @@ def _text(request: LinkRequest) -> str:
 def _settings(request: LinkRequest) -> WebPage:
     """Opt in to emails, unsubscribe or request new links."""
     if request["do"] == SEND:
-        request.run(subscriptions.agree)
+        request.run(subscriptions.confirm)
         return link_page_views.thanks(
             "You're now subscribed. Every email includes a link to unsubscribe."
         )
     if request["do"] == NOTHING or request["List-Unsubscribe"] == "One-Click":
-        request.run(subscriptions.stop, person_id=request.link.person_id)
+        request.run(subscriptions.unsubscribe, person_id=request.link.person_id)
         return link_page_views.thanks(
             "Your address has been deleted. You won't receive any more emails."
         )
     if request["do"] in {"renew", "data"}:
         request.run(
-            subscriptions.renew if request["do"] == "renew" else privacy.send_link
+            subscriptions.renew_links if request["do"] == "renew" else privacy.send_link
         )
         return link_page_views.thanks(
             "Please check your inbox for today's email with the new link."
@@ -231,7 +231,7 @@ def _settings(request: LinkRequest) -> WebPage:
     notice = privacy_texts.notice(
         request.caller.sig.name, privacy.uses(), request.deps.retention
     )
-    subscription = request.run(subscriptions.subscriptions).own
+    subscription = request.run(subscriptions.list_subscriptions).own
     has_agreed = bool(subscription and subscription.agreed_at)
     if request.link.purpose is LinkPurpose.AGREE and not has_agreed:
         return link_page_views.opt_in(privacy_texts.lines(notice))

@@ -5,7 +5,7 @@ from bot.services import matching, practices, recommendations
 from bot.services.actions import queries as action_queries
 from bot.services.practices import reviews
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import find, pressed
+from handlers.practices.helpers import find_practice, read_button
 from templates import recommendations as recommendation_views
 from templates.actions.cards import with_actions
 from templates.matching import messages as matching_messages
@@ -18,24 +18,24 @@ def register(on: Router) -> None:
 
 
 def _open(request: Request) -> None:
-    request, target = pressed(request)
+    request, target = read_button(request)
     practice = request.read(practices.read, practice_id=target.practice_id)
-    offers = request.read(matching.of_practice, practice_id=practice.id)
-    related = matching_messages.on_practice(offers) if offers else ""
+    offers = request.read(matching.offers_for_practice, practice_id=practice.id)
+    related = matching_messages.practice_offers(offers) if offers else ""
     request.open_modal(cards.reading_view(practice, related=related))
 
 
 def show(request: Request, name: str) -> None:
     """Show the card of a practice."""
-    practice = find(request, name)
-    offers = request.read(matching.of_practice, practice_id=practice.id)
+    practice = find_practice(request, name)
+    offers = request.read(matching.offers_for_practice, practice_id=practice.id)
     citations = request.read(recommendations.citing_practice, practice=practice.number)
     card = cards.card(
         practice,
-        events=practices.possible(request.deps.clock, request.caller, practice),
+        events=practices.allowed_events(request.deps.clock, request.caller, practice),
         related=[
-            matching_messages.on_practice(offers) if offers else "",
-            recommendation_views.on_practice(citations) if citations else "",
+            matching_messages.practice_offers(offers) if offers else "",
+            recommendation_views.related_list(citations) if citations else "",
         ],
         has_reviewers=request.read(reviews.has_reviewers),
     )

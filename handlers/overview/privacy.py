@@ -11,7 +11,7 @@ from bot.jobs.job import Job
 from bot.services.group import members
 from bot.services.group.callers import Caller
 from bot.services.overview import privacy
-from bot.slack.lookups import names_of
+from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
 from templates.common.messages import Post, as_view, read_value, sentence
 from templates.group import privacy_notice
@@ -27,7 +27,9 @@ def register(on: Router) -> None:
             int(read_value(request.value)["g"] if is_erasing else request.value)
         )
         is_open = request.action_id in {privacy_notice.READ, privacy_views.MINE}
-        handler(request if is_open else replace(request, known_caller=_subject(request)))
+        handler(
+            request if is_open else replace(request, known_caller=_subject(request))
+        )
 
     on.subcommand(
         "/sig", "privacy", handler=lambda request, _: _notice(request), anybody=True
@@ -44,7 +46,7 @@ def register(on: Router) -> None:
     }.items():
         on.action(action_id, handler=partial(pressed, handler), anybody=True)
     on.form(privacy_views.CHOOSE, on_submit=_choose, enrol=_subject)
-    on.form(privacy_views.OTHER, on_submit=_take_other)
+    on.form(privacy_views.OTHER, on_submit=_submit_other)
 
 
 def _subject(request: Request) -> Caller:
@@ -55,10 +57,12 @@ def _subject(request: Request) -> Caller:
 def _notice(request: Request) -> None:
     origin = replace(request.origin, sig_id=request.sig_id)
     arrival, caller = (
-        members.arrival(request.deps.db, origin),
+        members.load_welcome(request.deps.db, origin),
         members.find(request.deps.db, origin),
     )
-    parts = privacy_texts.notice(arrival.sig.name, privacy.uses(), request.deps.retention)
+    parts = privacy_texts.notice(
+        arrival.sig.name, privacy.uses(), request.deps.retention
+    )
     if (
         request.sig_id and request.action_id == privacy_notice.READ
     ):  # pushed on top of the welcome modal
@@ -116,7 +120,7 @@ def _open_other(request: Request) -> None:
     )
 
 
-def _take_other(request: Request) -> None:
+def _submit_other(request: Request) -> None:
     account, person_id = request.inputs.get("account"), request.inputs.get("person")
     matches = [
         person
@@ -131,7 +135,7 @@ def _take_other(request: Request) -> None:
 
 
 def _preview(request: Request, person: Person, names: Sequence[str] = ()) -> None:
-    names = [*names, *names_of(request.args.client, person.user_id)]
+    names = [*names, *profile_names(request.args.client, person.user_id)]
     erasure = request.read(privacy.preview, person_id=person.id, names=names)
     parts = privacy_texts.preview(erasure, request.deps.retention)
     request.reply(

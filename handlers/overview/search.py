@@ -22,9 +22,9 @@ def register(on: Router) -> None:
     )
     # "Search" below free text, and the paging buttons of earlier releases.
     practice_buttons = (
-        practice_lists.WORDS,
-        practice_lists.FOUND_BEFORE,
-        practice_lists.FOUND_AFTER,
+        practice_lists.SEARCH,
+        practice_lists.SEARCH_BEFORE,
+        practice_lists.SEARCH_AFTER,
     )
     on.action(
         *practice_buttons, handler=lambda request: _turn_page(request, _IN_PRACTICES)

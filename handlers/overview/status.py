@@ -15,7 +15,7 @@ COMMAND = "/sig"
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "status", handler=_screen)
-    on.action(status_views.BUTTON, handler=_log)
+    on.action(status_views.DELIVERY_LOG, handler=_log)
     on.subcommand(COMMAND, "report", handler=_report)
     on.subcommand(COMMAND, "page", handler=_make_page)
 
@@ -42,10 +42,10 @@ def _make_page(request: Request, _: str) -> None:
     """Create the group's canvas in its channel."""
     db, client = request.deps.db, request.args.client
     # Writing to the existing canvas reveals whether it has been deleted.
-    if existing := request.read(outlook.own_page):
+    if existing := request.read(outlook.get_page):
         page, upcoming = existing
         group_pages.write(db, client, replace(page, fingerprint=""), upcoming)
-    new = request.save(outlook.begin_page)
+    new = request.save(outlook.reserve_page)
     request.reply(
         page_views.canvas_created(group_pages.write(db, client, *new) if new else "")
     )

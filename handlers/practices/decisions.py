@@ -7,7 +7,12 @@ from bot.domain.practices.models import Practice, PracticeEvent
 from bot.domain.practices.reviews import parse_label
 from bot.services import practices
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import COMMAND, find, handle_stale_button, pressed
+from handlers.practices.helpers import (
+    COMMAND,
+    find_practice,
+    handle_stale_button,
+    read_button,
+)
 from templates.common.messages import Post
 from templates.practices import buttons
 from templates.practices import modals as practice_modals
@@ -16,29 +21,29 @@ from templates.practices import notifications as practice_notifications
 
 def register(on: Router) -> None:
     """Register this module's listeners."""
-    on.subcommand(COMMAND, "accept", handler=_accept_named)
-    on.subcommand(COMMAND, "withdraw", handler=_ask_to_withdraw)
-    on.action(buttons.ACCEPT, handler=_accept_pressed)
+    on.subcommand(COMMAND, "accept", handler=_accept_command)
+    on.subcommand(COMMAND, "withdraw", handler=_confirm_withdrawal)
+    on.action(buttons.ACCEPT, handler=_accept_button)
     on.action(buttons.WITHDRAW, handler=_withdraw)
     for word, button, event in (
         ("reject", buttons.REJECT, PracticeEvent.REJECT),
         ("supersede", buttons.SUPERSEDE, PracticeEvent.SUPERSEDE),
     ):
-        on.subcommand(COMMAND, word, handler=partial(_ask_named, event))
-        on.action(button, handler=partial(_ask_pressed, event))
+        on.subcommand(COMMAND, word, handler=partial(_decision_command, event))
+        on.action(button, handler=partial(_decision_button, event))
     on.form(practice_modals.REJECT_FORM, on_submit=_submit_rejection)
     on.form(practice_modals.SUPERSEDE_FORM, on_submit=_submit_successor)
 
 
-def _accept_named(request: Request, text: str) -> None:
+def _accept_command(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
-    practice_id, label = find(request, name).id, parse_label(label_text)
+    practice_id, label = find_practice(request, name).id, parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
     request.reply(practice_notifications.accepted_for_actor(practice, requested=label))
 
 
-def _accept_pressed(request: Request) -> None:
-    request, target = pressed(request)
+def _accept_button(request: Request) -> None:
+    request, target = read_button(request)
     if not handle_stale_button(request, target, PracticeEvent.RULE):
         practice_id, revision = target.practice_id, target.revision
         practice = request.save(
@@ -47,13 +52,13 @@ def _accept_pressed(request: Request) -> None:
         request.reply(practice_notifications.accepted_for_actor(practice))
 
 
-def _ask_named(event: PracticeEvent, request: Request, text: str) -> None:
+def _decision_command(event: PracticeEvent, request: Request, text: str) -> None:
     name, _, rest = text.partition(" ")
-    _open_decision_modal(request, find(request, name), event, rest)
+    _open_decision_modal(request, find_practice(request, name), event, rest)
 
 
-def _ask_pressed(event: PracticeEvent, request: Request) -> None:
-    request, target = pressed(request)
+def _decision_button(event: PracticeEvent, request: Request) -> None:
+    request, target = read_button(request)
     if not handle_stale_button(request, target, event):
         _open_decision_modal(
             request, request.read(practices.read, practice_id=target.practice_id), event
@@ -80,16 +85,16 @@ def _submit_rejection(request: Request) -> Post:
     return practice_notifications.rejected_for_actor(practice)
 
 
-def _ask_to_withdraw(request: Request, name: str) -> None:
-    practice = find(request, name)
+def _confirm_withdrawal(request: Request, name: str) -> None:
+    practice = find_practice(request, name)
     practices.require_event_permission(
         request.deps.clock, request.caller, practice, PracticeEvent.WITHDRAW
     )
-    request.reply(practice_notifications.ask_to_withdraw(practice))
+    request.reply(practice_notifications.withdrawal_prompt(practice))
 
 
 def _withdraw(request: Request) -> None:
-    request, target = pressed(request)
+    request, target = read_button(request)
     practice = request.save(practices.withdraw, practice_id=target.practice_id)
     request.reply(practice_notifications.withdrawn(practice), instead=True)
 

@@ -25,7 +25,9 @@ def _open(request: Request) -> None:
         sig_id=sig_id, practice_id=practice.id, number=practice.number
     )
     context = with_options(request, base_context(request, practice, state))
-    request.open_modal(follow_ups.one_question(state, name, practice.content, context))
+    request.open_modal(
+        follow_ups.question_modal(state, name, practice.content, context)
+    )
 
 
 def _submit_answer(request: Request) -> Post:
@@ -42,11 +44,13 @@ def _submit_answer(request: Request) -> Post:
 def _postpone(request: Request) -> None:
     _, sig_id, _ = follow_ups.read_value(request.value)
     request.for_group(sig_id).require(Permission.SUBMIT_PRACTICE)
-    request.reply(follow_ups.later(), instead=True)
+    request.reply(follow_ups.postponed(), instead=True)
 
 
 def _skip(request: Request) -> None:
     practice_id, sig_id, name = follow_ups.read_value(request.value)
     request = request.for_group(sig_id)
-    question = request.save(practices.leave_open, practice_id=practice_id, field=name)
+    question = request.save(
+        practices.skip_question, practice_id=practice_id, field=name
+    )
     request.reply(follow_ups.answered(question), instead=True)

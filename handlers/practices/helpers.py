@@ -10,13 +10,13 @@ from templates.practices.buttons import PracticeTarget, read_target
 COMMAND = "/practice"
 
 
-def pressed(request: Request) -> tuple[Request, PracticeTarget]:
+def read_button(request: Request) -> tuple[Request, PracticeTarget]:
     """Return the request scoped to the button's group, and the button's target."""
     target = read_target(request.value)
     return request.for_group(target.sig_id), target
 
 
-def find(request: Request, name: str) -> Practice:
+def find_practice(request: Request, name: str) -> Practice:
     """Return the practice with a reference such as P-7."""
     return request.read(practices.find, number=parse(name, RecordKind.PRACTICE))
 
@@ -30,13 +30,13 @@ def handle_stale_button(
     message for its recipient.
     """
     practice = request.read(
-        practices.if_stale,
+        practices.get_if_stale,
         practice_id=target.practice_id,
         event=event,
         revision=target.revision,
     )
     if practice is None:
         return False
-    request.save(practices.refresh, practice=practice)
+    request.save(practices.refresh_announcement, practice=practice)
     request.reply(cards.stale_button(practice), instead=request.is_private)
     return True

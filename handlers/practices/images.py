@@ -27,14 +27,15 @@ def register(on: Router) -> None:
 def _open(request: Request, number: int) -> None:
     request.open_modal(
         image_views.form(
-            request.new_modal_state(number), request.read(images.current, number=number)
+            request.new_modal_state(number),
+            request.read(images.get_image, number=number),
         )
     )
 
 
 def _submit(request: Request) -> None:
     number, form = request.modal_state.record_id, FormReader(request.inputs)
-    request.read(images.current, number=number)
+    request.read(images.get_image, number=number)
     alt = (
         form.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")
         or ""

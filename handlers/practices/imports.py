@@ -15,7 +15,11 @@ from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.group.models import Sig
 from bot.domain.practices import offline_form
-from bot.domain.practices.drafts import document_of_message, mentioned, practice_from
+from bot.domain.practices.drafts import (
+    document_of_message,
+    mentioned_users,
+    practice_from_document,
+)
 from bot.domain.practices.offline_form import ParsedForm
 from bot.services import practices
 from bot.slack import files as slack_files
@@ -49,7 +53,7 @@ def register(on: Router) -> None:
     on.shortcut(SAVE_SHORTCUT, handler=_save_message)
     on.shortcut(PROPOSE_SHORTCUT, handler=_propose)
     # The caller can only be identified once the group has been chosen.
-    on.form(imports.WHICH, on_submit=_submit_group, anybody=True)
+    on.form(imports.GROUP_FORM, on_submit=_submit_group, anybody=True)
 
 
 def _open(request: Request, _: str) -> None:
@@ -60,11 +64,13 @@ def _open(request: Request, _: str) -> None:
 def _submit_file(request: Request) -> AfterAck:
     request.require(Permission.SUBMIT_PRACTICE)
     upload = uploads.read_file(request.view, imports.FILE)
-    if upload is None and not _pasted(request):
+    if upload is None and not _pasted_table(request):
         raise InvalidInputError(
             {imports.FILE: "Please upload a file or paste a table."}
         )
-    if _pasted(request) and (upload or not workbooks.is_table(_pasted(request))):
+    if _pasted_table(request) and (
+        upload or not workbooks.is_table(_pasted_table(request))
+    ):
         message = "Please either paste a table with its headings or upload a file."
         raise InvalidInputError({imports.PASTED: message})
     if upload:
@@ -72,7 +78,7 @@ def _submit_file(request: Request) -> AfterAck:
     return partial(_route_file, request, upload.id if upload else "")
 
 
-def _pasted(request: Request) -> bytes:
+def _pasted_table(request: Request) -> bytes:
     return request.text(imports.PASTED).encode(errors="replace")
 
 
@@ -82,7 +88,9 @@ def _route_file(request: Request, file_id: str) -> None:
         request.args.body["file_id"] = file_id
         file = slack_files.fetch(request.args.client, file_id, require=require_size)
     else:
-        file = SharedFile(name="", user=request.origin.user_id, data=_pasted(request))
+        file = SharedFile(
+            name="", user=request.origin.user_id, data=_pasted_table(request)
+        )
     request.dispatch_file(request.caller, file)
 
 
@@ -95,17 +103,21 @@ def _preview(request: Request, file: SharedFile, _: str) -> None:
 def _read(request: Request, file: SharedFile, page: str | None = None) -> ParsedForm:
     if file.user != request.caller.person.user_id:
         raise NotAllowedError(_NOT_YOURS)
-    questions = offline_form_views.questions(request.read(practices.choices).themes)
+    questions = offline_form_views.questions(
+        request.read(practices.form_options).themes
+    )
     return sandbox.run(offline_form.read, file.name, file.data, questions, page=page)
 
 
 def _read_as(request: Request) -> None:
     """Preview the form again in the chosen code page."""
-    _, file, form, target = _pressed(request)
+    _, file, form, target = _read_target_file(request)
     request.reply(imports.preview(file.name, form, target), instead=True)
 
 
-def _pressed(request: Request) -> tuple[Request, SharedFile, ParsedForm, ImportTarget]:
+def _read_target_file(
+    request: Request,
+) -> tuple[Request, SharedFile, ParsedForm, ImportTarget]:
     target = imports.read_file(request.value)
     request = request.for_group(target.sig_id)
     request.require(Permission.SUBMIT_PRACTICE)
@@ -114,7 +126,7 @@ def _pressed(request: Request) -> tuple[Request, SharedFile, ParsedForm, ImportT
 
 
 def _import(request: Request) -> None:
-    request, file, form, target = _pressed(request)
+    request, file, form, target = _read_target_file(request)
     if not form.is_valid:  # a theme may have been removed since the preview
         request.reply(imports.preview(file.name, form, target), instead=True)
         return
@@ -125,7 +137,9 @@ def _import(request: Request) -> None:
 
 
 def _send_form(request: Request) -> None:
-    questions = offline_form_views.questions(request.read(practices.choices).themes)
+    questions = offline_form_views.questions(
+        request.read(practices.form_options).themes
+    )
     files = offline_form_views.files(questions, group=request.caller.sig.name)
     request.send_files(lambda: files, imports.SENDING)
 
@@ -133,7 +147,7 @@ def _send_form(request: Request) -> None:
 def _propose(request: Request) -> None:
     groups = shortcuts.groups_of(request)
     if len(groups) > 1:
-        request.open_modal(imports.which_group(groups))
+        request.open_modal(imports.group_modal(groups))
     else:
         request.redispatch(_NEW, channel=groups[0].channel_id)
 
@@ -144,15 +158,17 @@ def _save_message(request: Request) -> None:
         # Resolve the caller first: a newcomer's welcome modal needs the unused trigger.
         request = replace(request, known_caller=request.for_group(groups[0].id).caller)
     task = partial(_save, request, groups)
-    shortcuts.in_waiting_view(request, task, title=imports.SAVE_AS, message=imports.SAVING)
+    shortcuts.in_loading_view(
+        request, task, title=imports.SAVE_AS, message=imports.SAVING
+    )
 
 
 def _save(request: Request, groups: tuple[Sig, ...]) -> None:
     """Save a message as a draft, or ask which of the user's groups it is for."""
-    document, permalink = shortcuts.read(request, _with_permalink, mentioned)
+    document, permalink = shortcuts.read(request, _with_permalink, mentioned_users)
     if len(groups) > 1:
         request.open_modal(
-            imports.which_group(groups, document=document, permalink=permalink)
+            imports.group_modal(groups, document=document, permalink=permalink)
         )
     else:
         _open_draft(request, document, permalink)
@@ -165,7 +181,7 @@ def _with_permalink(
 
 
 def _open_draft(request: Request, document: RichDocument, permalink: str) -> None:
-    content, text = practice_from(document, permalink), to_plain_text(document)
+    content, text = practice_from_document(document, permalink), to_plain_text(document)
     draft = request.save(practices.draft_from_text, text=text, content=content)
     open_draft(request, draft.practice)
 

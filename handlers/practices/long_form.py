@@ -16,7 +16,7 @@ from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import COMMAND, find, pressed
+from handlers.practices.helpers import COMMAND, find_practice, read_button
 from templates.common import uploads
 from templates.common.messages import Post
 from templates.practices import buttons, form
@@ -26,7 +26,7 @@ from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
 
 # Slack requires a response to a modal submission within three seconds.
-_SECONDS_FOR_A_FILE = 1
+_DOWNLOAD_SECONDS = 1
 
 
 def register(on: Router) -> None:
@@ -34,13 +34,15 @@ def register(on: Router) -> None:
     on.subcommand(
         COMMAND,
         "edit",
-        handler=lambda request, name: open_long_form(request, find(request, name)),
+        handler=lambda request, name: open_long_form(
+            request, find_practice(request, name)
+        ),
     )
-    on.action(buttons.EDIT, handler=_edit_pressed)
+    on.action(buttons.EDIT, handler=_edit_button)
     on.action(form.RESUME, handler=_resume)
     on.form(
         form.STEP_1,
-        on_submit=lambda request: _second_step(_save_current(request, _step_1)),
+        on_submit=lambda request: _second_step(_save_current(request, _check_step_1)),
     )
     on.form(
         form.DETAILS,
@@ -51,12 +53,12 @@ def register(on: Router) -> None:
     on.form(practice_modals.FROM_FILE, on_submit=_submit_file)
     on.action(form.BACK, handler=_back)
     on.action(form.MORE, handler=_details)
-    on.action(form.UPLOAD, handler=_ask_for_file)
-    on.action(practice_modals.TO_FIRST, handler=_to_first)
+    on.action(form.UPLOAD, handler=_open_upload)
+    on.action(practice_modals.TO_FIRST, handler=_back_to_step_1)
     on.action(form.DISCARD, handler=_discard)
     on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
     on.form(form.STEP_2, on_submit=_submit_step_2)
-    on.form(practice_modals.ALIKE, on_submit=_submit_duplicate_choice)
+    on.form(practice_modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
 
 
 class SavedForm(NamedTuple):
@@ -71,7 +73,7 @@ class SavedForm(NamedTuple):
 def read_submission(request: Request) -> tuple[PracticeModalState, PracticeFormValues]:
     """Return the modal's state and its submitted values."""
     answers = form.read_answers(request.view, MentionResolver(request.args.client))
-    state = form.read_form(request.view)
+    state = form.read_state(request.view)
     return replace(state, declared=answers.declared or state.declared), answers
 
 
@@ -84,13 +86,13 @@ def save_step(
     """Save one step's values to the draft, or to the caller's working copy."""
     if state.practice_id:
         result = request.save(
-            practices.keep_edit,
+            practices.save_edit,
             practice_id=state.practice_id,
             revision=state.revision,
             change=answers.apply_to,
             check=check,
         )
-        return _edited(request, state, result)
+        return _edit_form(request, state, result)
     draft = request.save(
         practices.save_draft,
         nonce=state.nonce,
@@ -99,16 +101,16 @@ def save_step(
         survey_id=state.call_id,
         check=check,
     )
-    return _of_draft(request, state, draft)
+    return _draft_form(request, state, draft)
 
 
-def _of_draft(
+def _draft_form(
     request: Request, state: PracticeModalState, draft: Practice
 ) -> SavedForm:
     return SavedForm(state, draft.content, base_context(request, draft, state), draft)
 
 
-def _edited(
+def _edit_form(
     request: Request, state: PracticeModalState, result: PracticeEditResult
 ) -> SavedForm:
     """Return the form's state for an edit, with review remarks and conflicts."""
@@ -144,7 +146,7 @@ def base_context(
 
 def with_options(request: Request, context: PracticeFormContext) -> PracticeFormContext:
     """Add the group's options, which only the first step needs."""
-    options = request.read(practices.choices)
+    options = request.read(practices.form_options)
     return replace(
         context,
         themes=options.themes,
@@ -164,8 +166,8 @@ def _second_step(saved: SavedForm) -> View:
     return form.step_2(saved.state, saved.content, saved.context)
 
 
-def _edit_pressed(request: Request) -> None:
-    request, target = pressed(request)
+def _edit_button(request: Request) -> None:
+    request, target = read_button(request)
     open_long_form(
         request, request.read(practices.read, practice_id=target.practice_id)
     )
@@ -178,11 +180,11 @@ def open_long_form(request: Request, practice: Practice) -> None:
     )
     if not practice.number:
         state = replace(state, nonce=practice.nonce or state.nonce)
-        request.open_modal(first_step(request, _of_draft(request, state, practice)))
+        request.open_modal(first_step(request, _draft_form(request, state, practice)))
         return
-    result = request.save(practices.resume, practice_id=practice.id)
+    result = request.save(practices.resume_edit, practice_id=practice.id)
     state = replace(state, practice_id=practice.id, number=practice.number)
-    saved = _edited(request, state, result)
+    saved = _edit_form(request, state, result)
     request.open_modal(
         form.initial_step(
             saved.state, saved.content, with_options(request, saved.context)
@@ -196,13 +198,13 @@ def _resume(request: Request) -> None:
     The input ids change, so that Slack does not carry typed text over to it.
     """
     state, answers = read_submission(request)
-    defaults = request.read(practices.choices).defaults
+    defaults = request.read(practices.form_options).defaults
     content = validation.tidy(answers.apply_to(defaults))
     draft = request.read(practices.read, practice_id=int(request.value))
     if content != validation.tidy(defaults) and draft.nonce != state.nonce:
         save_step(request, state, answers)
     state = replace(state, nonce=draft.nonce or "", turn=state.turn + 1)
-    request.update_modal(first_step(request, _of_draft(request, state, draft)))
+    request.update_modal(first_step(request, _draft_form(request, state, draft)))
 
 
 def _save_current(
@@ -215,7 +217,7 @@ def _back(request: Request) -> None:
     request.update_modal(first_step(request, _save_current(request)))
 
 
-def _ask_for_file(request: Request) -> None:
+def _open_upload(request: Request) -> None:
     request.update_modal(practice_modals.upload_modal(_save_current(request).state))
 
 
@@ -224,12 +226,12 @@ def _details(request: Request) -> None:
     request.update_modal(form.details_view(saved.state, saved.content))
 
 
-def _to_first(request: Request) -> None:
+def _back_to_step_1(request: Request) -> None:
     """Return to step 1 from a secondary modal, which has no values to save."""
     request.update_modal(
         first_step(
             request,
-            save_step(request, form.read_form(request.view), PracticeFormValues()),
+            save_step(request, form.read_state(request.view), PracticeFormValues()),
         )
     )
 
@@ -243,12 +245,12 @@ def _submit_file(request: Request) -> View:
     if upload is None:
         raise InvalidInputError({"file": "Please select a file."})
     require_text_file(upload.name, upload.size)
-    file = fetch(request.args.client, upload.id, seconds=_SECONDS_FOR_A_FILE)
+    file = fetch(request.args.client, upload.id, seconds=_DOWNLOAD_SECONDS)
     if file.user not in {"", request.args.body["user"]["id"]}:
         raise NotAllowedError("This file belongs to someone else.")
     document = sandbox.run(read_text_file, file.name, file.data)
     answers = PracticeFormValues(documents={"description": document})
-    saved = save_step(request, form.read_form(request.view), answers)
+    saved = save_step(request, form.read_state(request.view), answers)
     return first_step(
         request, saved, note=practice_modals.upload_note(file.name, document)
     )
@@ -267,11 +269,11 @@ def _save_for_later(request: Request) -> None:
 
 
 def _discard(request: Request) -> None:
-    request.save(practices.discard, nonce=form.read_form(request.view).nonce)
+    request.save(practices.discard, nonce=form.read_state(request.view).nonce)
     request.update_modal(practice_modals.discarded())
 
 
-def _step_1(content: PracticeContent) -> dict[str, str]:
+def _check_step_1(content: PracticeContent) -> dict[str, str]:
     """Validate only the fields of the first step."""
     problems = validation.check_submission(content)
     return {
@@ -310,7 +312,7 @@ def _submit_step_2(request: Request) -> Post | View:
 
 def _submit_duplicate_choice(request: Request) -> Post | View:
     state, choice = (
-        form.read_form(request.view),
+        form.read_state(request.view),
         practice_modals.read_choice(request.view),
     )
     if choice.is_discarded:
@@ -319,7 +321,7 @@ def _submit_duplicate_choice(request: Request) -> Post | View:
     if choice.version_of is None:
         return _submit(request, state, PracticeFormValues())
     practice = request.save(
-        practices.become_version,
+        practices.merge_into_practice,
         nonce=state.nonce,
         practice_id=choice.version_of,
         declaration=state.declared or Declaration(),
@@ -338,12 +340,12 @@ def _submit(
         declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
     )
-    return submitted(request, practice)
+    return submission_confirmation(request, practice)
 
 
-def submitted(request: Request, practice: Practice) -> Post:
+def submission_confirmation(request: Request, practice: Practice) -> Post:
     """Return the confirmation of a submission for its author."""
-    reviewers = reviews.asked(request.deps.db, practice)
+    reviewers = reviews.count_reviewers(request.deps.db, practice)
     return practice_notifications.submitted_for_author(
         practice,
         is_reviewed=bool(reviewers),
@@ -363,7 +365,7 @@ def _edit(
         needed=request.deps.reviews,
     )
     if result.is_submitted:
-        return submitted(request, result.practice)
+        return submission_confirmation(request, result.practice)
     if result.is_saved:
         return practice_notifications.edited_for_author(result.practice)
-    return _second_step(_edited(request, state, result))
+    return _second_step(_edit_form(request, state, result))

@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 
 from bot.services import practices
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import COMMAND, find, pressed
+from handlers.practices.helpers import COMMAND, find_practice, read_button
 from templates.common.files import OutgoingFile
 from templates.common.messages import Post
 from templates.practices import buttons, cards, exports
@@ -27,25 +27,25 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "suggest", handler=_suggest)
     on.action(practice_lists.BEFORE, practice_lists.AFTER, handler=_change_page)
     on.subcommand(COMMAND, "compare", handler=_compare)
-    on.action(buttons.COMPARE, handler=_compare_pressed)
-    on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_version)
+    on.action(buttons.COMPARE, handler=_compare_button)
+    on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_show_revision)
     on.action(
         comparison_views.BEFORE, comparison_views.AFTER, handler=_change_comparison_page
     )
 
 
 def _mine(request: Request, _: str) -> None:
-    request.reply(cards.own_practices(request.read(practices.mine)))
+    request.reply(cards.own_practices(request.read(practices.list_own)))
 
 
 def _change_page(request: Request) -> None:
     request.reply(
-        _list(request, *practice_lists.read_place(request.value)), instead=True
+        _list(request, *practice_lists.read_position(request.value)), instead=True
     )
 
 
 def _list(request: Request, filters: str, offset: int = 0) -> Post:
-    selection = request.read(practices.chosen, filters=filters)
+    selection = request.read(practices.filter_practices, filters=filters)
     return practice_lists.listing(
         selection.practices,
         selection.filters,
@@ -56,7 +56,7 @@ def _list(request: Request, filters: str, offset: int = 0) -> Post:
 
 
 def _suggest(request: Request, _: str) -> None:
-    suggestion = request.read(practices.suggested)
+    suggestion = request.read(practices.suggest)
     request.reply(
         practice_lists.suggestion(suggestion.practice, waiting=suggestion.waiting)
     )
@@ -77,27 +77,33 @@ def _export(request: Request, text: str) -> None:
             group=sig.name,
             filters=selection.filters,
             themes=selection.themes,
-            references=practices.referred(request.deps.db, sig.id, selection.practices),
+            references=practices.referenced_entries(
+                request.deps.db, sig.id, selection.practices
+            ),
         )
 
-    request.send_files(build_files, exports.sending(kind, len(selection.practices)))
+    request.send_files(
+        build_files, exports.delivery_messages(kind, len(selection.practices))
+    )
 
 
 def _compare(request: Request, text: str) -> None:
     name, version = comparison_views.parse_arguments(text)
-    request.open_modal(_comparison_view(request, find(request, name).id, version))
+    request.open_modal(
+        _comparison_view(request, find_practice(request, name).id, version)
+    )
 
 
-def _compare_pressed(request: Request) -> None:
-    request, target = pressed(request)
+def _compare_button(request: Request) -> None:
+    request, target = read_button(request)
     request.open_modal(_comparison_view(request, target.practice_id, target.revision))
 
 
-def _version(request: Request) -> None:
-    request, target = pressed(request)
+def _show_revision(request: Request) -> None:
+    request, target = read_button(request)
     practice_id, number = target.practice_id, target.revision or 1
     practice, content = request.read(
-        practices.version, practice_id=practice_id, number=number
+        practices.get_revision, practice_id=practice_id, number=number
     )
     request.open_modal(
         cards.reading_view(replace(practice, content=content), version=number)

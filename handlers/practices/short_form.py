@@ -30,7 +30,7 @@ from bot.services.group.callers import Caller, require_permission
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.router import Request, Router
 from handlers.practices import long_form
-from handlers.practices.helpers import COMMAND, pressed
+from handlers.practices.helpers import COMMAND, read_button
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals as member_forms
@@ -47,8 +47,8 @@ def register(on: Router) -> None:
     on.listeners.command(COMMAND).takes_pasted_text = True
     on.action(practice_lists.BEGIN, handler=_start_with_title)
     on.action(buttons.CONTINUE, buttons.COMPLETE, handler=_continue)
-    on.action(buttons.CONFIRM, handler=_allow_printing)
-    on.action(short_form.MORE, handler=_more)
+    on.action(buttons.CONFIRM, handler=_allow_publication)
+    on.action(short_form.MORE, handler=_switch_to_long_form)
     on.form(form.IDEA, on_submit=_submit)
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
@@ -59,7 +59,7 @@ def _free_text(request: Request, text: str) -> None:
     elif is_reference(text, RecordKind.PRACTICE):
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
-        request.reply(practice_lists.offer(text))
+        request.reply(practice_lists.share_or_search(text))
 
 
 def _start(request: Request, text: str) -> None:
@@ -75,7 +75,7 @@ def _start(request: Request, text: str) -> None:
 
 
 def _start_with_title(request: Request) -> None:
-    content = practice_lists.read_beginning(request.value)
+    content = practice_lists.read_initial_content(request.value)
     open_new(
         request, replace(content, description=content.description or content.title)
     )
@@ -84,7 +84,7 @@ def _start_with_title(request: Request) -> None:
 def open_new(
     request: Request, content: PracticeContent, *, call_id: int | None = None
 ) -> None:
-    sig, options = request.caller.sig, request.read(practices.choices)
+    sig, options = request.caller.sig, request.read(practices.form_options)
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
     )
@@ -122,7 +122,7 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
     """Open the form with the whole text, as nothing can be stored for a newcomer."""
     if caller := members.find(request.deps.db, error.origin):
         require_permission(request.deps.clock, caller, Permission.SUBMIT_PRACTICE)
-    arrival = members.arrival(request.deps.db, error.origin)
+    arrival = members.load_welcome(request.deps.db, error.origin)
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce,
         sig_id=arrival.sig.id,
@@ -135,7 +135,7 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
     )
     idea = ShortFormAnswers.of(content)
     description = text.removeprefix(idea.title).strip() if "\n" in text else text
-    view = short_form.first_view(
+    view = short_form.newcomer_view(
         state,
         replace(idea, what=description, document=None),
         licence=arrival.sig.licence,
@@ -147,7 +147,7 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
 
 def _continue(request: Request) -> None:
     """Open a draft in the form it was started in, or the short form of an idea."""
-    request, target = pressed(request)
+    request, target = read_button(request)
     practice = request.read(practices.read, practice_id=target.practice_id)
     is_own = practice.author_id == request.caller.person.id
     if practice.status is PracticeStatus.IDEA and is_own:
@@ -168,8 +168,8 @@ def _open_idea(request: Request, idea: Practice) -> None:
     _open(request, state, idea.content)
 
 
-def _allow_printing(request: Request) -> None:
-    request, target = pressed(request)
+def _allow_publication(request: Request) -> None:
+    request, target = read_button(request)
     practice = request.read(practices.read, practice_id=target.practice_id)
     is_changed = practice.revision != target.revision
     is_idea = practice.status is PracticeStatus.IDEA
@@ -183,10 +183,10 @@ def _allow_printing(request: Request) -> None:
         revision=target.revision or 0,
         needed=request.deps.reviews,
     )
-    request.reply(long_form.submitted(request, practice), instead=True)
+    request.reply(long_form.submission_confirmation(request, practice), instead=True)
 
 
-def _more(request: Request) -> None:
+def _switch_to_long_form(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
     state, answers = long_form.read_submission(request)
     if answers.idea and answers.idea.may_print:
@@ -224,7 +224,9 @@ def _share(request: Request) -> Practice | View:
             replace(state, confirmed=warnings.confirmed),
             request.caller.sig.licence,
         )
-        return short_form.view(state, idea, licence=licence, contact_details=warnings.contacts)
+        return short_form.view(
+            state, idea, licence=licence, contact_details=warnings.contacts
+        )
     if state.practice_id:
         return request.save(
             practices.complete,
@@ -245,7 +247,7 @@ def _share(request: Request) -> Practice | View:
 def _confirmation(request: Request, practice: Practice) -> Post:
     if practice.status is PracticeStatus.IDEA:
         return short_form.shared_as_idea(practice, request.caller.sig.licence)
-    return long_form.submitted(request, practice)
+    return long_form.submission_confirmation(request, practice)
 
 
 def _submit(request: Request) -> Post | View:
@@ -264,7 +266,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
     if isinstance(outcome, View):
         return outcome
     post = _confirmation(request, outcome)
-    if member_forms.read_chosen(request.view).is_unlisted and joined.cluster is None:
+    if member_forms.read_selection(request.view).is_unlisted and joined.cluster is None:
         request.run_in_background(partial(request.reply, post))
         state = member_forms.MemberModalState(
             sig_id=outcome.sig_id, team=request.caller.person.team_id
@@ -285,7 +287,7 @@ def _join(request: Request) -> Caller:
         newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
         zone=state.zone,
-        cluster_id=member_forms.read_chosen(request.view).cluster_id,
+        cluster_id=member_forms.read_selection(request.view).cluster_id,
     )
     request.args.context["joined"] = joined
     return joined.caller

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.meetings.agendas import split
+from bot.domain.meetings.agendas import split_reference
 from bot.domain.scheduling import Agenda, AgendaItemOptions
 from bot.services.scheduling import agendas
 from bot.slack.router import Request, Router
@@ -41,9 +41,11 @@ def register(on: Router) -> None:
 
 
 def _agenda_command(request: Request, text: str) -> None:
-    meeting, topic = split(text)
+    meeting, topic = split_reference(text)
     if topic:
-        _open_new(request, request.read(agendas.choices, text=meeting), text=topic)
+        _open_new(
+            request, request.read(agendas.new_item_options, text=meeting), text=topic
+        )
     else:
         request.reply(
             agenda_views.listing(request.read(agendas.get_agenda, text=meeting))
@@ -55,7 +57,10 @@ def _propose(request: Request) -> None:
         str(request.numbers[0]),
         request.action_id == agenda_views.SUGGESTED,
     )
-    _open_new(request, request.read(agendas.choices, text=number, suggested=suggested))
+    _open_new(
+        request,
+        request.read(agendas.new_item_options, text=number, suggested=suggested),
+    )
 
 
 def _open_new(request: Request, options: AgendaItemOptions, *, text: str = "") -> None:
@@ -72,7 +77,7 @@ def _open_new(request: Request, options: AgendaItemOptions, *, text: str = "") -
 def _expanded_new_form(request: Request) -> View:
     number = request.modal_state.record_id
     return agenda_views.new_item_modal(
-        request.modal_state, request.read(agendas.choices, text=str(number))
+        request.modal_state, request.read(agendas.new_item_options, text=str(number))
     )
 
 
@@ -107,7 +112,9 @@ def _submit_edit(request: Request) -> Post | View:
         return agenda_views.listing(agenda, notice="Saved.")
     options = request.read(agendas.editable, item_id=state.record_id)
     options = replace(options, item=edited.stored, person=values.get("person") or None)
-    return agenda_views.edit_item_modal(state.of(edited.stored), options, edited.unsaved)
+    return agenda_views.edit_item_modal(
+        state.of(edited.stored), options, edited.unsaved
+    )
 
 
 def _change(request: Request) -> None:

@@ -14,7 +14,7 @@ from bot.domain.meetings.planning import (
     meeting_form_values,
     recurrence_form_values,
 )
-from bot.domain.meetings.prefill import read_schedule
+from bot.domain.meetings.prefill import prefill_schedule
 from bot.domain.meetings.views import MeetingChange, MeetingFilter, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
@@ -33,7 +33,7 @@ from templates.scheduling import previews
 from templates.scheduling.modals import MeetingModalState
 
 COMMAND = "/meeting"
-_WORDS = {
+_FILTERS = {
     "": MeetingFilter.COMING,
     **{period.value: period for period in MeetingFilter},
 }
@@ -52,7 +52,9 @@ def register(on: Router) -> None:
     )
     on.form(previews.PREVIEW, on_submit=_submit_schedule, closes_all=True)
     _register_for_meeting(on, cards.MOVE, "move", "change", handler=_reschedule)
-    on.form(scheduling_modals.CHANGE, on_submit=_submit_edit, expand=_expanded_edit_form)
+    on.form(
+        scheduling_modals.CHANGE, on_submit=_submit_edit, expand=_expanded_edit_form
+    )
     on.form(
         scheduling_modals.RULE,
         on_submit=_preview_recurrence,
@@ -95,8 +97,8 @@ def _expanded_edit_form(request: Request) -> View:
 
 
 def _list(request: Request, rest: str) -> None:
-    if rest.lower() in _WORDS:
-        request.reply(_listing(request, _WORDS[rest.lower()]))
+    if rest.lower() in _FILTERS:
+        request.reply(_listing(request, _FILTERS[rest.lower()]))
     else:
         request.reply(helps.unknown(COMMAND, f"list {rest}"))
 
@@ -107,7 +109,7 @@ def _turn_page(request: Request) -> None:
 
 
 def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Post:
-    meetings = request.read(meeting_queries.listed, period=period)
+    meetings = request.read(meeting_queries.list_meetings, period=period)
     return cards.listing(meetings, offset=offset, reader=request.zone)
 
 
@@ -126,7 +128,7 @@ def _schedule(request: Request, text: str) -> None:
         request.new_modal_state().nonce,
     )
     day, zone = today(request.deps.clock, request.caller.sig), str(defaults["zone"])
-    values = {**defaults, **read_schedule(text, today=day, zone=zone)}
+    values = {**defaults, **prefill_schedule(text, today=day, zone=zone)}
     request.open_modal(
         scheduling_modals.schedule_modal(
             MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=values)

@@ -236,14 +236,15 @@ def _show_coverage(request: Request, _: str) -> None:
     request.reply(coverage.coverage(document))
     if figures.alt_texts_by_name(document):
         request.send_files(
-            lambda: coverage.files(figures.render_charts(document)), coverage.SENDING
+            lambda: coverage.files(figures.render_charts(document)),
+            coverage.CHART_PROGRESS,
         )
 
 
 def _export(request: Request, text: str) -> None:
     """Send a stored edition to the user as a file or canvas."""
     requested, version = parse_export_request(text)
-    edition, images = request.read(whitepaper.edition, version=version)
+    edition, images = request.read(whitepaper.get_edition, version=version)
 
     def send(uploader: FileUpload, form: ExportFormat) -> None:
         exported = export(edition, form, pictures=images)

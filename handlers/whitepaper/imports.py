@@ -30,7 +30,7 @@ def register(on: Router) -> None:
     )
     on.action(whitepaper_views.APPLY, handler=_apply_import)
     on.action(whitepaper_views.DISCARD, handler=_discard)
-    on.action(whitepaper_views.SAVE_AS_COMMENTS, handler=_keep_as_comments)
+    on.action(whitepaper_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
     on.subcommand(COMMAND, "conflicts", handler=_list_conflicts)
     on.action(whitepaper_views.RESOLVE, handler=_open_conflict)
     on.form(whitepaper_views.RESOLVE_MODAL, on_submit=_resolve_conflict)
@@ -111,9 +111,9 @@ def _discard(request: Request) -> None:
     request.reply(whitepaper_views.discarded(name), instead=True)
 
 
-def _keep_as_comments(request: Request) -> None:
+def _save_as_comments(request: Request) -> None:
     request, target = _button_target(request)
-    result = request.save(whitepaper_imports.keep_as_comments, import_id=target.id)
+    result = request.save(whitepaper_imports.save_as_comments, import_id=target.id)
     request.reply(whitepaper_views.comments_saved(result.titles, result.skipped))
 
 

@@ -47,18 +47,18 @@ def register(on: Router) -> None:
     on.action(
         *pagination.paging_action_ids(section_views.FEATURE), handler=_page_revisions
     )
-    on.action(section_views.DIFF, handler=_show_difference)
+    on.action(section_views.DIFF, handler=_show_diff)
     on.action(section_views.RESTORE, handler=_restore)
     on.action(section_views.FILE, handler=_send_file)
     on.action(section_views.DISCARD, handler=_discard)
     on.form(comments.NEW, on_submit=_submit_comment)
     on.action(*pagination.paging_action_ids(comments.FEATURE), handler=_page_comments)
     on.form(comments.POSITION_MODAL, on_submit=_submit_position)
-    on.action(comments.ANSWER, handler=_open_answer)
-    on.form(comments.REPLY, on_submit=_submit_answer)
-    on.action(comments.OPEN, handler=_open_window)
-    on.form(comments.WINDOW, on_submit=_submit_window)
-    on.action(comments.END, handler=_end_window)
+    on.action(comments.ANSWER, handler=_open_reply)
+    on.form(comments.REPLY, on_submit=_submit_reply)
+    on.action(comments.OPEN, handler=_open_period_modal)
+    on.form(comments.PERIOD_MODAL, on_submit=_submit_period)
+    on.action(comments.END, handler=_end_period)
 
 
 def _with_section_id(handler: Callable[[Request, int], None], request: Request) -> None:
@@ -77,7 +77,7 @@ def _register_outline(on: Router) -> None:
         handler=lambda request: request.reply(_card(request, int(request.value))),
     )
     on.action(outline.REMOVED, handler=_show_removed)
-    for template, action_id in outline.START.items():
+    for template, action_id in outline.USE_TEMPLATE.items():
         on.action(action_id, handler=partial(_apply_template, template))
     on.action(outline.ADD, handler=_open_new)
     on.form(outline.NEW, on_submit=_submit_new)
@@ -87,7 +87,7 @@ def _register_outline(on: Router) -> None:
     on.action(outline.LOCK, outline.UNLOCK, handler=_lock)
     on.action(outline.REMOVE, handler=_remove)
     on.action(outline.RESTORE, handler=_restore_section)
-    for state, action_id in outline.STEP.items():
+    for state, action_id in outline.SET_STATE.items():
         on.action(action_id, handler=partial(_change_state, state))
 
 
@@ -101,9 +101,13 @@ def _card(request: Request, section_id: int, *, notice: str = "") -> Post:
     open_comments = request.read(
         comment_service.count_unanswered, section_id=section_id
     )
-    actions = request.read(action_queries.related_to_section, key=card.stored.section.key)
+    actions = request.read(
+        action_queries.related_to_section, key=card.stored.section.key
+    )
     return with_actions(
-        outline.section_card(card, full_outline, notice=notice, open_comments=open_comments),
+        outline.section_card(
+            card, full_outline, notice=notice, open_comments=open_comments
+        ),
         actions,
     )
 
@@ -202,12 +206,16 @@ def _change_state(state: SectionState, request: Request) -> None:
 def _edit(request: Request, name: str | int) -> None:
     view = request.read(section_service.section_for_editing, name=name)
     stored, unsaved = view.stored, view.unsaved
-    if section_views.fits(view):
+    if section_views.fits_in_modal(view):
         state = request.new_modal_state(stored.id, stored.section.revision)
         default_text = _default_text(request, stored.section)
         request.open_modal(
             section_views.edit_modal(
-                state, stored, unsaved=unsaved, is_stale=False, default_text=default_text
+                state,
+                stored,
+                unsaved=unsaved,
+                is_stale=False,
+                default_text=default_text,
             )
         )
     else:
@@ -253,12 +261,12 @@ def _page_revisions(request: Request) -> None:
     request.reply(section_views.history(history, offset=offset), instead=True)
 
 
-def _show_difference(request: Request) -> None:
+def _show_diff(request: Request) -> None:
     section_id, number = request.numbers
     diff = request.read(
-        section_service.difference, section_id=section_id, number=number
+        section_service.revision_diff, section_id=section_id, number=number
     )
-    request.reply(section_views.difference(diff))
+    request.reply(section_views.revision_diff(diff))
 
 
 def _restore(request: Request) -> None:
@@ -316,7 +324,7 @@ def _page_comments(request: Request) -> None:
 def _open_comment(request: Request, name: str | int) -> None:
     view = request.read(comment_service.comment_form_data, name=name)
     request.open_modal(
-        comments.form(
+        comments.comment_modal(
             request.new_modal_state(view.stored.id), view.stored, is_late=view.is_late
         )
     )
@@ -339,7 +347,7 @@ def _submit_comment(request: Request) -> Post:
 def _open_position(request: Request, name: str | int) -> None:
     position = request.read(comment_service.position, name=name)
     request.open_modal(
-        comments.position(
+        comments.position_modal(
             request.new_modal_state(position.stored.id, position.comment.version),
             position,
         )
@@ -356,24 +364,24 @@ def _submit_position(request: Request) -> Post | View:
     )
     if position.unsaved is None:
         return comments.position_saved(position)
-    return comments.position(
+    return comments.position_modal(
         replace(request.modal_state, version=position.comment.version), position
     )
 
 
-def _open_answer(request: Request) -> None:
+def _open_reply(request: Request) -> None:
     stored, entry = request.read(
         comment_service.reply_form_data, comment_id=int(request.value)
     )
     request.open_modal(
-        comments.answer(request.new_modal_state().of(entry.comment), stored, entry)
+        comments.reply_modal(request.new_modal_state().of(entry.comment), stored, entry)
     )
 
 
-def _submit_answer(request: Request) -> Post:
+def _submit_reply(request: Request) -> Post:
     comment_id, version = request.modal_state.record_id, request.modal_state.version
     comment = request.save(
-        comment_service.answer,
+        comment_service.save_reply,
         comment_id=comment_id,
         version=version,
         values=request.inputs,
@@ -381,15 +389,15 @@ def _submit_answer(request: Request) -> Post:
     return comments.reply_saved(comment)
 
 
-def _open_window(request: Request) -> None:
+def _open_period_modal(request: Request) -> None:
     sections = request.read(comment_periods.commentable_sections)
     until = today(request.deps.clock, request.caller.sig) + _DEFAULT_COMMENT_PERIOD
     request.open_modal(
-        comments.window(request.new_modal_state(), sections, until=until)
+        comments.period_modal(request.new_modal_state(), sections, until=until)
     )
 
 
-def _submit_window(request: Request) -> Post:
+def _submit_period(request: Request) -> Post:
     period = request.save(
         comment_periods.open_period,
         nonce=request.modal_state.nonce,
@@ -398,7 +406,7 @@ def _submit_window(request: Request) -> Post:
     return comments.period_opened(period)
 
 
-def _end_window(request: Request) -> None:
+def _end_period(request: Request) -> None:
     request.reply(
         comments.period_ended(
             request.save(comment_periods.end_period, period_id=int(request.value))

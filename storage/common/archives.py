@@ -29,13 +29,13 @@ from storage.common import personal_data
 from storage.tables import metadata
 from storage.tables.personal import DataClass
 
-_ABOUT = "about.json"
-_FOREIGN = "{} isn't a Convenor archive, or it's damaged. Nothing was changed."
+_MANIFEST = "about.json"
+_NOT_AN_ARCHIVE = "{} isn't a Convenor archive, or it's damaged. Nothing was changed."
 _BATCH_SIZE = 500
 # Rebuilt after a restore, or only meaningful to the processes that are running now.
 _NOT_ARCHIVED = {"practice_search", "pulse", "job"}
-_LONGEST_ABOUT = 100_000
-_LONGEST_ROW = 200_000_000
+_MAX_MANIFEST_BYTES = 100_000
+_MAX_ROW_BYTES = 200_000_000
 # RuntimeError is what zipfile raises for a password or an unknown compression.
 _DAMAGED = (
     *(BadZipFile, zlib.error, EOFError, RuntimeError),
@@ -66,7 +66,7 @@ def write(
                 counts[table.name] = _write_json(archive, table.name, rows)
                 if sig_id is not None and counts[table.name]:
                     _write_csv(archive, table.name, _rows(connection, table, sig_id))
-        with _part(archive, _ABOUT) as part:
+        with _open_entry(archive, _MANIFEST) as part:
             manifest = ArchiveManifest(
                 migrate.revision_of(connection) or "", counts, made_at
             )
@@ -75,8 +75,8 @@ def write(
 
 def read_manifest(path: Path) -> ArchiveManifest:
     """Return an archive's manifest, or raise ``ConvenorError``."""
-    with _opened(path) as archive, archive.open(_ABOUT) as part:
-        manifest = ArchiveManifest(**json.loads(part.read(_LONGEST_ABOUT)))
+    with _open_archive(path) as archive, archive.open(_MANIFEST) as part:
+        manifest = ArchiveManifest(**json.loads(part.read(_MAX_MANIFEST_BYTES)))
         counts = manifest.rows.values()
         if not re.fullmatch(r"\d{4}", manifest.schema) or {*map(type, counts)} != {int}:
             raise BadZipFile
@@ -90,7 +90,7 @@ def load(url: str, path: Path) -> None:
     manifest = read_manifest(path)
 
     def fill(connection: sa.Connection) -> None:
-        with _opened(path) as archive:
+        with _open_archive(path) as archive:
             for table in _tables(connection):
                 if (
                     table.name in manifest.rows
@@ -106,7 +106,7 @@ def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
     """Yield the rows of a table; raise ``ConvenorError`` if some are missing."""
     count = 0
     with archive.open(f"{name}.jsonl") as lines:
-        while line := lines.readline(_LONGEST_ROW):
+        while line := lines.readline(_MAX_ROW_BYTES):
             count += 1
             yield json.loads(line)
     if count != declared:
@@ -117,18 +117,20 @@ def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
 
 
 @contextmanager
-def _opened(path: Path) -> Iterator[ZipFile]:
+def _open_archive(path: Path) -> Iterator[ZipFile]:
     try:
         with ZipFile(path) as archive:
             yield archive
     except OSError as error:
         raise ConvenorError(f"Can't read {path}: {error.strerror}.") from None
     except _DAMAGED:
-        raise ConvenorError(_FOREIGN.format(path)) from None
+        raise ConvenorError(_NOT_AN_ARCHIVE.format(path)) from None
     except sa.exc.StatementError as error:
         if isinstance(error, sa.exc.DBAPIError):
             raise
-        raise ConvenorError(_FOREIGN.format(path)) from None  # a value of a wrong type
+        raise ConvenorError(
+            _NOT_AN_ARCHIVE.format(path)
+        ) from None  # a value of a wrong type
 
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
@@ -220,7 +222,7 @@ def _fill(
         connection.execute(sa.select(sa.func.setval(counter, sa.func.max(table.c.id))))
 
 
-def _part(archive: ZipFile, name: str, encoding: str = "utf-8") -> IO[str]:
+def _open_entry(archive: ZipFile, name: str, encoding: str = "utf-8") -> IO[str]:
     entry = ZipInfo(name)
     entry.compress_type = ZIP_DEFLATED
     opened = archive.open(entry, "w", force_zip64=True)
@@ -229,7 +231,7 @@ def _part(archive: ZipFile, name: str, encoding: str = "utf-8") -> IO[str]:
 
 def _write_json(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> int:
     count = 0
-    with _part(archive, f"{name}.jsonl") as part:
+    with _open_entry(archive, f"{name}.jsonl") as part:
         for row in rows:
             part.write(json.dumps(row, ensure_ascii=False) + "\n")
             count += 1
@@ -237,7 +239,7 @@ def _write_json(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> 
 
 
 def _write_csv(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> None:
-    with _part(archive, f"{name}.csv", "utf-8-sig") as part:
+    with _open_entry(archive, f"{name}.csv", "utf-8-sig") as part:
         table = csv.writer(part)
         for place, row in enumerate(rows):
             row.pop("content" if name.endswith("picture") else "", None)

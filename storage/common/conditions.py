@@ -17,19 +17,19 @@ _NONE, _ONE, _MANY = range(3)
 
 
 @dataclass(frozen=True, slots=True)
-class _Compared:
+class _Comparison:
     value: Any
 
 
-class Not(_Compared):
+class Not(_Comparison):
     """Not equal to a value, or not in a collection."""
 
 
-class After(_Compared):
+class After(_Comparison):
     """Greater than."""
 
 
-class Before(_Compared):
+class Before(_Comparison):
     """Less than."""
 
 
@@ -39,7 +39,7 @@ def split_filters(where: Mapping[str, Any]) -> tuple[FilterShape, dict[str, Any]
     for name, condition in where.items():
         comparison, value = (
             (type(condition), condition.value)
-            if isinstance(condition, _Compared)
+            if isinstance(condition, _Comparison)
             else (None, condition)
         )
         is_many = isinstance(value, Collection) and not isinstance(value, str)

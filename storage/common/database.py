@@ -70,14 +70,14 @@ _NETWORK = {
     "keepalives_interval": 2,
 }
 # Transactions older than a mark that write anywhere or read this database.
-_EARLIER = """
+_OLDER_TRANSACTIONS = """
     SELECT 1 FROM pg_stat_activity, age(%s::xid) AS mark
     WHERE age(backend_xid) > mark
     OR age(backend_xmin) > mark AND (datname IS NULL OR datname = current_database())
 """
 _BUSY = "the database is busy. Please try again in a minute."
 _CONTACT = "Please contact your Convenor administrator."
-_SENTENCES = {
+_ERROR_MESSAGES = {
     "locked": _BUSY,
     "busy": _BUSY,
     "queuepool limit": _BUSY,
@@ -255,7 +255,7 @@ def _wait_for_transactions(connection: Any) -> bool:
     """
     mark = connection.execute("SELECT pg_current_xact_id()::xid::text").fetchone()[0]
     deadline = monotonic() + _LOCK_SECONDS
-    while connection.execute(_EARLIER, [mark]).fetchone():
+    while connection.execute(_OLDER_TRANSACTIONS, [mark]).fetchone():
         if monotonic() > deadline:
             return False
         sleep(0.05)
@@ -276,7 +276,7 @@ def _translate_errors(prefix: str) -> Iterator[None]:
     except sa.exc.IntegrityError:
         raise  # our bug: the caller logs it with its traceback
     except sa.exc.DatabaseError as error:
-        if _sentence(error) is None and not error.connection_invalidated:
+        if _message_for(error) is None and not error.connection_invalidated:
             raise
         raise _explain(error, prefix) from error
 
@@ -285,16 +285,16 @@ def _explain(error: sa.exc.SQLAlchemyError, prefix: str) -> NotSavedError:
     cause = getattr(error, "orig", None) or error
     state = getattr(cause, "sqlstate", None) or getattr(cause, "sqlite_errorname", "")
     logger.warning("database: %s %s", type(cause).__name__, state)
-    return NotSavedError(prefix + (_sentence(error) or _OTHER))
+    return NotSavedError(prefix + (_message_for(error) or _OTHER))
 
 
-def _sentence(error: sa.exc.SQLAlchemyError) -> str | None:
+def _message_for(error: sa.exc.SQLAlchemyError) -> str | None:
     cause = getattr(error, "orig", None) or error
     text = str(cause).lower()
     if "relation" in text and "does not exist" in text:
-        return _SENTENCES["no such table"]
+        return _ERROR_MESSAGES["no such table"]
     return next(
-        (message for marker, message in _SENTENCES.items() if marker in text), None
+        (message for marker, message in _ERROR_MESSAGES.items() if marker in text), None
     )
 
 

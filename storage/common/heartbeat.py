@@ -22,7 +22,7 @@ def backup_status(session: Session) -> BackupStatus:
     return BackupStatus(row.backup_at, row.backup_error) if row else BackupStatus()
 
 
-def note_backup(
+def record_backup(
     session: Session,
     now: datetime,
     *,

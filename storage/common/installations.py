@@ -50,16 +50,16 @@ def save(session: Session, new: Installation) -> None:
 
 def update(session: Session, before: Installation, **values: Any) -> bool:
     """Update it; False if another process has changed it since it was read."""
-    return update_rows(session, InstallationRow, values, **_same(before))
+    return update_rows(session, InstallationRow, values, **_unchanged(before))
 
 
 def delete(session: Session, before: Installation) -> bool:
     """Delete it and its greetings, unless the app has been reinstalled since."""
     is_greeting = col(OutboxRow.key).startswith(f"greeting:{before.team_id}:")
-    if is_deleted := bool(delete_rows(session, InstallationRow, **_same(before))):
+    if is_deleted := bool(delete_rows(session, InstallationRow, **_unchanged(before))):
         session.exec(sa.delete(OutboxRow).where(is_greeting))
     return is_deleted
 
 
-def _same(before: Installation) -> dict[str, Any]:
+def _unchanged(before: Installation) -> dict[str, Any]:
     return {"team_id": before.team_id, "sealed": before.sealed, "due_at": before.due_at}

@@ -95,7 +95,7 @@ def values_of(
 ) -> dict[str, Any]:
     """Convert a record to column values, except for the fields in ``leave``."""
     return {
-        binding.column: _stored(getattr(record, binding.field))
+        binding.column: _to_column_value(getattr(record, binding.field))
         for binding in column_bindings(type(record), table)
         if not (
             binding.is_link
@@ -114,7 +114,7 @@ def read(value: Any, kind: Any) -> Any:
     return kind.of(**value) if is_json else value
 
 
-def _stored(value: Any) -> Any:
+def _to_column_value(value: Any) -> Any:
     if isinstance(value, tuple):
-        return [_stored(item) for item in value]
+        return [_to_column_value(item) for item in value]
     return asdict(value) if hasattr(value, "__dataclass_fields__") else value

@@ -66,12 +66,14 @@ def claim(
     claim the same row; on PostgreSQL they do not block each other either.
     """
     values = {"now": now, "until": now + lease, "worker": worker, "without": [*without]}
-    row = session.connection().execute(_claiming(by_mail=by_mail), values).first()
+    row = (
+        session.connection().execute(_claim_statement(by_mail=by_mail), values).first()
+    )
     return MESSAGES.of(row) if row else None
 
 
 @cache
-def _claiming(*, by_mail: bool | None) -> Any:
+def _claim_statement(*, by_mail: bool | None) -> Any:
     now: Any = sa.bindparam("now", type_=sa.inspect(OutboxRow).c.due_at.type)
     without: Any = sa.bindparam("without", expanding=True)
     free = sa.or_(
@@ -117,7 +119,7 @@ def confirm(
     now: datetime,
 ) -> bool:
     """Mark a message as sent; False if another worker has taken it over."""
-    return _settle(
+    return _update_claimed(
         session,
         message,
         worker=worker,
@@ -145,7 +147,7 @@ def release(
     Returns:
         False if another worker has taken it over.
     """
-    return _settle(
+    return _update_claimed(
         session,
         message,
         worker=worker,
@@ -162,7 +164,7 @@ def defer(
     session: Session, message: OutboxMessage, *, worker: str, until: datetime
 ) -> bool:
     """Put a message back with a later due time, so that it does not count as late."""
-    return _settle(
+    return _update_claimed(
         session,
         message,
         worker=worker,
@@ -206,7 +208,7 @@ def hold(
     Returns:
         False if another worker has taken it over.
     """
-    return _settle(
+    return _update_claimed(
         session,
         message,
         worker=worker,
@@ -232,7 +234,9 @@ def finish(
         False if another worker has taken it over.
     """
     ends: dict[str, Any] = {} if now is None else {"lease_until": now}
-    return _settle(session, message, worker=worker, state=state, reason=reason, **ends)
+    return _update_claimed(
+        session, message, worker=worker, state=state, reason=reason, **ends
+    )
 
 
 def cancel(session: Session, *keys: str, reason: str) -> bool:
@@ -288,7 +292,7 @@ def redirect(session: Session, sig_id: int, *, old: str, new: str) -> None:
     update_rows(session, OutboxRow, {"recipient": new}, **waiting)
 
 
-def notices_of(
+def failure_notices(
     session: Session, sig_id: int, *, reason: str, reader: str
 ) -> list[OutboxMessage]:
     """Return a person's failure notices for one reason, newest first.
@@ -365,7 +369,7 @@ def _waits_for_thread() -> sa.ColumnElement[bool]:
     return unsent.scalar_subquery().is_not(None)
 
 
-def _settle(
+def _update_claimed(
     session: Session, message: OutboxMessage, *, worker: str, **values: Any
 ) -> bool:
     claimed = {"id": message.id, "claimed_by": worker, "state": MessageState.CLAIMED}

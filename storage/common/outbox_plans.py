@@ -13,7 +13,7 @@ from storage.common import outbox
 from storage.common.statements import update_rows
 from storage.tables import OutboxRow
 
-_PLANNED_ANEW = "it was planned anew"
+_RESCHEDULED = "it was planned anew"
 _UNSENT = (MessageState.PENDING, MessageState.CANCELLED, MessageState.MISSED)
 
 
@@ -92,8 +92,10 @@ def changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[str
 def apply_plan(session: Session, plan: OutboxPlan) -> None:
     """Apply a plan, skipping rows that a worker has claimed in the meantime."""
     if plan.obsolete:
-        ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
-        update_rows(session, OutboxRow, ended, id=plan.obsolete, state=MessageState.PENDING)
+        ended = {"state": MessageState.CANCELLED, "reason": _RESCHEDULED}
+        update_rows(
+            session, OutboxRow, ended, id=plan.obsolete, state=MessageState.PENDING
+        )
     for row_id, values in sorted(plan.changes.items()):
         update_rows(session, OutboxRow, values, id=row_id, state=_UNSENT)
     outbox.enqueue(session, *plan.new)

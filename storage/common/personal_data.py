@@ -81,11 +81,13 @@ def _links(table: sa.Table) -> Iterator[PersonReference]:
             continue
         elif _owner(column) is not None:
             ownership = AuthoredBy("true")
-        erased = sa.literal_column(f"({(ownership or AuthoredBy()).erase_if})", sa.Boolean)
+        erased = sa.literal_column(
+            f"({(ownership or AuthoredBy()).erase_if})", sa.Boolean
+        )
         yield PersonReference(column, ownership is not None, erased)
 
 
-def uses() -> Mapping[DataPurpose, Sequence[str]]:
+def categories_by_purpose() -> Mapping[DataPurpose, Sequence[str]]:
     """Return the categories of personal data, by purpose."""
     policies = [
         retention_policy(table)

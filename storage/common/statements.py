@@ -82,7 +82,7 @@ def revise_rows(
     session: Session, table: Any, values: Mapping[str, Any], /, **where: Any
 ) -> bool:
     """Update the matching rows and increment their version."""
-    return _run(session, _revising, table, values, where).rowcount > 0
+    return _run(session, _versioned_update, table, values, where).rowcount > 0
 
 
 def delete_rows(session: Session, table: Any, /, **where: Any) -> int:
@@ -95,18 +95,24 @@ def lock_rows(
 ) -> None:
     """Lock the matching rows until the commit; a no-op on SQLite's single writer."""
     if session.get_bind().dialect.name != "sqlite":
-        _run(session, _sharing if shared else _locking, table, {}, where).all()
+        _run(
+            session,
+            _select_for_share if shared else _select_for_update,
+            table,
+            {},
+            where,
+        ).all()
 
 
-def _revising(table: sa.Table) -> sa.Update:
+def _versioned_update(table: sa.Table) -> sa.Update:
     return sa.update(table).values(version=table.c.version + 1)
 
 
-def _locking(table: sa.Table, *, read: bool = False) -> sa.Executable:
+def _select_for_update(table: sa.Table, *, read: bool = False) -> sa.Executable:
     return sa.select(*table.primary_key).with_for_update(read=read)
 
 
-_sharing = partial(_locking, read=True)
+_select_for_share = partial(_select_for_update, read=True)
 
 
 def _run(
@@ -154,12 +160,14 @@ def upsert(
     With ``is_revised``, an update increments the version.
     """
     names = *values, "updated_at"
-    statement = _put(insert(session, table), (*key,), names, is_revised=is_revised)
+    statement = _upsert_statement(
+        insert(session, table), (*key,), names, is_revised=is_revised
+    )
     session.connection().execute(statement, {**(first or {}), **values, **key})
 
 
 @cache
-def _put(
+def _upsert_statement(
     new: postgresql.Insert,
     key: tuple[str, ...],
     names: tuple[str, ...],

@@ -40,7 +40,7 @@ from storage.tables import (
     RecommendationRow,
 )
 
-_PRINTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
+_PRINTABLE = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 
 
 def load_practices(rows: GroupRows) -> list[PracticeRecord]:
@@ -72,7 +72,7 @@ def save_practices(rows: GroupRows, document: ExchangeDocument) -> None:
 
 def _add_practices(rows: GroupRows, records: Collection[PracticeRecord]) -> None:
     session = rows.session
-    stored = [(_row(rows, record), record) for record in records]
+    stored = [(_new_row(rows, record), record) for record in records]
     session.add_all(row for row, _ in stored)
     session.flush()
     texts = []
@@ -100,9 +100,9 @@ def _add_practices(rows: GroupRows, records: Collection[PracticeRecord]) -> None
     session.flush()
 
 
-def _row(rows: GroupRows, practice: PracticeRecord) -> PracticeRow:
+def _new_row(rows: GroupRows, practice: PracticeRecord) -> PracticeRow:
     revision = 2 if practice.accepted else 1
-    accepted = revision if practice.status in _PRINTED else None
+    accepted = revision if practice.status in _PRINTABLE else None
     return PracticeRow(
         sig_id=rows.sig_id,
         number=practice.number,
@@ -136,7 +136,7 @@ def _update_practice(rows: GroupRows, row: PracticeRow, record: PracticeRecord) 
         practices.revise(session, before, after)
     session.flush()
     session.refresh(row)
-    if after.status in _PRINTED:
+    if after.status in _PRINTABLE:
         row.accepted_revision = row.revision
     # Exports omit authors who have left, so keep the stored author in that case.
     if after.cluster_key:

@@ -45,10 +45,10 @@ _COVERED = {
     "decisions": ("decision", DecisionRow.meeting_id),
     "actions": ("action", ActionItemRow.meeting_id),
 }
-_Taken = Mapping[str, Mapping[int, list[Any]]]
+_CoverableRows = Mapping[str, Mapping[int, list[Any]]]
 
 
-def _coverable_rows(rows: GroupRows) -> _Taken:
+def _coverable_rows(rows: GroupRows) -> _CoverableRows:
     """Return each meeting's rows that minutes can cover, ordered by id.
 
     A file stores how many are covered; the database stores the highest id.
@@ -99,7 +99,9 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
             answers=answers[r.id],
             approval=next(iter(approvals[r.id]), None),
         )
-        for r in meetings.all_meetings(rows.session, rows.sig_id, parties=rows.directory)
+        for r in meetings.all_meetings(
+            rows.session, rows.sig_id, parties=rows.directory
+        )
     ]
     outside = meetings.decisions_outside(rows.session, rows.sig_id)
     return {"meetings": records, "decisions": list(map(decision, outside))}
@@ -118,7 +120,9 @@ def load_actions(rows: GroupRows) -> list[ActionRecord]:
             doer=people.get(action.done_by or 0),
             carries=sorted_by(carries[action.id], "meeting"),
         )
-        for action in actions.all_actions(rows.session, rows.sig_id, parties=rows.directory)
+        for action in actions.all_actions(
+            rows.session, rows.sig_id, parties=rows.directory
+        )
     ]
 
 
@@ -205,7 +209,7 @@ def _agenda_item_ids(
 
 
 def _save_minutes(
-    rows: GroupRows, meeting_id: int, meeting: MeetingRecord, coverable: _Taken
+    rows: GroupRows, meeting_id: int, meeting: MeetingRecord, coverable: _CoverableRows
 ) -> None:
     """Store a meeting's minutes versions, feedback and approval."""
     for text in meeting.minutes:
@@ -224,6 +228,8 @@ def _save_minutes(
             "meeting_id": meeting_id,
             "source": f"file:{meeting_id}:{digest(str(key))}",
         }
-        rows.get_or_add(MinutesAnswerRow, feedback, "meeting_id", "revision", "text", **values)
+        rows.get_or_add(
+            MinutesAnswerRow, feedback, "meeting_id", "revision", "text", **values
+        )
     if meeting.approval:
         rows.get_or_add(MinutesApprovalRow, meeting.approval, meeting_id=meeting_id)

@@ -109,14 +109,16 @@ def _save_text(rows: GroupRows, section_id: int, text: SectionRevisionRecord) ->
     body = text.body or ""
     values = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
     by = "section_id", "revision"
-    row = rows.get_or_add(SectionRevisionRow, text, *by, section_id=section_id, **values)
+    row = rows.get_or_add(
+        SectionRevisionRow, text, *by, section_id=section_id, **values
+    )
     if row.author_id is None and not row.reason:
         rows.update(row, text, leave={"body"})
 
 
 def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
     """Store comments; an existing one can only gain an answer."""
-    windows = {w.nonce: w for w in comment_rows.windows(rows.session, rows.sig_id)}
+    windows = {w.nonce: w for w in comment_rows.list_periods(rows.session, rows.sig_id)}
     used_nonces = set(rows.column(SectionCommentRow, "nonce").values())
     by_key, new = {}, []
     for comment in comments:
@@ -150,4 +152,6 @@ def _save_import(rows: GroupRows, draft: ImportRecord) -> None:
             "import_id": row.id,
             "section_id": rows.ids("section").get(conflict.section),
         }
-        rows.get_or_add(SectionConflictRow, conflict, "import_id", "section_key", **values)
+        rows.get_or_add(
+            SectionConflictRow, conflict, "import_id", "section_key", **values
+        )

@@ -9,15 +9,15 @@ from storage.common.queries import Repository, TableQuery
 from storage.common.statements import revise_rows, upsert
 from storage.tables import ClusterProposalRow
 
-_NONE = "There is no such proposal in this group."
+_NOT_FOUND = "There is no such proposal in this group."
 _PROPOSALS = TableQuery(
     lambda row: record_of(
         ClusterProposal, row, cluster=record_of(ProposedCluster, row)
     ),
     ClusterProposalRow,
 )
-_KEPT = Repository(ClusterProposalRow, _PROPOSALS.all, _NONE)
-get, first = _KEPT.get, _KEPT.first
+_REPOSITORY = Repository(ClusterProposalRow, _PROPOSALS.all, _NOT_FOUND)
+get, first = _REPOSITORY.get, _REPOSITORY.first
 
 
 def store(
@@ -33,12 +33,12 @@ def store(
     reset = {"state": ProposalState.OPEN, "cluster_id": added, "decided_by": None}
     values = values_of(proposed, ClusterProposalRow) | reset
     upsert(session, ClusterProposalRow, key, values, is_revised=True)
-    return _PROPOSALS.one(session, _NONE, **key)
+    return _PROPOSALS.one(session, _NOT_FOUND, **key)
 
 
 def undecided(session: Session, sig_id: int) -> tuple[ClusterProposal, ...]:
     """Return the pending proposals."""
-    return _KEPT.all(session, sig_id, state=ProposalState.OPEN)
+    return _REPOSITORY.all(session, sig_id, state=ProposalState.OPEN)
 
 
 def without_vote(session: Session, sig_id: int) -> set[int]:

@@ -36,7 +36,7 @@ from storage.tables import (
     SourceRow,
 )
 
-_OUT = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
+_UNCOUNTED = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _CLUSTERS = TableQuery(
     Cluster, ClusterRow, organisation=(ClusterRow.organisation_id, OrganisationRow)
 )
@@ -96,7 +96,7 @@ def people_counts(session: Session, sig_id: int) -> dict[int, int]:
 
 def practice_counts(session: Session, sig_id: int) -> dict[int, int]:
     """Return practice counts by cluster id, excluding withdrawn and rejected ones."""
-    where = {"sig_id": sig_id, "number": Not(None), "status": Not(_OUT)}
+    where = {"sig_id": sig_id, "number": Not(None), "status": Not(_UNCOUNTED)}
     return Counter(filter(None, column(session, PracticeRow.cluster_id, **where)))
 
 

@@ -89,10 +89,10 @@ def person_key(person: PersonRow, membership: MembershipRow) -> str:
     Keys are per group, so one group's files reveal nothing about another. Without a
     stored key, the Slack account gives one that is the same in every database.
     """
-    return membership.key or _own_key(person)
+    return membership.key or _default_key(person)
 
 
-def _own_key(person: PersonRow) -> str:
+def _default_key(person: PersonRow) -> str:
     if person.user_id:
         return f"{person.team_id}.{person.user_id}"
     return person.key or f"person-{person.id}"

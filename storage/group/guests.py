@@ -20,7 +20,7 @@ _MEMBERSHIPS = TableQuery(
 )
 
 
-def represented(session: Session, sig_id: int) -> dict[int, tuple[str, str]]:
+def organisation_details(session: Session, sig_id: int) -> dict[int, tuple[str, str]]:
     """Return the name and type of each guest's organisation, by person id."""
     rows = _MEMBERSHIPS.rows(session, sig_id=sig_id, organisation_id=Not(None))
     return {row.person_id: (row.name, row.kind) for row in rows}
@@ -28,7 +28,10 @@ def represented(session: Session, sig_id: int) -> dict[int, tuple[str, str]]:
 
 def organisations(session: Session, sig_id: int) -> dict[int, str]:
     """Return the name of each guest's organisation, by person id."""
-    return {person: name for person, (name, _) in represented(session, sig_id).items()}
+    return {
+        person: name
+        for person, (name, _) in organisation_details(session, sig_id).items()
+    }
 
 
 def set_organisation(
@@ -54,7 +57,7 @@ def set_organisation(
     session.flush()
 
 
-def warnings(session: Session, sig_id: int) -> dict[str, MessageState]:
+def lock_warnings(session: Session, sig_id: int) -> dict[str, MessageState]:
     """Lock a group's expiry warnings and return their states by key."""
     where: dict[str, Any] = {"sig_id": sig_id, "kind": MessageKind.EXTERNAL_ENDING}
     lock_rows(session, OutboxRow, **where)

@@ -202,7 +202,7 @@ def end(
     row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
     if row is None:
         return False
-    values = {"ended_at": now, "ended_by": by, "place": _packed(row)}
+    values = {"ended_at": now, "ended_by": by, "place": _to_json(row)}
     upsert(session, FormerMemberRow, {"sig_id": sig_id, "person_id": person_id}, values)
     session.delete(row)
     session.flush()
@@ -214,7 +214,7 @@ def restore(session: Session, sig_id: int, person_id: int) -> bool:
     former = _former_row(session, sig_id, person_id)
     if former is None:
         return False
-    values = _unpacked(former.place)
+    values = _from_json(former.place)
     for name in ("cluster_id", "sponsor_cluster_id"):
         if values[name] and session.get(ClusterRow, values[name]) is None:
             values[name] = None  # the cluster has since been deleted
@@ -233,7 +233,7 @@ def former_membership(
     former = _former_row(session, sig_id, person_id)
     if former is None:
         return None
-    row = MembershipRow(sig_id=sig_id, person_id=person_id, **_unpacked(former.place))
+    row = MembershipRow(sig_id=sig_id, person_id=person_id, **_from_json(former.place))
     return record_of(Membership, row)
 
 
@@ -254,13 +254,13 @@ def _former_row(
     return session.get(FormerMemberRow, (sig_id, person_id), populate_existing=True)
 
 
-def _packed(row: MembershipRow) -> dict[str, Any]:
+def _to_json(row: MembershipRow) -> dict[str, Any]:
     last_day = row.expires_on.isoformat() if row.expires_on else None
     values = {name: getattr(row, name) for name in _SAVED_COLUMNS}
     return values | {"role": row.role.value, "expires_on": last_day}
 
 
-def _unpacked(data: Mapping[str, Any]) -> dict[str, Any]:
+def _from_json(data: Mapping[str, Any]) -> dict[str, Any]:
     last_day = data["expires_on"]
     return {name: data[name] for name in _SAVED_COLUMNS} | {
         "role": Role(data["role"]),
@@ -268,13 +268,15 @@ def _unpacked(data: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def open_of(session: Session, sig_id: int, *, person_id: int) -> tuple[int, ...]:
+def open_actions_of(
+    session: Session, sig_id: int, *, person_id: int
+) -> tuple[int, ...]:
     """Return the numbers of a person's open actions, even if they have left."""
     where = {"sig_id": sig_id, "owner_person_id": person_id, "status": Not(FINISHED)}
     return tuple(column(session, ActionItemRow.number, **where))
 
 
-def unowned(session: Session, sig_id: int) -> frozenset[int]:
+def unowned_actions(session: Session, sig_id: int) -> frozenset[int]:
     """Return the numbers of the open actions without an owner."""
     nobody = {"owner_person_id": None, "owner_cluster_id": None}
     where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}

@@ -77,7 +77,7 @@ def all_sigs(
     return _GROUPS.all(session) if sig_ids is None else _GROUPS.all(session, id=sig_ids)
 
 
-def chosen(session: Session, sig_id: int | None) -> Sig | None:
+def find_or_only(session: Session, sig_id: int | None) -> Sig | None:
     """Return the group with this id, or else the only group, if any.
 
     Raises:
@@ -193,7 +193,7 @@ def configured(session: Session, team_id: str) -> tuple[Sig, ...]:
     return _GROUPS.all(session, team_id=team_id, configured_channel_id=Not(None))
 
 
-def note_configured(session: Session, sig_id: int, channel_id: str) -> None:
+def set_configured_channel(session: Session, sig_id: int, channel_id: str) -> None:
     """Record which channel the server configuration names for a group."""
     if _GROUPS.first(session, id=sig_id, configured_channel_id=channel_id) is None:
         update_rows(session, SigRow, {"configured_channel_id": channel_id}, id=sig_id)
@@ -266,7 +266,7 @@ def add_objectives(
     return new
 
 
-def keep_objectives(session: Session, sig: Sig, since: date | None = None) -> None:
+def archive_objectives(session: Session, sig: Sig, since: date | None = None) -> None:
     """Add the current objectives as an authorless revision, unless already stored.
 
     The date defaults to when the group was last saved.
@@ -287,7 +287,7 @@ def next_number(session: Session, sig_id: int, kind: RecordKind) -> int:
     ends, and a rollback releases the number. A database sequence would leave gaps.
     """
     row = {"sig_id": sig_id, "kind": kind.value, "last": 1}
-    statement = _counting(insert(session, SigCounterRow))
+    statement = _increment_statement(insert(session, SigCounterRow))
     return int(session.connection().execute(statement, row).scalar_one())
 
 
@@ -320,7 +320,7 @@ def _require_free(
 
 
 @cache
-def _counting(statement: Any) -> Any:
+def _increment_statement(statement: Any) -> Any:
     key, last = ["sig_id", "kind"], statement.table.c.last
     upsert = statement.on_conflict_do_update(
         index_elements=key, set_={"last": last + 1}

@@ -31,7 +31,7 @@ ROWS = RegisterTable(
 )
 all_themes, lock, add_theme, remove = ROWS.all, ROWS.lock, ROWS.add, ROWS.remove
 _Link = sa.Column[Any]
-_OUT = (PracticeStatus.DRAFT, PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
+_UNCOUNTED = (PracticeStatus.DRAFT, PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _POSITION = "position"
 
 
@@ -85,7 +85,7 @@ def merge(session: Session, theme: Theme, into: Theme) -> None:
     revise_rows(session, ThemeRow, values, id=theme.id)
 
 
-def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
+def edited_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
     """Return the numbers of the practices edited since the theme was merged."""
     (moved,) = column(session, ThemeRow.moved, id=theme.id)
     revisions = dict(moved["newest"]) if moved else {}
@@ -131,19 +131,19 @@ def ids_by_slug(session: Session, sig_id: int) -> dict[str, int]:
     return {slug: ids[last] for slug, last in successors(stored).items()}
 
 
-def uses(session: Session, sig_id: int) -> dict[int, ThemeUsage]:
+def usage(session: Session, sig_id: int) -> dict[int, ThemeUsage]:
     """Return the usage of each of a group's themes, by id.
 
     A practice counts under each theme of its latest revision.
     """
     ids = column(session, ThemeRow.id, sig_id=sig_id)
     links = (*_links(), metadata.tables["theme"].c.merged_into_id)
-    by_table = {link.table.name: _counted(session, link, ids) for link in links}
+    by_table = {link.table.name: _count_links(session, link, ids) for link in links}
     theme = col(PracticeThemeRow.theme_id)
-    shared = _newest(theme, sa.func.count()).where(
+    shared = _select_latest(theme, sa.func.count()).where(
         col(PracticeRow.sig_id) == sig_id,
         col(PracticeRow.number).is_not(None),
-        col(PracticeRow.status).not_in(_OUT),
+        col(PracticeRow.status).not_in(_UNCOUNTED),
     )
     counts = session.connection().execute(shared.group_by(theme))
     practices = {row[0]: row[1] for row in counts}
@@ -160,7 +160,7 @@ def uses(session: Session, sig_id: int) -> dict[int, ThemeUsage]:
 
 def _move(session: Session, old_id: int, new_id: int) -> Json:
     """Repoint all references to another theme; return the data to undo that."""
-    texts = _newest(PracticeRow.id, PracticeRow.revision).where(
+    texts = _select_latest(PracticeRow.id, PracticeRow.revision).where(
         col(PracticeThemeRow.theme_id) == old_id
     )
     newest = [
@@ -189,7 +189,9 @@ def _undo_move(session: Session, moved: Json, *, old_id: int, new_id: int) -> No
     for link in _links():
         name = link.table.name
         for key in moved["links"].get(name, ()):
-            statement = sa.update(link.table).where(_is(link, key), link == new_id)
+            statement = sa.update(link.table).where(
+                _key_matches(link, key), link == new_id
+            )
             session.connection().execute(statement.values({link.name: old_id}))
         for key, positions in moved["doubled"].get(name, ()):
             _split_link(session, link, key, positions=positions, ids=(old_id, new_id))
@@ -202,7 +204,7 @@ def _links() -> Iterator[_Link]:
                 yield key.parent
 
 
-def _newest(*selected: Any) -> sa.Select[Any]:
+def _select_latest(*selected: Any) -> sa.Select[Any]:
     """Return a query over the themes of each practice's latest revision."""
     text = PracticeRevisionRow
     return (
@@ -213,23 +215,23 @@ def _newest(*selected: Any) -> sa.Select[Any]:
     )
 
 
-def _counted(session: Session, link: Any, ids: Collection[int]) -> dict[int, int]:
+def _count_links(session: Session, link: Any, ids: Collection[int]) -> dict[int, int]:
     query = sa.select(link, sa.func.count()).where(link.in_(ids)).group_by(link)
     return {row[0]: row[1] for row in session.connection().execute(query)}
 
 
-def _others(link: _Link) -> list[_Link]:
+def _other_key_columns(link: _Link) -> list[_Link]:
     return [column for column in link.table.primary_key if column is not link]
 
 
 def _keys(session: Session, link: _Link, theme_id: int) -> list[tuple[int, ...]]:
-    keys = _others(link)
+    keys = _other_key_columns(link)
     query = sa.select(*keys).where(link == theme_id).order_by(*keys)
     return [tuple(row) for row in session.connection().execute(query)]
 
 
-def _is(link: _Link, key: Sequence[int]) -> Any:
-    pairs = zip(_others(link), key, strict=True)
+def _key_matches(link: _Link, key: Sequence[int]) -> Any:
+    pairs = zip(_other_key_columns(link), key, strict=True)
     return sa.and_(*(column == value for column, value in pairs))
 
 
@@ -239,10 +241,12 @@ def _merge_links(
     """Merge two links into one at the earlier position; return both positions."""
     table, connection = link.table, session.connection()
     position = table.c[_POSITION]
-    query = sa.select(link, position).where(_is(link, key), link.in_((old_id, new_id)))
+    query = sa.select(link, position).where(
+        _key_matches(link, key), link.in_((old_id, new_id))
+    )
     positions = {row[0]: row[1] for row in connection.execute(query)}
-    connection.execute(sa.delete(table).where(_is(link, key), link == old_id))
-    update = sa.update(table).where(_is(link, key), link == new_id)
+    connection.execute(sa.delete(table).where(_key_matches(link, key), link == old_id))
+    update = sa.update(table).where(_key_matches(link, key), link == new_id)
     connection.execute(update.values({_POSITION: min(positions.values())}))
     return [positions[old_id], positions[new_id]]
 
@@ -257,8 +261,8 @@ def _split_link(
 ) -> None:
     table, connection = link.table, session.connection()
     (old_id, new_id), (old_position, new_position) = ids, positions
-    update = sa.update(table).where(_is(link, key), link == new_id)
+    update = sa.update(table).where(_key_matches(link, key), link == new_id)
     if connection.execute(update.values({_POSITION: new_position})).rowcount:
-        names = [column.name for column in _others(link)]
+        names = [column.name for column in _other_key_columns(link)]
         values = dict(zip(names, key, strict=True)) | {link.name: old_id}
         connection.execute(sa.insert(table).values(values | {_POSITION: old_position}))

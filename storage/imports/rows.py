@@ -8,7 +8,7 @@ from storage.common import audit
 from storage.tables import InboundRow
 
 
-def add(session: Session, key: str, now: datetime) -> bool:
+def mark_imported(session: Session, key: str, now: datetime) -> bool:
     """Mark a row as imported; return False if it already was."""
     return audit.claim_idempotency_key(session, f"row:{key}", now)
 

@@ -59,7 +59,7 @@ def all_meetings(
         record_of(
             Meeting,
             row,
-            agenda=tuple(_item(item, parties) for item in items[row.id]),
+            agenda=tuple(_to_item(item, parties) for item in items[row.id]),
             decisions=decisions[row.id],
             attendance=_to_attendance(attendance[row.id], parties),
         )
@@ -145,7 +145,7 @@ def practice_ids(session: Session, sig_id: int) -> dict[int, int]:
     return pairs(session, PracticeRow.number, PracticeRow.id, sig_id=sig_id)
 
 
-def _item(row: Row, parties: Directory) -> AgendaItem:
+def _to_item(row: Row, parties: Directory) -> AgendaItem:
     presenter = parties.key_of(row.presenter_person_id, row.presenter_cluster_id)
     return record_of(AgendaItem, row, presenter=presenter)
 

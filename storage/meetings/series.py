@@ -9,7 +9,11 @@ from sqlmodel import Session, col, select
 from bot.domain.common.outbox import MessageKind
 from bot.domain.meetings import UPCOMING, MeetingStatus
 from bot.domain.meetings.recurrence import Series
-from bot.domain.meetings.reminders import ASKED_FOR, DEFAULT_LEAD_TIMES, ReminderMeeting
+from bot.domain.meetings.reminders import (
+    DEFAULT_LEAD_TIMES,
+    MINUTES_FLAGGED_FOR,
+    ReminderMeeting,
+)
 from storage.common.conditions import After, Before
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column, columns, pairs
@@ -52,7 +56,9 @@ def change(session: Session, series: Series) -> None:
     update_versioned(session, MeetingSeriesRow, series, stale=_STALE, **values)
 
 
-def days(session: Session, sig_id: int, series_id: int) -> Mapping[date, MeetingStatus]:
+def statuses_by_day(
+    session: Session, sig_id: int, series_id: int
+) -> Mapping[date, MeetingStatus]:
     """Map the occurrence dates of a series' meetings to their status."""
     where = {"sig_id": sig_id, "series_id": series_id}
     return pairs(session, MeetingRow.occurs_on, MeetingRow.status, **where)
@@ -94,7 +100,7 @@ KINDS = (
     MessageKind.MEETING_LINK_MISSING,
 )
 # Longer than any meeting lasts.
-_LONG = timedelta(days=2)
+_MAX_DURATION = timedelta(days=2)
 _MEETINGS = TableQuery(
     ReminderMeeting,
     MeetingRow,
@@ -102,7 +108,7 @@ _MEETINGS = TableQuery(
 )
 
 
-def occasions(
+def reminder_meetings(
     session: Session,
     sig_id: int,
     *,
@@ -115,7 +121,9 @@ def occasions(
     With ``lock``, a meeting that another transaction is changing is skipped. That
     transaction plans for it, so no one plans from outdated data.
     """
-    where: dict[str, Any] = {"starts_at": After(now - ASKED_FOR - _LONG)}
+    where: dict[str, Any] = {
+        "starts_at": After(now - MINUTES_FLAGGED_FOR - _MAX_DURATION)
+    }
     if numbers is not None:
         where = {"number": numbers}
     if lock:

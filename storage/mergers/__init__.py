@@ -2,4 +2,4 @@
 
 from storage.group.successions import all_successions, lineage
 from storage.mergers.commands import add, move, restore
-from storage.mergers.queries import dependents, first, get, is_made_here, stock
+from storage.mergers.queries import assets_of, dependents, first, get, has_undo_record

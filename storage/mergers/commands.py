@@ -15,7 +15,7 @@ from bot.domain.group.successions import (
     SuccessionKind,
     SuccessionPlan,
 )
-from bot.domain.mergers import heir, joined_hubs, joined_networks
+from bot.domain.mergers import combined_hubs, combined_networks, heir
 from storage.common.queries import column
 from storage.common.statements import (
     delete_rows,
@@ -26,7 +26,13 @@ from storage.common.statements import (
 )
 from storage.group.directory import CLUSTERS
 from storage.group.networks import network_ids
-from storage.mergers.queries import OPEN, ClusterReference, get, links, moved_ids
+from storage.mergers.queries import (
+    OPEN,
+    ClusterReference,
+    cluster_references,
+    get,
+    moved_ids,
+)
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -72,7 +78,7 @@ def move(
     successor, left = heir(plan.kind, new, plan.heir), plan.left
     is_split = plan.kind is SuccessionKind.SPLIT
     moved: Json = {"created": sorted(created), "rows": {}, "co_owned": []}
-    for kind, link in links().items():
+    for kind, link in cluster_references().items():
         to = successor.id if successor and not (is_split and link.is_personal) else None
         if link.moves is not None and (to or not link.stays):
             moved["rows"][kind.key] = _move_rows(session, link, ids, to=to, left=left)
@@ -81,7 +87,7 @@ def move(
         inherited = moved_ids(moved, DependentKind.ACTIONS)
         moved["co_owned"] = _move_co_owners(session, ids, successor.id, inherited)
     existing = (c for c in new if c.id not in created)
-    moved["profiles"] = [_join_profile(session, sig_id, c, old) for c in existing]
+    moved["profiles"] = [_merge_profile(session, sig_id, c, old) for c in existing]
     return moved
 
 
@@ -93,7 +99,7 @@ def restore(
     Rows that have been reassigned since are left unchanged.
     """
     moved = column(session, SuccessionRow.moved, id=succession.id)[0] or {}
-    for kind, link in links().items():
+    for kind, link in cluster_references().items():
         _restore_rows(session, sig_id, link, moved.get("rows", {}).get(kind.key, []))
     _restore_co_owners(session, moved.get("co_owned", []))
     for profile in moved.get("profiles", []):
@@ -216,11 +222,11 @@ def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -
                 )
 
 
-def _join_profile(
+def _merge_profile(
     session: Session, sig_id: int, cluster: Cluster, old: Sequence[Cluster]
 ) -> Json:
     """Add the old clusters' networks and hubs to an existing successor."""
-    slugs = [slug for slug in joined_networks(old) if slug not in cluster.networks]
+    slugs = [slug for slug in combined_networks(old) if slug not in cluster.networks]
     ids = network_ids(session, sig_id, slugs)
     first = len(cluster.networks)
     session.add_all(
@@ -229,7 +235,7 @@ def _join_profile(
     )
     row = session.get_one(ClusterRow, cluster.id, populate_existing=True)
     cities = {hub["city"].casefold() for hub in row.hubs}
-    hubs = [hub for hub in joined_hubs(old) if hub.city.casefold() not in cities]
+    hubs = [hub for hub in combined_hubs(old) if hub.city.casefold() not in cities]
     row.hubs = [*row.hubs, *(asdict(hub) for hub in hubs)]
     row.version += 1
     session.flush()

@@ -70,12 +70,14 @@ _RECORDS = Repository(SuccessionRow, load_successions, _NOT_FOUND)
 get, first = _RECORDS.get, _RECORDS.first
 
 
-def is_made_here(session: Session, succession_id: int) -> bool:
+def has_undo_record(session: Session, succession_id: int) -> bool:
     """Return whether a succession recorded what it moved; imported ones did not."""
     return bool(column(session, SuccessionRow.id, id=succession_id, moved=Not(None)))
 
 
-def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> ClusterAssets:
+def assets_of(
+    session: Session, sig_id: int, cluster_ids: Collection[int]
+) -> ClusterAssets:
     """Return what these clusters own, except for networks and hubs."""
     people = partial(MEMBERS.rows, session, sig_id=sig_id, state=PersonState.ACTIVE)
     owned = partial(column, session, cluster_id=cluster_ids)
@@ -110,7 +112,7 @@ class ClusterReference:
 
 
 @cache
-def links() -> Mapping[DependentKind, ClusterReference]:
+def cluster_references() -> Mapping[DependentKind, ClusterReference]:
     """Return the reference for each kind of item that a cluster can own."""
     upcoming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_COMING))
     always, member = sa.true(), MembershipRow
@@ -173,10 +175,8 @@ def dependents(
     created = list(moved.get("created", ()))
     ids = column(session, SuccessionPartRow.successor_id, succession_id=row.id)
     names = tuple(name for s in later for name in s.new_names)
-    result = [
-        Dependent(kind=DependentKind.SUCCESSIONS, count=len(later), names=names)
-    ]
-    for category, link in links().items():
+    result = [Dependent(kind=DependentKind.SUCCESSIONS, count=len(later), names=names)]
+    for category, link in cluster_references().items():
         table = link.column.class_
         identity = getattr(table, link.identity)
         query = sa.select(link.number if link.kind else identity).select_from(table)
@@ -187,11 +187,13 @@ def dependents(
             sa.or_(link.column.in_(created), is_newer),
             identity.not_in(moved_ids(moved, category)),
         )
-        result.append(_counted(session, category, query.order_by(identity), link.kind))
+        result.append(
+            _dependent(session, category, query.order_by(identity), link.kind)
+        )
     for category, (response, number, kind) in _RESPONSES.items():
         query = sa.select(number).join_from(number.class_, response)
         query = query.where(response.cluster_id.in_(created)).order_by(number)
-        result.append(_counted(session, category, query, kind))
+        result.append(_dependent(session, category, query, kind))
     return tuple(d for d in result if d.count)
 
 
@@ -202,7 +204,7 @@ def moved_ids(moved: Mapping[str, Any], category: DependentKind) -> list[int]:
     return [row[0] for row in moved.get("rows", {}).get(category.key, ())]
 
 
-def _counted(
+def _dependent(
     session: Session,
     category: DependentKind,
     query: sa.Select[Any],

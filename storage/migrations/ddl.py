@@ -34,7 +34,7 @@ class TableBuilder:
 
     def nullable(self, kind: ColumnType, *names: str) -> None:
         """Add nullable columns."""
-        self.parts += empty(kind, *names)
+        self.parts += nullable_columns(kind, *names)
 
     def with_default(self, kind: ColumnType, *names: str, default: str) -> None:
         """Add NOT NULL columns; existing rows get ``default``."""
@@ -81,7 +81,9 @@ class TableBuilder:
         self.has_timestamps = True
 
     def check(self, name: str, condition: str) -> None:
-        self.parts.append(sa.CheckConstraint(condition, name=self.constraint_name("ck", name)))
+        self.parts.append(
+            sa.CheckConstraint(condition, name=self.constraint_name("ck", name))
+        )
 
     def unique(self, *names: str) -> None:
         self.uniques.append(names)
@@ -129,7 +131,9 @@ def alter_table(name: str, *, once: bool = False) -> Iterator[TableBuilder]:
     add(name, table.parts)
     with op.batch_alter_table(name) as batch:
         for names in table.uniques:
-            batch.create_unique_constraint(table.constraint_name("uq", *names), list(names))
+            batch.create_unique_constraint(
+                table.constraint_name("uq", *names), list(names)
+            )
         for part in table.parts:
             if once and isinstance(part, sa.Column) and part.server_default is not None:
                 batch.alter_column(part.name, server_default=None)
@@ -146,7 +150,7 @@ def add(table: str, parts: Sequence[TableElement]) -> None:
                 batch.create_check_constraint(part.name, part.sqltext)  # type: ignore[arg-type]
 
 
-def empty(kind: ColumnType, *names: str) -> list[Column]:
+def nullable_columns(kind: ColumnType, *names: str) -> list[Column]:
     """Return nullable columns."""
     return [sa.Column(name, kind, nullable=True) for name in names]
 

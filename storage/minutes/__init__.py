@@ -34,7 +34,7 @@ from storage.tables import (
 
 _STALE = "Someone else has just edited this note. Please open it again."
 _NO_NOTE = "That note doesn't exist in this group."
-_NO_ANSWER = "That correction doesn't exist in this group."
+_NO_FEEDBACK = "That correction doesn't exist in this group."
 _NOTES = TableQuery(
     Note,
     MeetingNoteRow,
@@ -42,7 +42,7 @@ _NOTES = TableQuery(
     meeting=(MeetingNoteRow.meeting_id, MeetingRow.number),
     sig_id=(MeetingNoteRow.meeting_id, MeetingRow.sig_id),
 )
-_ANSWERS = TableQuery(
+_FEEDBACK = TableQuery(
     MinutesFeedback,
     MinutesAnswerRow,
     meeting=(MinutesAnswerRow.meeting_id, MeetingRow.number),
@@ -63,13 +63,13 @@ _VERSIONS = TableQuery(
     MinutesRow,
     "revision",
 )
-get = Repository(MeetingNoteRow, _NOTES.all, _NO_NOTE).get
-answer = Repository(MinutesAnswerRow, _ANSWERS.all, _NO_ANSWER).get
+get_note = Repository(MeetingNoteRow, _NOTES.all, _NO_NOTE).get
+get_feedback = Repository(MinutesAnswerRow, _FEEDBACK.all, _NO_FEEDBACK).get
 
 
-def add(session: Session, note: Note, *, source: str) -> Note:
+def add_note(session: Session, note: Note, *, source: str) -> Note:
     """Insert a note. Idempotent on ``source``."""
-    if existing := by_source(session, source):
+    if existing := note_by_source(session, source):
         return existing
     positions = column(session, MeetingNoteRow.position, meeting_id=note.meeting_id)
     position = max(positions, default=0) + 1
@@ -79,17 +79,17 @@ def add(session: Session, note: Note, *, source: str) -> Note:
     return _NOTES.one(session, _NO_NOTE, id=new_id)
 
 
-def by_source(session: Session, source: str) -> Note | None:
+def note_by_source(session: Session, source: str) -> Note | None:
     """Return the note created from this source."""
     return _NOTES.first(session, source=source)
 
 
-def of_meeting(session: Session, meeting_id: int) -> tuple[Note, ...]:
+def list_notes(session: Session, meeting_id: int) -> tuple[Note, ...]:
     """Return the notes of a meeting, in their order."""
     return _NOTES.all(session, meeting_id=meeting_id)
 
 
-def save(session: Session, note: Note) -> Note:
+def update_note(session: Session, note: Note) -> Note:
     """Update a note.
 
     Raises:
@@ -126,12 +126,12 @@ def set_status(session: Session, meeting_id: int, status: MinutesStatus) -> None
         raise StaleVersionError("That meeting no longer exists.")
 
 
-def answers(session: Session, meeting_id: int) -> tuple[MinutesFeedback, ...]:
+def list_feedback(session: Session, meeting_id: int) -> tuple[MinutesFeedback, ...]:
     """Return the feedback on a meeting's minutes, oldest first."""
-    return _ANSWERS.all(session, meeting_id=meeting_id)
+    return _FEEDBACK.all(session, meeting_id=meeting_id)
 
 
-def add_answer(
+def add_feedback(
     session: Session, feedback: MinutesFeedback, *, source: str
 ) -> int | None:
     """Insert feedback and return its id, or None if it is a duplicate."""
@@ -139,7 +139,7 @@ def add_answer(
     return insert_once(session, MinutesAnswerRow, source=source, **values)
 
 
-def settle(session: Session, answer_id: int) -> bool:
+def resolve_correction(session: Session, answer_id: int) -> bool:
     """Mark a correction as resolved. Return False if it already was."""
     values = {"is_settled": True}
     return update_rows(

@@ -15,7 +15,7 @@ def find(
     session: Session, sig_id: int, person_id: int, token: str
 ) -> NotesDraft | None:
     """Return a person's draft; None once it is saved, discarded or expired."""
-    _, stored = form_drafts.find(session, person_id, sig_id, _form(token))
+    _, stored = form_drafts.find(session, person_id, sig_id, _form_key(token))
     return _adapter().validate_python(stored) if stored else None
 
 
@@ -23,17 +23,17 @@ def save(session: Session, sig_id: int, person_id: int, draft: NotesDraft) -> No
     """Store a person's draft, new or changed."""
     stored = _adapter().dump_python(draft, mode="json")
     form_drafts.save(
-        session, person_id, sig_id, _form(draft.token), view="", typed=stored
+        session, person_id, sig_id, _form_key(draft.token), view="", typed=stored
     )
 
 
 def delete(session: Session, sig_id: int, person_id: int, token: str) -> None:
     """Delete a person's draft."""
-    where = {"sig_id": sig_id, "person_id": person_id, "form": _form(token)}
+    where = {"sig_id": sig_id, "person_id": person_id, "form": _form_key(token)}
     delete_rows(session, UnsentFormRow, **where)
 
 
-def _form(token: str) -> str:
+def _form_key(token: str) -> str:
     return f"notes:{token}"
 
 

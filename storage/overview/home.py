@@ -12,9 +12,9 @@ from sqlmodel import Session, col, select
 from bot.domain.actions import FINISHED
 from bot.domain.group.models import PersonState
 from bot.domain.meetings import MeetingStatus, MinutesStatus
-from bot.domain.meetings.reminders import ASKED_FOR, MINUTES_DUE
+from bot.domain.meetings.reminders import MINUTES_DUE, MINUTES_FLAGGED_FOR
 from bot.domain.overview.home import (
-    SIZES,
+    PAGE_SIZES,
     ActionInvolvement,
     HomeList,
     HomePage,
@@ -57,7 +57,7 @@ from storage.tables import (
 T = TypeVar("T")
 _UPCOMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
 # No meeting lasts longer, so one that started before that is over.
-_LONGEST = timedelta(days=1)
+_MAX_DURATION = timedelta(days=1)
 _MEETINGS = TableQuery(
     lambda row: (row.number, row.starts_at + timedelta(minutes=row.duration_minutes)),
     MeetingRow,
@@ -122,7 +122,11 @@ class OwnerFilter:
 
 def upcoming_meetings(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of the current and upcoming meetings, earliest first."""
-    where = {"sig_id": sig_id, "status": _UPCOMING, "starts_at": After(now - _LONGEST)}
+    where = {
+        "sig_id": sig_id,
+        "status": _UPCOMING,
+        "starts_at": After(now - _MAX_DURATION),
+    }
     return tuple(number for number, end in _MEETINGS.all(session, **where) if end > now)
 
 
@@ -212,7 +216,10 @@ def sections(session: Session, owner_filter: OwnerFilter) -> HomePage[OwnSection
 
 def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of the meetings whose minutes are due, latest first."""
-    held = {"status": Not(MeetingStatus.CANCELLED), "starts_at": After(now - ASKED_FOR)}
+    held = {
+        "status": Not(MeetingStatus.CANCELLED),
+        "starts_at": After(now - MINUTES_FLAGGED_FOR),
+    }
     ends = _MEETINGS.all(
         session,
         sig_id=sig_id,
@@ -275,7 +282,7 @@ def _page(
     count = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
     total = run(count).scalar_one()
     offset = page_start(part, owner_filter.places.get(part, 0), total)
-    rows = run(query.limit(SIZES[part]).offset(offset)).mappings()
+    rows = run(query.limit(PAGE_SIZES[part]).offset(offset)).mappings()
     items = tuple(make(**row) for row in rows)
     return HomePage(part=part, total=total, offset=offset, items=items)
 

@@ -14,7 +14,7 @@ from storage.common.queries import TableQuery, columns
 from storage.group import clusters
 from storage.meetings import MEETINGS
 from storage.overview import status
-from storage.practices.summaries import outlines
+from storage.practices.summaries import list_summaries
 from storage.tables import (
     ActionItemRow,
     AttendanceRow,
@@ -46,7 +46,7 @@ def records(session: Session, sig: Sig) -> ReportData:
                 practice=row.practice,
                 given_on=row.first_consent.given_on if row.first_consent else None,
             )
-            for row in outlines(session, sig.id)
+            for row in list_summaries(session, sig.id)
         ),
         actions=_closed(session, sig.id),
         recommendations=recommendations.all_recommendations(session, sig.id),

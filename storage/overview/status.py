@@ -52,7 +52,7 @@ from storage.tables import (
 )
 
 # The number of problem deliveries listed.
-_TROUBLES = 3
+_MAX_PROBLEMS = 3
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _LOST = (MessageState.MISSED, MessageState.FAILED)
 _STATE, _DUE = col(OutboxRow.state), col(OutboxRow.due_at)
@@ -98,7 +98,7 @@ def heirs(session: Session, sig_id: int) -> Mapping[int, set[int]]:
     return successors
 
 
-def paper_material(
+def light_snapshot(
     session: Session, sig: Sig, summaries: Iterable[PracticeSummary]
 ) -> Snapshot:
     """Return a light snapshot, without long texts, for finding the paper's gaps.
@@ -145,7 +145,7 @@ def delivery(session: Session, sig_id: int, now: datetime) -> DeliveryStats:
     if stats.is_healthy:
         return stats
     is_problem = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
-    problems = latest(session, sig_id, now, is_problem, limit=_TROUBLES)
+    problems = latest(session, sig_id, now, is_problem, limit=_MAX_PROBLEMS)
     return replace(stats, problems=problems)
 
 
@@ -164,8 +164,10 @@ def people(
     guests = MEMBERS.rows(session, role=Role.EXTERNAL, expires_on=Not(None), **where)
     guests.sort(key=lambda row: row.expires_on)
     return (
-        tuple(_someone(row) for row in unassigned if row.user_id),
-        tuple(_someone(row) for row in guests if expires_soon(row.expires_on, today)),
+        tuple(_person_ref(row) for row in unassigned if row.user_id),
+        tuple(
+            _person_ref(row) for row in guests if expires_soon(row.expires_on, today)
+        ),
     )
 
 
@@ -220,6 +222,8 @@ def _names(
     return references
 
 
-def _someone(row: Row) -> PersonRef:
+def _person_ref(row: Row) -> PersonRef:
     description = row.title or row.role.replace("_", " ")
-    return PersonRef(user_id=row.user_id, description=description, expires_on=row.expires_on)
+    return PersonRef(
+        user_id=row.user_id, description=description, expires_on=row.expires_on
+    )

@@ -64,7 +64,7 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     if new is None:
         existing = load(session, sig_id=practice.sig_id, form=nonce)
         return first_or_raise(existing, "There is no such draft.")
-    return _add_text(session, replace(practice, id=new))
+    return _insert_revision(session, replace(practice, id=new))
 
 
 def save_draft(session: Session, practice: Practice) -> Practice:
@@ -116,7 +116,7 @@ def change_status(session: Session, before: Practice, after: Practice) -> Practi
     Raises:
         StaleVersionError: It has changed since ``before`` was read.
     """
-    _advance(session, before, _workflow(after))
+    _update_versioned(session, before, _workflow(after))
     return by_id(session, before.id)
 
 
@@ -129,8 +129,8 @@ def revise(session: Session, before: Practice, after: Practice) -> Practice:
     """
     after = replace(after, id=before.id, revision=before.revision + 1)
     changes = _workflow(after) | {"revision": after.revision}
-    _advance(session, before, changes)
-    return _add_text(session, after)
+    _update_versioned(session, before, changes)
+    return _insert_revision(session, after)
 
 
 def by_nonce(session: Session, sig_id: int, nonce: str) -> Practice | None:
@@ -185,7 +185,7 @@ def drafts_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, 
     )
 
 
-def numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:
+def list_numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:
     """Return all numbered practices in order, each with its publishable revision.
 
     One with a pending edit is returned as accepted, with the accepted content.
@@ -216,7 +216,7 @@ def set_consent(
         insert_record(session, ConsentRow, consent, **owner)
 
 
-def _add_text(session: Session, practice: Practice) -> Practice:
+def _insert_revision(session: Session, practice: Practice) -> Practice:
     key = {"practice_id": practice.id, "revision": practice.revision}
     revision_id = insert_record(session, PracticeRevisionRow, practice.content, **key)
     return _with_links(session, practice, revision_id)
@@ -227,7 +227,7 @@ def _change_draft(
 ) -> Practice:
     """Change the row of a draft, and its text in place."""
     changes = {**changes, "cluster_id": practice.cluster_id}
-    _advance(session, practice, changes, status=PracticeStatus.DRAFT)
+    _update_versioned(session, practice, changes, status=PracticeStatus.DRAFT)
     key = {"practice_id": practice.id, "revision": practice.revision}
     values = values_of(practice.content, PracticeRevisionRow)
     update_rows(session, PracticeRevisionRow, values, **key)
@@ -264,7 +264,7 @@ def _workflow(practice: Practice) -> dict[str, Any]:
     return values
 
 
-def _advance(
+def _update_versioned(
     session: Session, before: Practice, changes: Mapping[str, Any], **conditions: Any
 ) -> None:
     conditions |= {"id": before.id, "version": before.version}

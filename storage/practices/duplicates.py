@@ -13,7 +13,7 @@ import sqlalchemy as sa
 from sqlmodel import Session, col
 
 from bot.domain.practices import PracticeStatus, Visibility
-from bot.domain.practices.duplicates import Gist, folded
+from bot.domain.practices.duplicates import Gist, fold_gist
 from bot.domain.practices.search import RETIRED, PracticeState, ReadableStates
 from storage.common.conditions import one_of
 from storage.common.queries import columns
@@ -114,4 +114,4 @@ def _read(session: Session, texts: Sequence[str]) -> Iterator[Gist]:
         for row in columns(session, *names, *compared, text.country, practice_id=ids):
             gist = Gist._make(value or "" for value in row)
             if (gist.practice_id, gist.revision) in wanted:
-                yield folded(gist)
+                yield fold_gist(gist)

@@ -18,7 +18,7 @@ from storage.tables import (
     PracticeRow,
 )
 
-_ASKED_ABOUT = (PracticeStatus.IDEA, PracticeStatus.ACCEPTED)
+_FOLLOW_UP_STATUSES = (PracticeStatus.IDEA, PracticeStatus.ACCEPTED)
 
 
 class Incomplete(NamedTuple):
@@ -33,7 +33,7 @@ class Incomplete(NamedTuple):
     zone: str | None
 
 
-def incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
+def list_incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
     """Return all ideas, and the short practices that were shared since then."""
     practice, text, person = _columns(PracticeRow, PracticeRevisionRow, PersonRow)
     is_short = sa.or_(text.problem == "", text.transfer == "", text.summary == "")
@@ -42,7 +42,7 @@ def incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
         *(practice[name] for name in ("id", "sig_id", "status", "submitted_at")),
         *(person[name] for name in ("id", "user_id", "zone")),
     ).where(
-        practice.status.in_(_ASKED_ABOUT),
+        practice.status.in_(_FOLLOW_UP_STATUSES),
         practice.submitted_at.is_not(None),
         (practice.status == PracticeStatus.IDEA) | is_recent,
         (text.practice_id == practice.id) & (text.revision == practice.revision),
@@ -55,10 +55,10 @@ def incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
 
 def of_author(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
     """Return a person's ideas and accepted practices, oldest first."""
-    return load(session, sig_id=sig_id, author_id=person_id, status=_ASKED_ABOUT)
+    return load(session, sig_id=sig_id, author_id=person_id, status=_FOLLOW_UP_STATUSES)
 
 
-def unanswered(session: Session, sig_id: int, person_id: int) -> int:
+def count_unanswered(session: Session, sig_id: int, person_id: int) -> int:
     """Count the questions sent to a person since they last worked on a practice."""
     last_active = (
         sa.select(sa.func.max(col(AuditEventRow.at)))

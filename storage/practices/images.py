@@ -13,7 +13,9 @@ from storage.tables import PictureRow
 _PICTURES = TableQuery(Picture, PictureRow, "name")
 
 
-def named(session: Session, sig_id: int, names: Collection[str]) -> tuple[Picture, ...]:
+def get_by_names(
+    session: Session, sig_id: int, names: Collection[str]
+) -> tuple[Picture, ...]:
     """Return the stored images with these names."""
     return _PICTURES.all(session, sig_id=sig_id, name=names)
 

@@ -68,13 +68,17 @@ def load(
     )
 
 
-def texts(session: Session, ids: Collection[int]) -> Mapping[tuple[int, int], Practice]:
+def load_by_revision(
+    session: Session, ids: Collection[int]
+) -> Mapping[tuple[int, int], Practice]:
     """Return the latest and accepted revisions of practices, by id and revision."""
     practices = _load(session, _Revisions.BOTH, {"id": ids}) if ids else ()
     return {(practice.id, practice.revision): practice for practice in practices}
 
 
-def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
+def revision_content(
+    session: Session, practice: Practice, revision: int
+) -> PracticeContent:
     """Return the content of one revision.
 
     Raises:
@@ -137,7 +141,7 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
     columns = chain(
         (own[name] for name in _RECORD),
         (
-            _linked(*_LINKS[name]) if name in _LINKS else getattr(text, name)
+            _links_subquery(*_LINKS[name]) if name in _LINKS else getattr(text, name)
             for name in FIELDS
         ),
         (getattr(consent, name) for name in _CONSENT),
@@ -158,7 +162,7 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
     )
 
 
-def _linked(link: Any, slug: Any) -> Any:
+def _links_subquery(link: Any, slug: Any) -> Any:
     """Return a subquery of a revision's links, as unordered "position slug" lines."""
     links = link.class_
     line = sa.cast(links.position, sa.Text) + " " + slug

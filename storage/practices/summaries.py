@@ -42,7 +42,7 @@ _COUNTED = ("country", "organisation", "attribution", "visibility", "valid_as_of
 _OWN = ("id", "sig_id", "number", "cluster_id", "submitted_at", "accepted_at")
 
 
-def outlines(session: Session, sig_id: int) -> tuple[PracticeSummary, ...]:
+def list_summaries(session: Session, sig_id: int) -> tuple[PracticeSummary, ...]:
     """Return all numbered practices in order, each with its publishable revision."""
     themes = _THEMES.by(session, "revision_id", sig_id=sig_id)
     consents = _CONSENTS.by(session, "practice_id", sig_id=sig_id)
@@ -73,7 +73,7 @@ def outlines(session: Session, sig_id: int) -> tuple[PracticeSummary, ...]:
     return tuple(summaries)
 
 
-def presented(session: Session, sig_id: int) -> frozenset[int]:
+def presented_ids(session: Session, sig_id: int) -> frozenset[int]:
     """Return the ids of the practices presented at past meetings."""
     meeting_ids = column(
         session, MeetingRow.id, sig_id=sig_id, status=MeetingStatus.HELD

@@ -24,6 +24,6 @@ def link_practice(
         insert_new(session, CallPracticeRow, call_id=survey_id, practice_id=practice_id)
 
 
-def of_practice(session: Session, practice_id: int) -> list[int]:
+def surveys_of(session: Session, practice_id: int) -> list[int]:
     """Return the ids of the surveys that a practice responds to."""
     return column(session, CallPracticeRow.call_id, practice_id=practice_id)

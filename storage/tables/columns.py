@@ -25,7 +25,7 @@ from bot.domain.common.records import (
 from storage.tables.personal import RetentionPolicy, SystemText, UserText
 
 # Named constraints can be altered by a migration on both databases.
-_NAMES = {
+_NAMING_CONVENTION = {
     "ix": "ix_%(table_name)s_%(column_0_N_name)s",
     "uq": "uq_%(table_name)s_%(column_0_N_name)s",
     "ck": "ck_%(table_name)s_%(constraint_name)s",
@@ -33,7 +33,7 @@ _NAMES = {
     "pk": "pk_%(table_name)s",
 }
 Json = dict[str, Any]
-_HOLDS: dict[type, Any] = {
+_COLUMN_TYPES: dict[type, Any] = {
     **dict.fromkeys((ShortText, LongText, UrlField), UserText[str]),
     **dict.fromkeys((PatternText, Country), SystemText[str]),
     IntegerField: int,
@@ -50,7 +50,8 @@ def _now(context: DefaultExecutionContext) -> datetime:
 
 
 class Table(
-    SQLModel, registry=registry(metadata=sa.MetaData(naming_convention=_NAMES))
+    SQLModel,
+    registry=registry(metadata=sa.MetaData(naming_convention=_NAMING_CONVENTION)),
 ):
     """The base of all tables, with creation and update timestamps.
 
@@ -140,6 +141,6 @@ def columns_of(record: type[Any]) -> Any:
         if isinstance(field.kind, EnumField):
             stored = choice(field.kind.of, name, default=default, nullable=is_nullable)
             fields[name] = Any, stored
-        elif annotation := _HOLDS.get(type(field.kind)):
+        elif annotation := _COLUMN_TYPES.get(type(field.kind)):
             fields[name] = annotation, Field(default, nullable=is_nullable)
     return create_model(f"{record.__name__}Columns", __base__=SQLModel, **fields)

@@ -173,8 +173,8 @@ class ReviewRow(Table, WithId, Versioned, table=True):
     sig_id: int = parent("sig.id", index=True)
     practice_id: int = parent("practice.id")
     revision: int
-    reviewer_id: Annotated[int | None, AuthoredBy(erase_if="given_at IS NULL")] = mention(
-        "person.id", index=True
+    reviewer_id: Annotated[int | None, AuthoredBy(erase_if="given_at IS NULL")] = (
+        mention("person.id", index=True)
     )
     cluster_id: int | None = mention("cluster.id")
     kind: ReviewKind = choice(ReviewKind, "kind")
@@ -220,19 +220,19 @@ BEGIN DELETE FROM {WORDS} WHERE rowid = old.id; END"""  # noqa: S608 - a constan
 _GIN = f"""\
 CREATE INDEX {WORDS_INDEX} ON practice_search \
 USING gin (words) WITH (fastupdate = off)"""
-_NARROW = "ALTER TABLE practice_search SET (toast_tuple_target = 128)"
+_TOAST_TARGET = "ALTER TABLE practice_search SET (toast_tuple_target = 128)"
 
 
-def _make_words(_table: sa.Table, connection: sa.Connection, **_options: Any) -> None:
+def _create_index(_table: sa.Table, connection: sa.Connection, **_options: Any) -> None:
     is_sqlite = connection.dialect.name == "sqlite"
-    for statement in (_FTS5, _TRIGGER) if is_sqlite else (_GIN, _NARROW):
+    for statement in (_FTS5, _TRIGGER) if is_sqlite else (_GIN, _TOAST_TARGET):
         connection.exec_driver_sql(statement)
 
 
 sa.event.listen(
     PracticeSearchRow.__table__,  # type: ignore[attr-defined]  # set by the metaclass
     "after_create",
-    _make_words,
+    _create_index,
 )
 
 

@@ -38,7 +38,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         networks=networks.networks(session, sig_id),
         practices=tuple(
             practice
-            for practice in practices.numbered(session, sig_id)
+            for practice in practices.list_numbered(session, sig_id)
             if practice.status is not PracticeStatus.IDEA
         ),
         meetings=meetings.all_meetings(session, sig_id, parties=parties),
@@ -60,12 +60,12 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
             entry.recommendation,
             endorsed_by=tally_round(entry, (), snapshot.lineage).endorsed_by,
         )
-        for entry in recommendation_rows.listed(session, sig_id)
+        for entry in recommendation_rows.list_records(session, sig_id)
     )
     image_names = PASTED.findall(
         " ".join(section.body or "" for section in snapshot.paper.sections)
     )
-    images = image_rows.named(session, sig_id, image_names)
+    images = image_rows.get_by_names(session, sig_id, image_names)
     return replace(snapshot, recommendations=recommendations, pictures=images)
 
 

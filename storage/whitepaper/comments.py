@@ -13,35 +13,35 @@ from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import insert_new, revise_rows, update_versioned
 from storage.tables import CommentWindowRow, SectionCommentRow
 
-_NO_WINDOW = "I can't find that comment period in this group."
+_NO_PERIOD = "I can't find that comment period in this group."
 _NOT_FOUND = "I can't find that comment in this group. See /whitepaper comments."
 _CHANGED = (
     "Someone else has just changed this, so your change wasn't saved. Check the "
     "latest version with /whitepaper comments."
 )
-_WINDOWS = Repository(
+_PERIODS = Repository(
     CommentWindowRow,
     TableQuery(CommentPeriod, CommentWindowRow, "-closes_at").all,
-    _NO_WINDOW,
+    _NO_PERIOD,
 )
-windows, window = _WINDOWS.all, _WINDOWS.get
+list_periods, get_period = _PERIODS.all, _PERIODS.get
 _COMMENTS = TableQuery(
     Comment, SectionCommentRow, said_at=[SectionCommentRow.created_at]
 )
 _RECORDS = Repository(SectionCommentRow, _COMMENTS.all, _NOT_FOUND)
-listed, first, find = _RECORDS.all, _RECORDS.first, _RECORDS.get
+list_comments, first, find = _RECORDS.all, _RECORDS.first, _RECORDS.get
 
 
-def add_window(
+def add_period(
     session: Session, sig_id: int, period: CommentPeriod, *, by: int | None
 ) -> CommentPeriod:
     """Insert a comment period and return it with its id; idempotent by nonce."""
     values = values_of(period, CommentWindowRow) | {"sig_id": sig_id}
     insert_new(session, CommentWindowRow, opened_by=by, **values)
-    return windows(session, sig_id, nonce=period.nonce)[0]
+    return list_periods(session, sig_id, nonce=period.nonce)[0]
 
 
-def close_window(session: Session, period: CommentPeriod, *, at: datetime) -> None:
+def close_period(session: Session, period: CommentPeriod, *, at: datetime) -> None:
     """End a comment period.
 
     Raises:

@@ -48,7 +48,9 @@ _REVISIONS = TableQuery(Revision, SectionRevisionRow, "-revision")
 _UNSAVED = TableQuery(UnsavedText, SectionDraftRow)
 
 
-def of_paper(session: Session, paper_id: int, *, parties: Directory) -> tuple[Section, ...]:
+def of_paper(
+    session: Session, paper_id: int, *, parties: Directory
+) -> tuple[Section, ...]:
     """Return all sections of a paper in order, including removed ones."""
     rows = _load(session, SectionRow.paper_id == paper_id)
     return tuple(_section(row, body, parties=parties) for row, body in rows)
@@ -156,7 +158,7 @@ def revision(session: Session, section_id: int, number: int) -> Revision:
     return _REVISIONS.one(session, missing, section_id=section_id, revision=number)
 
 
-def keep_unsaved(
+def save_unsaved(
     session: Session, section_id: int, person_id: int, *, unsaved: UnsavedText
 ) -> None:
     """Store a rejected text; each person has at most one per section."""
@@ -169,7 +171,7 @@ def unsaved(session: Session, section_id: int, person_id: int) -> UnsavedText | 
     return _UNSAVED.first(session, section_id=section_id, person_id=person_id)
 
 
-def drop_unsaved(session: Session, section_id: int, person_id: int) -> None:
+def delete_unsaved(session: Session, section_id: int, person_id: int) -> None:
     """Delete a person's unsaved text for a section."""
     delete_rows(session, SectionDraftRow, section_id=section_id, person_id=person_id)
 

@@ -11,7 +11,7 @@ from bot.domain.actions.lists import (
     ActionList,
     ActionStatusFilter,
     OpenActions,
-    read_filter,
+    parse_filter,
 )
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
@@ -34,10 +34,10 @@ _DETAIL = 1200
 _ASIDE = 300
 _TITLE = 150
 _MAX_ROWS = 20
-_SPOKEN = 3900
+_FALLBACK = 3900
 _NAME = 100
 # A button value holds 2,000 characters, and escaping can double the length.
-_TYPED = 900
+_FILTER = 900
 BEFORE, AFTER = pagination.paging_action_ids("action")
 _LISTS = {
     ActionStatusFilter.OPEN: "Open actions",
@@ -154,7 +154,7 @@ def with_actions(post: Post, records: RelatedRecords) -> Post:
     ]
     if not texts:
         return post
-    text = fallback_text(post.text, *texts, limit=_SPOKEN)
+    text = fallback_text(post.text, *texts, limit=_FALLBACK)
     return Post(text=text, blocks=blocks_of(post.blocks, texts))
 
 
@@ -194,7 +194,9 @@ def listing(action_list: ActionList, *, offset: int = 0) -> Post:
         return paragraph(f"{title}: none. {hint}")
     page, rows = pagination.ListPage(action_list.actions, offset), []
     text = f"*{title}: {total}*{page.range_text}"
-    is_alone = action_list.filters.is_mine and all(len(v.people) == 1 for v in action_list.actions)
+    is_alone = action_list.filters.is_mine and all(
+        len(v.people) == 1 for v in action_list.actions
+    )
     for view in page.entries:
         line = formatting.line(view, action_list.today, with_owner=not is_alone)
         rows.append(section(line, formatting.button(formatting.SHOW, view)))
@@ -224,7 +226,7 @@ def _warnings(actions: OpenActions) -> str:
 
 def _page_value(action_list: ActionList, offset: int) -> str:
     text, is_mine = (
-        truncate(action_list.filters.as_text, _TYPED),
+        truncate(action_list.filters.as_text, _FILTER),
         action_list.filters.is_mine,
     )
     return forms.pack_metadata(
@@ -239,7 +241,7 @@ def read_page(value: str) -> ActionListPage:
         ValueError: The value is malformed.
     """
     payload = read_value(value)
-    filters = read_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
+    filters = parse_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
     return ActionListPage(
         sig_id=int(payload["g"]), filters=filters, offset=int(payload.get("o", 0))
     )

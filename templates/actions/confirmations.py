@@ -24,7 +24,7 @@ _CHANGED = {
 }
 
 
-def changed(result: ActionResult) -> Post:
+def status_changed(result: ActionResult) -> Post:
     """Confirm the new status with an undo button, or say who had already set it."""
     action = result.view.action
     if result.is_new:

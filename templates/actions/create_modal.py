@@ -31,7 +31,7 @@ NO_MEETING = "none"
 # Fields that have no input and travel in the modal's metadata.
 _LINKS = ("decision", "practice", "section", "agenda_item", "permalink", "said_by")
 _SHORT = 300
-_MOST_PIECES = 40
+_MAX_SECTIONS = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,7 +168,7 @@ def too_long(raw_text: str) -> Post:
         "the task in one sentence and keep the rest in a document. Here's what you "
         "wrote:"
     )
-    return Post.of(text, map(mrkdwn, split_for_sections(raw_text)[:_MOST_PIECES]))
+    return Post.of(text, map(mrkdwn, split_for_sections(raw_text)[:_MAX_SECTIONS]))
 
 
 def _summary(view: ActionView) -> str:

@@ -8,7 +8,7 @@ from typing import Any
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.actions import ALL_CLUSTERS, NUMBERED, ActionView
+from bot.domain.actions import ALL_CLUSTERS, LINK_FIELDS, ActionView
 from bot.domain.actions.rules import MAX_REASON_LENGTH, ActionDetails
 from bot.domain.group.clusters import Cluster
 from templates.actions import formatting
@@ -183,7 +183,7 @@ def evidence(details: ActionDetails) -> View:
 def link(details: ActionDetails) -> View:
     """Ask for the action's links, including an agenda item if its meeting has any."""
     action, fields = details.view.action, []
-    for name, kind in NUMBERED.items():
+    for name, kind in LINK_FIELDS.items():
         current, hint = (
             action.links.get(name),
             f"For example, {kind}-7. Leave empty for none.",

@@ -126,7 +126,7 @@ def _count_label(action_list: ActionList) -> str:
     return count(len(action_list.actions), "action")
 
 
-def sending(action_list: ActionList) -> DeliveryMessages:
+def delivery_messages(action_list: ActionList) -> DeliveryMessages:
     """Return the progress and error messages for the export."""
     total = _count_label(action_list)
     return DeliveryMessages(
@@ -158,7 +158,7 @@ _FIELDS = {
 }
 # JSON keys, for the columns where they differ from the field name.
 _NAMES = {"Action": "id", "Due": "due", "Belongs to": "belongs_to", VERSION: "version"}
-_ELSEWHERE = "use /action link to change what an action is linked to."
+_LINKS_HINT = "use /action link to change what an action is linked to."
 _ONLY_NEW = (
     "To assign an action to all clusters, add a new row with “all” as the owner."
 )
@@ -224,7 +224,7 @@ def read(
                 record=existing and existing.action,
             )
         )
-    notes = reimport.ignored_edit_notes(rows, _FIELDS, _ELSEWHERE)
+    notes = reimport.ignored_edit_notes(rows, _FIELDS, _LINKS_HINT)
     return TableReimport(changes=changes, problems=problems, notes=notes)
 
 
@@ -246,7 +246,9 @@ def _values(
         except (ConvenorError, ValueError) as error:
             problems.append(FileProblem(entry.position, column, str(error)))
     if not row.name and "title" not in values and not problems:
-        problems.append(FileProblem(row.position, "What", "Please describe the action."))
+        problems.append(
+            FileProblem(row.position, "What", "Please describe the action.")
+        )
     return values, problems
 
 

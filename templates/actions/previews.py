@@ -16,7 +16,7 @@ from bot.domain.actions.drafts import (
     AssigneeWarning,
     MessageDraft,
     SourceMessage,
-    account_of,
+    user_id_of,
 )
 from bot.domain.actions.rules import ActionDetails
 from bot.domain.common.dates import AmbiguousDate, ExactDate, PastDate, explain_reading
@@ -41,7 +41,7 @@ DISCARD = "action_save_not"
 _BUTTON = 75
 _SHORT = 120
 _TITLE = 200
-_LETTERS = {
+_SHORT_KEYS = {
     "title": "t",
     "owner": "o",
     "co_owners": "c",
@@ -49,7 +49,7 @@ _LETTERS = {
     "due_on": "u",
     "meeting": "m",
 }
-_CONCERNS = {
+_WARNINGS = {
     AssigneeWarning.NOT_HERE: (
         "<@{}> isn't in the group yet. Ask them to type /sig members in the group's "
         "channel, or select “Edit” and choose someone else."
@@ -61,7 +61,7 @@ _CONCERNS = {
         "<@{}> is a guest, so I'll also notify the inviting cluster."
     ),
 }
-WHICH = "action_which_group"
+GROUP_FORM = "action_which_group"
 NO_LINK = (
     "I'm not in that channel, so I couldn't get a link to the message. Its text is "
     "below. Add the link to the details if others need it."
@@ -72,7 +72,7 @@ ONLY_A_DAY = "This message doesn't say what needs doing. Please describe the act
 # message, which leaves room for its thread.
 _META = 2950
 _LINE = 600
-_NAMED = 20
+_MAX_MENTIONS = 20
 SAVE_AS, SAVING = "Save as action item", "Reading the message…"
 
 
@@ -164,7 +164,7 @@ def _warnings(proposal: ActionProposal) -> Iterator[str]:
             "assign it later."
         )
     for user_id, warning in proposal.warnings.items():
-        yield _CONCERNS[warning].format(user_id)
+        yield _WARNINGS[warning].format(user_id)
     if proposal.when is not None and proposal.when.has_hour:
         yield "Due dates don't have a time, so I've left the time in the title."
 
@@ -176,7 +176,7 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
         payload = {
             "n": source,
             "g": group,
-            **forms.to_short_keys(draft, _LETTERS),
+            **forms.to_short_keys(draft, _SHORT_KEYS),
             "w": words,
         }
         payload["u"] = draft.due_on and draft.due_on.isoformat()
@@ -210,7 +210,7 @@ def _owners(draft: ActionDraft, match: OwnerMatch) -> Iterator[tuple[str, Action
     for owner in match.candidates:
         cluster = owner.cluster.key if owner.cluster else None
         suffix = f" ({owner.cluster.name})" if owner.person and owner.cluster else ""
-        user_id = account_of(owner)
+        user_id = user_id_of(owner)
         assigned = replace(draft, owner=user_id, cluster=None if user_id else cluster)
         yield f"{owner.name}{suffix}", assigned
 
@@ -302,18 +302,18 @@ def due_date_note(draft: MessageDraft) -> str:
     return f"{remark} I've left the time in the title." if when.has_hour else remark
 
 
-def which_group(groups: Sequence[Sig], message: SourceMessage, *, source: str) -> View:
+def group_form(groups: Sequence[Sig], message: SourceMessage, *, source: str) -> View:
     """Ask which group to use, carrying the message in the modal's metadata."""
     meta = {
         "n": source,
         "u": message.author,
         "t": truncate(message.line, _LINE),
-        "m": message.mentions[:_NAMED],
+        "m": message.mentions[:_MAX_MENTIONS],
         "w": message.written_at.timestamp(),
         "p": message.permalink,
     }
     meta["d"] = _truncate_to_fit(message.text, _META - len(forms.pack_metadata(meta)))
-    return group_modal(WHICH, meta, groups)
+    return group_modal(GROUP_FORM, meta, groups)
 
 
 def _truncate_to_fit(text: str, room: int) -> str:

@@ -67,7 +67,7 @@ def assigned(assignments: NewAssignments) -> Post:
     return Post.of(head, rows, more, text=fallback_text(head, *titles))
 
 
-def with_open_work(post: Post, summary: OpenActions) -> Post:
+def with_open_actions(post: Post, summary: OpenActions) -> Post:
     """Append the open actions to a meeting reminder, without naming their owners."""
     if not summary.actions:
         return post

@@ -18,7 +18,7 @@ _PROGRAM = Path(__file__).with_suffix(".typ")
 _COLUMNS = 2
 _WIDTH = 10.0
 _DPI = 140
-_NAME_WIDTH, _NAME_LINES, _TITLE = 29, 2, 70
+_NAME_WIDTH, _NAME_LINES, _TITLE_LIMIT = 29, 2, 70
 
 
 Colour = tuple[float, float, float]
@@ -95,7 +95,7 @@ def draw(
     except ImportError:
         raise NotInstalledError("Charts are", extra="charts") from None
     header = {
-        "title": GlyphReplacer()(truncate(title, _TITLE)),
+        "title": GlyphReplacer()(truncate(title, _TITLE_LIMIT)),
         "note": note,
         "width": width,
     }

@@ -80,7 +80,7 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
     values, changed = view["state"]["values"], {}
     for block in view["blocks"]:
         state = values.get(block.get("block_id"))
-        if state and not _is_no_input(block) and block["block_id"] != _EMAIL_FIELD:
+        if state and not _is_display_block(block) and block["block_id"] != _EMAIL_FIELD:
             value = forms.read_state(next(iter(state.values())))
             if (value or None) != (_initial_value(block) or None):
                 changed[block["block_id"]] = state
@@ -150,16 +150,16 @@ def expand(
     )
     errors, expanded = dict(problems or {}), view.to_dict()
     blocks: list[dict[str, Any]] = []
-    for block in dropwhile(_is_no_input, expanded["blocks"]):
+    for block in dropwhile(_is_display_block, expanded["blocks"]):
         name = str(block.get("block_id"))
-        if name in values and not _is_no_input(block):
+        if name in values and not _is_display_block(block):
             _set_initial(block["element"], values[name])
         if name in errors:
             blocks.append(_error_block(name, errors.pop(name)))
         blocks.append(block)
     head = [
         block
-        for block in takewhile(_is_no_input, before["blocks"])
+        for block in takewhile(_is_display_block, before["blocks"])
         if not str(block.get("block_id")).startswith(_TRANSIENT_PREFIX)
     ]
     return expanded | {
@@ -212,7 +212,7 @@ def _can_hide(block: Mapping[str, Any], form_opts: Mapping[str, FormOptions]) ->
     Empty required inputs and filled multi-line inputs always stay visible.
     """
     name = str(block.get("block_id"))
-    if _is_no_input(block) or name not in form_opts or form_opts[name].first:
+    if _is_display_block(block) or name not in form_opts or form_opts[name].first:
         return False
     if _initial_value(block):
         return not block["element"].get("multiline")
@@ -256,7 +256,7 @@ def _reports_changes(element: Mapping[str, Any]) -> bool:
     return element.get("action_id") == forms.VALUE
 
 
-def _is_no_input(block: Mapping[str, Any]) -> bool:
+def _is_display_block(block: Mapping[str, Any]) -> bool:
     return str(block["type"]) != "input"
 
 

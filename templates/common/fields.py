@@ -5,7 +5,7 @@ from typing import Any, Unpack
 from slack_sdk.models.blocks import InputBlock
 
 from bot.domain.common.countries import COUNTRIES
-from bot.domain.common.form_input import ADDRESS_LIMIT
+from bot.domain.common.form_input import URL_LIMIT
 from bot.domain.common.languages import LANGUAGES
 from bot.domain.common.records import (
     LANGUAGE,
@@ -22,7 +22,7 @@ from bot.domain.common.records import (
 from templates.common import forms, options
 from templates.common.forms import InputOptions
 
-_NUMBER, _AMOUNT, _DATE = 7, 10, 10
+_NUMBER_LENGTH, _AMOUNT_LENGTH, _DATE_LENGTH = 7, 10, 10
 _MAX_INPUT_LENGTH = 3000  # Slack's limit for a text input
 
 
@@ -66,16 +66,16 @@ def input_for(
 def _max_length(kind: Any) -> int:
     match kind:
         case IntegerField():
-            return _NUMBER
+            return _NUMBER_LENGTH
         case Amount():
-            return _AMOUNT
+            return _AMOUNT_LENGTH
         case ShortText(when=True):
-            return _DATE
+            return _DATE_LENGTH
         case ShortText(link=False) | LongText():
             return kind.limit
         case TextList() | NestedRecords():
             return _MAX_INPUT_LENGTH
-    return ADDRESS_LIMIT
+    return URL_LIMIT
 
 
 def input_text(value: Any) -> str:

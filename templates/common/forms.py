@@ -37,7 +37,7 @@ from templates.common.options import (
     NO_LABELS,
     OptionGroups,
     OptionLabels,
-    grouped,
+    group_options,
     option,
     option_arguments,
     selected_option,
@@ -211,7 +211,7 @@ def menu(
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a select menu; the current value is offered even if it is unlisted."""
-    groups = grouped(labels, [selected] if selected else [])
+    groups = group_options(labels, [selected] if selected else [])
     element = StaticSelectElement(
         action_id=VALUE,
         placeholder=placeholder,
@@ -235,7 +235,7 @@ def multi_select(
     selected = tuple(selected)
     if not labels and not selected:
         return []  # Slack rejects a menu without options
-    groups = grouped(labels, selected)
+    groups = group_options(labels, selected)
     options = [selected_option(groups, value) for value in selected]
     element = StaticMultiSelectElement(
         action_id=VALUE,

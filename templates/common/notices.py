@@ -109,7 +109,7 @@ _TOPICS = {
     "action": "about an action item",
     "poll": "about a date poll",
 }
-_MOST_LINES = 5
+_MAX_LINES = 5
 
 
 def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -> Post:
@@ -122,9 +122,9 @@ def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -
     counts = Counter(_describe_message(failed) for failed in (message, *more))
     lines = [
         f"{count} {description.removeprefix('message ')}"
-        for description, count in counts.most_common(_MOST_LINES)
+        for description, count in counts.most_common(_MAX_LINES)
     ]
-    if len(counts) > _MOST_LINES:
+    if len(counts) > _MAX_LINES:
         lines.append("and others; /sig status lists the most recent")
     summary = f"{len(more) + 1} messages couldn't be delivered: {cause}. {remedy}"
     return sentence("\n• ".join([summary, *lines]))
@@ -191,7 +191,7 @@ def _describe_recipient(recipient: str) -> str:
     return "the channel" if address[0] in "CG" else "a member"
 
 
-def marked_late(post: Post, *, late: bool) -> Post:
+def mark_late(post: Post, *, late: bool) -> Post:
     """Append a "posted late" note if ``late`` is set."""
     if not late:
         return post

@@ -41,7 +41,7 @@ COUNTRIES_BY_CONTINENT: OptionGroups = {
 LANGUAGES_BY_REGION = europe_first(LANGUAGES, EUROPEAN, "Languages")
 
 
-def grouped(
+def group_options(
     labels: OptionLabels | OptionGroups, selected: Collection[str] = ()
 ) -> dict[str, OptionLabels]:
     """Split options into groups of at most 100, which is Slack's limit.

@@ -182,7 +182,7 @@ HARD_BREAK = "  \n"
 
 def markdown_inline(text: str) -> Markdown:
     """Escape ``text`` as one line, for paragraphs, headings and table cells."""
-    return _escaped_markdown(normalise_line(text))
+    return _escape_markdown(normalise_line(text))
 
 
 def markdown_block(text: str) -> Markdown:
@@ -194,14 +194,14 @@ def markdown_block(text: str) -> Markdown:
     return Markdown(
         "\n\n".join(
             HARD_BREAK.join(
-                _escaped_markdown(line.strip()) for line in paragraph.split("\n")
+                _escape_markdown(line.strip()) for line in paragraph.split("\n")
             )
             for paragraph in paragraphs
         )
     )
 
 
-def _escaped_markdown(text: str) -> Markdown:
+def _escape_markdown(text: str) -> Markdown:
     if not (_MARKDOWN_SPECIAL.search(text) or _AT_LINE_START.match(text)):
         return Markdown(text)
     escaped = _AT_LINE_START.sub(_reference, text.translate(_ANYWHERE))

@@ -22,8 +22,8 @@ from templates.common.words import long_date
 from templates.email import outlook
 from templates.meetings.invitations import ics_file
 
-_SUBJECT = 150
-_NAME = 60
+_MAX_SUBJECT = 150
+_MAX_NAME = 60
 _SUBJECTS = {
     LinkPurpose.AGREE: "Would you like to take part by email?",
     LinkPurpose.MEETING: "Will you attend?",
@@ -84,7 +84,7 @@ def request_email(
     """Return a request or digest email, with a link for each item."""
     lines, zone = [normalise_line(content.sig.name)], content.sig.zone_for(None)
     for request in content.requests:
-        until = outlook.when(request.until.astimezone(zone), zone.key)
+        until = outlook.format_time(request.until.astimezone(zone), zone.key)
         prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
         lines += [
             "",
@@ -92,7 +92,7 @@ def request_email(
             f"Please respond by {until}:",
             links.url_for(content.to.link(request)),
         ]
-    for heading, items in outlook.parts(content.outlook or Outlook()).items():
+    for heading, items in outlook.sections(content.outlook or Outlook()).items():
         lines += ["", heading, *(f"- {item}" for item in items)] if items else []
     if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
@@ -109,9 +109,9 @@ def _build_email(
     **head: Unpack[EmailHeaders],
 ) -> EmailMessage:
     message = EmailMessage(policy=SMTP.clone(refold_source="none"))
-    message["Subject"] = _as_text(truncate(subject, _SUBJECT))
+    message["Subject"] = _escape_encoded_words(truncate(subject, _MAX_SUBJECT))
     local, _, domain = head["mail_from"].rpartition("@")
-    name = _as_text(truncate(normalise_line(sig.name), _NAME))
+    name = _escape_encoded_words(truncate(normalise_line(sig.name), _MAX_NAME))
     message["From"] = Address(display_name=name, username=local, domain=domain)
     local, _, domain = head["to"].rpartition("@")
     message["To"] = Address(username=local, domain=domain)
@@ -133,7 +133,7 @@ def _build_email(
     return message
 
 
-def _as_text(text: str) -> str:
+def _escape_encoded_words(text: str) -> str:
     """Prevent text from being decoded as an RFC 2047 encoded word."""
     return text.replace("=?", "= ?")
 
@@ -145,7 +145,7 @@ def _subject(invitation: Invitation) -> str:
         prefix = "Cancelled"
     elif meeting.sequence:
         prefix = "Updated"
-    return normalise_line(f"{prefix}: {meeting.title}, {_moment(meeting)}")
+    return normalise_line(f"{prefix}: {meeting.title}, {_local_time(meeting)}")
 
 
 def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
@@ -162,7 +162,11 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
             lines.append(f"Join: {address}")
         if links:
             request = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
-            lines += ["", _SUBJECTS[request.purpose], links.url_for(links.mailbox.link(request))]
+            lines += [
+                "",
+                _SUBJECTS[request.purpose],
+                links.url_for(links.mailbox.link(request)),
+            ]
     footer = (
         f"You're receiving this because {group} invited you as a guest. To stop these "
         "emails, ask the person who invited you to end your invitation."
@@ -172,10 +176,10 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
 
 
 def _when(meeting: Meeting) -> str:
-    return f"{_moment(meeting)} ({meeting.starts_at:%H:%M} UTC)"
+    return f"{_local_time(meeting)} ({meeting.starts_at:%H:%M} UTC)"
 
 
-def _moment(meeting: Meeting) -> str:
+def _local_time(meeting: Meeting) -> str:
     city = meeting.zone.rpartition("/")[2].replace("_", " ")
     local = meeting.starts_local
     return f"{long_date(local.date())}, {local:%H:%M} {normalise_line(city)} time"

@@ -11,7 +11,7 @@ from templates.common.text import markdown_inline
 from templates.common.words import long_date
 from templates.whitepaper.documents.canvas import canvas_text
 
-_MOST = 20
+_MAX_ACTIONS = 20
 _TAKING_PART = (
     "## How to take part\n\n- Type `/sig` to see what needs your attention.\n- Type "
     "`/practice` to share what works in your region. It takes three short answers.\n- "
@@ -29,14 +29,16 @@ _CANVAS_ERRORS = {
 }
 
 
-def parts(outlook: Outlook) -> Mapping[str, Sequence[str]]:
+def sections(outlook: Outlook) -> Mapping[str, Sequence[str]]:
     """Return plain-text lines by heading, without naming people or flagging delays."""
-    actions = truncate_list([*map(_action, outlook.actions)], _MOST)
+    actions = truncate_list([*map(_action, outlook.actions)], _MAX_ACTIONS)
     paper = []
     if edition := outlook.edition:
         state = "published" if edition.is_published else "draft"
         paper = [f"Edition {edition.version}, {long_date(edition.as_of)} ({state})"]
-    dates = [f"{when(m.starts_local, m.zone)}: {m.title}" for m in outlook.meetings]
+    dates = [
+        f"{format_time(m.starts_local, m.zone)}: {m.title}" for m in outlook.meetings
+    ]
     return {
         "Upcoming meetings": dates,
         "Open action items": actions,
@@ -44,7 +46,7 @@ def parts(outlook: Outlook) -> Mapping[str, Sequence[str]]:
     }
 
 
-def when(wall: datetime, zone: str) -> str:
+def format_time(wall: datetime, zone: str) -> str:
     """Format a time with its zone, for readers whose own time zone is unknown."""
     return f"{wall:%A} {long_date(wall.date())}, {wall:%H:%M} {zones.zone_label(zone)}"
 
@@ -52,7 +54,7 @@ def when(wall: datetime, zone: str) -> str:
 def page(outlook: Outlook) -> str:
     """Return the canvas as Markdown."""
     chunks = []
-    for heading, lines in parts(outlook).items():
+    for heading, lines in sections(outlook).items():
         bullets = "\n".join(f"- {markdown_inline(line)}" for line in lines)
         chunks += [f"## {heading}", bullets or "Nothing at the moment."]
     return canvas_text("\n\n".join([*chunks, _TAKING_PART]))

@@ -14,7 +14,7 @@ from templates.common.messages import Confirm, Post, button, paragraph, section
 from templates.common.text import mrkdwn
 
 OWN, OTHER, STOP = "mail_own", "mail_other", "mail_stop"
-SWITCHED_OFF = (
+NOT_CONFIGURED = (
     "Email hasn't been set up. Ask your Convenor administrator to add a mail server "
     "and a public URL."
 )
@@ -29,7 +29,7 @@ _CONFIRM_REMOVE = Confirm(
 )
 
 
-def subscriptions(data: Subscriptions) -> Post:
+def subscription_list(data: Subscriptions) -> Post:
     """List the email subscribers, with buttons to manage them."""
     group, rows = data.sig_id, []
     for mailbox in filter(None, (data.own, *(data.others or ())[:_MAX_ROWS])):

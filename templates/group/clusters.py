@@ -43,8 +43,8 @@ _PROFILE_NOTE = (
 # Input lengths that differ from the stored field's limit.
 _INPUT_LIMITS = {"nuts": 106, "zone": 60, "established": 4, "strategy_period": 20}
 _EDITIONS = {edition: f"NUTS {edition}" for edition in nuts.EDITIONS}
-_NAME = 160
-_PART = 1200
+_NAME_LIMIT = 160
+_FIELD_LIMIT = 1200
 _KIND_COUNTS = (
     ("members_companies", "companies"),
     ("members_research", "research and education"),
@@ -56,7 +56,7 @@ _KIND_COUNTS = (
 def basics(state: RecordModalState, result: EditResult[Cluster]) -> View:
     """Return step 1 of the cluster form."""
     is_new = not state.record_id
-    blocks = _inputs(result, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
+    blocks = _inputs(result, rules.BASIC_FIELDS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
     view = forms.modal(BASICS, state, blocks, title=title, submit=submit)
     return ExpandableModal(view, Cluster)
@@ -69,7 +69,7 @@ def profile(
     network_names = {network.slug: network.name for network in networks}
     note = _PROFILE_NOTE.format(name=mrkdwn(result.form_record.name))
     back = row(button("Back", BACK), block_id="profile_actions")
-    inputs = _inputs(result, rules.PROFILE, note, network_names)
+    inputs = _inputs(result, rules.PROFILE_FIELDS, note, network_names)
     return ExpandableModal(
         forms.modal(PROFILE, state, inputs, back, title="Profile"), Cluster
     )
@@ -126,8 +126,11 @@ def card(cluster_card: ClusterCard, prefix: str = "") -> Post:
         head += f"\n{original_name} ({original})" if original else f"\n{original_name}"
     return registers.card(
         head,
-        truncate(_meta(cluster), _PART),
-        [(name, truncate(value, _PART)) for name, value in _parts(cluster_card)],
+        truncate(_meta(cluster), _FIELD_LIMIT),
+        [
+            (name, truncate(value, _FIELD_LIMIT))
+            for name, value in _card_fields(cluster_card)
+        ],
         [button("Edit", "clusters_edit", cluster.id)]
         if cluster_card.may_manage
         else [],
@@ -142,9 +145,7 @@ def _line(cluster: Cluster) -> str:
         facts.append(count(cluster.members_total, "member"))
     if is_former(cluster):
         facts.append(f"former: {cluster.status.word}")
-    return (
-        f"*{truncate(name_with_acronym(cluster), _NAME)}* — {mrkdwn(', '.join(facts))}"
-    )
+    return f"*{truncate(name_with_acronym(cluster), _NAME_LIMIT)}* — {mrkdwn(', '.join(facts))}"
 
 
 def _meta(cluster: Cluster) -> str:
@@ -164,7 +165,7 @@ def _meta(cluster: Cluster) -> str:
     return mrkdwn(" · ".join(fact for fact in facts if fact))
 
 
-def _parts(cluster_card: ClusterCard) -> Iterable[tuple[str, str]]:
+def _card_fields(cluster_card: ClusterCard) -> Iterable[tuple[str, str]]:
     """Yield the escaped profile fields; the caller omits empty ones."""
     cluster = cluster_card.record
     people = count(cluster_card.people, "person", "people")

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.common.form_input import ADDRESS_LIMIT
+from bot.domain.common.form_input import URL_LIMIT
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import (
@@ -31,12 +31,12 @@ from templates.group import labels as group_labels
 from templates.group import privacy_notice
 from templates.group.members import meetings_of
 
-WHO = "members_change_who"
+SELECT_PERSON = "members_change_who"
 CHANGE = "members_change_form"
 INVITE = "members_invite_form"
 CLUSTER_FIND = "members_cluster_find"
 _SEARCH_PLACEHOLDER = "Start typing the cluster's name"
-_NONE = {"0": "No cluster"}
+_NO_CLUSTER = {"0": "No cluster"}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +68,7 @@ def select_person(state: MemberModalState) -> View:
         required=True,
     )
     return forms.modal(
-        WHO, state, person, title="Change role or cluster", submit="Next"
+        SELECT_PERSON, state, person, title="Change role or cluster", submit="Next"
     )
 
 
@@ -76,7 +76,9 @@ def change(
     state: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
 ) -> View:
     """Return the role and cluster modal; ``entry`` is the current membership."""
-    membership, cluster = (entry.member.membership, entry.cluster) if entry else (None, None)
+    membership, cluster = (
+        (entry.member.membership, entry.cluster) if entry else (None, None)
+    )
     status = (
         f"currently has the role {group_labels.ROLES[membership.role]}"
         if membership
@@ -96,7 +98,7 @@ def change(
         cluster_menu(
             "cluster",
             "Cluster",
-            cluster_names(clusters, cluster) | _NONE,
+            cluster_names(clusters, cluster) | _NO_CLUSTER,
             str(cluster.id) if cluster else "0",
             action_id=CLUSTER_FIND,
             hint="The secretariat and observers don't represent a cluster.",
@@ -115,7 +117,7 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
     last_day = (membership.expires_on if membership else None) or form.default_end
     latest = long_date(form.latest_end)
     blocks = (
-        _person(state, entry),
+        _person_input(state, entry),
         cluster_menu(
             "sponsor",
             "Inviting cluster",
@@ -166,7 +168,7 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
     return ExpandableModal(view, InvitationTerms)
 
 
-def _person(state: MemberModalState, entry: MemberEntry | None) -> Block:
+def _person_input(state: MemberModalState, entry: MemberEntry | None) -> Block:
     if entry is not None:
         return section(f"Invitation for <@{state.user}>")
     return forms.user_select(
@@ -221,10 +223,10 @@ def options(
 ) -> list[dict[str, Any]]:
     """Return the cluster search options for the role or invitation modal."""
     is_change = view["callback_id"] == CHANGE
-    return cluster_options(clusters, _NONE if is_change else NO_LABELS)
+    return cluster_options(clusters, _NO_CLUSTER if is_change else NO_LABELS)
 
 
-def read_about(view: Mapping[str, Any]) -> MemberModalState:
+def read_state(view: Mapping[str, Any]) -> MemberModalState:
     """Read the modal's state from its private metadata."""
     return replace(
         MemberModalState.read(view), asked=forms.unpack_metadata(view).get("a")
@@ -240,7 +242,7 @@ REPEAT_COMMAND = (
     "You've joined the group. Your command was too long to save, so please enter it "
     "again."
 )
-_REMEMBERED = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
+_STATE_KEYS = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
 _META_LIMIT = 3000
 _EXTRA_OPTIONS = {
     UNLISTED: "My cluster isn't listed",
@@ -274,7 +276,7 @@ def welcome(
     question = "" if clusters is None else "One quick question before you continue."
     blocks = (
         f"{head} {question}",
-        None if clusters is None else ask_cluster(clusters),
+        None if clusters is None else cluster_input(clusters),
         None if chairs is None else privacy_notice.short_notice(state.sig_id),
     )
     title = "Welcome" if is_new else "Before you continue"
@@ -283,7 +285,7 @@ def welcome(
     )
 
 
-def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
+def cluster_input(clusters: Sequence[Cluster]) -> InputBlock:
     """Return the input for selecting one's cluster."""
     labels = cluster_names(clusters) | _EXTRA_OPTIONS
     label = "Which cluster do you represent?"
@@ -298,9 +300,7 @@ def not_listed(state: MemberModalState) -> View:
         text,
         forms.text("name", "Cluster name", "", limit=NAME_LIMIT, required=True),
         forms.country(None, placeholder=None, required=True),
-        forms.text(
-            "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
-        ),
+        forms.text("website", "Website", "", limit=URL_LIMIT, placeholder="https://"),
     )
     return _modal_with_state(NOT_LISTED, state, blocks, "Your cluster", "Add")
 
@@ -310,7 +310,7 @@ def welcome_options(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
     return cluster_options(clusters, _EXTRA_OPTIONS)
 
 
-def read_chosen(view: Mapping[str, Any]) -> ClusterSelection:
+def read_selection(view: Mapping[str, Any]) -> ClusterSelection:
     value = str(forms.read_values(view).get("cluster") or NONE)
     if value.isdecimal():
         return ClusterSelection(cluster_id=int(value))
@@ -343,7 +343,7 @@ def _modal_with_state(
     callback_id: str, state: MemberModalState, blocks: Content, title: str, submit: str
 ) -> View:
     """Return a modal, dropping the pending request if it exceeds the metadata limit."""
-    meta = forms.to_short_keys(state, _REMEMBERED)
+    meta = forms.to_short_keys(state, _STATE_KEYS)
     if utf16_length(forms.pack_metadata(meta)) > _META_LIMIT:
         meta |= {"a": {}}
     return forms.modal(

@@ -28,16 +28,16 @@ ADD_CLUSTER = "members_cluster_add"
 DECLINE_CLUSTER = "members_cluster_decline"
 CHOOSE_CLUSTER = "members_cluster_choose"
 SHARE = "members_external_share"
-MINE = "members_external_mine"
+MY_PRACTICES = "members_external_mine"
 EXTEND = "members_external_extend"
-LET_END = "members_external_let_end"
+LET_EXPIRE = "members_external_let_end"
 
 
 def proposed(notice: ProposalNotice) -> Post:
     """Ask the chair to confirm a new cluster's vote, or show the decision."""
     proposal = notice.proposal
     text = (
-        f"{_who(notice.proposer.user_id)} has joined *{mrkdwn(notice.sig.name)}* with "
+        f"{_mention(notice.proposer.user_id)} has joined *{mrkdwn(notice.sig.name)}* with "
         f"a new cluster: {_cluster(notice)}."
     )
     if proposal.state is ProposalState.OPEN:
@@ -47,7 +47,7 @@ def proposed(notice: ProposalNotice) -> Post:
     by = notice.decided_by.user_id if notice.decided_by else None
     is_accepted = proposal.state is ProposalState.ACCEPTED
     outcome = "confirmed it" if is_accepted else "declined it"
-    return paragraph(f"{text} {_who(by)} {outcome}.")
+    return paragraph(f"{text} {_mention(by)} {outcome}.")
 
 
 def confirm_button(proposal: ClusterProposal) -> ButtonElement:
@@ -76,7 +76,7 @@ def decided(notice: ProposalNotice) -> Post:
 
 def decided_for_actor(notice: ProposalNotice) -> Post:
     """Confirm a decision to the person who took it."""
-    proposer = _who(notice.proposer.user_id)
+    proposer = _mention(notice.proposer.user_id)
     if notice.proposal.state is ProposalState.DECLINED:
         name = mrkdwn(notice.proposal.cluster.name)
         return paragraph(
@@ -98,7 +98,7 @@ def invited(notice: GuestNotice) -> Post:
         return paragraph(text)
     value = sig.id
     share = button("Share a practice", SHARE, value, style="primary")
-    my_practices = button("My practices", MINE, value)
+    my_practices = button("My practices", MY_PRACTICES, value)
     return paragraph(text, share, my_practices)
 
 
@@ -110,19 +110,19 @@ def access_expiring(notice: GuestNotice) -> Post:
     affiliation = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
     text = (
         f"Guest access to *{mrkdwn(sig.name)}* for "
-        f"{_who(entry.member.person.user_id)}{affiliation} ends on "
+        f"{_mention(entry.member.person.user_id)}{affiliation} ends on "
         f"{long_date(last_day)}. They were invited by {_sponsor(entry)} for: "
         f"{mrkdwn(membership.purpose)}"
     )
     value = f"{sig.id}:{membership.person_id}:{last_day.isoformat()}"
     extend = button("Extend by 6 months", EXTEND, value)
-    expire = button("Let it expire", LET_END, value)
+    expire = button("Let it expire", LET_EXPIRE, value)
     return paragraph(text, extend, expire)
 
 
 def access_extended(entry: MemberEntry, *, is_extended: bool) -> Post:
     """Confirm when a guest's access now ends."""
-    guest = _who(entry.member.person.user_id)
+    guest = _mention(entry.member.person.user_id)
     last_day = long_date(entry.member.membership.expires_on or date.min)
     text = f"Access for {guest} has been extended until {last_day}."
     if not is_extended:
@@ -187,11 +187,11 @@ def _cluster(notice: ProposalNotice) -> str:
     return ", ".join(filter(None, parts))
 
 
-def _who(user_id: str | None) -> str:
+def _mention(user_id: str | None) -> str:
     return f"<@{user_id}>" if user_id else "someone"
 
 
-BEFORE, AFTER = pagination.paging_action_ids("members")
+PREVIOUS_PAGE, NEXT_PAGE = pagination.paging_action_ids("members")
 CHANGE = "members_change"
 CHANGE_ONE = "members_change_one"
 INVITE = "members_invite"
@@ -199,12 +199,12 @@ INVITATION = "members_invitation"
 REMOVE = "members_remove"
 RESTORE = "members_put_back"
 LEAVE = "members_leave"
-PAGE = 15
-_NAME = 110
-_KIND = 40
-_KINDS = {str(kind): kind.word for kind in OrganisationKind}
+PAGE_SIZE = 15
+_NAME_LIMIT = 110
+_KIND_LIMIT = 40
+_KIND_LABELS = {str(kind): kind.word for kind in OrganisationKind}
 # The number of maximum-length lines that fit in one section block.
-_LINES = 8
+_LINES_PER_BLOCK = 8
 _CONSEQUENCES = (
     "They'll lose access to members-only content and can't rejoin unless they're "
     "restored. Their practices will be kept."
@@ -224,7 +224,7 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
             f"No one matches “{mrkdwn(only[:60])}”." if only else "No members yet."
         )
         return paragraph(f"{message} Type `/sig members` to see everyone.")
-    page = pagination.ListPage(entries, offset, PAGE)
+    page = pagination.ListPage(entries, offset, PAGE_SIZE)
     total = count(page.total, "person", "people") + page.range_text
     head = (
         f"*{total}* in {mrkdwn(sig.name)}. For details, type `/sig members show @name`."
@@ -233,10 +233,10 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
     for entry in page.entries:
         groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
     parts = [
-        "\n".join(lines[start : start + _LINES])
+        "\n".join(lines[start : start + _LINES_PER_BLOCK])
         for name, rows in groups.items()
         for lines in [[f"*{name}*", *rows]]
-        for start in range(0, len(lines), _LINES)
+        for start in range(0, len(lines), _LINES_PER_BLOCK)
     ]
     buttons = page.buttons("members", lambda start: f"{start}:{only}")
     if roster.may_manage:
@@ -267,7 +267,7 @@ def card(member_card: MemberCard) -> Post:
     if member_card.may_invite and person.user_id and membership.role is Role.EXTERNAL:
         buttons.append(button("Edit", INVITATION, person.id))
     if member_card.may_manage:
-        buttons.append(_remove(entry))
+        buttons.append(_remove_button(entry))
     return paragraph(text, *buttons)
 
 
@@ -294,7 +294,7 @@ def confirm_removal(entry: MemberEntry) -> Post:
     text = (
         f"Remove {_name(entry.member)} ({_role(entry)}) from the group? {_CONSEQUENCES}"
     )
-    return paragraph(text, _remove(entry))
+    return paragraph(text, _remove_button(entry))
 
 
 def removed(member: Member) -> Post:
@@ -333,25 +333,25 @@ def _heading(entry: MemberEntry) -> str:
         return "Guests"
     if entry.cluster is None:
         return "No cluster"
-    return truncate(mrkdwn(entry.cluster.name), _NAME)
+    return truncate(mrkdwn(entry.cluster.name), _NAME_LIMIT)
 
 
 def _line(entry: MemberEntry) -> str:
     facts = [_role(entry)] if entry.member.person.user_id else []
     if entry.member.membership.role is Role.EXTERNAL:
-        facts += filter(None, _represented(entry))
+        facts += filter(None, _affiliation(entry))
     line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
     return line if entry.member.is_active else f"{line} (account deactivated)"
 
 
-def _represented(entry: MemberEntry) -> tuple[str, ...]:
+def _affiliation(entry: MemberEntry) -> tuple[str, ...]:
     """Return a guest's affiliation, which distinguishes guests without an account."""
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
     last_day = entry.member.membership.expires_on
     return (
-        truncate(mrkdwn(entry.organisation), _NAME),
-        truncate(mrkdwn(_kind(entry)), _KIND),
-        f"invited by {truncate(sponsor, _NAME)}" if sponsor else "",
+        truncate(mrkdwn(entry.organisation), _NAME_LIMIT),
+        truncate(mrkdwn(_kind(entry)), _KIND_LIMIT),
+        f"invited by {truncate(sponsor, _NAME_LIMIT)}" if sponsor else "",
         f"until {long_date(last_day)}" if last_day else "",
     )
 
@@ -360,7 +360,7 @@ def _kind(entry: MemberEntry) -> str:
     """Return the organisation type's label, or nothing for "other"."""
     if entry.kind in {"", OrganisationKind.OTHER}:
         return ""
-    return inside(look_up(_KINDS, entry.kind))
+    return inside(look_up(_KIND_LABELS, entry.kind))
 
 
 def _role(entry: MemberEntry) -> str:
@@ -389,7 +389,7 @@ def read_page(value: str) -> tuple[int, str]:
     return int(offset), only
 
 
-def _remove(entry: MemberEntry) -> ButtonElement:
+def _remove_button(entry: MemberEntry) -> ButtonElement:
     """Return a Remove button with a confirmation, as it is easy to tap by accident."""
     confirm = Confirm(
         "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
@@ -402,4 +402,6 @@ def _remove(entry: MemberEntry) -> ButtonElement:
 def _name(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
-    return f"{group_labels.ROLES[member.membership.role]} (not linked to a Slack account)"
+    return (
+        f"{group_labels.ROLES[member.membership.role]} (not linked to a Slack account)"
+    )

@@ -41,8 +41,8 @@ from templates.group import labels as group_labels
 from templates.group import privacy_notice
 
 ZONE = "sig_zone"
-_SEARCH = "Type to search"
-_NEW_LICENCE = (
+_SEARCH_PLACEHOLDER = "Type to search"
+_LICENCE_WARNING = (
     " If you change it, practices shared under another licence will be left out of "
     "the white paper until their authors agree to the new one."
 )
@@ -89,14 +89,16 @@ def _menu(spec: FieldSpec, value: str) -> InputBlock:
             for key in (*LICENCES, value)
             if key
         }
-        hint = f"{spec.label.hint}{_NEW_LICENCE}"
+        hint = f"{spec.label.hint}{_LICENCE_WARNING}"
         return fields.input_for(
             spec, value, words=labels, placeholder=None, hint=hint, required=True
         )
     groups: OptionGroups = LANGUAGES_BY_REGION
     if value and value not in LANGUAGES:
         groups = {"Current setting": {value: value}, **groups}
-    return forms.menu(name, label, groups, value, placeholder=_SEARCH, required=True)
+    return forms.menu(
+        name, label, groups, value, placeholder=_SEARCH_PLACEHOLDER, required=True
+    )
 
 
 def _holidays(codes: Iterable[str]) -> list[InputBlock]:
@@ -106,7 +108,7 @@ def _holidays(codes: Iterable[str]) -> list[InputBlock]:
         label.text,
         COUNTRIES_BY_CONTINENT,
         [code for code in codes if code in COUNTRIES],
-        placeholder=_SEARCH,
+        placeholder=_SEARCH_PLACEHOLDER,
         max_selected=MAX_HOLIDAY_COUNTRIES,
         hint=label.hint,
     )
@@ -161,7 +163,7 @@ SHARED = (
     "there can read what's posted here. They can't change anything unless you invite "
     "them as guests."
 )
-_UNUSUAL = (
+_UNUSUAL_SIZE = (
     "\n:information_source: Most groups have {} to {} clusters: enough to hold a "
     "vote, but few enough for everyone to be heard. Yours can be different."
 ).format(*USUAL_CLUSTERS)
@@ -171,7 +173,7 @@ SETUP = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
 SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
 BACK = "sig_setup_back"
 OVERVIEW = "sig_settings_back"
-_DEFAULTS = (
+_DEFAULTS_NOTE = (
     "You'll be the chair. I'll use defaults for everything else, including your time "
     "zone ({}). You can change them at any time with `/sig setup`."
 )
@@ -208,7 +210,7 @@ def _paper_and_size(values: Mapping[str, str]) -> str:
         f"*White paper:* {mrkdwn(paper)}\n"
         f"*Expected size:* {mrkdwn(f'{low} to {high} clusters')}\n"
         f"*Quorum:* {mrkdwn(values['quorum_percent'])}% of clusters"
-        f"{_UNUSUAL if is_unusual else ''}"
+        f"{_UNUSUAL_SIZE if is_unusual else ''}"
     )
 
 
@@ -251,7 +253,7 @@ def setup(form: SettingsModalState) -> View:
     """Return the setup modal; its metadata carries the defaults it does not show."""
     blocks = (
         setting_inputs(STEPS[0], form.typed),
-        forms.note(_DEFAULTS.format(mrkdwn(text_of(form.typed, "zone")))),
+        forms.note(_DEFAULTS_NOTE.format(mrkdwn(text_of(form.typed, "zone")))),
         SHARED if form.is_shared else "",
         privacy_notice.SHORT,
     )
@@ -271,10 +273,12 @@ def read_form(view: Mapping[str, Any]) -> SettingsModalState:
     callback_id = str(view.get("callback_id"))
     step = SETTINGS.index(callback_id) + 1 if callback_id in SETTINGS else 1
     values = (forms.unpack_metadata(view).get("t") or {}) | forms.read_values(view)
-    return replace(SettingsModalState.read(view), step=step, typed=_tuples(values))
+    return replace(
+        SettingsModalState.read(view), step=step, typed=_lists_to_tuples(values)
+    )
 
 
-def _tuples(values: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
+def _lists_to_tuples(values: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
     return {
         name: tuple(value) if isinstance(value, list) else str(value or "")
         for name, value in values.items()

@@ -16,10 +16,10 @@ from templates.group import registers
 from templates.group.registers import name_with_acronym
 
 CONTACT = "network_contact"
-RECORD = "networks_record"
-_OTHER = "*Contact person:* different from the one you selected"
-_NAME = 160
-_STEP = 200
+LOG_CONTACT = "networks_record"
+_OTHER_CONTACT = "*Contact person:* different from the one you selected"
+_NAME_LIMIT = 160
+_STEP_LIMIT = 200
 
 
 def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
@@ -43,7 +43,7 @@ def card(network_card: NetworkCard, prefix: str = "") -> Post:
         f"ID: {network.slug}",
     )
     parts = (
-        ("Contact", f"{_liaison(network_card)}, {_last(network_card)}"),
+        ("Contact", f"{_liaison(network_card)}, {_last_contact(network_card)}"),
         ("Next step", mrkdwn(network.next_step or "")),
         (
             "Our member clusters",
@@ -54,11 +54,13 @@ def card(network_card: NetworkCard, prefix: str = "") -> Post:
     )
     buttons = []
     if network_card.may_record:
-        buttons.append(button("Log a contact", RECORD, value, style="primary"))
+        buttons.append(button("Log a contact", LOG_CONTACT, value, style="primary"))
     if network_card.may_manage:
         buttons.append(button("Edit", "networks_edit", value))
     meta = mrkdwn(" · ".join(filter(None, facts)))
-    return registers.card(f"{prefix}*{name_with_acronym(network)}*", meta, parts, buttons)
+    return registers.card(
+        f"{prefix}*{name_with_acronym(network)}*", meta, parts, buttons
+    )
 
 
 def details(
@@ -93,12 +95,10 @@ def contact(
 
 def _line(card: NetworkCard) -> str:
     network, icon = card.record, ":hourglass: " if card.is_contact_due else ""
-    facts = (
-        f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last(card)}"
-    )
-    step = truncate(mrkdwn(network.next_step or ""), _STEP)
+    facts = f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last_contact(card)}"
+    step = truncate(mrkdwn(network.next_step or ""), _STEP_LIMIT)
     next_step = f"\nNext step: {step}" if step and not card.is_ended else ""
-    return f"{icon}*{truncate(name_with_acronym(network), _NAME)}* — {facts}{next_step}"
+    return f"{icon}*{truncate(name_with_acronym(network), _NAME_LIMIT)}* — {facts}{next_step}"
 
 
 def _liaison(card: NetworkCard) -> str:
@@ -109,7 +109,7 @@ def _liaison(card: NetworkCard) -> str:
     return "no contact person yet"
 
 
-def _last(card: NetworkCard) -> str:
+def _last_contact(card: NetworkCard) -> str:
     network = card.record
     if card.is_ended:
         return f"ended on {network.ended_on}"
@@ -122,4 +122,6 @@ def _last(card: NetworkCard) -> str:
 
 def _conflict_notice(result: EditResult[Network]) -> list[Block]:
     differs = result.stored.liaison_person_id != result.form_record.liaison_person_id
-    return registers.conflict_notice("network", result, *[_OTHER] if differs else [])
+    return registers.conflict_notice(
+        "network", result, *[_OTHER_CONTACT] if differs else []
+    )

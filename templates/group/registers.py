@@ -33,8 +33,8 @@ _CONFLICT = (
     ":warning: Someone else saved this {} while you were editing. Your changes below "
     "haven't been saved; select *Save* again to overwrite theirs. Their version says:"
 )
-_SHOWN = 250
-_ALL_SHOWN = 2500
+_VALUE_LIMIT = 250
+_NOTICE_LIMIT = 2500
 
 
 def inputs(record: Any, *names: str) -> list[InputBlock]:
@@ -59,9 +59,9 @@ def conflict_notice(
         )
         saved, unsaved = (fields.display_text(field, value) for value in both)
         if field.label.text and saved != unsaved:
-            text = truncate(mrkdwn(saved), _SHOWN) if saved else "_empty_"
+            text = truncate(mrkdwn(saved), _VALUE_LIMIT) if saved else "_empty_"
             lines.append(f"*{field.label.text}:* {text}")
-    return [forms.note(truncate("\n".join((*lines, *extra_lines)), _ALL_SHOWN))]
+    return [forms.note(truncate("\n".join((*lines, *extra_lines)), _NOTICE_LIMIT))]
 
 
 def name_with_acronym(record: Cluster | Network) -> str:
@@ -90,9 +90,7 @@ def generic_listing(
 
 def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
     """Return a list heading with the record count and the range shown."""
-    heading = (
-        f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).range_text}"
-    )
+    heading = f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).range_text}"
     return heading if records else f"No {noun}s yet."
 
 
@@ -113,7 +111,9 @@ def remove(noun: str, record_id: int, said: str) -> ButtonElement:
     confirm = Confirm(
         f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Cancel"
     )
-    return button("Remove", f"{noun}s_remove", record_id, confirm=confirm, style="danger")
+    return button(
+        "Remove", f"{noun}s_remove", record_id, confirm=confirm, style="danger"
+    )
 
 
 def form(

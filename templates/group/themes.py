@@ -53,7 +53,7 @@ def card(theme_card: ThemeCard, prefix: str = "") -> Post:
     """Show a theme with its actions; ``prefix`` is a confirmation shown first."""
     theme = theme_card.record
     lines = [f"{prefix}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
-    lines += [_used(theme_card.use)]
+    lines += [_usage(theme_card.use)]
     if theme_card.successor:
         lines.append(f"Merged into *{mrkdwn(theme_card.successor.label)}*.")
     text = "\n".join(line for line in lines if line)
@@ -70,7 +70,7 @@ def merged(theme_card: ThemeCard) -> Post:
         "with its practices, recommendations and offers. The old name still works in "
         "links and files. You can undo this until one of the practices is edited."
     )
-    return paragraph(text, _undo(theme_card.record))
+    return paragraph(text, _undo_button(theme_card.record))
 
 
 def removed(theme: Theme) -> Post:
@@ -105,7 +105,7 @@ def merge_form(
     others = {t.slug: t.label for t in themes if t.id != theme.id}
     text = (
         f"Merge *{mrkdwn(theme.label)}* into another theme. This will move: "
-        f"{_used(theme_card.use)} The old name will still work in links and files."
+        f"{_usage(theme_card.use)} The old name will still work in links and files."
     )
     into = forms.menu("into", "Merge into", others, None, required=True)
     return forms.modal(MERGE, state, text, into, title="Merge a theme", submit="Merge")
@@ -121,7 +121,7 @@ def _line(theme_card: ThemeCard) -> str:
     return f"*{mrkdwn(theme.label)}* — {count(theme_card.use.practices, 'practice')}"
 
 
-def _used(use: ThemeUsage) -> str:
+def _usage(use: ThemeUsage) -> str:
     parts = (
         count(use.practices, "practice"),
         count(use.recommendations, "recommendation"),
@@ -134,11 +134,11 @@ def _buttons(theme_card: ThemeCard) -> list[ButtonElement]:
     theme = theme_card.record
     edit = button("Edit", "themes_edit", theme.id)
     if theme_card.successor:
-        return [edit, _undo(theme)]
+        return [edit, _undo_button(theme)]
     merge = button("Merge", ASK_MERGE, theme.id)
     remove = registers.remove("theme", theme.id, f"{theme.label} isn't used anywhere.")
     return [edit, merge] if theme_card.use.is_used else [edit, merge, remove]
 
 
-def _undo(theme: Theme) -> ButtonElement:
+def _undo_button(theme: Theme) -> ButtonElement:
     return button("Undo merge", UNDO, theme.id)

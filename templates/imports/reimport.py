@@ -7,19 +7,19 @@ from bot.domain.common.reimport import RecordChange, TableReimport
 from templates.common.messages import Post, button, paragraph, truncate_list
 from templates.common.text import mrkdwn, truncate
 
-TAKE = "table_take"
-_MOST, _CELL, _SHOWN = 15, 80, 2900
+SAVE = "table_take"
+_MAX_LINES, _MAX_CELL, _MAX_TEXT = 15, 80, 2900
 NO_CHANGES = "This spreadsheet has no changes to import."
 
 
 def preview(name: str, reimport: TableReimport, *, file_id: str, sig_id: int) -> Post:
     """Show a spreadsheet's changes, with a Save button if there are no errors."""
     lines = [mrkdwn(line) for line in _lines(reimport)]
-    text = truncate("\n".join([f"*{mrkdwn(name)}*", *lines]), _SHOWN)
+    text = truncate("\n".join([f"*{mrkdwn(name)}*", *lines]), _MAX_TEXT)
     if reimport.problems or not reimport.changes:
         return paragraph(text)
     value = json.dumps({"f": file_id, "g": sig_id}, separators=(",", ":"))
-    save = button("Save", TAKE, value, style="primary")
+    save = button("Save", SAVE, value, style="primary")
     return paragraph(text, save)
 
 
@@ -30,7 +30,7 @@ def plain_text(name: str, reimport: TableReimport) -> str:
 
 def saved(results: Sequence[str]) -> Post:
     """Report the result of each change."""
-    return paragraph(truncate("\n".join(map(mrkdwn, results)), _SHOWN))
+    return paragraph(truncate("\n".join(map(mrkdwn, results)), _MAX_TEXT))
 
 
 def _lines(reimport: TableReimport) -> Iterator[str]:
@@ -39,13 +39,13 @@ def _lines(reimport: TableReimport) -> Iterator[str]:
             "Nothing has been saved. Please fix the following and upload the "
             "spreadsheet again:"
         )
-        yield from (f"• {problem}" for problem in reimport.problems[:_MOST])
+        yield from (f"• {problem}" for problem in reimport.problems[:_MAX_LINES])
     elif not reimport.changes:
         yield NO_CHANGES
     else:
         lines = [f"• {_describe_change(change)}" for change in reimport.changes]
-        yield from truncate_list(lines, _MOST, "… and {} more.")
-    yield from reimport.notes[:_MOST]
+        yield from truncate_list(lines, _MAX_LINES, "… and {} more.")
+    yield from reimport.notes[:_MAX_LINES]
 
 
 def _describe_change(change: RecordChange) -> str:
@@ -59,4 +59,4 @@ def _describe_change(change: RecordChange) -> str:
 
 
 def _short(text: str) -> str:
-    return truncate(" ".join(text.split()), _CELL) or "(empty)"
+    return truncate(" ".join(text.split()), _MAX_CELL) or "(empty)"

@@ -6,7 +6,7 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.imports.spreadsheets.columns import FIELDS, KEPT, TableKind
+from bot.domain.imports.spreadsheets.columns import EXTRA_PREFIX, FIELDS, TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from templates.common import forms
 from templates.common.files import DeliveryMessages, OutgoingFile
@@ -17,8 +17,8 @@ from templates.common.words import count
 SAVE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
 COLUMNS, FULL = "spreadsheet_columns", "spreadsheet_full"
 WORKING = paragraph("Saving the rows…")
-_SKIP, _HEADING = "-", 100
-_LINES, _SECTION, _PARTS = 10, 2800, 12
+_SKIP, _MAX_HEADING = "-", 100
+_MAX_LINES, _MAX_SECTION, _MAX_PARTS = 10, 2800, 12
 _NEXT_STEPS = {
     TableKind.PRACTICES: "Authors can find their drafts with /practice mine.",
     TableKind.ACTIONS: "See /action list.",
@@ -38,20 +38,24 @@ def preview(
 ) -> Post:
     """Return the preview of a plan, with buttons to save it or change the mapping."""
     texts, parts = [], [*_preview_sections(plan)]
-    is_complete = len(parts) <= _PARTS
-    for head, lines in parts[:_PARTS]:
-        limit = _SECTION // min(len(lines), _LINES + 1) - len("\n• ")
-        escaped = [mrkdwn(line) for line in truncate_list(lines, _LINES)]
-        is_complete &= len(lines) <= _LINES and max(map(utf16_length, escaped)) <= limit
+    is_complete = len(parts) <= _MAX_PARTS
+    for head, lines in parts[:_MAX_PARTS]:
+        limit = _MAX_SECTION // min(len(lines), _MAX_LINES + 1) - len("\n• ")
+        escaped = [mrkdwn(line) for line in truncate_list(lines, _MAX_LINES)]
+        is_complete &= (
+            len(lines) <= _MAX_LINES and max(map(utf16_length, escaped)) <= limit
+        )
         bullets = (f"• {truncate(line, limit)}" for line in escaped)
-        texts.append("\n".join([f"*{truncate(mrkdwn(head), _HEADING)}*", *bullets]))
+        texts.append("\n".join([f"*{truncate(mrkdwn(head), _MAX_HEADING)}*", *bullets]))
     if is_renewed:
         texts.insert(
             0, "That preview was out of date. Please check this one, then save it."
         )
     is_certain = not any(table.is_guess for table in plan.tables)
     value, style = forms.pack_metadata(source), "primary" if is_certain else None
-    save = button(f"Save {count(plan.importable_count, 'row')}", SAVE, value, style=style)
+    save = button(
+        f"Save {count(plan.importable_count, 'row')}", SAVE, value, style=style
+    )
     buttons = [save] if plan.importable_count else []
     buttons += [] if is_complete else [button("Show full preview", FULL, value)]
     hint = "Nothing has been saved yet."
@@ -99,7 +103,7 @@ def saved_message(plan: ImportPlan, result: ImportPlan) -> str:
     rows = zip(plan.rows(), result.rows(), strict=True)
     failed = _row_errors(now for before, now in rows if now.refusal != before.refusal)
     head = f"Saved: {count(result.importable_count, 'row')}{skipped_note}. {next_steps}"
-    return "\n".join([head, *truncate_list(failed, _LINES)])
+    return "\n".join([head, *truncate_list(failed, _MAX_LINES)])
 
 
 def columns_form(
@@ -107,13 +111,17 @@ def columns_form(
 ) -> View:
     """Return the column mapping modal, prefilled with the detected fields."""
     options = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
-    options |= {KEPT: "add to description"} if table.kind is TableKind.PRACTICES else {}
+    options |= (
+        {EXTRA_PREFIX: "add to description"}
+        if table.kind is TableKind.PRACTICES
+        else {}
+    )
     blocks = [
         forms.menu(
             str(at),
-            plain(column.heading, _HEADING) or f"Column {at + 1}",
+            plain(column.heading, _MAX_HEADING) or f"Column {at + 1}",
             options | {_SKIP: "skip"},
-            KEPT if column.is_kept else column.field or _SKIP,
+            EXTRA_PREFIX if column.is_kept else column.field or _SKIP,
         )
         for at, column in enumerate(table.columns)
     ]
@@ -130,7 +138,7 @@ def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
     values, meta = forms.read_values(view), forms.unpack_metadata(view)
     fields = [(values[str(at)] or _SKIP).strip(_SKIP) for at in range(len(values))]
     for at, field in enumerate(fields):
-        if field not in {"", KEPT} and field in fields[:at]:
+        if field not in {"", EXTRA_PREFIX} and field in fields[:at]:
             raise InvalidInputError(
                 {str(at): "Another column already uses this field."}
             )

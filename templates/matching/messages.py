@@ -17,11 +17,11 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
 
 # The text has at most 300 characters, but escaping can make it five times as long.
-_TEXT = 900
-_NAME = 150
+_TEXT_LIMIT = 900
+_NAME_LIMIT = 150
 # Shorter limits for the practice card, which is already long.
-_LINE = 300
-_LINES = 5
+_LINE_LIMIT = 300
+_MAX_LINES = 5
 _EMPTY_LINES = re.compile(r"\n\s*\n")
 VERBS: Mapping[OfferKind, str] = {
     OfferKind.NEED: "is looking for",
@@ -33,7 +33,7 @@ OUR_VERBS: Mapping[OfferKind, str] = {
 }
 YES = "introduction_yes"
 NO = "introduction_no"
-_ANSWERS: Mapping[IntroductionStatus, str] = {
+_STATUS_TEXTS: Mapping[IntroductionStatus, str] = {
     IntroductionStatus.ASKED: (
         "*Would you like an introduction?* If you both say yes, I'll start a direct "
         "message between you. Until then, neither of you will see the other's name, "
@@ -66,12 +66,12 @@ _ANSWERS: Mapping[IntroductionStatus, str] = {
 
 def cluster_name(offer: Offer) -> str:
     """Return the cluster's name as mrkdwn."""
-    return truncate(mrkdwn(offer.cluster_name), _NAME)
+    return truncate(mrkdwn(offer.cluster_name), _NAME_LIMIT)
 
 
-def quoted(offer: Offer) -> str:
+def quote(offer: Offer) -> str:
     """Return the text as a quotation."""
-    text = truncate(mrkdwn(_EMPTY_LINES.sub("\n", offer.text)), _TEXT)
+    text = truncate(mrkdwn(_EMPTY_LINES.sub("\n", offer.text)), _TEXT_LIMIT)
     return "> " + text.replace("\n", "\n> ")
 
 
@@ -84,36 +84,36 @@ def details_line(offer: Offer) -> str:
         if offer.practice_number
         else "",
     ]
-    return truncate(" · ".join(part for part in parts if part), _NAME)
+    return truncate(" · ".join(part for part in parts if part), _NAME_LIMIT)
 
 
-def on_practice(offers: Sequence[Offer]) -> str:
+def practice_offers(offers: Sequence[Offer]) -> str:
     """List a practice's offers and requests for its card, one per line."""
     lines = [
         (
             f"• {cluster_name(offer)} {VERBS[offer.kind]}: "
-            f"{truncate(mrkdwn(offer.text), _LINE)} (until {long_date(offer.until)})"
+            f"{truncate(mrkdwn(offer.text), _LINE_LIMIT)} (until {long_date(offer.until)})"
         )
         for offer in offers
     ]
-    lines = truncate_list(lines, _LINES, "… and {} more: `/sig offer list`")
+    lines = truncate_list(lines, _MAX_LINES, "… and {} more: `/sig offer list`")
     return "\n".join(("*Offers and requests*", *lines))
 
 
 def offer_text(offer: Offer) -> str:
     """Return the cluster, details and text of an offer or request."""
     head = f"*{cluster_name(offer)}* {VERBS[offer.kind]}"
-    return f"{head} ({details_line(offer)}):\n{quoted(offer)}"
+    return f"{head} ({details_line(offer)}):\n{quote(offer)}"
 
 
 def introduction_request(request: IntroductionRequest) -> Post:
     """Ask one side whether they want an introduction, or show its current status."""
     other = request.other
-    ours = f"{OUR_VERBS[request.side]}:\n{quoted(request.own)}"
+    ours = f"{OUR_VERBS[request.side]}:\n{quote(request.own)}"
     their_heading = f"{cluster_name(other)} {VERBS[other.kind]}"
-    theirs = f"*{their_heading}* ({details_line(other)}):\n{quoted(other)}"
-    status = _ANSWERS[request.status]
-    text = f"{status} {their_heading}:\n{quoted(other)}"
+    theirs = f"*{their_heading}* ({details_line(other)}):\n{quote(other)}"
+    status = _STATUS_TEXTS[request.status]
+    text = f"{status} {their_heading}:\n{quote(other)}"
     return Post.of(f"{ours}\n{theirs}", status, _buttons(request), text=text)
 
 
@@ -135,7 +135,7 @@ def introduction(agreed: AgreedIntroduction) -> Post:
 
 def direct_introduction(intro: DirectIntroduction) -> Post:
     """Tell one side of an agreed introduction how to contact the other."""
-    ours = f"{OUR_VERBS[intro.own.kind]}:\n{quoted(intro.own)}"
+    ours = f"{OUR_VERBS[intro.own.kind]}:\n{quote(intro.own)}"
     theirs = offer_text(intro.other)
     if intro.other_user is None:
         headline = (

@@ -37,7 +37,7 @@ _KINDS: Mapping[str, str] = {
     OfferKind.OFFER: "Offer: we can provide something",
 }
 _PRINT = {"print": "It may be listed in the white paper's annex."}
-_PRINTED = {
+_PRINT_HINT = {
     "print": "Only your organisation is named. You can untick this at any time."
 }
 _TEXT_HINT = (
@@ -58,13 +58,13 @@ MATCHES = "match"
 INTRODUCE = "match_introduce"
 PAGE = 6
 MATCH_PAGE = 4
-_NAMES: Mapping[OfferFilter, str] = {
+_FILTER_LABELS: Mapping[OfferFilter, str] = {
     OfferFilter.OURS: "Ours",
     OfferFilter.ALL: "All",
     OfferFilter.NEEDS: "Requests",
     OfferFilter.OFFERS: "Offers",
 }
-_HEADS: Mapping[OfferFilter, str] = {
+_HEADINGS: Mapping[OfferFilter, str] = {
     OfferFilter.OURS: "Your cluster's offers and requests",
     OfferFilter.ALL: "All open offers and requests",
     OfferFilter.NEEDS: "Open requests",
@@ -142,7 +142,7 @@ def offer_modal(
             "White paper",
             _PRINT,
             _PRINT if values.may_print else (),
-            descriptions=_PRINTED,
+            descriptions=_PRINT_HINT,
         ),
     ]
     title = "Edit offer or request" if state.offer_id else "New offer or request"
@@ -195,7 +195,7 @@ def _warnings(contacts: Sequence[str], newer: Offer | None) -> list[str]:
     if newer is not None:
         notes.append(
             ":warning: *Someone else saved a different text while you were "
-            f"editing:*\n{messages.quoted(newer)}\nYour text is below. Select *Save* "
+            f"editing:*\n{messages.quote(newer)}\nYour text is below. Select *Save* "
             "to replace theirs."
         )
     if contacts:
@@ -223,7 +223,7 @@ def listing(
     """List one page of offers and requests; ``notice`` confirms the last action."""
     page = pagination.ListPage(entries, position.offset, PAGE)
     current = OfferListPosition(filter=position.filter, offset=page.first)
-    head = f"*{_HEADS[position.filter]}:* {_counted(page)}"
+    head = f"*{_HEADINGS[position.filter]}:* {_page_range(page)}"
     if not entries:
         head += " Select *New* to add one."
     rows = [_row(entry, current) for entry in page.entries]
@@ -277,7 +277,7 @@ def matches(
         ).strip()
         return paragraph(text, button("New offer or request", NEW))
     page = pagination.ListPage(offer_matches, offset, MATCH_PAGE)
-    head = f"*Matching offers and requests:* {_counted(page)}"
+    head = f"*Matching offers and requests:* {_page_range(page)}"
     rows = [_pair(match, page.first) for match in page.entries]
     text = f"{notice} {head}".strip()
     return Post.of(notice, head, rows, page.buttons(MATCHES), text=text)
@@ -311,7 +311,7 @@ def _value(offer_id: int, position: OfferListPosition) -> str:
     return f"{offer_id}:{position.filter}:{position.offset}"
 
 
-def _counted(page: pagination.ListPage[Any]) -> str:
+def _page_range(page: pagination.ListPage[Any]) -> str:
     if len(page.entries) == page.total:
         return f"{page.total or 'none yet'}."
     return f"{page.first + 1} to {page.first + len(page.entries)} of {page.total}."
@@ -326,7 +326,7 @@ def _filters(offer_filter: OfferFilter) -> list[Block]:
             0,
             style="primary" if choice is offer_filter else None,
         )
-        for choice, name in _NAMES.items()
+        for choice, name in _FILTER_LABELS.items()
     ]
     return row(*buttons, button("New", NEW))
 

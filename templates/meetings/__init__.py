@@ -19,7 +19,7 @@ _HOUR = 60
 _NTH = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last"}
 
 
-def named(meeting: Meeting) -> str:
+def bold_title(meeting: Meeting) -> str:
     """Return the meeting's reference and title in bold."""
     return f"*{meeting.ref}: {truncate(mrkdwn(meeting.title), _TITLE)}*"
 

@@ -65,12 +65,17 @@ def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     """Return a meeting in a few lines of mrkdwn: its name, time and place."""
     when = meetings.when(meeting, reader=reader)
-    return "\n".join((meetings.named(meeting), when, meetings.where(meeting)))
+    return "\n".join((meetings.bold_title(meeting), when, meetings.where(meeting)))
 
 
-def listing(meetings_list: MeetingList, *, offset: int = 0, reader: str | None = None) -> Post:
+def listing(
+    meetings_list: MeetingList, *, offset: int = 0, reader: str | None = None
+) -> Post:
     """Return one page of the list. ``reader`` is the reader's time zone."""
-    page, period = pagination.ListPage(meetings_list.meetings, offset), meetings_list.filter
+    page, period = (
+        pagination.ListPage(meetings_list.meetings, offset),
+        meetings_list.filter,
+    )
     return Post.of(
         f"*{_HEADINGS[period]}:* {page.total}{page.range_text}",
         [

@@ -26,7 +26,7 @@ from templates.common.words import count, long_date
 INVITE = "guests_invite"
 END = "guests_end"
 FORM = "guests_form"
-_SHOWN = 30
+_MAX_ROWS = 30
 _MEETINGS_LIMIT = 200
 EMAIL_DISABLED = paragraph(
     "Email isn't set up here. Your Convenor administrator can turn it on with the "
@@ -47,7 +47,7 @@ _INTRO = (
 )
 
 
-def listed(guest_list: EmailGuestList) -> Post:
+def listing(guest_list: EmailGuestList) -> Post:
     """List the guests that the reader has invited by email."""
     group = mrkdwn(guest_list.sig.name)
     total = len(guest_list.guests)
@@ -56,10 +56,12 @@ def listed(guest_list: EmailGuestList) -> Post:
     else:
         text = f"No one has been invited to {group} by email yet."
     rows: list[Content] = []
-    for guest in guest_list.guests[:_SHOWN]:
-        end = button("Remove guest", END, guest_list.sig.id, guest.person_id, confirm=_END)
+    for guest in guest_list.guests[:_MAX_ROWS]:
+        end = button(
+            "Remove guest", END, guest_list.sig.id, guest.person_id, confirm=_END
+        )
         rows += _line(guest), row(end, block_id=f"guest_{guest.person_id}")
-    more = f"_{total - _SHOWN} more not shown._" if total > _SHOWN else ""
+    more = f"_{total - _MAX_ROWS} more not shown._" if total > _MAX_ROWS else ""
     invite = button("Invite by email", INVITE, guest_list.sig.id, style="primary")
     return Post.of(text, rows, more, invite)
 

@@ -52,7 +52,7 @@ rsvp_reminder = _card("*Is your cluster attending {}?*")
 
 def superseded(meeting: Meeting) -> Post:
     """Replace an outdated message with the meeting's current status."""
-    name = meetings.named(meeting)
+    name = meetings.bold_title(meeting)
     if meeting.is_cancelled:
         return _post(f"{name} has been cancelled (see below).")
     return _post(
@@ -80,7 +80,7 @@ def series(notice: SeriesAnnouncement) -> Post:
     lines += meetings.recurrence_notes(notice.series)
     if replaced and (reason := notice.meetings[0].note):
         lines.append(mrkdwn(reason))
-    return _post(*lines, *_listed(notice.meetings))
+    return _post(*lines, *_meeting_lines(notice.meetings))
 
 
 def series_ended(notice: SeriesAnnouncement) -> Post:
@@ -94,7 +94,10 @@ def series_ended(notice: SeriesAnnouncement) -> Post:
     if notice.cancelled:
         reason = mrkdwn(notice.cancelled[0].cancelled_reason)
         lines += [reason] if reason else []
-        lines += ["These meetings have been cancelled:", *_listed(notice.cancelled)]
+        lines += [
+            "These meetings have been cancelled:",
+            *_meeting_lines(notice.cancelled),
+        ]
     return _post(*lines)
 
 
@@ -102,7 +105,7 @@ def holiday_question(question: HolidayQuestion) -> Post:
     """Ask a chair about a meeting on a public holiday."""
     meeting = question.meeting
     text = (
-        f"{meetings.named(meeting)} ({meetings.local_start(meeting)}) falls on a "
+        f"{meetings.bold_title(meeting)} ({meetings.local_start(meeting)}) falls on a "
         f"public holiday: {meetings.holidays(question.holidays)}. What would you like "
         "to do?"
     )
@@ -117,11 +120,11 @@ def holiday_resolved(meeting: Meeting) -> Post:
     """Replace the holiday question with its outcome."""
     if meeting.is_cancelled:
         return _post(
-            f"{meetings.named(meeting)} ({meetings.local_start(meeting)}) has been "
+            f"{meetings.bold_title(meeting)} ({meetings.local_start(meeting)}) has been "
             "cancelled."
         )
     return _post(
-        f"{meetings.named(meeting)} will be on {meetings.local_start(meeting)}."
+        f"{meetings.bold_title(meeting)} will be on {meetings.local_start(meeting)}."
     )
 
 
@@ -130,10 +133,10 @@ def scheduled(result: ScheduledMeetings, *, reader: str | None = None) -> Post:
     if result.series is not None:
         lines = [
             f"Saved. The series repeats {meetings.recurrence(result.series)}.",
-            *_listed(result.meetings, reader),
+            *_meeting_lines(result.meetings, reader),
         ]
     elif result.meetings:
-        lines = ["Saved.", *_listed(result.meetings, reader)]
+        lines = ["Saved.", *_meeting_lines(result.meetings, reader)]
     else:
         lines = [
             "This has already been scheduled. You'll find it under `/meeting list`."
@@ -179,11 +182,11 @@ def ended(result: MeetingChange, *, reader: str | None = None) -> Post:
         )
     return _post(
         "The series has ended. These meetings have been cancelled:",
-        *_listed(result.cancelled, reader),
+        *_meeting_lines(result.cancelled, reader),
     )
 
 
-def _listed(entries: Sequence[Meeting], reader: str | None = None) -> list[str]:
+def _meeting_lines(entries: Sequence[Meeting], reader: str | None = None) -> list[str]:
     """Return one line per meeting. ``reader`` is the only reader's time zone."""
     return [
         f"• *{m.ref}* {meetings.when(m, reader=reader, both='{1} ({0})')}"

@@ -11,7 +11,7 @@ from bot.domain.meetings.rsvps import (
     REPRESENTED_LIMIT,
     PersonReply,
     RsvpView,
-    account_of,
+    substitute_user_id,
 )
 from templates.common import forms, pagination
 from templates.common.forms import RecordModalState
@@ -20,12 +20,12 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 
 YES = "rsvp_yes"
-WHO = "rsvp_who"
+SUBSTITUTE_FORM = "rsvp_who"
 FEATURE = "rsvps"
 PEOPLE = "rsvp_people"
 ANSWERS = {f"rsvp_{answer}": answer for answer in Rsvp}
 # For each reply: the button label, and its second- and third-person wording.
-_WORDS = {
+_WORDING = {
     Rsvp.YES: ("Attending", "You're attending", "is attending"),
     Rsvp.MAYBE: ("Maybe", "You might attend", "might attend"),
     Rsvp.NO: ("Not attending", "You're not attending", "isn't attending"),
@@ -43,7 +43,7 @@ def buttons(meeting: Meeting) -> ActionsBlock:
     """Return the RSVP buttons for a meeting."""
     value = meeting.id
     elements = [
-        button(_WORDS[reply][0], action, value) for action, reply in ANSWERS.items()
+        button(_WORDING[reply][0], action, value) for action, reply in ANSWERS.items()
     ]
     return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
 
@@ -86,12 +86,12 @@ def own_reply(answer: Rsvp | None, represented_by: str) -> str:
     """Describe the reader's own reply."""
     if answer is None:
         return "You haven't replied yet."
-    return f"{_WORDS[answer][1].format(_substitute(represented_by))}."
+    return f"{_WORDING[answer][1].format(_substitute(represented_by))}."
 
 
 def _substitute(represented_by: str) -> str:
     """Return the substitute as a mention or an escaped name."""
-    user_id = account_of(represented_by)
+    user_id = substitute_user_id(represented_by)
     return f"<@{user_id}>" if user_id else mrkdwn(represented_by) or "a colleague"
 
 
@@ -110,7 +110,7 @@ def quorum_result(quorum_count: QuorumCount) -> str:
 def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
     """Ask for the substitute: a Slack user or a free-text name."""
     meeting, current = replies.meeting, replies.own_represented_by
-    user_id = account_of(current)
+    user_id = substitute_user_id(current)
     intro = (
         f"Who's attending *{meeting.ref}* {mrkdwn(meeting.title)} in your place? Your "
         "cluster will count as represented."
@@ -126,7 +126,7 @@ def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
             hint="For example, our innovation manager. Group members can see this.",
         ),
     )
-    return forms.modal(WHO, state, blocks, title="Send a substitute")
+    return forms.modal(SUBSTITUTE_FORM, state, blocks, title="Send a substitute")
 
 
 def answered(replies: RsvpView) -> Post:
@@ -138,7 +138,9 @@ def answered(replies: RsvpView) -> Post:
 
 def status(replies: RsvpView) -> Post:
     """Show the reader's own reply and how many clusters are expected."""
-    return _status_post(own_reply(replies.own_reply, replies.own_represented_by), replies)
+    return _status_post(
+        own_reply(replies.own_reply, replies.own_represented_by), replies
+    )
 
 
 def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
@@ -173,7 +175,7 @@ def _status_post(text: str, replies: RsvpView) -> Post:
 def _line(guest: PersonReply) -> str:
     name = f"<@{guest.user_id}>" if guest.user_id else mrkdwn(guest.role)
     affiliation = mrkdwn(guest.cluster or guest.role)
-    reply = _WORDS[guest.answer][2].format(_substitute(guest.represented_by))
+    reply = _WORDING[guest.answer][2].format(_substitute(guest.represented_by))
     return truncate(f"• {name} ({affiliation}) {reply}", _LINE)
 
 

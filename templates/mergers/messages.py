@@ -48,10 +48,10 @@ _PAST: Mapping[SuccessionKind, str] = {
     SuccessionKind.RENAME: "{old} was renamed {new}",
     SuccessionKind.REPLACEMENT: "{new} replaced {old}",
 }
-_SHOWN = 12
+_MAX_NAMES = 12
 UNDO = "succession_undo"
-BEFORE, AFTER = pagination.paging_action_ids("succession")
-PAGE = 8
+PREVIOUS, NEXT = pagination.paging_action_ids("succession")
+PAGE_SIZE = 8
 USAGE = (
     "Use `/sig merge` to merge, split, rename or replace clusters, and `/sig merge "
     "list` to see past changes or undo one."
@@ -64,7 +64,7 @@ _VOTES = {
         "the chair or secretariat which one you represent now."
     ),
 }
-_NOTE = 400
+_MAX_NOTE = 400
 
 
 def headline(preview: SuccessionPreview) -> str:
@@ -85,7 +85,7 @@ def change_summary(succession: Succession) -> str:
 
 def names(items: Sequence[str]) -> str:
     """Join escaped names into a list, truncating a long one with a count."""
-    return series(truncate_list([*map(mrkdwn, items)], _SHOWN, "{} others"))
+    return series(truncate_list([*map(mrkdwn, items)], _MAX_NAMES, "{} others"))
 
 
 def consequences(preview: SuccessionPreview) -> Iterator[str]:
@@ -213,11 +213,11 @@ def listing(page: SuccessionPage, *, sig_id: int) -> Post:
         undo = _undo_button(item.succession, sig_id) if item.can_undo else None
         rows.append(section(line, undo))
     paging = pagination.paging_buttons(
-        (BEFORE, AFTER),
+        (PREVIOUS, NEXT),
         page.offset,
         page.total,
         value=lambda at: f"{sig_id}:{at}",
-        size=PAGE,
+        size=PAGE_SIZE,
         names=("Newer", "Older"),
     )
     return Post.of(head, rows, paging, text=fallback_text(head, *lines))
@@ -230,7 +230,7 @@ def _line(item: SuccessionEntry) -> str:
     if succession.undone_at is not None:
         text = f"~{name}~ (undone): {change_summary(succession)}."
     if succession.note:
-        text += f"\n{truncate(mrkdwn(succession.note), _NOTE)}"
+        text += f"\n{truncate(mrkdwn(succession.note), _MAX_NOTE)}"
     if item.obstacle:
         text += f"\n_{mrkdwn(item.obstacle)}_"
     return text

@@ -16,7 +16,7 @@ from bot.domain.mergers import (
     MAX_PREDECESSORS,
     OpenAction,
     SuccessionPreview,
-    normalised,
+    normalise_plan,
 )
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
@@ -35,14 +35,14 @@ _NOBODY = "nobody"
 # A view's metadata holds only 3,000 characters, so the input has to be short.
 _MAX_NEW = 500
 # https://docs.slack.dev/reference/block-kit/block-elements/checkboxes-element
-_BOXES = 10
+_MAX_CHECKBOXES = 10
 _MAX_ACTIONS = 80
 _FIRST_NOTE = "*Step 1 of 2.* Nothing will change yet. You'll see a preview first."
 _CHANGED = (
     ":warning: Something in the group changed while this was open, so nothing has "
     "been saved. Please check the updated preview."
 )
-_PLANNED = {
+_PLAN_KEYS = {
     "kind": "k",
     "predecessors": "p",
     "successors": "s",
@@ -149,7 +149,7 @@ def step_2(
         _CHANGED if is_changed else "",
         f"*Step 2 of 2.* {headline(preview)}",
         text if utf16_length(text) <= SECTION_LIMIT else lines,
-        _heir(state.plan, preview),
+        _heir_menu(state.plan, preview),
         _actions(state.plan, preview.assets.actions),
         forms.text(
             "note", "Note", state.plan.note, limit=MAX_NOTE, lines=True, hint=hint
@@ -160,7 +160,7 @@ def step_2(
     return _modal(STEP_2, state, blocks, title=name, submit=_SUBMIT[preview.kind])
 
 
-def _heir(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
+def _heir_menu(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
     """For a split, ask which cluster inherits the items that need a single owner."""
     if preview.kind is not SuccessionKind.SPLIT:
         return []
@@ -174,8 +174,8 @@ def _heir(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
 def _actions(plan: SuccessionPlan, actions: Sequence[OpenAction]) -> Iterable[Block]:
     """Return checkboxes for the open actions to transfer, all ticked by default."""
     visible = actions[:_MAX_ACTIONS]
-    for index, first in enumerate(range(0, len(visible), _BOXES)):
-        yield _boxes(index, visible[first : first + _BOXES], plan)
+    for index, first in enumerate(range(0, len(visible), _MAX_CHECKBOXES)):
+        yield _checkboxes(index, visible[first : first + _MAX_CHECKBOXES], plan)
     if len(actions) > len(visible):
         rest = len(actions) - len(visible)
         yield forms.note(
@@ -183,7 +183,7 @@ def _actions(plan: SuccessionPlan, actions: Sequence[OpenAction]) -> Iterable[Bl
         )
 
 
-def _boxes(
+def _checkboxes(
     index: int, actions: Sequence[OpenAction], plan: SuccessionPlan
 ) -> InputBlock:
     return forms.checkboxes(
@@ -207,7 +207,7 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 def read(view: Mapping[str, Any]) -> MergerModalState:
     """Read the modal's state, merged with this step's input."""
     meta, inputs = forms.unpack_metadata(view), forms.read_values(view)
-    values = {name: meta.get(letter) for name, letter in _PLANNED.items()}
+    values = {name: meta.get(letter) for name, letter in _PLAN_KEYS.items()}
     if view.get("callback_id") == STEP_1:
         values |= inputs | {"new": (inputs["new"] or "").splitlines()}
     else:
@@ -225,7 +225,7 @@ def read(view: Mapping[str, Any]) -> MergerModalState:
         left=frozenset(values["left"] or ()),
         heir=None if heir in {None, _NOBODY} else int(heir),
     )
-    return replace(MergerModalState.read(view), plan=normalised(plan))
+    return replace(MergerModalState.read(view), plan=normalise_plan(plan))
 
 
 def _unticked(view: Mapping[str, Any], inputs: Mapping[str, Any]) -> set[int]:
@@ -247,6 +247,6 @@ def _modal(
     submit: str,
 ) -> View:
     plan, day = state.plan, state.plan.effective_on
-    meta = state.meta() | forms.to_short_keys(plan, _PLANNED)
+    meta = state.meta() | forms.to_short_keys(plan, _PLAN_KEYS)
     meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

@@ -33,7 +33,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, plain, truncate
 from templates.common.words import count, long_date
-from templates.minutes.document import pieces
+from templates.minutes.document import split_mrkdwn
 from templates.minutes.live import MINUTES, name_of
 from templates.minutes.requests import add_button
 
@@ -41,9 +41,9 @@ EDIT = "minutes_edit"
 UPLOAD = "minutes_upload"
 CIRCULATE = "minutes_circulate"
 APPROVE = "minutes_approve"
-RIGHT = "minutes_right"
+CONFIRM = "minutes_right"
 CORRECT = "minutes_correct"
-SETTLE = "minutes_settle"
+RESOLVE = "minutes_settle"
 VERSIONS = "minutes_versions"
 RESTORE = "minutes_restore"
 FILES = "minutes_files"
@@ -86,12 +86,12 @@ _STATES = {
     MinutesStatus.APPROVED: "Approved",
 }
 # Slack refuses a message whose blocks have more than about 13,000 characters.
-_SHOWN = 3
-_VERSIONS = 10
-_SHORT = 300
-_PIECE = 2800
-_THEIRS = 2500
-_LABEL = 60
+_MAX_PIECES = 3
+_MAX_VERSIONS = 10
+_MAX_EXCERPT = 300
+_PIECE_LENGTH = 2800
+_MAX_CONFLICT_TEXT = 2500
+_MAX_LABEL = 60
 _PART = "part_"
 
 
@@ -107,20 +107,22 @@ def card(
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
     more = "_Select Download to read the rest._"
     content: list[Content] = [
-        truncate_list(pieces(_untitled(text), _PIECE), _SHOWN, more)
+        truncate_list(
+            split_mrkdwn(_strip_title(text), _PIECE_LENGTH), _MAX_PIECES, more
+        )
     ]
     for item in record.corrections[:5] if may_write else ():
         content.append(
-            f":pencil: *Suggested correction:* {truncate(mrkdwn(item.text), _SHORT)}"
+            f":pencil: *Suggested correction:* {truncate(mrkdwn(item.text), _MAX_EXCERPT)}"
         )
-        content += row(button("Mark as resolved", SETTLE, item.id))
+        content += row(button("Mark as resolved", RESOLVE, item.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
     return Post.of(head, content, row(*buttons[:5]), buttons[5:])
 
 
-def _untitled(text: str) -> str:
+def _strip_title(text: str) -> str:
     """Strip the title, which the message already shows."""
     return text.partition("\n")[2] if text.startswith("# Minutes of M-") else text
 
@@ -161,7 +163,7 @@ def _buttons(
 
 
 def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:
-    yield button("Looks good", RIGHT, _value(record))
+    yield button("Looks good", CONFIRM, _value(record))
     yield button("Suggest a correction", CORRECT, _value(record))
 
 
@@ -170,7 +172,7 @@ def _value(record: MinutesSource) -> str:
     return f"{record.meeting.number}:{record.revision}"
 
 
-def public(loaded: tuple[MinutesSource, int]) -> Post:
+def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     """Render circulated minutes for the channel, or their approval."""
     record, revision = loaded
     title = f"*Minutes of {name_of(record.meeting)}*"
@@ -179,11 +181,11 @@ def public(loaded: tuple[MinutesSource, int]) -> Post:
         return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
     body = "".join(v.body for v in record.versions if v.revision == revision)
-    parts = pieces(_untitled(body), _PIECE)
-    last = "_Select Read minutes to see the rest._" if len(parts) > _SHOWN else ""
+    parts = split_mrkdwn(_strip_title(body), _PIECE_LENGTH)
+    last = "_Select Read minutes to see the rest._" if len(parts) > _MAX_PIECES else ""
     if revision != record.revision:
         last = "_There's a newer version. Select Read minutes to see it._"
-    return Post.of(lead, parts[:_SHOWN], last, _feedback_buttons(record), read)
+    return Post.of(lead, parts[:_MAX_PIECES], last, _feedback_buttons(record), read)
 
 
 def correction(feedback: MinutesFeedback) -> Post:
@@ -192,14 +194,14 @@ def correction(feedback: MinutesFeedback) -> Post:
     suggestion = mrkdwn(feedback.text)
     read = button("Open minutes", MINUTES, feedback.meeting, feedback.sig_id)
     return Post.of(
-        text, suggestion, read, text=f"{text} {truncate(suggestion, _SHORT)}"
+        text, suggestion, read, text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}"
     )
 
 
 def versions(record: MinutesSource) -> Post:
     """List the versions, newest first, with restore buttons."""
     meeting, content = record.meeting, list[Content]()
-    for v in record.versions[::-1][:_VERSIONS]:
+    for v in record.versions[::-1][:_MAX_VERSIONS]:
         when = f", {long_date(v.made_at.date())}" if v.made_at else ""
         reason = f": {mrkdwn(v.reason)}" if v.reason else ""
         size = f"{len(v.body)} characters"
@@ -280,7 +282,7 @@ def sending(record: MinutesSource) -> DeliveryMessages:
     )
 
 
-def canvas_made(record: MinutesSource, *, is_shared: bool) -> Post:
+def canvas_created(record: MinutesSource, *, is_shared: bool) -> Post:
     """Say where to find the canvas. ``is_shared`` means it is the channel's canvas."""
     where = "You'll find it under Files in Slack."
     if is_shared:
@@ -305,9 +307,9 @@ def text_form(
     blocks: list[Content] = []
     if newer is not None:
         blocks.append(_CONFLICT.format(newer.revision))
-        blocks.append(mrkdwn(truncate(newer.body, _THEIRS)))
+        blocks.append(mrkdwn(truncate(newer.body, _MAX_CONFLICT_TEXT)))
     for number, part in enumerate((*rules.split(text), "")):
-        label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _LABEL)
+        label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
         name, label = f"{_PART}{number}", label if part else "New section"
         blocks.append(

@@ -18,7 +18,7 @@ from bot.domain.minutes import (
     MinutesCoverage,
     MinutesSource,
     Note,
-    spaced,
+    normalise_spacing,
 )
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
@@ -39,11 +39,11 @@ _PRESENT = "## Present"
 _LATE = "## Later additions"
 _NOTHING = "*Nothing was recorded.*"
 # Except where it would start a character reference (CommonMark 0.31, 6.2).
-_LONE_AND = re.compile(r"&amp;(?!#?\w+;)")
+_LONE_AMPERSAND = re.compile(r"&amp;(?!#?\w+;)")
 _DEEP = re.compile(r"(?m)^#{4,6} ")
 _HEADING = re.compile(r"#{1,6} +(?P<title>.+)")
 _BULLET = re.compile(r"[-*+] +(?P<text>.+)")
-_ASIDE = re.compile(r"\*(?P<text>[^*]+)\*")
+_ITALIC_LINE = re.compile(r"\*(?P<text>[^*]+)\*")
 _STYLED = re.compile(
     r"\*\*(?P<bold>[^*]+)\*\*|(?<![\w*])\*(?=\S)(?P<italic>[^*]*[^\s*])\*(?![\w*])"
 )
@@ -55,7 +55,7 @@ def text_of(record: MinutesSource) -> str:
     if newest is None:
         return generate(record)
     late = _later_additions(record, newest.takes_in)
-    return spaced("\n\n".join([newest.body, *late]))
+    return normalise_spacing("\n\n".join([newest.body, *late]))
 
 
 def generate(record: MinutesSource) -> str:
@@ -79,7 +79,7 @@ def generate(record: MinutesSource) -> str:
             "## Completed since the last meeting",
             _bullets(map(_done, record.read_out)),
         ]
-    return spaced("\n\n".join(parts))
+    return normalise_spacing("\n\n".join(parts))
 
 
 def compose(record: MinutesSource, notes: str) -> str:
@@ -111,7 +111,7 @@ def compose(record: MinutesSource, notes: str) -> str:
             "## Notes from Slack" if notes else "## Notes",
             *_notes(record.notes, meeting),
         ]
-    return spaced("\n\n".join(parts))
+    return normalise_spacing("\n\n".join(parts))
 
 
 def _head(record: MinutesSource) -> tuple[str, str]:
@@ -125,7 +125,7 @@ def _block(text: str) -> str:
 
     A lone ``&`` is left unescaped, which is safe and easier to edit.
     """
-    return _LONE_AND.sub("&", markdown_block(text))
+    return _LONE_AMPERSAND.sub("&", markdown_block(text))
 
 
 def _when(meeting: Meeting) -> str:
@@ -268,7 +268,7 @@ def _line(line: str) -> str:
     text = line.strip()
     if heading := _HEADING.fullmatch(text):
         return f"*{_plain(heading['title'])}*"
-    if italic := _ASIDE.fullmatch(text):
+    if italic := _ITALIC_LINE.fullmatch(text):
         return f"_{_plain(italic['text'])}_"
     if bullet := _BULLET.fullmatch(text):
         return f"{line[: len(line) - len(line.lstrip())]}• {_inline(bullet['text'])}"
@@ -293,6 +293,6 @@ def _plain(text: str) -> str:
     return mrkdwn(html.unescape(text))
 
 
-def pieces(markdown: str, limit: int) -> list[str]:
+def split_mrkdwn(markdown: str, limit: int) -> list[str]:
     """Split the text at line breaks into pieces that fit, truncating long lines."""
     return pack_lines(to_mrkdwn(markdown).split("\n"), limit)

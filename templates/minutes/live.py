@@ -62,11 +62,11 @@ _CONFLICT = (
     ":warning: Someone else has just edited this note. It now reads: {}\nSave again "
     "to keep your version."
 )
-_NOTES = 8
-_LINE = 300
-_SHOWN = 2500
-_SHORT = 280
-_TITLE = 200
+_MAX_NOTES = 8
+_MAX_LINE = 300
+_MAX_CONFLICT_TEXT = 2500
+_MAX_EXCERPT = 280
+_MAX_TITLE = 200
 
 
 def thread_header(record: MinutesSource) -> Post:
@@ -74,7 +74,7 @@ def thread_header(record: MinutesSource) -> Post:
     meeting, value = record.meeting, record.meeting.number
     if meeting.status is MeetingStatus.HELD:
         text = f"*{name_of(meeting)}* has ended. The notes are in this thread."
-        return paragraph(text, *_after(meeting))
+        return paragraph(text, *_follow_up_buttons(meeting))
     text = (
         f"*{name_of(meeting)}* has started. To take notes, reply in this thread (for "
         "example, “Action: Anna to send the slides by Friday”) or use the buttons. "
@@ -92,33 +92,33 @@ def thread_header(record: MinutesSource) -> Post:
     )
 
 
-def _after(meeting: Meeting) -> list[ButtonElement]:
+def _follow_up_buttons(meeting: Meeting) -> list[ButtonElement]:
     value = meeting.number
     return [button("Minutes", MINUTES, value), button("Add note", NOTE, value)]
 
 
-def noted_in_thread(saved: SavedNote) -> Post:
+def thread_note(saved: SavedNote) -> Post:
     """Render a note for the thread, without naming its author."""
     note, agenda = saved.note, saved.meeting.agenda
     topic = next((item.title for item in agenda if item.id == note.agenda_item_id), "")
-    lead = f":memo: _{mrkdwn(truncate(topic, _TITLE))}_\n" if topic else ":memo: "
+    lead = f":memo: _{mrkdwn(truncate(topic, _MAX_TITLE))}_\n" if topic else ":memo: "
     body = mrkdwn(note.text)
     change = button("Edit", NOTE_CHANGE, note.id)
     text = lead + truncate(body, SECTION_LIMIT - 300)
-    return Post.of(text, change, text=truncate(f":memo: {body}", _SHORT))
+    return Post.of(text, change, text=truncate(f":memo: {body}", _MAX_EXCERPT))
 
 
 def closing_summary(record: MinutesSource) -> Post:
     """Summarise what was recorded when a meeting ends, as the basis of the minutes."""
     meeting = record.meeting
     text = f"*{name_of(meeting)}* has ended. Here's what has been recorded so far."
-    notes = [f"• {mrkdwn(truncate(note.text, _SHORT))}" for note in record.notes]
+    notes = [f"• {mrkdwn(truncate(note.text, _MAX_EXCERPT))}" for note in record.notes]
     parts = {
         "Agenda": [*_agenda(meeting)],
         "Decisions": [*map(decision_line, record.decisions)],
         "Actions": [*map(_action, record.actions)],
         "Completed since the last meeting": [*map(_done, record.read_out)],
-        "Notes": truncate_list(notes, _NOTES, "_and {} more in the minutes_"),
+        "Notes": truncate_list(notes, _MAX_NOTES, "_and {} more in the minutes_"),
     }
     quorum = [quorum_line(record.present)] if has_vote(meeting) else []
     lines = [text, "", *_present(record.present), *quorum, ""]
@@ -126,7 +126,9 @@ def closing_summary(record: MinutesSource) -> Post:
         lines += [f"*{heading}*", *entries, ""] if entries else []
     if not any(parts[name] for name in ("Decisions", "Actions", "Notes")):
         lines.append("_Nothing so far. The minutes will follow._")
-    return Post(text=text, blocks=blocks_of(pack_lines(lines)[:40], _after(meeting)))
+    return Post(
+        text=text, blocks=blocks_of(pack_lines(lines)[:40], _follow_up_buttons(meeting))
+    )
 
 
 def started(meeting: Meeting) -> Post:
@@ -143,7 +145,7 @@ def ended(meeting: Meeting) -> Post:
         f"{meeting.ref} has ended and I've posted a summary. You can add your own "
         "notes, or circulate the minutes as they are."
     )
-    return paragraph(text, *_after(meeting))
+    return paragraph(text, *_follow_up_buttons(meeting))
 
 
 def note_saved(saved: SavedNote) -> Post:
@@ -180,7 +182,9 @@ def note_form(
     )
     warning = None
     if stored and unsaved:
-        warning = forms.note(_CONFLICT.format(mrkdwn(truncate(stored.text, _SHOWN))))
+        warning = forms.note(
+            _CONFLICT.format(mrkdwn(truncate(stored.text, _MAX_CONFLICT_TEXT)))
+        )
     item_menu = agenda_item_menu(meeting, note.agenda_item_id)
     name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
     return forms.modal(name, state, warning, text, item_menu, title=title)
@@ -188,7 +192,7 @@ def note_form(
 
 def name_of(meeting: Meeting) -> str:
     """Return the meeting's reference and title, escaped."""
-    return f"{meeting.ref}: {mrkdwn(truncate(meeting.title, _TITLE))}"
+    return f"{meeting.ref}: {mrkdwn(truncate(meeting.title, _MAX_TITLE))}"
 
 
 def quorum_line(present: MinutedAttendance) -> str:
@@ -207,7 +211,7 @@ def _action(entry: MinutedAction) -> str:
     action = entry.action
     owner = mrkdwn(entry.owner) if entry.owner else ":warning: needs an owner"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _LINE))} ({owner}{due})"
+    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _MAX_LINE))} ({owner}{due})"
 
 
 def _done(entry: MinutedAction) -> str:
@@ -217,7 +221,7 @@ def _done(entry: MinutedAction) -> str:
     if action.done_on:
         facts.append(f"completed on {long_date(action.done_on)}")
     suffix = f" ({', '.join(facts)})" if facts else ""
-    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _LINE))}{suffix}"
+    return f"*{entry.ref}* {mrkdwn(truncate(action.title, _MAX_LINE))}{suffix}"
 
 
 def _present(present: MinutedAttendance) -> Iterator[str]:

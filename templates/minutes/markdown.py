@@ -14,7 +14,7 @@ _BOLD_LINE = re.compile(r"\*{1,2}([^*\s][^*]{0,100})\*{1,2}:?")
 _ITEM = re.compile(r"(\s*)(?:[-*+•◦▪●○·\u2013]|(\d{1,3})[.)])\s+(\S.*)")
 _BOLD = re.compile(r"\*\*([^*\s](?:[^*]{0,300}[^*\s])?)\*\*")
 _RULE = re.compile(r"[-=_*|: ]{3,}")
-_DEEPEST = 6
+_MAX_DEPTH = 6
 
 
 def notes_to_markdown(text: str) -> str:
@@ -48,7 +48,9 @@ def _kind(line: str) -> str:
 def _heading(line: str) -> str:
     marked = _HEADING.fullmatch(line.strip())
     level, title = (len(marked[1]), marked[2]) if marked else (2, line)
-    return f"{'#' * min(level + 2, _DEEPEST)} {markdown_inline(title.replace('*', ''))}"
+    return (
+        f"{'#' * min(level + 2, _MAX_DEPTH)} {markdown_inline(title.replace('*', ''))}"
+    )
 
 
 def _items(lines: Sequence[str]) -> Iterator[str]:
@@ -56,7 +58,7 @@ def _items(lines: Sequence[str]) -> Iterator[str]:
     indents: list[int] = []
     for match in filter(None, map(_ITEM.fullmatch, lines)):
         indent = len(match[1].expandtabs(4))
-        indents = [*(outer for outer in indents if outer < indent), indent][:_DEEPEST]
+        indents = [*(outer for outer in indents if outer < indent), indent][:_MAX_DEPTH]
         text = f"{match[2]}. {match[3]}" if match[2] else match[3]
         yield f"{'    ' * (len(indents) - 1)}- {_inline(text)}"
 

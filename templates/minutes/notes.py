@@ -21,7 +21,7 @@ from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
-from templates.meetings import named
+from templates.meetings import bold_title
 from templates.minutes import requests
 from templates.minutes.live import MINUTES
 
@@ -39,11 +39,11 @@ THREAD_UNREAD = paragraph(
     ":warning: Slack didn't let me read the meeting's thread, so replies there may be "
     "missing from the minutes. Please try again in a minute."
 )
-_ENDINGS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
+_EXTENSIONS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
 _OTHER_DAY = "other"
-_MOST_MEETINGS = 50
-_MOST_UNOWNED = 10
-_TITLE = 300
+_MAX_MEETINGS = 50
+_MAX_UNOWNED = 10
+_MAX_TITLE = 300
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,7 +60,9 @@ class NotesState(ModalState):
 def form(state: NotesState, meeting: Meeting | None) -> View:
     """Ask for the notes, as text or as a file."""
     lead = (
-        f"{named(meeting)}, {long_date(meeting.starts_local.date())}" if meeting else ""
+        f"{bold_title(meeting)}, {long_date(meeting.starts_local.date())}"
+        if meeting
+        else ""
     )
     # Unlike a plain text input, this one is not limited to 3,000 characters.
     text = RichTextInputElement(action_id=forms.VALUE)
@@ -70,7 +72,7 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
         state,
         lead,
         forms.field("text", "Paste your notes or the recap", text),
-        uploads.file_input("file", "Or attach a file", _ENDINGS, hint=hint),
+        uploads.file_input("file", "Or attach a file", _EXTENSIONS, hint=hint),
         forms.note("Replies in the meeting's thread are included automatically."),
         title="Add notes",
         submit="Preview",
@@ -117,7 +119,7 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     draft = preview.draft
     meetings = {
         str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
-        for m in preview.meetings[:_MOST_MEETINGS]
+        for m in preview.meetings[:_MAX_MEETINGS]
     } | {_OTHER_DAY: "A meeting that isn't listed"}
     chosen = str(draft.meeting or _OTHER_DAY)
     keys = (*preview.clusters, *draft.attendance.present, *draft.attendance.apologies)
@@ -146,7 +148,7 @@ def saved(result: ImportedNotes) -> Post:
     read = button("Open minutes", MINUTES, meeting.number, result.sig_id)
     if result.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
-        text = f"Attendance at {named(meeting)} has been saved: {present} present."
+        text = f"Attendance at {bold_title(meeting)} has been saved: {present} present."
         is_written = result.record.newest is not None
         return paragraph(
             text, read if is_written else requests.add_button(result.sig_id, meeting)
@@ -158,24 +160,24 @@ def saved(result: ImportedNotes) -> Post:
         result.done and f"{result.done} marked as done",
     ]
     changes = series([text for text in counts if text])
-    text = f":white_check_mark: The minutes of {named(meeting)} have been posted"
+    text = f":white_check_mark: The minutes of {bold_title(meeting)} have been posted"
     if not result.is_posted:
-        text = f"The minutes of {named(meeting)} are already up to date"
+        text = f"The minutes of {bold_title(meeting)} are already up to date"
     text += f": {changes}." if changes else "."
     unowned = [a.action for a in result.record.actions if a.action.needs_owner]
     if result.actions > len(unowned):
         text += " I'll let the owners know."
     rows = (
         section(
-            f"*{item.ref}* {truncate(mrkdwn(item.title), _TITLE)} has no owner yet.",
+            f"*{item.ref}* {truncate(mrkdwn(item.title), _MAX_TITLE)} has no owner yet.",
             button("Assign", ASSIGN, result.sig_id, item.number),
         )
-        for item in unowned[:_MOST_UNOWNED]
+        for item in unowned[:_MAX_UNOWNED]
     )
     return Post.of(text, rows, read)
 
 
-def not_allowed(preview: NotesPreview) -> Post:
+def offer_forwarding(preview: NotesPreview) -> Post:
     """Offer to forward the notes of someone who may not write minutes."""
     text = (
         "These look like meeting notes. Only the chair, the secretariat and editors "
@@ -195,7 +197,9 @@ def forwarded(loaded: tuple[str, NotesPreview]) -> Post:
     """Tell the minute-taker that a member has sent notes."""
     sender, preview = loaded
     name = f"<@{sender}>" if sender else "A member"
-    origin = f" from {named(preview.meeting)}" if preview.meeting else " from a meeting"
+    origin = (
+        f" from {bold_title(preview.meeting)}" if preview.meeting else " from a meeting"
+    )
     ref = preview.sig_id, preview.draft.token, 0
     review = button("Review notes", REVIEW, *ref, style="primary")
     return paragraph(f":memo: {name} has sent you notes{origin}.", review)

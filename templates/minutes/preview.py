@@ -19,7 +19,7 @@ from templates.common.messages import Confirm, Content, Post, button, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
-from templates.meetings import named
+from templates.meetings import bold_title
 
 SAVE = "notes_save"
 TICK = "notes_tick"
@@ -31,11 +31,11 @@ PAGES = ("notes_previous", "notes_next")
 DISCARD = "notes_discard"
 # With these limits the fullest page stays below Slack's 13,000 characters.
 PAGE_SIZE = 12
-_TEXT = 260
-_NAMES = 450
-_OWNERS = 100
-_LABEL = 45
-_CANDIDATES = 5
+_MAX_TEXT = 260
+_MAX_NAMES = 450
+_MAX_OWNERS = 100
+_MAX_LABEL = 45
+_MAX_CANDIDATES = 5
 _HEADINGS = {
     NotesItemKind.DECISION: "Decisions",
     NotesItemKind.ACTION: "Actions",
@@ -74,7 +74,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     start = max(0, min(at, len(draft.items) - 1)) // PAGE_SIZE * PAGE_SIZE
     subject = "attendance" if draft.is_attendance_only else "minutes"
     head = f"*Check the {subject}.* Nothing has been saved yet."
-    change = button("Change", MEETING, *_place(view, start))
+    change = button("Change", MEETING, *_item_ref(view, start))
     return Post.of(
         head,
         section("\n".join(_meeting(view)), change),
@@ -97,18 +97,18 @@ def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
     }
 
 
-def _place(view: NotesPreview, index: int) -> DraftItemRef:
+def _item_ref(view: NotesPreview, index: int) -> DraftItemRef:
     return DraftItemRef(view.sig_id, view.draft.token, index)
 
 
 def _block_id(view: NotesPreview, index: int, role: str) -> str:
     """Return a block id that changes with each edit, as Slack caches state by id."""
-    return ":".join(map(str, (*_place(view, index), view.draft.revision, role)))
+    return ":".join(map(str, (*_item_ref(view, index), view.draft.revision, role)))
 
 
 def _meeting(view: NotesPreview) -> Iterator[str]:
     draft = view.draft
-    name = named(view.meeting) if view.meeting else "*A new meeting*"
+    name = bold_title(view.meeting) if view.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
     attendance = draft.attendance
     present = _names(view, (*attendance.present, *attendance.external_present))
@@ -116,7 +116,7 @@ def _meeting(view: NotesPreview) -> Iterator[str]:
     if attendance.apologies:
         yield f"*Apologies:* {_names(view, attendance.apologies)}"
     if draft.strangers:
-        unknown = truncate(mrkdwn(", ".join(draft.strangers)), _NAMES)
+        unknown = truncate(mrkdwn(", ".join(draft.strangers)), _MAX_NAMES)
         yield f"*Not recognised:* {unknown}"
 
 
@@ -183,7 +183,7 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
             options=[checkbox],
             initial_options=[checkbox] if item.selected else None,
         )
-        text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _TEXT)}"
+        text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _MAX_TEXT)}"
         if item.kind is NotesItemKind.ACTION:
             text += f"\n{_owner(view, item)} · {_due(view, item)}"
         yield section(text, tick, block_id=_block_id(view, index, "item"))
@@ -191,7 +191,7 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
             menu = _menu(
                 OWNER,
                 "Select the owner",
-                dict([*item.candidates.items()][:_CANDIDATES]),
+                dict([*item.candidates.items()][:_MAX_CANDIDATES]),
             )
             yield ActionsBlock(
                 block_id=_block_id(view, index, "owner"), elements=[menu]
@@ -215,11 +215,11 @@ def _tick_label(item: NotesItem) -> str:
 
 
 def _owner(view: NotesPreview, item: NotesItem) -> str:
-    parts = [truncate(_names(view, item.owners), _OWNERS)] if item.owners else []
+    parts = [truncate(_names(view, item.owners), _MAX_OWNERS)] if item.owners else []
     if ALL_CLUSTERS in item.owners:
         parts = [f"All {count(len(view.clusters), 'cluster')}"]
     if item.written:
-        written = truncate(mrkdwn(item.written), _LABEL)
+        written = truncate(mrkdwn(item.written), _MAX_LABEL)
         problem = "matches several names" if item.candidates else "isn't in the group"
         parts.append(f":grey_question: “{written}” {problem}")
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
@@ -243,7 +243,7 @@ def _names(view: NotesPreview, keys: Iterable[str]) -> str:
         else mrkdwn(view.names.get(key, ""))
         for key in keys
     )
-    return truncate(", ".join(filter(None, names)), _NAMES)
+    return truncate(", ".join(filter(None, names)), _MAX_NAMES)
 
 
 def _corrections(view: NotesPreview, start: int) -> Content:
@@ -254,7 +254,7 @@ def _corrections(view: NotesPreview, start: int) -> Content:
         for index, item in _page(view, start)
         if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
     }
-    add = button("Add an item", NEW_ITEM, *_place(view, len(view.draft.items)))
+    add = button("Add an item", NEW_ITEM, *_item_ref(view, len(view.draft.items)))
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
     return ActionsBlock(
         block_id=_block_id(view, start, "correct"), elements=[*menus, add]
@@ -264,7 +264,7 @@ def _corrections(view: NotesPreview, start: int) -> Content:
 def _menu(
     action_id: str, label: str, choices: Mapping[str, str]
 ) -> StaticSelectElement:
-    options = [option(key, truncate(text, _LABEL)) for key, text in choices.items()]
+    options = [option(key, truncate(text, _MAX_LABEL)) for key, text in choices.items()]
     return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
 
 
@@ -274,9 +274,9 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
-        yield button(label, SAVE, *_place(view, start), style="primary")
+        yield button(label, SAVE, *_item_ref(view, start), style="primary")
     if start:
-        yield button("Previous", PAGES[0], *_place(view, start - PAGE_SIZE))
+        yield button("Previous", PAGES[0], *_item_ref(view, start - PAGE_SIZE))
     if start + PAGE_SIZE < len(draft.items):
-        yield button("Next", PAGES[1], *_place(view, start + PAGE_SIZE))
-    yield button("Discard", DISCARD, *_place(view, start), confirm=_DISCARD)
+        yield button("Next", PAGES[1], *_item_ref(view, start + PAGE_SIZE))
+    yield button("Discard", DISCARD, *_item_ref(view, start), confirm=_DISCARD)

@@ -7,7 +7,7 @@ from bot.domain.meetings.reminders import MissingMinutes
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
-from templates.meetings import named
+from templates.meetings import bold_title
 from templates.minutes.live import MINUTES
 
 ADD = "notes_add"
@@ -21,11 +21,11 @@ def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     return button("Add notes", ADD, sig_id, meeting.number, style="primary")
 
 
-def request(missing: MissingMinutes) -> Post:
+def minutes_request(missing: MissingMinutes) -> Post:
     """Ask the minute-taker for the notes of a past meeting."""
     meeting, sig = missing.meeting, missing.sig
     day = long_date(meeting.starts_local.date())
-    name = f"{named(meeting)} ({day}, {mrkdwn(sig.name)})"
+    name = f"{bold_title(meeting)} ({day}, {mrkdwn(sig.name)})"
     lead = "There are no minutes yet for" if missing.step else "Do you have notes from"
     text = (
         f":memo: {lead} {name}{'.' if missing.step else '?'}\nPaste your notes here, or "
@@ -45,14 +45,16 @@ def request(missing: MissingMinutes) -> Post:
 
 def waived(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that no minutes are expected."""
-    text = f"OK, I won't ask again about {named(meeting)}. You can still add notes."
+    text = (
+        f"OK, I won't ask again about {bold_title(meeting)}. You can still add notes."
+    )
     return paragraph(text, add_button(sig_id, meeting))
 
 
 def not_held(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that a meeting no longer counts as held."""
     text = (
-        f"{named(meeting)} has been marked as cancelled. Its agenda items will move "
+        f"{bold_title(meeting)} has been marked as cancelled. Its agenda items will move "
         "to the next meeting."
     )
     return paragraph(text, button("Undo", WAS_HELD, sig_id, meeting.number))
@@ -61,5 +63,6 @@ def not_held(sig_id: int, meeting: Meeting) -> Post:
 def was_held(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that a meeting counts as held again."""
     return paragraph(
-        f"{named(meeting)} has been marked as held again.", add_button(sig_id, meeting)
+        f"{bold_title(meeting)} has been marked as held again.",
+        add_button(sig_id, meeting),
     )

@@ -65,7 +65,7 @@ def recap(
     groups = {
         ("meetings", "/meeting list past"): [
             (
-                f"{meetings.named(m)} took place on {long_date(m.starts_local)}.",
+                f"{meetings.bold_title(m)} took place on {long_date(m.starts_local)}.",
                 "Minutes",
                 f"/meeting minutes {m.ref}",
             )
@@ -132,7 +132,11 @@ def _deadlines(
         text = f"{name} closes" if survey.own else f"reply to {name}"
         yield survey.last_day, (text, "View", "/sig ask list")
     for poll in open_polls:
-        row = f"vote in {polls.named(poll)}", "View", f"/meeting poll {poll.number}"
+        row = (
+            f"vote in {polls.bold_title(poll)}",
+            "View",
+            f"/meeting poll {poll.number}",
+        )
         yield local(poll.deadline_at), row
     for record in home.rounds.items:
         if record.round is not None:
@@ -180,11 +184,11 @@ def pending(
     for view in poll_views:
         names = [view.names.get(key, key) for key in view.tally.silent]
         command = f"/meeting poll {view.poll.number}"
-        rows.append((missing(polls.named(view.poll), names), "View", command))
+        rows.append((missing(polls.bold_title(view.poll), names), "View", command))
     if replies and replies.is_open and replies.names:
         meeting = replies.meeting
         names = [replies.names.get(key, key) for key in replies.forecast.silent]
-        text = missing(f"Invitation to {meetings.named(meeting)}", names)
+        text = missing(f"Invitation to {meetings.bold_title(meeting)}", names)
         rows.append((text, "Attendees", f"/meeting rsvp {meeting.ref}"))
     if not rows:
         text = "No survey, poll or invitation is waiting for replies."
@@ -205,7 +209,7 @@ def without_practice(sig: Sig, names: Sequence[str], *, has_clusters: bool) -> P
 
 def join_link(sig: Sig, meeting: Meeting, *, may_change: bool) -> Post:
     """Give the join link of a meeting, or say that it has none."""
-    head = f"{meetings.named(meeting)}, {reader_time(meeting.starts_at)}"
+    head = f"{meetings.bold_title(meeting)}, {reader_time(meeting.starts_at)}"
     elements = [_button(sig, "View meeting", f"/meeting show {meeting.ref}")]
     if meeting.is_cancelled:
         return paragraph(f"{head}\nThis meeting has been cancelled.", *elements)

@@ -19,12 +19,12 @@ from templates.group.picker import group_modal
 
 WHICH = "home_which_group"
 IN_GROUP = "home_in_group"
-_NAME = 75
-_MOST = 100
-_MOST_BUTTONS = 20
-_ASKED = 200
+_MAX_LABEL = 75
+_MAX_OPTIONS = 100
+_MAX_BUTTONS = 20
+_MAX_TEXT = 200
 # Slack allows 2,000 characters in a button's value.
-_VALUE = 1900
+_MAX_VALUE = 1900
 _WELCOME = (
     "*Welcome to {}!* I look after the group's meetings, action items, practices and "
     "white paper. Select *Start* to join; there's just one question."
@@ -53,7 +53,7 @@ _NOT_UNDERSTOOD = {
     ),
     catalogue.UNCLEAR: "I'm not sure what you mean.",
 }
-_MOST_ASKED = {
+_SHORTCUTS = {
     buttons.MEETING: "Next meeting",
     buttons.ACTIONS: "My actions",
     buttons.PRACTICES: "My practices",
@@ -70,14 +70,14 @@ def hello(sig: Sig, *, with_commands: bool = False) -> Post:
     lines = ["*All commands* (add `help` for examples):"]
     for command in helps.COMMANDS:
         words = ", ".join(helps.subcommands(command))
-        lines.append(f"• `{command}`: {truncate(words, _ASKED)}")
+        lines.append(f"• `{command}`: {truncate(words, _MAX_TEXT)}")
     return Post.of(text, _shortcuts(sig), "\n".join(lines))
 
 
 def _shortcuts(sig: Sig) -> list[ButtonElement]:
     return [
         buttons.button(name, action_id, sig.id)
-        for action_id, name in _MOST_ASKED.items()
+        for action_id, name in _SHORTCUTS.items()
     ]
 
 
@@ -114,7 +114,7 @@ def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> 
     text = _NOT_UNDERSTOOD[recognition.intent]
     elements = [
         _choice_button(
-            sig, truncate(decode_slack(choice.label), _NAME), action_id, choice
+            sig, truncate(decode_slack(choice.label), _MAX_LABEL), action_id, choice
         )
         for choice, action_id in zip(
             recognition.choices, buttons.INTENT_ACTIONS, strict=False
@@ -133,7 +133,7 @@ def _choice_button(
     sig: Sig, text: str, action_id: str, choice: Choice
 ) -> ButtonElement:
     line = choice.wish.line
-    while len(json.dumps(line)) > _VALUE:
+    while len(json.dumps(line)) > _MAX_VALUE:
         line = line[:-1]
     return buttons.button(text, action_id, sig.id, argument=line)
 
@@ -155,15 +155,17 @@ def join_prompt(
 def group_question(groups: Sequence[Sig], text: str) -> Post:
     """Ask which of their groups a message is about."""
     elements = []
-    for index, sig in enumerate(groups[:_MOST_BUTTONS]):
-        value = json.dumps({"g": sig.id, "a": truncate(text, _ASKED)})
-        elements.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{index}", value))
+    for index, sig in enumerate(groups[:_MAX_BUTTONS]):
+        value = json.dumps({"g": sig.id, "a": truncate(text, _MAX_TEXT)})
+        elements.append(
+            button(plain(sig.name, _MAX_LABEL), f"{IN_GROUP}_{index}", value)
+        )
     return paragraph("You're in several groups. Which one do you mean?", *elements)
 
 
 def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
     """Ask which group a shortcut is for; the modal remembers the shortcut."""
-    return group_modal(WHICH, {"s": callback_id}, groups[:_MOST])
+    return group_modal(WHICH, {"s": callback_id}, groups[:_MAX_OPTIONS])
 
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:

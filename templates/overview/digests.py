@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
-from bot.domain.actions.reminders import SHOWN_OTHERS, DigestSetting
+from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT, DigestSetting
 from bot.domain.group.models import Sig
 from bot.domain.meetings import DecisionStatus
 from bot.domain.overview.digests import Digest
@@ -39,18 +39,18 @@ _CHOICES = {
     STOP: "Turn off digest",
     RESUME: "Turn on digest",
 }
-_SHORT = 150
-_DECISION = 250
-_DECISIONS = 10
-_NAME = 80
+_TITLE_LENGTH = 150
+_DECISION_LENGTH = 250
+_MAX_DECISIONS = 10
+_NAME_LENGTH = 80
 # Slack's limits, minus room for the buttons and closing notes.
-_BLOCKS = 48
-_CHARACTERS = 11_500
+_MAX_BLOCKS = 48
+_MAX_CHARACTERS = 11_500
 
 
 def digest(data: Digest) -> Post:
     """Render one person's weekly digest for a group."""
-    name = mrkdwn(truncate(data.sig.name, _NAME))
+    name = mrkdwn(truncate(data.sig.name, _NAME_LENGTH))
     if data.is_empty:
         return paragraph(f"*{name}:* nothing is due at the moment.")
     head = f":calendar: *This week in {name}*"
@@ -74,7 +74,7 @@ def digest(data: Digest) -> Post:
         _polls(data),
         _reviews(data),
         _rounds(data),
-        map(survey_messages.pending_row, data.surveys[:SHOWN_OTHERS]),
+        map(survey_messages.pending_row, data.surveys[:DIGEST_OTHERS_LIMIT]),
         _sections(data),
         _settings(data.sig, PAUSE, STOP),
         text=f"{head}\n{_summary_line(data)}",
@@ -97,17 +97,17 @@ def _fit_blocks(summary: Post, added: Sequence[Block]) -> Post:
     if len(fitting) < len(blocks):
         blocks = [*fitting, section("There's more on my Home tab.")]
     order = (*blocks, *added, last) if blocks else (last, *added)
-    return replace(summary, blocks=order[: _BLOCKS + 1])
+    return replace(summary, blocks=order[: _MAX_BLOCKS + 1])
 
 
 def _fits(blocks: Sequence[Block]) -> bool:
     texts = (getattr(getattr(b, "text", None), "text", "") for b in blocks)
-    return len(blocks) <= _BLOCKS and sum(map(len, texts)) <= _CHARACTERS
+    return len(blocks) <= _MAX_BLOCKS and sum(map(len, texts)) <= _MAX_CHARACTERS
 
 
 def setting(digest_setting: DigestSetting) -> Post:
     """Show the reader's digest setting, with buttons to change it."""
-    name = mrkdwn(truncate(digest_setting.sig.name, _NAME))
+    name = mrkdwn(truncate(digest_setting.sig.name, _NAME_LENGTH))
     if not digest_setting.is_paused:
         text = (
             f"I'll send you a digest for {name} on Monday mornings if anything needs "
@@ -129,7 +129,7 @@ def setting(digest_setting: DigestSetting) -> Post:
 def _missed(data: Digest) -> Iterator[Content]:
     if meeting := data.missed:
         decisions = [
-            f"• *{decision.ref}* {truncate(mrkdwn(decision.text), _DECISION)}"
+            f"• *{decision.ref}* {truncate(mrkdwn(decision.text), _DECISION_LENGTH)}"
             for decision in meeting.decisions
             if decision.status is DecisionStatus.ADOPTED
         ]
@@ -137,7 +137,7 @@ def _missed(data: Digest) -> Iterator[Content]:
         lead = "The group decided:" if decisions else "No decisions were recorded."
         lines = (
             f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
-            *truncate_list(decisions, _DECISIONS, "… and {} more."),
+            *truncate_list(decisions, _MAX_DECISIONS, "… and {} more."),
         )
         read = button("Read minutes", MINUTES, meeting.number, data.sig.id)
         yield section("\n".join(lines), read)
@@ -145,16 +145,16 @@ def _missed(data: Digest) -> Iterator[Content]:
 
 def _invitation(data: Digest) -> Iterator[Content]:
     if meeting := data.meeting:
-        title = mrkdwn(truncate(meeting.title, _SHORT))
+        title = mrkdwn(truncate(meeting.title, _TITLE_LENGTH))
         day = long_date(meeting.starts_local.date())
         yield f"Are you attending *{meeting.ref}* {title} on {day}?"
         yield rsvps.buttons(meeting)
 
 
 def _polls(data: Digest) -> Iterator[Content]:
-    for poll in data.polls[:SHOWN_OTHERS]:
+    for poll in data.polls[:DIGEST_OTHERS_LIMIT]:
         text = (
-            f"Your cluster hasn't voted in {poll_views.named(poll)} yet. It closes "
+            f"Your cluster hasn't voted in {poll_views.bold_title(poll)} yet. It closes "
             f"{poll_views.deadline(poll)}."
         )
         value = poll_views.value(poll, data.sig.id)
@@ -162,16 +162,16 @@ def _polls(data: Digest) -> Iterator[Content]:
 
 
 def _reviews(data: Digest) -> Iterator[Content]:
-    for practice in data.reviews[:SHOWN_OTHERS]:
-        title = mrkdwn(truncate(practice.content.title, _SHORT))
+    for practice in data.reviews[:DIGEST_OTHERS_LIMIT]:
+        title = mrkdwn(truncate(practice.content.title, _TITLE_LENGTH))
         review = practice_button("Review", practice_buttons.REVIEW, practice)
         yield section(f"Please review *{practice.ref}* {title}", review)
-    if more := len(data.reviews[SHOWN_OTHERS:]):
+    if more := len(data.reviews[DIGEST_OTHERS_LIMIT:]):
         yield f"… and {count(more, 'more review')}."
 
 
 def _rounds(data: Digest) -> Iterator[Content]:
-    for record in data.rounds[:SHOWN_OTHERS]:
+    for record in data.rounds[:DIGEST_OTHERS_LIMIT]:
         until = f" by {reader_time(record.round.closes_at)}" if record.round else ""
         text = (
             "Please give your cluster's position on "
@@ -179,21 +179,21 @@ def _rounds(data: Digest) -> Iterator[Content]:
             "agreement."
         )
         yield section(text, recommendations.open_button(record))
-    if more := len(data.rounds[SHOWN_OTHERS:]):
+    if more := len(data.rounds[DIGEST_OTHERS_LIMIT:]):
         yield f"… and {count(more, 'more recommendation')}."
 
 
 def _sections(data: Digest) -> Iterator[Content]:
-    for part in data.sections[:SHOWN_OTHERS]:
+    for part in data.sections[:DIGEST_OTHERS_LIMIT]:
         due = ""
         if part.due_on is not None:
             is_over = part.due_on < data.today
             due = f", {'was due' if is_over else 'due'} {long_date(part.due_on)}"
-        title = mrkdwn(truncate(part.title, _SHORT))
+        title = mrkdwn(truncate(part.title, _TITLE_LENGTH))
         text = f"Your white paper section still needs writing: *{title}*{due}"
         yield section(text, button("Write section", WRITE, part.id))
-    if len(data.sections) > SHOWN_OTHERS:
-        yield f"… and {len(data.sections) - SHOWN_OTHERS} more sections."
+    if len(data.sections) > DIGEST_OTHERS_LIMIT:
+        yield f"… and {len(data.sections) - DIGEST_OTHERS_LIMIT} more sections."
 
 
 def _summary_line(data: Digest) -> str:

@@ -11,10 +11,10 @@ from bot.domain.practices import offline_form
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.common.words import long_date
-from templates.email.outlook import when
+from templates.email.outlook import format_time
 from templates.group import labels as group_labels
 from templates.overview.privacy_texts import ASK_THE_CHAIR
-from templates.practices.formatting import parts_of
+from templates.practices.formatting import sections_of
 from templates.whitepaper import site
 
 SEND, NOTHING = "send", "nothing"
@@ -122,7 +122,7 @@ def meeting(view: RsvpView) -> WebPage:
     )
     return WebPage(
         record.title,
-        [when(record.starts_local, record.zone), record.place, prompt],
+        [format_time(record.starts_local, record.zone), record.place, prompt],
         RSVP_LABELS,
     )
 
@@ -142,7 +142,7 @@ def poll(ballot: VoterAnswers) -> WebPage:
         [
             WebInput(
                 f"slot_{slot.id}",
-                when(slot.starts_local, record.zone),
+                format_time(slot.starts_local, record.zone),
                 _AVAILABILITY_LABELS,
             )
             for slot in record.slots
@@ -203,7 +203,7 @@ def complete(follow_up: FollowUpQuestion) -> WebPage:
         f"{group_labels.LICENCES.get(follow_up.licence, follow_up.licence)}, and "
         "that it doesn't identify any patient."
     )
-    parts = (f"{name}: {text}" for name, text, _ in parts_of(content))
+    parts = (f"{name}: {text}" for name, text, _ in sections_of(content))
     return WebPage(
         content.title,
         [*filter(None, [content.summary]), *parts, declaration],
@@ -225,5 +225,8 @@ def installed(workspace: str, *, days: int) -> WebPage:
 def install_failed(message: str, *, retry_url: str) -> WebPage:
     """Return the page shown when installation fails."""
     return WebPage(
-        "Convenor wasn't installed", [message], links={retry_url: "Try again"}, status=400
+        "Convenor wasn't installed",
+        [message],
+        links={retry_url: "Try again"},
+        status=400,
     )

@@ -30,7 +30,7 @@ PREVIEW, OTHER, ERASE = "privacy_preview", "privacy_other", "privacy_erase"
 _CONFIRM_DELETE = Confirm(
     "Delete permanently?", "This can't be undone.", "Delete", "Cancel", is_danger=True
 )
-_IN_MENU = 100
+_MAX_OPTIONS = 100
 
 _UPLOAD_FAILED = (
     "The files couldn't be uploaded to Slack. Please try again, or ask the chair."
@@ -122,7 +122,8 @@ def other_form(state: RecordModalState, people: Sequence[Person]) -> View:
     """
     ordered = sorted(people, key=lambda p: bool(p.user_id) and p.state == "active")
     names = {
-        str(p.id): p.display_name or p.user_id or str(p.key) for p in ordered[:_IN_MENU]
+        str(p.id): p.display_name or p.user_id or str(p.key)
+        for p in ordered[:_MAX_OPTIONS]
     }
     hint = (
         "First and last name, as written in the minutes. Separate several with commas."

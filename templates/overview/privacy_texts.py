@@ -15,7 +15,7 @@ from bot.domain.common.privacy import (
     PersonalData,
     RetentionPeriods,
 )
-from bot.domain.common.text import normalise_line, shortened
+from bot.domain.common.text import normalise_line, shorten
 from templates.common.words import sentence_case
 
 TextByHeading = Mapping[str, str]
@@ -33,7 +33,7 @@ _IDENTIFYING_COLUMNS = (
     *("user_id", "display_name", "zone", "role", "title", "cluster", "email"),
     *("meeting", "answer", "text"),
 )
-_FEW, _WORDS = 3, 60
+_MAX_EXAMPLES, _EXAMPLE_LENGTH = 3, 60
 # Display names for the kinds of data. The keys are those of the JSON copy.
 _LABELS = {
     "work for the group": "contributions to the group",
@@ -95,9 +95,11 @@ def overview(data: PersonalData) -> TextByHeading:
     parts = {}
     for kind, rows in data.items():
         examples = [*dict.fromkeys(filter(None, map(_describe_row, rows)))]
-        text = "; ".join(examples[:_FEW]) + ("; and more" if examples[_FEW:] else "")
+        text = "; ".join(examples[:_MAX_EXAMPLES]) + (
+            "; and more" if examples[_MAX_EXAMPLES:] else ""
+        )
         if text:
-            parts[sentence_case(_counted({kind: len(rows)}))] = text
+            parts[sentence_case(_format_counts({kind: len(rows)}))] = text
         else:
             parts[sentence_case(_label(kind))] = str(len(rows))
     return parts
@@ -106,14 +108,17 @@ def overview(data: PersonalData) -> TextByHeading:
 def _describe_row(row: Mapping[str, Any]) -> str:
     names = [key for key in _IDENTIFYING_COLUMNS if row.get(key)]
     names = ["title"] if "title" in names and "role" not in names else names
-    return ", ".join(shortened(normalise_line(str(row[key])), _WORDS) for key in names)
+    return ", ".join(
+        shorten(normalise_line(str(row[key])), _EXAMPLE_LENGTH) for key in names
+    )
 
 
 def stored(data: PersonalData) -> TextByHeading:
     """Return all stored data, one line per entry."""
     return {
         f"{sentence_case(_label(kind))} ({len(rows)})": "".join(
-            "\n• " + "; ".join(_fact(*item) for item in _in_order(row)) for row in rows
+            "\n• " + "; ".join(_format_field(*item) for item in _timestamps_last(row))
+            for row in rows
         )
         for kind, rows in data.items()
     }
@@ -142,7 +147,7 @@ def preview(
     )
     parts = {
         "What will be deleted": (
-            f"{_counted(erasure_preview.deleted)}. Membership will end."
+            f"{_format_counts(erasure_preview.deleted)}. Membership will end."
         ),
         "Removed from all texts and my own messages": (
             f"Slack mentions{names}. This includes file names, but not misspellings "
@@ -150,7 +155,7 @@ def preview(
         ),
         "Kept without the name": erasure_preview.retained
         and (
-            f"{_counted(erasure_preview.retained)}. Shared practices belong to their "
+            f"{_format_counts(erasure_preview.retained)}. Shared practices belong to their "
             "cluster, and the rest is part of the group's records. The audit log "
             "will use a pseudonym."
         ),
@@ -173,7 +178,7 @@ def preview(
     return {head: str(text) for head, text in parts.items() if text}
 
 
-def _counted(numbers: Mapping[str, int]) -> str:
+def _format_counts(numbers: Mapping[str, int]) -> str:
     return "; ".join(
         _label(kind) + (f" ({n})" if n > 1 else "") for kind, n in numbers.items()
     )
@@ -183,11 +188,11 @@ def _label(kind: str) -> str:
     return _LABELS.get(kind, kind)
 
 
-def _in_order(row: Mapping[str, Any]) -> Sequence[tuple[str, Any]]:
+def _timestamps_last(row: Mapping[str, Any]) -> Sequence[tuple[str, Any]]:
     return sorted(row.items(), key=lambda item: isinstance(item[1], datetime))
 
 
-def _fact(name: str, value: Any) -> str:
+def _format_field(name: str, value: Any) -> str:
     if isinstance(value, datetime) and value.tzinfo:
         value = f"{value.astimezone(UTC):%-d %B %Y, %H:%M} UTC"
     elif isinstance(value, bool):

@@ -24,11 +24,11 @@ _NOT_DRAWN = (
     "Contributions not attributed to a cluster appear only in the table, under Others."
 )
 _ALL = "All together"
-_ROWS = 40
+_MAX_ROWS = 40
 _TEXT = 4000
 _NAME = 150
 _HEADING = 38
-_ALTERNATIVE = 1000
+_ALT_TEXT_LENGTH = 1000
 _COLUMNS = (
     "Year",
     "Cluster",
@@ -59,7 +59,8 @@ _TERMINAL = _Style(str, "{}", "{}")
 def summary(report: YearReport) -> Post:
     """Return the report as short lines that also fit a phone screen."""
     texts = [
-        truncate(text, SECTION_LIMIT) for text in _texts(report, _SLACK, limit=_ROWS)
+        truncate(text, SECTION_LIMIT)
+        for text in _texts(report, _SLACK, limit=_MAX_ROWS)
     ]
     return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT))
 
@@ -78,24 +79,24 @@ def _texts(report: YearReport, style: _Style, *, limit: int) -> Iterator[str]:
     for row in report.clusters[:limit]:
         attendance = f"Meetings {row.figures.attended} of {report.held} · "
         title = style.strong.format(_title(row, style))
-        yield f"{title}\n{attendance}{_parts(row.figures)}"
+        yield f"{title}\n{attendance}{_figures_line(row.figures)}"
     if len(report.clusters) > limit:
         more = (
             f"See the table for {count(len(report.clusters) - limit, 'more cluster')}."
         )
         yield style.aside.format(more)
     if not report.others.is_empty:
-        yield f"{style.strong.format(_OTHERS)}\n{_parts(report.others)}"
+        yield f"{style.strong.format(_OTHERS)}\n{_figures_line(report.others)}"
     yield style.aside.format(_notes(report))
 
 
 def _head(report: YearReport, style: _Style) -> str:
     title = f"{style.escape(truncate(report.group, _NAME))} in {report.year}"
     until = f", up to {long_date(report.until)}" if report.until else ""
-    return f"{style.strong.format(title)}{until}\n{_in_words(report)}."
+    return f"{style.strong.format(title)}{until}\n{_totals_line(report)}."
 
 
-def _in_words(report: YearReport) -> str:
+def _totals_line(report: YearReport) -> str:
     total = report.total
     closed = total.closed_in_time + total.closed_late
     mean = f"{report.mean_attendance:.1f}"
@@ -119,7 +120,7 @@ def _title(row: ClusterYear, style: _Style) -> str:
     return f"{name} (no longer active)" if row.is_former else name
 
 
-def _parts(figures: Figures) -> str:
+def _figures_line(figures: Figures) -> str:
     late = f", {figures.closed_late} late" if figures.closed_late else ""
     closed = figures.closed_in_time + figures.closed_late
     return (
@@ -176,7 +177,7 @@ def chart(report: YearReport) -> bytes:
     Raises:
         UnavailableError: The typesetter is not installed.
     """
-    rows = report.clusters[:_ROWS]
+    rows = report.clusters[:_MAX_ROWS]
     until = f", up to {long_date(report.until)}" if report.until else ""
     return charts.bar_charts(
         f"{truncate(report.group, _HEADING)}: {report.year}{until}",
@@ -226,9 +227,9 @@ def alternative_text(report: YearReport) -> str:
         f"Bar charts for {count(len(report.clusters), 'cluster')} of {report.group} "
         f"in {report.year}: meetings attended, practices submitted and accepted, "
         "actions closed on time and late, and recommendations supported by their "
-        f"practices. In total: {_in_words(report)}. All figures are in the table."
+        f"practices. In total: {_totals_line(report)}. All figures are in the table."
     )
-    return truncate(text, _ALTERNATIVE)
+    return truncate(text, _ALT_TEXT_LENGTH)
 
 
 def files(report: YearReport) -> FileBatch:

@@ -16,7 +16,7 @@ from slack_sdk.models.blocks import (
 from bot.domain.common.words import MAX_QUERY, Span
 from bot.domain.overview.search import (
     MAX_COUNT,
-    PAGE,
+    PAGE_SIZE,
     Hit,
     RecordKind,
     Results,
@@ -83,7 +83,7 @@ def results(page: Results) -> Post:
     if page.kinds:
         everything = _value(page.sig_id, page.words, 0)
         buttons.append(button("Search everything", EVERYTHING, everything))
-    titles = (f"*{h.record.ref}* {_marked(h.title)}" for h in page.hits)
+    titles = (f"*{h.record.ref}* {_highlight(h.title)}" for h in page.hits)
     return Post.of(
         head,
         map(show, exact),
@@ -120,7 +120,7 @@ def _heading(page: Results, exact_count: int) -> str:
         total = f"More than {MAX_COUNT} results"
     span = (
         f", {page.offset + 1} to {page.offset + exact_count}"
-        if page.total > PAGE
+        if page.total > PAGE_SIZE
         else ""
     )
     return f"*{total}* {subject}{span}."
@@ -130,11 +130,11 @@ def _hit(hit: Hit, zone: str) -> SectionBlock:
     record, when = hit.record, hit.record.when
     day = when.astimezone(ZoneInfo(zone)).date() if isinstance(when, datetime) else when
     facts = " · ".join(filter(None, (long_date(day), record.status)))
-    lines = [f"*{record.ref}* {_marked(hit.title) or '(untitled)'}", facts]
+    lines = [f"*{record.ref}* {_highlight(hit.title) or '(untitled)'}", facts]
     if hit.passage:
         is_form_field = record.practice and hit.field not in _LABELS
         label = heading(hit.field) if is_form_field else _LABELS.get(hit.field)
-        lines.append(f"_{label or hit.field.capitalize()}:_ {_marked(hit.passage)}")
+        lines.append(f"_{label or hit.field.capitalize()}:_ {_highlight(hit.passage)}")
     return section("\n".join(lines), _open_button(record))
 
 
@@ -149,7 +149,7 @@ def _open_button(record: SearchRecord) -> ButtonElement:
     return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, argument=line)
 
 
-def _marked(spans: Iterable[Span]) -> str:
+def _highlight(spans: Iterable[Span]) -> str:
     words = (_bold(text) if is_match else mrkdwn(text) for text, is_match in spans)
     return truncate(" ".join(words), _EXCERPT_LENGTH)
 

@@ -31,7 +31,7 @@ from templates.common.words import count, long_date, tally
 from templates.practices import labels
 from templates.whitepaper.documents import describe_gaps
 
-_SHOWN = 8
+_MAX_ITEMS = 8
 _LINE = 250
 _TEXT = 4000
 # Prefix of a line that suggests what to do about the line above.
@@ -75,7 +75,7 @@ _REMEDIES = (
     ),
 )
 
-BUTTON = "status_delivery_log"
+DELIVERY_LOG = "status_delivery_log"
 _LOG_LINE = 280
 _KIND_LABELS: Mapping[MessageKind, str] = {
     MessageKind.MEETING_ANNOUNCED: "announcement",
@@ -103,7 +103,7 @@ def screen(status: GroupStatus) -> Post:
         (_networks(status), None),
     ]
     if status.leaders is not None:
-        parts.append((_leaders(status.leaders), button("Delivery log", BUTTON)))
+        parts.append((_leaders(status.leaders), button("Delivery log", DELIVERY_LOG)))
     rows = [
         (truncate("\n".join(lines), SECTION_LIMIT), action) for lines, action in parts
     ]
@@ -220,7 +220,7 @@ def _paper(status: GroupStatus) -> Iterator[str]:
         return
     yield f"*White paper:* {edition}; {count(len(missing), 'gap')} to fill:"
     yield from truncate_list(
-        [f"• {truncate(mrkdwn(line), _LINE)}" for line in missing], _SHOWN
+        [f"• {truncate(mrkdwn(line), _LINE)}" for line in missing], _MAX_ITEMS
     )
     kinds = {gap.kind for gap in status.missing}
     for gap_kinds, advice in _REMEDIES:
@@ -316,7 +316,7 @@ def _delivery(delivery: DeliveryStats) -> Iterator[str]:
 
 
 def _people(people: Sequence[PersonRef]) -> str:
-    return ", ".join(truncate_list([_person(p) for p in people], _SHOWN))
+    return ", ".join(truncate_list([_person(p) for p in people], _MAX_ITEMS))
 
 
 def _person(person: PersonRef) -> str:
@@ -328,7 +328,7 @@ def _person(person: PersonRef) -> str:
 
 def _names(names: Iterable[str]) -> str:
     return ", ".join(
-        truncate_list([truncate(mrkdwn(name), 80) for name in names], _SHOWN)
+        truncate_list([truncate(mrkdwn(name), 80) for name in names], _MAX_ITEMS)
     )
 
 

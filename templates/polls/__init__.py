@@ -51,7 +51,7 @@ def value(poll: Poll, sig_id: int, slot_id: int = 0) -> str:
     return f"{poll.id}:{sig_id}:{slot_id}"
 
 
-def named(poll: Poll) -> str:
+def bold_title(poll: Poll) -> str:
     """Return the poll's reference and title in bold."""
     return f"*{poll.ref}: {truncate(mrkdwn(poll.title), _TITLE)}*"
 
@@ -80,7 +80,7 @@ def counts(view: PollView, count: SlotCount) -> str:
         PollAnswer.NO: (":x:", count.no),
     }
     parts = [
-        f"{emoji} {len(clusters)} {answer.word.lower()} ({_named(view, clusters)})"
+        f"{emoji} {len(clusters)} {answer.word.lower()} ({_cluster_names(view, clusters)})"
         for answer, (emoji, clusters) in groups.items()
         if clusters
     ]
@@ -105,7 +105,7 @@ def turnout(view: PollView) -> str:
     return f"{answered} of {seats} clusters have voted."
 
 
-def _named(view: PollView, keys: Iterable[str]) -> str:
+def _cluster_names(view: PollView, keys: Iterable[str]) -> str:
     names = sorted(view.names.get(key, key) for key in keys)
     return truncate(mrkdwn(", ".join(names)), _NAMES)
 
@@ -154,7 +154,7 @@ def result(view: PollView) -> Post:
     poll = view.poll
     if poll.state is not PollState.CLOSED:
         return card(view)
-    head = f"{named(poll)} has closed. {turnout(view)}"
+    head = f"{bold_title(poll)} has closed. {turnout(view)}"
     if not view.tally.answered:
         head += " You can extend the deadline or select a time yourself."
     elif not _choosable(view):
@@ -172,7 +172,7 @@ def reminder(view: PollView) -> Post:
     """Privately remind someone whose cluster has not voted."""
     poll = view.poll
     text = (
-        f"Your cluster hasn't voted in {named(poll)} yet. Voting closes "
+        f"Your cluster hasn't voted in {bold_title(poll)} yet. Voting closes "
         f"{deadline(poll)}. One vote per cluster is enough."
     )
     return _with_buttons(text, view)
@@ -182,7 +182,7 @@ def zone_corrected(view: PollView) -> Post:
     """Notify a voter that the poll's time zone, and so its times, have changed."""
     poll = view.poll
     text = (
-        f"The time zone of {named(poll)} has been corrected to {city(poll.zone)} "
+        f"The time zone of {bold_title(poll)} has been corrected to {city(poll.zone)} "
         "time. I've kept your answers, so please check that they still apply:"
     )
     return _with_buttons("\n".join((text, *map(when, poll.slots))), view)
@@ -191,7 +191,7 @@ def zone_corrected(view: PollView) -> Post:
 def opened(poll: Poll) -> Post:
     """Confirm a new poll to its creator."""
     return paragraph(
-        f"I'm posting {named(poll)} in the channel. I'll privately remind anyone who "
+        f"I'm posting {bold_title(poll)} in the channel. I'll privately remind anyone who "
         f"hasn't voted and send you the result when it closes ({deadline(poll)}). To "
         f"check progress, use `/meeting poll {poll.number}`."
     )
@@ -200,7 +200,7 @@ def opened(poll: Poll) -> Post:
 def answered(poll: Poll) -> Post:
     """Confirm a vote."""
     return paragraph(
-        f"Thank you for voting in {named(poll)}. You can change your answers until "
+        f"Thank you for voting in {bold_title(poll)}. You can change your answers until "
         f"{deadline(poll)} by selecting *Vote* again."
     )
 
@@ -213,7 +213,7 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     head = f"*{words.count(page.total, 'poll')}*{page.range_text}"
     for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
-        lines.append(f"{named(poll)}\n{poll.state.word}{until}")
+        lines.append(f"{bold_title(poll)}\n{poll.state.word}{until}")
         rows.append(section(lines[-1], button("View", SHOW, value(poll, sig_id))))
     return Post.of(head, rows, page.buttons(FEATURE), text=fallback_text(head, *lines))
 
@@ -229,7 +229,7 @@ def _head(view: PollView) -> str:
             f"use `/meeting show {view.meeting_ref}`."
         ),
     }[poll.state]
-    return f"{named(poll)}\n{facts(poll)}\n{status}"
+    return f"{bold_title(poll)}\n{facts(poll)}\n{status}"
 
 
 def _slot_text(view: PollView, count: SlotCount) -> str:

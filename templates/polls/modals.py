@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.common.form_input import ADDRESS_LIMIT, FormReader, FormValues
+from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
 from bot.domain.polls import Poll, PollAnswer, VoterAnswers
 from bot.domain.polls.drafts import DURATIONS, MAX_SLOTS, TITLE_LIMIT, PollDraft
 from templates import polls
@@ -100,7 +100,9 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
                 time, f"Option {number}: time", value_of(time), action_id=fresh
             ),
         ]
-    more = [button("Add more times", MORE, "more")] if draft.slot_count < MAX_SLOTS else []
+    more = (
+        [button("Add more times", MORE, "more")] if draft.slot_count < MAX_SLOTS else []
+    )
     blocks += row(button("Suggest times", SUGGEST, "suggest"), *more)
     return _new_poll_modal(state, [*blocks, _fairness(draft)])
 
@@ -110,7 +112,7 @@ def ballot(state: PollModalState, voter: VoterAnswers) -> View:
     poll, answers = voter.poll, {a.value: a.word for a in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
     blocks: list[Content] = [] if voter.is_saved else [_ZONE_CHANGED]
-    blocks.append(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}")
+    blocks.append(f"{polls.bold_title(poll)}\n{polls.facts(poll)}\n{until}")
     for number, slot in enumerate(poll.slots, start=1):
         name, label = f"{_SLOT}{slot.id}", f"Option {number}: can your cluster attend?"
         radios = forms.radios(name, label, answers, voter.answers.get(slot.id))
@@ -124,7 +126,7 @@ def deadline(state: PollModalState, poll: Poll) -> View:
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
     city = polls.city(poll.zone)
     blocks = (
-        f"The current deadline for {polls.named(poll)} is {polls.deadline(poll)}.",
+        f"The current deadline for {polls.bold_title(poll)} is {polls.deadline(poll)}.",
         _deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(
             f"Enter the deadline in {city} time. If the poll has closed, it will "
@@ -137,7 +139,7 @@ def deadline(state: PollModalState, poll: Poll) -> View:
 def zone(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the poll's time zone."""
     intro = (
-        f"The times in {polls.named(poll)} will stay as written, but in the new time "
+        f"The times in {polls.bold_title(poll)} will stay as written, but in the new time "
         "zone. I'll keep the votes and notify everyone who has voted."
     )
     menu = group_modals.zone(poll.zone, hint="Type the name of a large city.")
@@ -163,10 +165,10 @@ def _details(draft: PollDraft) -> list[Block]:
             "join_url",
             "Join link",
             value_of("join_url"),
-            limit=ADDRESS_LIMIT,
+            limit=URL_LIMIT,
             hint=link,
         ),
-        forms.text("place", "Location", value_of("place"), limit=ADDRESS_LIMIT),
+        forms.text("place", "Location", value_of("place"), limit=URL_LIMIT),
         group_modals.zone(value_of("zone"), hint=zone_hint),
         *_deadline(value_of("deadline_day"), value_of("deadline_time")),
     ]

@@ -32,12 +32,12 @@ from templates.practices import buttons, formatting, labels
 from templates.practices.buttons import button
 from templates.practices.lists import share_button
 
-_TITLE = 110
-_SECTION = 2900
-_ROWS = 40
-_TEXT = 4000
-_PART = 1500
-_WRITING = {
+_TITLE_LIMIT = 110
+_SECTION_LIMIT = 2900
+_MAX_ROWS = 40
+_FALLBACK_LIMIT = 4000
+_PART_LIMIT = 1500
+_EDIT_EVENTS = {
     PracticeEvent.COMPLETE,
     PracticeEvent.SUBMIT,
     PracticeEvent.EDIT,
@@ -52,7 +52,7 @@ def announcement(
 
     ``clusters`` are the reviewers' clusters; the reviewers themselves are not named.
     """
-    text = _for_the_channel(practice)
+    text = _channel_text(practice)
     if practice.status in REMOVED:
         return paragraph(text)
     elements = [buttons.read(practice)]
@@ -60,7 +60,7 @@ def announcement(
         if has_reviewers:
             elements.append(button("Review", buttons.REVIEW, practice))
         if clusters:
-            text += f" Reviewers: {mrkdwn(formatting.clusters(clusters))}."
+            text += f" Reviewers: {mrkdwn(formatting.cluster_names(clusters))}."
         else:
             elements.append(buttons.accept(practice))
     return paragraph(text, *elements)
@@ -69,7 +69,7 @@ def announcement(
 def stale_button(practice: Practice) -> Post:
     """Explain that a button was out of date, and give the current status."""
     text = (
-        f"{_for_the_channel(practice)} That button was out of date, so I've refreshed "
+        f"{_channel_text(practice)} That button was out of date, so I've refreshed "
         "the message."
     )
     return paragraph(text, buttons.read(practice))
@@ -88,16 +88,18 @@ def card(
     ``related`` holds mrkdwn sections from other features, such as offers.
     """
     content = practice.content
-    sections = [(name, mrkdwn(text)) for name, text, _ in formatting.parts_of(content)]
+    sections = [
+        (name, mrkdwn(text)) for name, text, _ in formatting.sections_of(content)
+    ]
     # Screen readers read only the message's fallback text.
     lines = [f"{practice.ref} {mrkdwn(content.title)}", _meta(practice)]
     lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in sections)]
     return Post.of(
         *_head(practice),
-        [f"*{name}*\n{truncate(text, _PART)}" for name, text in sections],
+        [f"*{name}*\n{truncate(text, _PART_LIMIT)}" for name, text in sections],
         *related,
         _actions(practice, events, has_reviewers=has_reviewers),
-        text=fallback_text(*lines, limit=_TEXT),
+        text=fallback_text(*lines, limit=_FALLBACK_LIMIT),
     )
 
 
@@ -105,7 +107,7 @@ def _actions(
     practice: Practice, events: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
     actions = [button("Read in full", buttons.READ, practice)]
-    if _WRITING & {*events}:
+    if _EDIT_EVENTS & {*events}:
         actions.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
         actions.append(buttons.compare(practice))
@@ -134,7 +136,7 @@ def reading_view(
         practice.ref,
         "" if version is None else f"_This is version {version}._",
         _head(practice),
-        [part.blocks() for part in formatting.parts_of(practice.content)],
+        [part.blocks() for part in formatting.sections_of(practice.content)],
         related,
     )
 
@@ -147,14 +149,16 @@ def own_practices(practices: Sequence[Practice]) -> Post:
         f"{practice.ref} {mrkdwn(practice.content.title)}" for practice in practices
     ]
     head = f"Your practices: {len(practices)}"
-    if len(practices) > _ROWS:
-        head += f" (showing the latest {_ROWS})"
+    if len(practices) > _MAX_ROWS:
+        head += f" (showing the latest {_MAX_ROWS})"
     rows = []
-    for practice in practices[:_ROWS]:
-        title = formatting.title(practice, _TITLE)
+    for practice in practices[:_MAX_ROWS]:
+        title = formatting.title(practice, _TITLE_LIMIT)
         line = f"*{practice.ref}* {title} — {practice.status.word}"
         rows.append(section(line, buttons.open_button(practice)))
-    return Post.of(f"*{head}*", rows, text=fallback_text(head, *lines, limit=_TEXT))
+    return Post.of(
+        f"*{head}*", rows, text=fallback_text(head, *lines, limit=_FALLBACK_LIMIT)
+    )
 
 
 def _head(practice: Practice) -> tuple[str, Content, Content]:
@@ -196,7 +200,7 @@ def _meta(practice: Practice) -> str:
         "" if content.organisation == practice.cluster_name else content.organisation
     )
     parts = (mrkdwn(place), mrkdwn(organisation), by, stage, as_of, _status(practice))
-    return truncate(" · ".join(filter(None, parts)), _SECTION)
+    return truncate(" · ".join(filter(None, parts)), _SECTION_LIMIT)
 
 
 def _status(practice: Practice) -> str:
@@ -213,22 +217,22 @@ def _status(practice: Practice) -> str:
     return status
 
 
-def _for_the_channel(practice: Practice) -> str:
+def _channel_text(practice: Practice) -> str:
     """Describe a practice and its status for the channel, which guests can read."""
     where = mrkdwn(place_of(practice.content))
     subject = (
-        f"{formatting.named(practice)} ({where})"
+        f"{formatting.quoted_title(practice)} ({where})"
         if where
-        else formatting.named(practice)
+        else formatting.quoted_title(practice)
     )
     if practice.status in REMOVED:
         return f"*{practice.ref}* has been {practice.status.word}."
     if practice.content.visibility is Visibility.SIG_ONLY:
         subject = f"*{practice.ref}* (members only)"
-    return f"{subject} {_state(practice)}"
+    return f"{subject} {_status_phrase(practice)}"
 
 
-def _state(practice: Practice) -> str:
+def _status_phrase(practice: Practice) -> str:
     if practice.status in DECIDED:
         is_new = practice.status is PracticeStatus.ACCEPTED
         return (

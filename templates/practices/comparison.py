@@ -14,7 +14,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.practices import Practice, PracticeContent
-from bot.domain.practices.texts import DiffKind, DiffPiece, differences
+from bot.domain.practices.texts import DiffKind, DiffPiece, word_diff
 from templates.common import forms, pagination
 from templates.common.forms import note
 from templates.common.messages import Content, info_modal, row
@@ -28,8 +28,8 @@ AFTER = "practice_compare_after"
 PAGE = 6
 _CONTEXT = 60
 _DIGITS = 7
-_MOST_PIECES = 80
-_PIECE = 2000
+_MAX_PIECES = 80
+_PIECE_LIMIT = 2000
 _STYLES = {
     DiffKind.SAME: None,
     DiffKind.REMOVED: RichTextElementParts.TextStyle(strike=True),
@@ -100,8 +100,8 @@ def read_comparison(view: Mapping[str, Any]) -> tuple[int, int]:
 
 
 def _field(name: str, old: str, new: str) -> Block:
-    pieces = differences(old, new)
-    if len(pieces) > _MOST_PIECES:  # almost everything changed: show old, then new
+    pieces = word_diff(old, new)
+    if len(pieces) > _MAX_PIECES:  # almost everything changed: show old, then new
         pieces = (DiffPiece(DiffKind.REMOVED, old), DiffPiece(DiffKind.ADDED, new))
     heading = RichTextElementParts.Text(
         text=f"{name}\n", style=RichTextElementParts.TextStyle(italic=True)
@@ -115,19 +115,20 @@ def _texts(pieces: Sequence[DiffPiece]) -> list[RichTextElementParts.Text]:
     for index, piece in enumerate(pieces):
         text = piece.text
         if piece.kind is DiffKind.SAME:
-            text = _elided(text, is_first=index == 0, is_last=index + 1 == len(pieces))
+            text = _elide(text, is_first=index == 0, is_last=index + 1 == len(pieces))
         if piece.kind is DiffKind.REMOVED and not text.endswith((" ", "\n")):
             text += " "  # separate it from the added word
         texts += [
             RichTextElementParts.Text(text=part, style=_STYLES[piece.kind])
             for part in (
-                text[start : start + _PIECE] for start in range(0, len(text), _PIECE)
+                text[start : start + _PIECE_LIMIT]
+                for start in range(0, len(text), _PIECE_LIMIT)
             )
         ]
     return texts
 
 
-def _elided(text: str, *, is_first: bool, is_last: bool) -> str:
+def _elide(text: str, *, is_first: bool, is_last: bool) -> str:
     """Keep only the context next to a change."""
     head = "" if is_first else truncate(text, _CONTEXT)
     if len(text) <= 2 * _CONTEXT:

@@ -69,7 +69,7 @@ _FORMATS = {"markdown": ExportFormat.MARKDOWN} | {
     str(kind): kind for kind in ExportFormat
 }
 
-_READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
+_MARKDOWN_EXPORT = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
 
 
 def read_format(text: str) -> ExportFormat | None:
@@ -156,7 +156,9 @@ def to_markdown(
 
 def is_markdown_export(data: bytes) -> bool:
     """Return whether a file is a Markdown export, whatever its encoding."""
-    return bool(_READ.search(data.replace(b"\0", b"").decode("ascii", "ignore")))
+    return bool(
+        _MARKDOWN_EXPORT.search(data.replace(b"\0", b"").decode("ascii", "ignore"))
+    )
 
 
 def read_only_notice() -> Post:
@@ -167,7 +169,7 @@ def read_only_notice() -> Post:
     )
 
 
-def sending(kind: ExportFormat, count: int) -> DeliveryMessages:
+def delivery_messages(kind: ExportFormat, count: int) -> DeliveryMessages:
     """Return the progress messages for sending an export."""
     amount, file = formatting.practice_count(count), f"a {kind.word} file"
     return DeliveryMessages(
@@ -234,7 +236,7 @@ def _md(text: str) -> Markdown:
 
 
 _EDITABLE_COLUMNS = [column for column, name in FIELDS.items() if name != "nuts_name"]
-_ELSEWHERE = "change that on the practice's card (/practice show)."
+_READ_ONLY_HINT = "change that on the practice's card (/practice show)."
 _FROM_EU = re.compile(r"of which (.+) from the EU")
 
 
@@ -280,7 +282,7 @@ def read(
                     record=practice,
                 )
             )
-    notes = reimport.ignored_edit_notes(rows, _EDITABLE_COLUMNS, _ELSEWHERE)
+    notes = reimport.ignored_edit_notes(rows, _EDITABLE_COLUMNS, _READ_ONLY_HINT)
     return TableReimport(changes=changes, problems=problems, notes=notes)
 
 
@@ -348,13 +350,13 @@ def _answers(edited: Mapping[str, RawAnswer]) -> Mapping[str, RawAnswer]:
     answers: dict[str, RawAnswer] = {}
     for column in _EDITABLE_COLUMNS:
         if column in edited and FIELDS[column] == "funding":
-            answers |= _money(edited[column])
+            answers |= _funding_answers(edited[column])
         elif column in edited:
             answers[FIELDS[column]] = edited[column]
     return answers
 
 
-def _money(answer: RawAnswer) -> Mapping[str, RawAnswer]:
+def _funding_answers(answer: RawAnswer) -> Mapping[str, RawAnswer]:
     """Split the funding cell into its parts, reversing the export's format."""
     parts = {"funding_total": ""}
     for part in answer.text.split(", "):

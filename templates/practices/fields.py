@@ -41,14 +41,14 @@ DECLARATIONS = {
     "publish": ("may_publish", "It may be published under {}."),
     "patients": ("names_no_patient", "No patient can be identified from it."),
 }
-_PRINTED_NAME = 80
-_HINT = 2000
+_NAME_LIMIT = 80
+_HINT_LIMIT = 2000
 _NO_THEMES = (
     "This group has no themes yet. The chair or secretariat can add some with `/sig "
     "themes add`."
 )
-_AMOUNT = 30
-_MONEY = "funding_"
+_AMOUNT_LIMIT = 30
+_FUNDING_PREFIX = "funding_"
 _CURRENCIES = europe_first(CURRENCIES, EUROPEAN, "Currencies", is_coded=True)
 
 
@@ -112,7 +112,7 @@ def with_remarks(blocks: Sequence[Block], context: PracticeFormContext) -> list[
         remarks = context.remarks.get(block.block_id or "")
         if remarks and isinstance(block, InputBlock):
             hint = " ".join(f"Reviewer's comment: {text}" for text in remarks)
-            block.hint = PlainTextObject(text=plain(hint, _HINT))
+            block.hint = PlainTextObject(text=plain(hint, _HINT_LIMIT))
     return list(blocks)
 
 
@@ -177,7 +177,7 @@ def consent_inputs(
             "printed_name",
             "Your name as it should appear",
             declaration.printed_name,
-            limit=_PRINTED_NAME,
+            limit=_NAME_LIMIT,
             hint="Only needed if you chose to be named above.",
         ),
         forms.checkboxes(
@@ -197,25 +197,30 @@ def consent_inputs(
     ]
 
 
-def _money(spec: FieldSpec, funding: Funding | None) -> InputBlock:
+def _funding_input(spec: FieldSpec, funding: Funding | None) -> InputBlock:
     value = getattr(funding or Funding(), spec.attribute)
-    name, label, hint = _MONEY + spec.attribute, spec.label.text, spec.label.hint
+    name, label, hint = (
+        _FUNDING_PREFIX + spec.attribute,
+        spec.label.text,
+        spec.label.hint,
+    )
     if spec.attribute == "currency":
         return forms.menu(name, label, _CURRENCIES, value, hint=hint)
     if isinstance(spec.kind, ShortText):
         return forms.text(name, label, value, limit=spec.kind.limit, hint=hint)
     figures = None if value is None else f"{value:,}".replace(",", " ")
-    return forms.text(name, label, figures, limit=_AMOUNT, hint=hint)
+    return forms.text(name, label, figures, limit=_AMOUNT_LIMIT, hint=hint)
 
 
-def _read_money(values: Mapping[str, Any]) -> Funding | None:
+def _read_funding(values: Mapping[str, Any]) -> Funding | None:
     """Parse the funding inputs.
 
     Raises:
         InvalidInputError: An amount is invalid.
     """
     entered = {
-        spec.attribute: (values.get(_MONEY + spec.attribute) or "").strip() or None
+        spec.attribute: (values.get(_FUNDING_PREFIX + spec.attribute) or "").strip()
+        or None
         for spec in declared_fields(Funding)
     }
     funding, problems = read_funding(entered)
@@ -253,7 +258,8 @@ def inputs_for(
                 )
             case "funding":
                 blocks += (
-                    _money(spec, content.funding) for spec in declared_fields(Funding)
+                    _funding_input(spec, content.funding)
+                    for spec in declared_fields(Funding)
                 )
             case _:
                 blocks += [input_of(name, content)]
@@ -288,5 +294,5 @@ def _read(name: str, values: Mapping[str, Any]) -> Any:
         case records.TextList():
             return read_links(value or "")
         case records.NestedRecord():
-            return _read_money(values)
+            return _read_funding(values)
     return value or "" if default == "" else (value or "").strip() or None

@@ -10,7 +10,7 @@ from templates.common.messages import Post, button, paragraph
 from templates.practices import buttons, fields
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import QUESTION, PracticeModalState, modal
-from templates.practices.formatting import named
+from templates.practices.formatting import quoted_title
 from templates.practices.short_form import permission_button, permission_text
 
 ANSWER = "practice_question_answer"
@@ -18,21 +18,21 @@ LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
 
 
-def weekly(question: FollowUpQuestion) -> Post:
+def weekly_question(question: FollowUpQuestion) -> Post:
     """Ask an author one optional question that would improve their practice."""
     return _question(
-        question, f"One optional question about {named(question.practice)}:"
+        question, f"One optional question about {quoted_title(question.practice)}:"
     )
 
 
-def permission(question: FollowUpQuestion) -> Post:
+def permission_request(question: FollowUpQuestion) -> Post:
     """Ask the author of an idea for permission to publish it."""
-    return _permission(question, f"{named(question.practice)} is still an idea.")
+    return _permission(question, f"{quoted_title(question.practice)} is still an idea.")
 
 
-def completed(question: FollowUpQuestion) -> Post:
+def idea_completed(question: FollowUpQuestion) -> Post:
     """Tell an author that an editor changed their idea, and ask to publish it."""
-    head = f"An editor has updated your idea {named(question.practice)}."
+    head = f"An editor has updated your idea {quoted_title(question.practice)}."
     return _permission(question, head, buttons.compare(question.practice))
 
 
@@ -42,7 +42,7 @@ def answered(question: FollowUpQuestion | None) -> Post:
         return paragraph("*Thank you!* That was the last question.")
     if question.name is None:
         return _permission(
-            question, f"*Thank you!* That completes {named(question.practice)}."
+            question, f"*Thank you!* That completes {quoted_title(question.practice)}."
         )
     head = "*Thank you!*"
     if (
@@ -53,12 +53,12 @@ def answered(question: FollowUpQuestion | None) -> Post:
     return _question(question, f"{head} If you have another minute:")
 
 
-def later() -> Post:
+def postponed() -> Post:
     """Acknowledge that a question was postponed."""
     return paragraph("No problem. I won't ask again until next week.")
 
 
-def one_question(
+def question_modal(
     state: PracticeModalState,
     name: str,
     content: PracticeContent,

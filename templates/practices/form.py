@@ -67,15 +67,15 @@ _DETAILS_NOTE = (
 _TICKS = {"r": "has_rights", "p": "may_publish", "n": "names_no_patient"}
 _FIELDS_BY_STEP = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
 RESUME = "practice_resume"
-_LISTED = 1200
-_DETAIL = 60
-_CHANGED = (
+_CONTACTS_LIMIT = 1200
+_DETAIL_LIMIT = 60
+_CONFLICT_WARNING = (
     ":warning: *Someone else changed P-{number} while you were editing* ({fields}). "
     "Nothing has been lost: your text is in this form, and theirs is the latest "
     "version. Review their changes and copy anything you need. When you select "
     "*Save*, yours will become the latest version and theirs will stay in the history."
 )
-_WARNED = (
+_CONTACTS_WARNING = (
     ":warning: *Please check before you continue.* This looks like contact details or "
     "a personal ID number:\n{listed}\nEveryone in the group can read the text, and it "
     "will be public if it's published. Remove it (select *Back* for step 1), or "
@@ -145,12 +145,16 @@ def step_1(
     blocks: list[Block] = [
         *_notices(state, context),
         note(first),
-        *([] if context.is_saved else offer_drafts(context.drafts)),
+        *([] if context.is_saved else draft_picker(context.drafts)),
         *fields.inputs_for(STEP_1_FIELDS, content, context),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
             button("Upload description", UPLOAD),
-            *([button("Discard", DISCARD, confirm=_CONFIRM_DISCARD)] if is_draft else []),
+            *(
+                [button("Discard", DISCARD, confirm=_CONFIRM_DISCARD)]
+                if is_draft
+                else []
+            ),
             block_id="step_1_actions",
         ),
     ]
@@ -201,7 +205,7 @@ def initial_step(
     return step(state, content, context)
 
 
-def read_form(view: Mapping[str, Any]) -> PracticeModalState:
+def read_state(view: Mapping[str, Any]) -> PracticeModalState:
     """Return the modal's state, including boxes ticked in an earlier step."""
     meta, state = forms.unpack_metadata(view), PracticeModalState.read(view)
     declared = None
@@ -296,17 +300,21 @@ def _notices(state: PracticeModalState, context: PracticeFormContext) -> list[Bl
         labels = mrkdwn(", ".join(map(formatting.field, context.conflicts)))
         value = f"{state.practice_id}:{context.since}:{state.sig_id or ''}"
         compare = button("Show changes", buttons.COMPARE, value)
-        blocks.append(section(_CHANGED.format(number=state.number, fields=labels)))
+        blocks.append(
+            section(_CONFLICT_WARNING.format(number=state.number, fields=labels))
+        )
         blocks += row(compare, block_id="changed_actions")
     if context.contacts:
         lines = [
             f"• *{mrkdwn(formatting.field(name))}*: "
-            + ", ".join(mrkdwn(truncate(detail, _DETAIL)) for detail in details)
+            + ", ".join(mrkdwn(truncate(detail, _DETAIL_LIMIT)) for detail in details)
             for name, details in context.contacts.items()
         ]
-        details_text = truncate("\n".join(lines), _LISTED)
+        details_text = truncate("\n".join(lines), _CONTACTS_LIMIT)
         submit = "Save" if state.number else "Submit"
-        blocks.append(section(_WARNED.format(listed=details_text, button=submit)))
+        blocks.append(
+            section(_CONTACTS_WARNING.format(listed=details_text, button=submit))
+        )
     return [*blocks, section(context.note)] if context.note else blocks
 
 
@@ -314,7 +322,7 @@ def _title(state: PracticeModalState) -> str:
     return f"Edit P-{state.number}" if state.number else "Share a practice"
 
 
-def offer_drafts(drafts: Sequence[Practice]) -> list[Block]:
+def draft_picker(drafts: Sequence[Practice]) -> list[Block]:
     """Offer to continue an existing draft instead of starting a new one."""
     if not drafts:
         return []

@@ -20,7 +20,7 @@ from bot.domain.practices.content import (
 )
 from bot.domain.practices.models import Practice, PracticeLabel
 from bot.domain.practices.texts import readable_text
-from bot.domain.practices.validation import ADVISED, LIMITS
+from bot.domain.practices.validation import LIMITS, RECOMMENDED_LENGTHS
 from templates.common.messages import section
 from templates.common.rich_text import rich_blocks
 from templates.common.text import mrkdwn, split_for_sections, truncate
@@ -29,14 +29,14 @@ from templates.practices import labels
 from templates.practices.labels import TARGET_GROUPS as GROUPS
 
 # Options of the fields that are not simply an enum in declaration order.
-_OFFERED: Mapping[str, Mapping[Any, str]] = {
+_OPTIONS: Mapping[str, Mapping[Any, str]] = {
     "country": COUNTRIES,
     "language": LANGUAGES,
     "target_groups": {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS},
     "trl": labels.TRL,
     "visibility": {option: option.word for option in reversed(Visibility)},
 }
-_LINKS, _DATE = 2600, 40
+_LINKS_LIMIT, _DATE_LIMIT = 2600, 40
 
 
 class PracticeSection(NamedTuple):
@@ -67,22 +67,22 @@ def heading(name: str) -> str:
 
 def field_options(name: str) -> dict[str, str]:
     """Return a field's options as a mapping of value to label."""
-    if name in _OFFERED:
-        return {str(slug): label for slug, label in _OFFERED[name].items()}
+    if name in _OPTIONS:
+        return {str(slug): label for slug, label in _OPTIONS[name].items()}
     return FIELDS[name].option_labels
 
 
 def max_length(name: str) -> int:
     """Return the maximum length of a field's input."""
-    return LIMITS.get(name) or (_LINKS if name == "links" else _DATE)
+    return LIMITS.get(name) or (_LINKS_LIMIT if name == "links" else _DATE_LIMIT)
 
 
 def field_hint(name: str) -> str:
     """Return a text field's hint, including its length limit."""
     hint, limit = FIELDS[name].label.hint, max_length(name)
-    if name not in ADVISED:
+    if name not in RECOMMENDED_LENGTHS:
         return f"{hint} Up to {limit} characters."
-    return f"{hint} Aim for under {ADVISED[name]:,} characters (maximum {limit:,})."
+    return f"{hint} Aim for under {RECOMMENDED_LENGTHS[name]:,} characters (maximum {limit:,})."
 
 
 def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
@@ -91,7 +91,7 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
     if stored is None or name in FORMATTABLE:
         return readable_text(content, name)
     if isinstance(stored, Funding):
-        return _money(stored)
+        return _funding_text(stored)
     if name == "themes":
         return ", ".join(themes.get(slug, slug) for slug in stored)
     if name == "provenance":
@@ -105,12 +105,12 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
     return COUNTRIES.get(text, text) if name == "country" else text
 
 
-def named(practice: Practice) -> str:
+def quoted_title(practice: Practice) -> str:
     """Return a practice's number and quoted title as mrkdwn, for use in a sentence."""
     return f"*{practice.ref}* “{mrkdwn(practice.content.title)}”"
 
 
-def headed(practice: Practice) -> str:
+def title_line(practice: Practice) -> str:
     """Return a practice's number and title as mrkdwn, for use as a heading."""
     return f"*{practice.ref}* {mrkdwn(practice.content.title)}"
 
@@ -125,7 +125,7 @@ def practice_count(count: int) -> str:
     return "1 practice" if count == 1 else f"{count} practices"
 
 
-def clusters(reviewer_clusters: Iterable[Cluster]) -> str:
+def cluster_names(reviewer_clusters: Iterable[Cluster]) -> str:
     """Name clusters by country, or by name where two share a country."""
     unique = list(dict.fromkeys(reviewer_clusters))
     countries = [COUNTRIES.get(cluster.country, cluster.country) for cluster in unique]
@@ -144,13 +144,13 @@ def accepted_as(label: PracticeLabel | None) -> str:
     return f"accepted as {article}{label.word}"
 
 
-def parts_of(content: PracticeContent) -> list[PracticeSection]:
+def sections_of(content: PracticeContent) -> list[PracticeSection]:
     """Return the non-empty sections in reading order."""
     names = ("title_original", *SECTION_FIELDS, "links")
-    return [part for name in names if (part := _part(content, name)).text]
+    return [part for name in names if (part := _section(content, name)).text]
 
 
-def _money(funding: Funding) -> str:
+def _funding_text(funding: Funding) -> str:
     currency = funding.currency or ""
     parts = [
         f"{currency} {funding.total:,}" if funding.total is not None else "",
@@ -163,7 +163,7 @@ def _money(funding: Funding) -> str:
     return ", ".join(part.strip() for part in parts if part.strip())
 
 
-def _part(content: PracticeContent, name: str) -> PracticeSection:
+def _section(content: PracticeContent, name: str) -> PracticeSection:
     label, level = heading(name), LEVELS.get(name)
     if level and getattr(content, level):
         label += f" ({value(content, level, {})})"

@@ -33,16 +33,16 @@ CONFIRM_IMPORT = "practice_import_take"
 READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
 FILE, PASTED = "file", "pasted"
-_ENDINGS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx", "pdf", "pptx")
-_PROBLEMS = 15
-_TITLE = 150
-_SHOWN = 2600
-_HOW = (
+_EXTENSIONS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx", "pdf", "pptx")
+_MAX_PROBLEMS = 15
+_TITLE_LIMIT = 150
+_TEXT_LIMIT = 2600
+_INTRODUCTION = (
     "*Upload a document that describes a practice* and I'll fill in the form from it. "
     "You can also send a blank form to someone who doesn't use Slack. Either way, "
     "it's saved as a draft that only you can see until you share it."
 )
-WHICH = "practice_which_group"
+GROUP_FORM = "practice_which_group"
 GROUP = "group"
 SAVE_AS, SAVING = "Save as practice", "Saving the message as a draft…"
 
@@ -84,10 +84,10 @@ def import_modal(sig_id: int) -> View:
     return forms.modal(
         IMPORT,
         {"g": sig_id},
-        _HOW,
+        _INTRODUCTION,
         send,
         uploads.file_input(
-            FILE, "Description, completed form or spreadsheet", _ENDINGS, hint=hint
+            FILE, "Description, completed form or spreadsheet", _EXTENSIONS, hint=hint
         ),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
         title="Import a practice",
@@ -99,11 +99,11 @@ def preview(name: str, form: ParsedForm, file: ImportTarget) -> Post:
     """Preview a completed form, with an import button if it has no errors."""
     text = "\n".join(
         [
-            f"*{mrkdwn(name)}*: {counted(form)}.",
+            f"*{mrkdwn(name)}*: {summary(form)}.",
             *_problems(form),
             *(_line(practice) for practice in form.practices),
             *(f":information_source: {mrkdwn(note)}" for note in form.notes),
-            *_next(form),
+            *_next_steps(form),
         ]
     )
     actions = [
@@ -116,7 +116,7 @@ def preview(name: str, form: ParsedForm, file: ImportTarget) -> Post:
     ]
     if form.is_valid:
         actions = [button("Import", CONFIRM_IMPORT, _value(file), style="primary")]
-    return paragraph(truncate(text, _SHOWN), *actions)
+    return paragraph(truncate(text, _TEXT_LIMIT), *actions)
 
 
 def _value(file: ImportTarget) -> str:
@@ -145,20 +145,20 @@ def imported(practices: Sequence[Practice], *, is_repeat: bool) -> Post:
         "Select *Continue* to check the text and confirm that it may be shared and "
         "published."
     )
-    lines = [f"• {formatting.title(practice, _TITLE)}" for practice in practices]
+    lines = [f"• {formatting.title(practice, _TITLE_LIMIT)}" for practice in practices]
     continue_button = partial(buttons.button, "Continue", buttons.CONTINUE)
     rows = [
-        section(formatting.title(practice, _TITLE), continue_button(practice))
+        section(formatting.title(practice, _TITLE_LIMIT), continue_button(practice))
         for practice in practices
     ]
-    return Post.of(head, rows, text=fallback_text(head, *lines, limit=_SHOWN))
+    return Post.of(head, rows, text=fallback_text(head, *lines, limit=_TEXT_LIMIT))
 
 
 def for_sponsor(practice: Practice) -> Post:
     """Notify a sponsor of a practice that the administrator imported for them."""
     by = f" for {mrkdwn(practice.cluster_name)}" if practice.cluster_name else ""
     text = (
-        f"A practice has been imported{by}: {formatting.title(practice, _TITLE)}. "
+        f"A practice has been imported{by}: {formatting.title(practice, _TITLE_LIMIT)}. "
         "It's a draft that only you can see. Please check it and confirm that it may "
         "be shared and published."
     )
@@ -170,7 +170,7 @@ def for_sponsor(practice: Practice) -> Post:
 
 def plain_text(name: str, form: ParsedForm) -> str:
     """Return the preview for the command line."""
-    lines = [f"{name}: {counted(form)}"]
+    lines = [f"{name}: {summary(form)}"]
     lines += [f"  {problem}" for problem in form.problems]
     lines += [f"  please check: {note}" for note in form.notes]
     for practice in form.practices:
@@ -191,7 +191,7 @@ def plain_text(name: str, form: ParsedForm) -> str:
     return "\n".join(lines)
 
 
-def counted(form: ParsedForm) -> str:
+def summary(form: ParsedForm) -> str:
     """Return the number of practices and problems in a form, in words."""
     practices, problems = (
         formatting.practice_count(len(form.practices)),
@@ -203,17 +203,17 @@ def counted(form: ParsedForm) -> str:
 
 def _problems(form: ParsedForm) -> list[str]:
     lines = [f"• {mrkdwn(str(problem))}" for problem in form.problems]
-    return truncate_list(lines, _PROBLEMS, "… and {} more.")
+    return truncate_list(lines, _MAX_PROBLEMS, "… and {} more.")
 
 
 def _line(practice: ParsedPractice) -> str:
-    title = truncate(mrkdwn(practice.content.title), _TITLE) or "_Untitled_"
+    title = truncate(mrkdwn(practice.content.title), _TITLE_LIMIT) or "_Untitled_"
     if not practice.missing:
         return f"{title}: complete."
     return f"{title}. Still needed: {mrkdwn('; '.join(practice.missing))}"
 
 
-def _next(form: ParsedForm) -> list[str]:
+def _next_steps(form: ParsedForm) -> list[str]:
     if form.encodings:
         return [
             (
@@ -237,7 +237,7 @@ class GroupChoice:
     permalink: str = ""
 
 
-def which_group(
+def group_modal(
     groups: Sequence[Sig], *, document: RichDocument = (), permalink: str = ""
 ) -> View:
     """Ask which group to use, carrying the message in an input."""
@@ -246,7 +246,9 @@ def which_group(
         content = with_document(PracticeContent(), "description", document)
         blocks.append(fields.input_of("description", content))
     meta = {"l": [permalink]}
-    return forms.modal(WHICH, meta, blocks, title="Share a practice", submit="Continue")
+    return forms.modal(
+        GROUP_FORM, meta, blocks, title="Share a practice", submit="Continue"
+    )
 
 
 def read_group_choice(view: Mapping[str, Any]) -> GroupChoice:

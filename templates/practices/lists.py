@@ -28,17 +28,17 @@ from templates.practices import buttons, formatting
 from templates.practices.labels import country
 
 BEFORE, AFTER = pagination.paging_action_ids("practice")
-_TITLE = 300
-_THEMES = 200
-_TEXT = 4000
-FOUND_BEFORE = "practice_search_before"
-FOUND_AFTER = "practice_search_after"
-WORDS = "practice_search_words"
+_TITLE_LIMIT = 300
+_DETAILS_LIMIT = 200
+_FALLBACK_LIMIT = 4000
+SEARCH_BEFORE = "practice_search_before"
+SEARCH_AFTER = "practice_search_after"
+SEARCH = "practice_search_words"
 BEGIN = "practice_begin_with"
 _COMMAND = "/practice"
-_SHOWN = 200
+_QUOTE_LIMIT = 200
 # Slack's limit for a button value (https://docs.slack.dev/reference/block-kit).
-_BUTTON = 2000
+_VALUE_LIMIT = 2000
 
 
 def listing(
@@ -50,7 +50,10 @@ def listing(
     offset: int = 0,
 ) -> Post:
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
-    criteria, count = truncate(mrkdwn("; ".join(filters.phrases)), _TITLE), len(practices)
+    criteria, count = (
+        truncate(mrkdwn("; ".join(filters.phrases)), _TITLE_LIMIT),
+        len(practices),
+    )
     if not practices and not criteria:
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
@@ -68,16 +71,16 @@ def listing(
         "practice",
         lambda start: json.dumps({"f": filters.text, "o": start}, ensure_ascii=False),
     )
-    text = fallback_text(head, *map(_line, page.entries), limit=_TEXT)
+    text = fallback_text(head, *map(_line, page.entries), limit=_FALLBACK_LIMIT)
     return Post.of(head, rows, paging, text=text)
 
 
 def share_button() -> ButtonElement:
     """Return the button that opens the blank short form."""
-    return button("Share a practice", BEGIN, _kept(""), style="primary")
+    return button("Share a practice", BEGIN, _encode_text(""), style="primary")
 
 
-def read_place(value: str) -> tuple[str, int]:
+def read_position(value: str) -> tuple[str, int]:
     """Decode the filters and the offset from a paging button's value."""
     if value.isdecimal():  # a button from a release without filters
         return "", int(value)
@@ -109,7 +112,9 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
 def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
     labels = [themes.get(slug, slug) for slug in practice.content.themes]
     parts = [practice.cluster_name or "", ", ".join(labels)]
-    details = truncate(mrkdwn(" · ".join(part for part in parts if part)), _THEMES)
+    details = truncate(
+        mrkdwn(" · ".join(part for part in parts if part)), _DETAILS_LIMIT
+    )
     return section(
         f"{_line(practice)}\n{details}".rstrip(), buttons.open_button(practice)
     )
@@ -122,26 +127,26 @@ def _line(practice: Practice) -> str:
 
 def _title(practice: Practice) -> str:
     title = mrkdwn(normalise_line(practice.content.title))
-    return truncate(title, _TITLE) or "_Untitled_"
+    return truncate(title, _TITLE_LIMIT) or "_Untitled_"
 
 
-def offer(raw_text: str) -> Post:
+def share_or_search(raw_text: str) -> Post:
     """Ask whether free text is the title of a new practice or a search."""
-    excerpt = truncate(mrkdwn(normalise_line(raw_text)), _SHOWN)
+    excerpt = truncate(mrkdwn(normalise_line(raw_text)), _QUOTE_LIMIT)
     closest = nearest(_COMMAND, raw_text.partition(" ")[0])
     hint = f" Did you mean `{_COMMAND} {closest}`?" if closest else ""
     text = (
         f"I don't recognise `{_COMMAND} {excerpt}`.{hint} Would you like to share a "
         "practice with this title, or search for it?"
     )
-    elements: list[Any] = [button("Share as a practice", BEGIN, _kept(raw_text))]
+    elements: list[Any] = [button("Share as a practice", BEGIN, _encode_text(raw_text))]
     if is_query(raw_text):
-        value = _kept(normalise_line(raw_text))
-        elements.append(button("Search", WORDS, value))
+        value = _encode_text(normalise_line(raw_text))
+        elements.append(button("Search", SEARCH, value))
     return paragraph(text, *elements)
 
 
-def read_beginning(value: str) -> PracticeContent:
+def read_initial_content(value: str) -> PracticeContent:
     """Return a new practice with the button's text as its title.
 
     A text too long for a title also goes into the description in full.
@@ -154,13 +159,13 @@ def read_beginning(value: str) -> PracticeContent:
     return PracticeContent(title=start[:limit], description=normalise(text))
 
 
-def _kept(text: str, offset: int = 0) -> str:
+def _encode_text(text: str, offset: int = 0) -> str:
     """Encode text and an offset as a button value within Slack's length limit."""
     value = ""
-    for limit in (LIMITS["description"], _SHOWN):
+    for limit in (LIMITS["description"], _QUOTE_LIMIT):
         payload = {"q": truncate(text, limit), "o": offset}
         # Escape "<" so that the value can never be rendered as a mention.
         value = json.dumps(payload, ensure_ascii=False).replace("<", "\\u003c")
-        if truncate(value, _BUTTON) == value:
+        if truncate(value, _VALUE_LIMIT) == value:
             break
     return value

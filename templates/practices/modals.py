@@ -14,9 +14,9 @@ from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons
 from templates.practices.buttons import button
 from templates.practices.form import PracticeModalState, modal
-from templates.practices.formatting import headed, named
+from templates.practices.formatting import quoted_title, title_line
 
-ALIKE = "practice_alike"
+DUPLICATE_FORM = "practice_alike"
 FROM_FILE = "practice_from_file"
 TO_FIRST = "practice_to_first"
 _CHOICE = "choice"
@@ -24,10 +24,10 @@ FILE = "file"
 _NEW = "new"
 _DISCARD = "discard"
 _VERSION = "version:"
-_NAME = 60
+_NAME_LIMIT = 60
 REJECT_FORM = "practice_reject_form"
 SUPERSEDE_FORM = "practice_supersede_form"
-_REASON = 500
+_REASON_LIMIT = 500
 
 
 class DuplicateChoice(NamedTuple):
@@ -80,7 +80,9 @@ def duplicate_modal(
         ),
         row(messages.button("Back to my draft", TO_FIRST), block_id="alike_actions"),
     )
-    return modal(ALIKE, state, blocks, title="Possible duplicate", submit="Continue")
+    return modal(
+        DUPLICATE_FORM, state, blocks, title="Possible duplicate", submit="Continue"
+    )
 
 
 def read_choice(view: Mapping[str, Any]) -> DuplicateChoice:
@@ -113,7 +115,7 @@ def upload_modal(state: PracticeModalState) -> View:
 def upload_note(name: str, document: RichDocument) -> str:
     """Return the mrkdwn note confirming that the file's text was loaded."""
     length = len(to_plain_text(document))
-    file_name = mrkdwn(truncate(name, _NAME))
+    file_name = mrkdwn(truncate(name, _NAME_LIMIT))
     return (
         f":page_facing_up: I've loaded the *description* from {file_name} ({length:,} "
         "characters). Please check it before you continue."
@@ -139,14 +141,14 @@ def discarded() -> View:
 
 def _row(practice: Practice) -> SectionBlock:
     by = f" ({mrkdwn(practice.cluster_name)})" if practice.cluster_name else ""
-    text = f"{named(practice)}{by}\n{mrkdwn(practice.content.summary)}"
+    text = f"{quoted_title(practice)}{by}\n{mrkdwn(practice.content.summary)}"
     return section(text, button(f"Read {practice.ref}", buttons.READ, practice))
 
 
 def reject_form(practice: Practice, *, reason: str = "") -> View:
     """Ask for the reason for rejecting a practice."""
     note = (
-        f"{headed(practice)}\nThe author will see your reason. The practice will stay "
+        f"{title_line(practice)}\nThe author will see your reason. The practice will stay "
         "on record but won't be published."
     )
     if practice.has_pending_revision:
@@ -156,7 +158,7 @@ def reject_form(practice: Practice, *, reason: str = "") -> View:
         "reason",
         "Reason",
         reason,
-        limit=_REASON,
+        limit=_REASON_LIMIT,
         lines=True,
         hint="Be constructive, and say what would improve it.",
         required=True,
@@ -170,7 +172,7 @@ def reject_form(practice: Practice, *, reason: str = "") -> View:
 def supersede_form(practice: Practice, *, newer: str = "") -> View:
     """Ask which practice supersedes this one."""
     note = (
-        f"{headed(practice)}\nIt will be left out of the next draft of the white "
+        f"{title_line(practice)}\nIt will be left out of the next draft of the white "
         "paper and will point to the newer practice. Its number won't be reused."
     )
     text_input = forms.text(

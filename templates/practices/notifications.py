@@ -16,9 +16,9 @@ from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons, formatting
 from templates.practices.buttons import button
-from templates.practices.formatting import named
+from templates.practices.formatting import quoted_title
 
-_REMARKS = 2600
+_REMARKS_LIMIT = 2600
 
 
 def submitted_for_author(
@@ -26,10 +26,12 @@ def submitted_for_author(
 ) -> Post:
     """Confirm a submission: its number, what happens next, and how it is credited."""
     to = "for review" if is_reviewed else "to the chair for approval"
-    text = f"{named(practice)} has been sent {to}. I'll let you know the result."
+    text = f"{quoted_title(practice)} has been sent {to}. I'll let you know the result."
     can_accept = may_accept and not is_reviewed and practice.status in IN_REVIEW
     if can_accept:
-        text = f"{named(practice)} has been submitted. You can accept it yourself."
+        text = (
+            f"{quoted_title(practice)} has been submitted. You can accept it yourself."
+        )
     return paragraph(
         f"{text}\n{_attribution_note(practice)}",
         *([buttons.accept(practice)] if can_accept else []),
@@ -40,7 +42,7 @@ def submitted_for_author(
 
 def edited_for_author(practice: Practice) -> Post:
     """Confirm a new version to the person who saved it."""
-    text = f"Your changes to {named(practice)} have been saved."
+    text = f"Your changes to {quoted_title(practice)} have been saved."
     if practice.has_pending_revision:
         text += " The white paper will use the earlier version until they're accepted."
     elif practice.status is PracticeStatus.ACCEPTED:
@@ -58,7 +60,7 @@ def saved_for_author(practice: Practice) -> Post:
 def review_started(practice: Practice) -> Post:
     """Tell the author that the review has started."""
     return paragraph(
-        f"{named(practice)} is now under review. I'll let you know the result."
+        f"{quoted_title(practice)} is now under review. I'll let you know the result."
     )
 
 
@@ -69,10 +71,10 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
         for name, texts in remarks.items()
         for remark in texts
     ]
-    remarks_text = truncate("\n".join(lines), _REMARKS)
+    remarks_text = truncate("\n".join(lines), _REMARKS_LIMIT)
     text = (
         "The reviewers have requested changes to "
-        f"{named(practice)}:\n{remarks_text}\nSelect *Edit* to go straight to these "
+        f"{quoted_title(practice)}:\n{remarks_text}\nSelect *Edit* to go straight to these "
         "questions."
     )
     return paragraph(
@@ -85,7 +87,7 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
 def changes_reminder(practice: Practice) -> Post:
     """Remind the author of the requested changes."""
     text = (
-        f"Reminder: the reviewers requested changes to {named(practice)}. It should "
+        f"Reminder: the reviewers requested changes to {quoted_title(practice)}. It should "
         "only take about ten minutes. If you'd rather not continue, you can withdraw "
         "it."
     )
@@ -98,7 +100,7 @@ def changes_reminder(practice: Practice) -> Post:
 
 def edited(practice: Practice) -> Post:
     """Tell the author that an editor saved a new version."""
-    text = f"An editor has updated {named(practice)}."
+    text = f"An editor has updated {quoted_title(practice)}."
     if practice.status is PracticeStatus.ACCEPTED:
         text += " The next draft of the white paper will use the new text."
     text += " Your version is still in the history."
@@ -116,16 +118,16 @@ def accepted(practice: Practice) -> Post:
     )
     kind = f" as *{practice.label.word}*" if practice.label else ""
     return paragraph(
-        f"{named(practice)} has been accepted{kind}. Thank you! {publication}"
+        f"{quoted_title(practice)} has been accepted{kind}. Thank you! {publication}"
     )
 
 
 def rejected(practice: Practice) -> Post:
     """Tell the author that the practice was rejected, and why."""
-    text = f"{named(practice)} hasn't been accepted."
+    text = f"{quoted_title(practice)} hasn't been accepted."
     consequence = "It won't be published, but you can still read it."
     if practice.status is not PracticeStatus.REJECTED:
-        text = f"The changes to {named(practice)} haven't been accepted."
+        text = f"The changes to {quoted_title(practice)} haven't been accepted."
         consequence = "The previously accepted version still applies."
     return paragraph(
         f"{text}\nReason: {mrkdwn(practice.reason)}\n{consequence}",
@@ -136,21 +138,21 @@ def rejected(practice: Practice) -> Post:
 def withdrawn_for_author(practice: Practice) -> Post:
     """Tell the author that the chair or secretariat withdrew the practice."""
     return paragraph(
-        f"The chair or secretariat has withdrawn {named(practice)}. Your text hasn't "
+        f"The chair or secretariat has withdrawn {quoted_title(practice)}. Your text hasn't "
         "been deleted. Please ask the chair if you'd like to know more."
     )
 
 
 def published(practice: Practice) -> Post:
     """Tell the author that it is part of a published edition."""
-    return paragraph(f"{named(practice)} has been published in the white paper.")
+    return paragraph(f"{quoted_title(practice)} has been published in the white paper.")
 
 
 def superseded(practice: Practice) -> Post:
     """Tell the author which practice has superseded theirs."""
     newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
-        f"{named(practice)} has been replaced in the white paper by *{newer}*. You "
+        f"{quoted_title(practice)} has been replaced in the white paper by *{newer}*. You "
         f"can read it with `/practice show {newer}`."
     )
 
@@ -162,10 +164,12 @@ def accepted_for_actor(
     kind = f" as {practice.label.word}" if practice.label else ""
     if requested is not None and requested is not practice.label:
         return paragraph(
-            f"{named(practice)} has already been accepted{kind}, so nothing has "
+            f"{quoted_title(practice)} has already been accepted{kind}, so nothing has "
             "changed."
         )
-    text = f"{named(practice)} has been accepted{kind}. I've notified the author."
+    text = (
+        f"{quoted_title(practice)} has been accepted{kind}. I've notified the author."
+    )
     if not practice.is_printable:
         return paragraph(text)
     draft = home_buttons.button("Create draft", home_buttons.DRAFT, practice.sig_id)
@@ -191,10 +195,10 @@ def superseded_for_actor(practice: Practice) -> Post:
     )
 
 
-def ask_to_withdraw(practice: Practice) -> Post:
+def withdrawal_prompt(practice: Practice) -> Post:
     """Ask for confirmation before a practice is withdrawn."""
     text = (
-        f"Withdraw {named(practice)}? It will be left out of the next draft of the "
+        f"Withdraw {quoted_title(practice)}? It will be left out of the next draft of the "
         "white paper. Published editions won't change, and its number won't be "
         "reused."
     )

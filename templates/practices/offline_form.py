@@ -20,7 +20,11 @@ from bot.domain.practices.content import (
     STEP_2_FIELDS,
 )
 from bot.domain.practices.offline_form import AnswerKind, FormQuestion
-from bot.domain.practices.offline_form.markdown import BEGIN, HELP, INTRODUCTION
+from bot.domain.practices.offline_form.markdown import (
+    HELP,
+    INTRODUCTION,
+    PRACTICE_HEADING,
+)
 from bot.domain.practices.offline_form.table import HEADER
 from bot.domain.practices.validation import MAX_THEMES
 from templates.common.files import OutgoingFile, to_csv
@@ -29,7 +33,7 @@ from templates.practices import formatting
 NAME = "practice-form"
 # Spreadsheet programs in most European locales expect semicolons.
 _SEPARATOR = ";"
-_IN_A_TABLE = (
+_TABLE_INTRODUCTION = (
     "Enter your answers in the third column and leave blank anything you do not know. "
     "Use a new column for each further practice. Please do not include contact "
     "details or anything that could identify a patient. Then return this file to the "
@@ -44,7 +48,7 @@ _ORDER = (
     *("twinning_role", "looking_for", "links", "valid_as_of", "interest_disclosure"),
     "submitter_role",
 )
-_OTHERS = [
+_EXTRA_FIELDS = [
     name
     for name in (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
     if name not in (*_ORDER, "cluster", "nuts")
@@ -64,9 +68,9 @@ def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
     split = _ORDER.index("links")
     return tuple(
         question
-        for name in (*_ORDER[:split], *_OTHERS, *_ORDER[split:])
+        for name in (*_ORDER[:split], *_EXTRA_FIELDS, *_ORDER[split:])
         for question in (
-            map(_money, declared_fields(Funding))
+            map(_funding_question, declared_fields(Funding))
             if name == "funding"
             else [_question(name, labels)]
         )
@@ -75,7 +79,7 @@ def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
 
 def markdown(form_questions: Sequence[FormQuestion], *, group: str) -> str:
     """Return the blank form as Markdown."""
-    lines = [f"# {BEGIN}", ""]
+    lines = [f"# {PRACTICE_HEADING}", ""]
     lines += [f"{HELP} {line.format(group=group)}" for line in INTRODUCTION]
     for question in form_questions:
         lines += ["", f"## {question.label}"]
@@ -88,7 +92,7 @@ def table(form_questions: Sequence[FormQuestion]) -> bytes:
     """Return the blank form as CSV, with one row per question."""
     rows = []
     for index, question in enumerate(form_questions):
-        hints = [_IN_A_TABLE, *question.hints] if index == 0 else question.hints
+        hints = [_TABLE_INTRODUCTION, *question.hints] if index == 0 else question.hints
         rows.append([question.label, " ".join(hints), ""])
     return to_csv(HEADER, *rows, separator=_SEPARATOR)
 
@@ -145,7 +149,7 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
     )
 
 
-def _money(field: FieldSpec) -> FormQuestion:
+def _funding_question(field: FieldSpec) -> FormQuestion:
     name, kind = f"funding_{field.attribute}", field.kind
     hint = _HINTS.get(name, field.label.hint or "")
     question = FormQuestion(

@@ -9,7 +9,7 @@ from bot.sandbox import isolated
 
 EXTENSIONS = ("jpg", "jpeg", "png", "webp", "gif")
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
-_LONGEST_SIDE = 1200
+_MAX_SIDE = 1200
 _PIXELS_PER_MM = 4
 _MAX_PIXELS = 25_000_000  # 100 MB when decoded
 _NOT_AN_IMAGE = "I can't open this image. Please save it as JPEG or PNG."
@@ -26,7 +26,7 @@ def shrink_image(data: bytes) -> bytes:
     from PIL import Image, ImageOps  # noqa: PLC0415 - only now: the start stays quick
 
     require_size(len(data))
-    max_size, output = (_LONGEST_SIDE, _LONGEST_SIDE), BytesIO()
+    max_size, output = (_MAX_SIDE, _MAX_SIDE), BytesIO()
     try:
         with Image.open(BytesIO(data), formats=_FORMATS) as image:
             image.draft(None, max_size)

@@ -11,9 +11,9 @@ from slack_sdk.models.views import View
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices.models import Practice, PracticeLabel, PracticeStatus
 from bot.domain.practices.reviews import (
+    COMMENTABLE_FIELDS,
     MAX_COMMENT,
     MAX_REMARK,
-    REMARKABLE,
     Criterion,
     CriterionAnswer,
     Opinion,
@@ -34,16 +34,16 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons, formatting
 from templates.practices.buttons import button
-from templates.practices.formatting import named
+from templates.practices.formatting import quoted_title
 
 _VERDICT_PHRASES: Mapping[str, str] = {
     Verdict.ACCEPT: "recommends accepting it",
     Verdict.CHANGES: "requests changes",
     Verdict.DECLINE: "recommends rejecting it",
 }
-_ROWS = 40
-_TITLE = 110
-_SECTION = 2900
+_MAX_ROWS = 40
+_TITLE_LIMIT = 110
+_FALLBACK_LIMIT = 2900
 STEP_1 = "review_step_1"
 STEP_2 = "review_step_2"
 _NO_PATIENT = "names_no_patient"
@@ -85,17 +85,17 @@ def review_request(practice: Practice, review: Review) -> Post:
     """Ask someone to review a practice."""
     if review.kind is ReviewKind.REFEREE:
         text = (
-            f"The reviewers of {named(practice)} disagree. Could you give a third "
+            f"The reviewers of {quoted_title(practice)} disagree. Could you give a third "
             "opinion? Yours will be the deciding one."
         )
     elif review.revision > 1:
         text = (
-            f"{named(practice)} has been updated. Could you take another look? Your "
+            f"{quoted_title(practice)} has been updated. Could you take another look? Your "
             "previous answers are already filled in."
         )
     else:
         text = (
-            f"Could you review {named(practice)}? There are ten short questions, "
+            f"Could you review {quoted_title(practice)}? There are ten short questions, "
             "which take about ten minutes. The author won't see your name."
         )
     return paragraph(text, *_buttons(practice))
@@ -106,7 +106,7 @@ def review_reminder(practice: Practice, review: Review) -> Post:
     since = review.asked_at
     day = f"<!date^{int(since.timestamp())}^{{date_short}}|{since:%Y-%m-%d}>"
     text = (
-        f"{named(practice)} has been waiting for your review since {day}. If you "
+        f"{quoted_title(practice)} has been waiting for your review since {day}. If you "
         "don't have time, let the chair know so that they can ask someone else."
     )
     return paragraph(text, *_buttons(practice))
@@ -122,17 +122,17 @@ def too_few_reviewers(practice: Practice, count: int) -> Post:
     """Tell the chair and secretariat that there are too few reviewers."""
     amount = "no one" if not count else "only one person" if count == 1 else f"{count}"
     text = (
-        f"{named(practice)} needs more reviewers: I found {amount} to ask in other "
+        f"{quoted_title(practice)} needs more reviewers: I found {amount} to ask in other "
         "clusters. Give someone the reviewer role with `/sig members`, or decide "
         "yourself."
     )
-    return paragraph(text, *_buttons(practice), *_decide(practice))
+    return paragraph(text, *_buttons(practice), *_decision_buttons(practice))
 
 
 def approval_request(practice: Practice) -> Post:
     """Tell the leaders of a group without reviewers that a practice can be accepted."""
-    text = f"{named(practice)} is ready for the white paper and needs your approval."
-    return paragraph(text, buttons.read(practice), *_decide(practice))
+    text = f"{quoted_title(practice)} is ready for the white paper and needs your approval."
+    return paragraph(text, buttons.read(practice), *_decision_buttons(practice))
 
 
 def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
@@ -146,9 +146,9 @@ def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
         summary = "recommend accepting it, but there aren't enough reviews"
     elif Verdict.ACCEPT in verdicts:
         summary = "disagree, and there's no one else to ask"
-    text = f"The reviewers of {named(practice)} {summary}. Please decide."
+    text = f"The reviewers of {quoted_title(practice)} {summary}. Please decide."
     view_reviews = button("View reviews", buttons.REVIEWS, practice)
-    return paragraph(text, view_reviews, *_decide(practice))
+    return paragraph(text, view_reviews, *_decision_buttons(practice))
 
 
 def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
@@ -156,17 +156,17 @@ def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
     if not practices:
         return paragraph("You have no practices to review.")
     head = f"*{formatting.practice_count(len(practices))} waiting for your review*"
-    if len(practices) > _ROWS:
-        head += f" (showing the oldest {_ROWS})"
+    if len(practices) > _MAX_ROWS:
+        head += f" (showing the oldest {_MAX_ROWS})"
     rows = []
-    for practice, review in practices[:_ROWS]:
+    for practice, review in practices[:_MAX_ROWS]:
         suffix = " (updated)" if review.revision > 1 else ""
-        title = truncate(mrkdwn(practice.content.title), _TITLE)
+        title = truncate(mrkdwn(practice.content.title), _TITLE_LIMIT)
         line = f"*{practice.ref}* {title}{suffix}"
         rows.append(section(line, button("Review", buttons.REVIEW, practice)))
     lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
     return Post.of(
-        head, rows, text=fallback_text(head, *map(mrkdwn, lines), limit=_SECTION)
+        head, rows, text=fallback_text(head, *map(mrkdwn, lines), limit=_FALLBACK_LIMIT)
     )
 
 
@@ -191,7 +191,7 @@ def reviews_modal(
     """Show the reviews to a decision-maker, naming clusters but not people."""
     sections = [_review_summary(review, clusters) for review in reviews]
     empty = "No one has been asked to review this version."
-    return info_modal(practice.ref, formatting.headed(practice), sections or empty)
+    return info_modal(practice.ref, formatting.title_line(practice), sections or empty)
 
 
 def _review_summary(review: Review, clusters: Mapping[int, Cluster]) -> Content:
@@ -225,7 +225,7 @@ def _buttons(practice: Practice) -> list[ButtonElement]:
     ]
 
 
-def _decide(practice: Practice) -> list[ButtonElement]:
+def _decision_buttons(practice: Practice) -> list[ButtonElement]:
     reject = button("Reject", buttons.REJECT, practice)
     return [buttons.accept(practice), reject]
 
@@ -255,7 +255,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         elements.append(buttons.compare(practice))
     blocks = (
         _CHANGED if is_changed else "",
-        f"{formatting.headed(practice)}\n{_NOTE}",
+        f"{formatting.title_line(practice)}\n{_NOTE}",
         row(*elements, block_id="review_actions"),
         (
             # Optional in Slack: the verdict decides whether an answer is required.
@@ -280,8 +280,8 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         forms.multi_select(
             "parts",
             "If requesting changes, to which parts?",
-            {name: formatting.field(name) for name in REMARKABLE},
-            [name for name in REMARKABLE if name in opinion.remarks],
+            {name: formatting.field(name) for name in COMMENTABLE_FIELDS},
+            [name for name in COMMENTABLE_FIELDS if name in opinion.remarks],
             placeholder=None,
             hint="You can describe each change on the next page.",
         ),
@@ -310,7 +310,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
 def step_2(practice: Practice, review: Review) -> View:
     """Return the second step: one comment for each field that should change."""
     note = (
-        f"{formatting.headed(practice)}\nThe author will see your comments next to "
+        f"{formatting.title_line(practice)}\nThe author will see your comments next to "
         "these fields."
     )
     hint = "For example: since when? Which year is the figure from?"
@@ -320,7 +320,7 @@ def step_2(practice: Practice, review: Review) -> View:
     remarks = review.opinion.remarks
     inputs = [
         remark_input(name, formatting.field(name), remarks[name])
-        for name in REMARKABLE
+        for name in COMMENTABLE_FIELDS
         if name in remarks
     ]
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"

@@ -27,17 +27,17 @@ from templates.practices.form import (
     IDEA,
     MAY_PRINT,
     PracticeModalState,
+    draft_picker,
     modal,
-    offer_drafts,
 )
 
 MORE = "practice_more_questions"
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
-_LONGEST_RESULT = 3000
-_LONGEST_PLACE = 150
-_SHOWN = 300
-_DETAIL = 120
+_RESULT_LIMIT = 3000
+_PLACE_LIMIT = 150
+_CONTACTS_LIMIT = 300
+_DETAIL_LIMIT = 120
 _DETAILS = (
     *("organisation", "start", "end", "funding", "links"),
     *("problem", "resources", "difficulties", "transfer"),
@@ -67,10 +67,10 @@ def view(
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file."""
     contacts = dict.fromkeys(chain.from_iterable((contact_details or {}).values()))
-    contacts_text = truncate(", ".join(map(mrkdwn, contacts)), _SHOWN)
+    contacts_text = truncate(", ".join(map(mrkdwn, contacts)), _CONTACTS_LIMIT)
     blocks = (
         _CONTACT_DETAILS.format(contacts_text) if contacts else "",
-        offer_drafts(drafts),
+        draft_picker(drafts),
         _inputs(idea),
         _details(details) if details else None,
         _permission(idea, licence),
@@ -79,7 +79,7 @@ def view(
     return modal(IDEA, state, blocks, title="Share a practice", submit="Share")
 
 
-def first_view(
+def newcomer_view(
     state: PracticeModalState,
     idea: ShortFormAnswers,
     *,
@@ -94,7 +94,7 @@ def first_view(
     blocks = (
         _inputs(idea),
         _permission(idea, licence),
-        None if clusters is None else member_modals.ask_cluster(clusters),
+        None if clusters is None else member_modals.cluster_input(clusters),
         privacy_notice.short_notice(state.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
@@ -104,7 +104,7 @@ def first_view(
 def shared_as_idea(practice: Practice, licence: str) -> Post:
     """Confirm an idea to its author, with a button to allow publication."""
     text = (
-        f"{formatting.named(practice)} has been saved as an idea. Thank you! The "
+        f"{formatting.quoted_title(practice)} has been saved as an idea. Thank you! The "
         f"group can read it. {permission_text(practice, licence)}"
     )
     return paragraph(
@@ -149,7 +149,9 @@ def with_cluster_request(post: Post, sig_id: int) -> Post:
 
 def recognised(draft: Practice, other: ButtonElement) -> Post:
     """Say that a file or a text has been saved as a draft, and offer its form."""
-    title = f": *{formatting.title(draft, _DETAIL)}*" if draft.content.title else "."
+    title = (
+        f": *{formatting.title(draft, _DETAIL_LIMIT)}*" if draft.content.title else "."
+    )
     text = (
         f"This looks like a practice{title}\nI've filled in as much of the form as I "
         "could. No one else can see it until you share it."
@@ -160,7 +162,7 @@ def recognised(draft: Practice, other: ButtonElement) -> Post:
 
 def already_shared(practice: Practice) -> Post:
     """Say that the same text has been shared before."""
-    text = f"You've already shared this as {formatting.named(practice)}."
+    text = f"You've already shared this as {formatting.quoted_title(practice)}."
     edit = buttons.button("Edit", buttons.EDIT, practice)
     return paragraph(text, buttons.read(practice), edit)
 
@@ -186,14 +188,14 @@ def _inputs(idea: ShortFormAnswers) -> list[Block]:
             "where",
             "Where?",
             idea.where,
-            limit=_LONGEST_PLACE,
+            limit=_PLACE_LIMIT,
             placeholder="A town or region, and its country",
         ),
         forms.text(
             "result",
             "What was the result?",
             idea.result,
-            limit=_LONGEST_RESULT,
+            limit=_RESULT_LIMIT,
             lines=True,
             placeholder="One sentence, with a figure if you have one",
         ),
@@ -218,7 +220,7 @@ def _details(content: PracticeContent) -> Block | None:
         name: " ".join(formatting.value(content, name, {}).split()) for name in _DETAILS
     }
     lines = [
-        f"*{formatting.heading(name)}:* {mrkdwn(truncate(value, _DETAIL))}"
+        f"*{formatting.heading(name)}:* {mrkdwn(truncate(value, _DETAIL_LIMIT))}"
         for name, value in values.items()
         if value
     ]

@@ -29,8 +29,8 @@ from templates.common.times import reader_time
 from templates.common.words import count
 from templates.recommendations import labels as recommendation_labels
 from templates.recommendations.modals import (
-    LINE,
-    TEXT,
+    MAX_LINE,
+    MAX_TEXT,
     describe_changes,
     heading,
     summary_lines,
@@ -78,7 +78,7 @@ def recommendation_list(
         pagination.row(_line(view), SHOW, view.record.recommendation.number)
         for view in page.entries
     ]
-    text = fallback_text(head, *map(_line, page.entries), limit=TEXT)
+    text = fallback_text(head, *map(_line, page.entries), limit=MAX_TEXT)
     return Post.of(head, rows, page.buttons(FEATURE), text=text)
 
 
@@ -86,7 +86,7 @@ def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
     record, head = view.record, heading(view.record)
     return Post.of(
-        "\n".join([head, *_facts(view)]),
+        "\n".join([head, *_detail_lines(view)]),
         "\n".join(_reply_lines(view)) if record.round else "",
         _reply_buttons(record) if view.may_answer else None,
         _action_buttons(view),
@@ -155,9 +155,7 @@ def reply_confirmation(result: RecommendationResult) -> Post:
         return Post.of(text, card(current).blocks)
     stance = _STANCE_PHRASES[own.stance] if own else "hasn't replied"
     name = mrkdwn(current.names.get(own.cluster, "Your cluster")) if own else ""
-    text = (
-        f"Thanks. {name} {stance} ({current.record.ref}). {_deadline_line(current)}"
-    )
+    text = f"Thanks. {name} {stance} ({current.record.ref}). {_deadline_line(current)}"
     return paragraph(f"{text} You can change yours until then.")
 
 
@@ -212,7 +210,7 @@ def _line(view: RecommendationView) -> str:
     return text
 
 
-def _facts(view: RecommendationView) -> Iterator[str]:
+def _detail_lines(view: RecommendationView) -> Iterator[str]:
     record, value = view.record, view.record.recommendation
     yield from summary_lines(record)
     if value.horizon:
@@ -228,11 +226,11 @@ def _facts(view: RecommendationView) -> Iterator[str]:
     if record.other:
         yield f"*Replaced by:* R-{record.other}"
     if record.reason:
-        yield f"*Chair's reason:* {mrkdwn(truncate(record.reason, TEXT))}"
+        yield f"*Chair's reason:* {mrkdwn(truncate(record.reason, MAX_TEXT))}"
     if value.dissent:
         yield (
             "*Dissenting opinion (included in the paper):* "
-            f"{mrkdwn(truncate(value.dissent, TEXT))}"
+            f"{mrkdwn(truncate(value.dissent, MAX_TEXT))}"
         )
     if view.author:
         yield f"_Proposed by {mrkdwn(view.author)}_"
@@ -244,7 +242,11 @@ def _reply_lines(view: RecommendationView) -> Iterator[str]:
     for stance in Stance:
         clusters = [
             mrkdwn(view.names.get(reply.cluster, reply.cluster))
-            + (f" ({mrkdwn(truncate(reply.reason, LINE * 2))})" if reply.reason else "")
+            + (
+                f" ({mrkdwn(truncate(reply.reason, MAX_LINE * 2))})"
+                if reply.reason
+                else ""
+            )
             for reply in tally.replies
             if reply.stance is stance
         ]
@@ -303,7 +305,7 @@ _LINE_TITLE = 110
 _MAX_RECOMMENDATIONS = 8
 
 
-def on_practice(recommendations: Sequence[Recommendation]) -> str:
+def related_list(recommendations: Sequence[Recommendation]) -> str:
     """List the recommendations based on a practice, one per line."""
     lines = [
         f"• {rec.ref} {truncate(mrkdwn(rec.title), _LINE_TITLE)} ({rec.status})"

@@ -31,7 +31,7 @@ from templates.common.options import NO_LABELS
 from templates.common.text import mrkdwn, truncate
 from templates.recommendations import labels
 
-LINE, TEXT = 150, 1200
+MAX_LINE, MAX_TEXT = 150, 1200
 _STATUS = {
     RecommendationStatus.PROPOSED: ":bulb: proposed",
     RecommendationStatus.DISCUSSED: ":speech_balloon: discussed",
@@ -76,7 +76,7 @@ _OUTDATED = (
 
 def ref_and_title(record: RecommendationRecord) -> str:
     """Return a recommendation's number and title."""
-    title = mrkdwn(truncate(record.recommendation.title, LINE))
+    title = mrkdwn(truncate(record.recommendation.title, MAX_LINE))
     return f"*{record.ref}* {title}"
 
 
@@ -88,9 +88,9 @@ def heading(record: RecommendationRecord) -> str:
 def summary_lines(record: RecommendationRecord) -> Iterator[str]:
     """Yield a recommendation's statement, rationale and addressees."""
     value = record.recommendation
-    yield mrkdwn(truncate(value.statement, TEXT))
+    yield mrkdwn(truncate(value.statement, MAX_TEXT))
     if value.rationale:
-        yield f"*Rationale:* {mrkdwn(truncate(value.rationale, TEXT))}"
+        yield f"*Rationale:* {mrkdwn(truncate(value.rationale, MAX_TEXT))}"
     if value.addressees:
         yield f"*Addressed to:* {mrkdwn(labels.addressees(value.addressees))}"
 

@@ -11,7 +11,7 @@ from bot.domain.actions.lists import is_escalated
 from bot.domain.meetings import AgendaItem, AgendaState
 from bot.domain.meetings import agendas as rules
 from bot.domain.meetings.agendas import (
-    STATE_WORDS,
+    STATE_LABELS,
     TITLE_LIMIT,
     AgendaKind,
     MoveDirection,
@@ -290,7 +290,7 @@ def edit_item_modal(
     current = (
         truncate(mrkdwn(stored.title), _LINE),
         stored.minutes,
-        STATE_WORDS[stored.state],
+        STATE_LABELS[stored.state],
     )
     warning = _CONFLICT.format(*current) if unsaved else ""
     inputs = _inputs(options, item), _status_inputs(options, item.state)
@@ -323,7 +323,7 @@ def _status_inputs(
     """Yield the inputs for an item's status and position."""
     stored, items = options.item, rules.accepted_items(options.meeting)
     states = {
-        option.value: STATE_WORDS[option].capitalize()
+        option.value: STATE_LABELS[option].capitalize()
         for option in rules.allowed_states(stored)
         if options.may_order or option in {stored.state, AgendaState.WITHDRAWN}
     }

@@ -8,7 +8,7 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.common.countries import CONTINENTS, COUNTRIES
-from bot.domain.common.form_input import ADDRESS_LIMIT, FormReader, FormValues
+from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
 from bot.domain.common.records import LabelledEnum
 from bot.domain.meetings import Meeting, holidays
 from bot.domain.meetings import planning as rules
@@ -149,7 +149,7 @@ def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
         "join_url",
         "Join link",
         meeting.join_url,
-        limit=ADDRESS_LIMIT,
+        limit=URL_LIMIT,
         hint=hint,
         required=True,
     )
@@ -193,7 +193,7 @@ def _reason(values: FormValues, *, required: bool) -> Block:
 
 def _details(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's time and location."""
-    value_of, (low, high) = FormReader(values).raw, rules.DURATION
+    value_of, (low, high) = FormReader(values).raw, rules.DURATION_RANGE
     duration_label, format_label = "Duration (minutes)", "Format"
     return [
         forms.text(
@@ -223,7 +223,7 @@ def _details(values: FormValues) -> list[Block]:
             "join_url",
             "Join link",
             value_of("join_url"),
-            limit=ADDRESS_LIMIT,
+            limit=URL_LIMIT,
             hint=_LINK,
         ),
         forms.text("place", "Location", value_of("place"), limit=rules.PLACE_LIMIT),
@@ -240,7 +240,9 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
         for name, codes in CONTINENTS.items()
     }
-    lead_times = {str(n): f"{meetings.lead_time(n)} before" for n in rules.REMINDERS}
+    lead_times = {
+        str(n): f"{meetings.lead_time(n)} before" for n in rules.LEAD_TIME_OPTIONS
+    }
     selected = values.get("reminders")
     reminded = map(str, DEFAULT_LEAD_TIMES) if selected is None else selected
     return [

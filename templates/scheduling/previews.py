@@ -8,7 +8,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.zones import ClockShift, ZonedTime, local_times, place_of
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.planning import AHEAD, REASON_LIMIT, Schedule, lacks_link
+from bot.domain.meetings.planning import AHEAD_RANGE, REASON_LIMIT, Schedule, lacks_link
 from bot.domain.meetings.recurrence import Occurrence, OccurrenceOutcome, Series
 from bot.domain.meetings.views import SeriesChange
 from templates import meetings
@@ -23,7 +23,7 @@ from templates.scheduling.modals import MeetingModalState
 
 PREVIEW = "meeting_preview"
 RULE_PREVIEW = "meeting_rule_preview"
-_SHOWN = 24
+_MAX_DATES = 24
 _LIST = 2500
 _PLACES = 600
 _SATURDAY = 5
@@ -83,7 +83,7 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
     meeting = sum(slot.moment is not None for slot in preview.occurrences)
     heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
     yield f"*{heading}*, with members' local times:"
-    for slot in preview.occurrences[:_SHOWN]:
+    for slot in preview.occurrences[:_MAX_DATES]:
         yield _occurrence(slot, preview.people)
     if any(slot.outcome is OccurrenceOutcome.ASKS for slot in preview.occurrences):
         yield forms.note(
@@ -112,7 +112,7 @@ def _effects(preview: SeriesChange) -> Iterable[str]:
 
 
 def _ahead(state: MeetingModalState, series: Series) -> Block:
-    low, high = AHEAD
+    low, high = AHEAD_RANGE
     value = state.typed.get("ahead")
     return forms.number(
         "ahead",

@@ -13,16 +13,16 @@ from templates.surveys.messages import NO_ANSWER_LABEL, response_count
 
 _COLUMNS = ("Answer", "Clusters", "Percent", "Cluster names")
 _LONGER_ANSWERS = "Longer answers"
-_ROWS = 20
-_DESCRIPTION = 1000
-_TITLE = 60
+_MAX_BARS = 20
+_ALT_TEXT_LIMIT = 1000
+_TITLE_LIMIT = 60
 
 
 def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     """Return the chart, if available, and the table; none for a survey of practices."""
     if view.survey.is_for_practices or not view.answers:
         return ()
-    name, title = f"answers-{view.survey.id}", truncate(view.survey.text, _TITLE)
+    name, title = f"answers-{view.survey.id}", truncate(view.survey.text, _TITLE_LIMIT)
     table_file = OutgoingFile(
         name=f"{name}.csv",
         title=f"{title} (table)",
@@ -80,13 +80,13 @@ def chart(view: SurveyView) -> bytes:
 def alt_text(view: SurveyView) -> str:
     """Return the chart's alt text, within Slack's limit of 1,000 characters."""
     parts = [f"{view.percent(number)} % {name}" for name, number in _shares(view)]
-    return truncate(f"{response_count(view)} {'; '.join(parts)}.", _DESCRIPTION)
+    return truncate(f"{response_count(view)} {'; '.join(parts)}.", _ALT_TEXT_LIMIT)
 
 
 def _shares(view: SurveyView) -> Sequence[tuple[str, int]]:
     """Return the cluster count per answer, with long answers grouped together."""
     short = [group for group in view.answer_groups if group.is_short]
-    shown, others = short[:_ROWS], short[_ROWS:]
+    shown, others = short[:_MAX_BARS], short[_MAX_BARS:]
     others += [group for group in view.answer_groups if not group.is_short]
     shares = [(group.text or NO_ANSWER_LABEL, len(group.clusters)) for group in shown]
     rest = sum(len(group.clusters) for group in others)

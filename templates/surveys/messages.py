@@ -32,10 +32,10 @@ _EFFORT = {
     False: "One sentence is enough.",
     True: "There are three short questions: what you do, where, and with what result.",
 }
-_QUESTION = 700
-_ANSWER = 2500
-_NAMES = 500
-_BLOCKS = 40
+_QUESTION_LIMIT = 700
+_ANSWER_LIMIT = 2500
+_NAMES_LIMIT = 500
+_MAX_BLOCKS = 40
 _CONFIRM_CLOSE = Confirm(
     "Close the survey?",
     "No more answers will be accepted, and the results will be posted in the channel.",
@@ -50,7 +50,7 @@ _CONFIRM_WITHDRAW = Confirm(
 )
 
 
-def value(view: SurveyView) -> str:
+def button_value(view: SurveyView) -> str:
     """Return a button value that identifies the survey and its group."""
     return f"{view.survey.id}:{view.sig_id}"
 
@@ -59,25 +59,25 @@ def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
     effort = _EFFORT[view.survey.is_for_practices]
     text = (
-        f"*A question for your cluster:*\n{_quoted(view)}\n{effort} Please answer by "
+        f"*A question for your cluster:*\n{_quote(view)}\n{effort} Please answer by "
         f"{closing_date(view)}."
     )
-    return paragraph(text, _answer(view), _nothing(view))
+    return paragraph(text, _answer_button(view), _nothing_button(view))
 
 
 def reminder(view: SurveyView) -> Post:
     """Return the reminder for a cluster that has not answered."""
     text = (
-        f"*Your cluster hasn't answered yet:*\n{_quoted(view)}\nPlease answer by "
+        f"*Your cluster hasn't answered yet:*\n{_quote(view)}\nPlease answer by "
         f"{closing_date(view)}. This is the only reminder."
     )
-    return paragraph(text, _answer(view), _nothing(view))
+    return paragraph(text, _answer_button(view), _nothing_button(view))
 
 
 def announcement(view: SurveyView) -> Post:
     """Return the channel post, which counts answers but never names non-responders."""
     text = f"*Survey for all clusters:* {subject(view)}\n{status_line(view)}"
-    return paragraph(text, _answer(view)) if view.is_open else paragraph(text)
+    return paragraph(text, _answer_button(view)) if view.is_open else paragraph(text)
 
 
 def result(view: SurveyView) -> Post:
@@ -89,7 +89,7 @@ def result(view: SurveyView) -> Post:
 def card(view: SurveyView) -> Post:
     """Show a survey to one reader; everyone sees the results once it has closed."""
     head = f"{subject(view)}\n{status_line(view)}"
-    answers: Content = f"Your cluster's answer: {_own(view)}" if view.own else ""
+    answers: Content = f"Your cluster's answer: {_own_answer(view)}" if view.own else ""
     if view.may_lead or not view.is_open or view.survey.is_for_practices:
         answers = _result_lines(view)
     return Post.of(head, answers, _buttons(view))
@@ -102,7 +102,8 @@ def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:
     page = pagination.ListPage(views, offset)
     rows = [
         section(
-            f"{subject(view)}\n{status_line(view)}", button("View", SHOW, value(view))
+            f"{subject(view)}\n{status_line(view)}",
+            button("View", SHOW, button_value(view)),
         )
         for view in page.entries
     ]
@@ -115,34 +116,34 @@ def sent(view: SurveyView) -> Post:
     return paragraph(
         f"Survey sent: {subject(view)}\nThe channel will see how many clusters have "
         f"answered, and I'll post the results after {closing_date(view)}.",
-        button("View", SHOW, value(view)),
+        button("View", SHOW, button_value(view)),
     )
 
 
 def answer_saved(view: SurveyView) -> Post:
     """Confirm that an answer has been saved."""
     text = (
-        f"Thank you! Your cluster's answer has been saved: {_own(view)}\nYou can "
+        f"Thank you! Your cluster's answer has been saved: {_own_answer(view)}\nYou can "
         f"change it until {closing_date(view)}."
     )
-    return paragraph(text, _answer(view))
+    return paragraph(text, _answer_button(view))
 
 
 def pending_row(view: SurveyView) -> Block:
     """Return the Home row that asks someone to answer for their cluster."""
     text = f"*Survey for your cluster:* {subject(view)}\nAnswer by {closing_date(view)}"
-    return section(text, _answer(view))
+    return section(text, _answer_button(view))
 
 
 def progress(view: SurveyView) -> Block:
     """Return the Home row that shows the chair how many clusters have answered."""
     text = f":speech_balloon: {subject(view)}\n{status_line(view)}"
-    return section(text, button("View", SHOW, value(view)))
+    return section(text, button("View", SHOW, button_value(view)))
 
 
 def subject(view: SurveyView) -> str:
     """Return the escaped question or theme."""
-    text = truncate(mrkdwn(view.survey.text), _QUESTION)
+    text = truncate(mrkdwn(view.survey.text), _QUESTION_LIMIT)
     return f"Practices about {text}" if view.survey.is_for_practices else f"“{text}”"
 
 
@@ -165,8 +166,8 @@ def response_count(view: SurveyView) -> str:
     return f"{len(view.answers)} of {count(view.cluster_count, 'cluster')} answered."
 
 
-def _quoted(view: SurveyView) -> str:
-    text = truncate(mrkdwn(view.survey.text), _QUESTION)
+def _quote(view: SurveyView) -> str:
+    text = truncate(mrkdwn(view.survey.text), _QUESTION_LIMIT)
     return (
         f">Do you have a practice to share about {text}?"
         if view.survey.is_for_practices
@@ -174,22 +175,26 @@ def _quoted(view: SurveyView) -> str:
     )
 
 
-def _nothing(view: SurveyView) -> ButtonElement:
-    return button("Nothing this time", NOTHING, value(view))
+def _nothing_button(view: SurveyView) -> ButtonElement:
+    return button("Nothing this time", NOTHING, button_value(view))
 
 
-def _answer(view: SurveyView) -> ButtonElement:
+def _answer_button(view: SurveyView) -> ButtonElement:
     """Return the button that opens the practice form or the answer form."""
     if view.survey.is_for_practices:
-        return button("Share a practice", SHARE, value(view), style="primary")
+        return button("Share a practice", SHARE, button_value(view), style="primary")
     if view.own is not None:
-        return button("Change answer", ANSWER, value(view))
-    return button("Answer", ANSWER, value(view), style="primary")
+        return button("Change answer", ANSWER, button_value(view))
+    return button("Answer", ANSWER, button_value(view), style="primary")
 
 
-def _own(view: SurveyView) -> str:
+def _own_answer(view: SurveyView) -> str:
     text = view.own.text if view.own else ""
-    return f"“{truncate(mrkdwn(text), _QUESTION)}”" if text else NO_ANSWER_LABEL.lower()
+    return (
+        f"“{truncate(mrkdwn(text), _QUESTION_LIMIT)}”"
+        if text
+        else NO_ANSWER_LABEL.lower()
+    )
 
 
 def _result_lines(view: SurveyView) -> list[str]:
@@ -203,7 +208,7 @@ def _result_lines(view: SurveyView) -> list[str]:
     result = (
         _practice_lines(view) if view.survey.is_for_practices else [*lines, *long_lines]
     )
-    return pack_lines(result)[:_BLOCKS]
+    return pack_lines(result)[:_MAX_BLOCKS]
 
 
 def _practice_lines(view: SurveyView) -> Iterator[str]:
@@ -220,9 +225,9 @@ def _practice_lines(view: SurveyView) -> Iterator[str]:
 def _line(view: SurveyView, group: AnswerGroup) -> str:
     """Format an answer with its clusters and any respondents who agreed to be named."""
     text = mrkdwn(" ".join(group.text.split()))
-    names = truncate(", ".join(_respondents(view, group.clusters)), _NAMES)
+    names = truncate(", ".join(_respondents(view, group.clusters)), _NAMES_LIMIT)
     if not group.is_short:
-        return f"• {truncate(text, _ANSWER)} ({names})"
+        return f"• {truncate(text, _ANSWER_LIMIT)} ({names})"
     share = view.percent(len(group.clusters))
     return f"*{share} %* {text or f'_{NO_ANSWER_LABEL}_'} ({names})"
 
@@ -237,12 +242,14 @@ def _respondents(view: SurveyView, clusters: Iterable[str]) -> Iterator[str]:
 
 def _buttons(view: SurveyView) -> Iterator[ButtonElement]:
     if view.may_answer:
-        yield _answer(view)
+        yield _answer_button(view)
     if view.is_waiting:
-        yield _nothing(view)
+        yield _nothing_button(view)
     if not view.may_lead or view.survey.is_withdrawn:
         return
     if view.is_open:
-        yield button("Close survey", END, value(view), confirm=_CONFIRM_CLOSE)
-    yield button("Extend deadline", EXTEND, value(view))
-    yield button("Withdraw survey", WITHDRAW, value(view), confirm=_CONFIRM_WITHDRAW)
+        yield button("Close survey", END, button_value(view), confirm=_CONFIRM_CLOSE)
+    yield button("Extend deadline", EXTEND, button_value(view))
+    yield button(
+        "Withdraw survey", WITHDRAW, button_value(view), confirm=_CONFIRM_WITHDRAW
+    )

@@ -26,8 +26,8 @@ from templates.surveys import messages
 
 NEW = "call_new"
 SEND = "call_send"
-SAY = "call_say"
-MORE_TIME = "call_more_time"
+ANSWER_FORM = "call_say"
+DEADLINE_FORM = "call_more_time"
 _KINDS = {
     QUESTION: "An answer to a question",
     PRACTICES: "Practices on a theme",
@@ -38,7 +38,7 @@ _NOTE = (
     "answered. The channel will see the number of answers and, at the end, the "
     "results."
 )
-_NAME = 150
+_NAME_LIMIT = 150
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -87,14 +87,15 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
     ]
     contacts += [(name, "by email") for name in draft.by_mail]
     recipients = [
-        f"• {mrkdwn(truncate(name, _NAME))}: {contact}" for name, contact in contacts
+        f"• {mrkdwn(truncate(name, _NAME_LIMIT))}: {contact}"
+        for name, contact in contacts
     ]
     unreachable = [name for name in draft.recipients if name not in dict(contacts)]
     until = long_date(draft.last_day)
     head = f"Each of these people will be asked privately to answer by {until}:"
     prefix = "Practices about " if draft.survey.is_for_practices else ""
     lines = [f">{prefix}{mrkdwn(draft.survey.text)}", head, *recipients]
-    names = ", ".join(mrkdwn(truncate(name, _NAME)) for name in unreachable)
+    names = ", ".join(mrkdwn(truncate(name, _NAME_LIMIT)) for name in unreachable)
     warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
     title = "Preview survey"
@@ -128,13 +129,13 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
             f"it until {messages.closing_date(view)}; only the latest answer counts."
         ),
     )
-    return forms.modal(SAY, state, blocks, title="Your answer", submit="Send")
+    return forms.modal(ANSWER_FORM, state, blocks, title="Your answer", submit="Send")
 
 
 def extend_deadline(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for changing the closing date."""
     blocks = messages.subject(view), _until(view.last_day)
-    return forms.modal(MORE_TIME, state, blocks, title="Extend deadline")
+    return forms.modal(DEADLINE_FORM, state, blocks, title="Extend deadline")
 
 
 def _until(day: date) -> Block:

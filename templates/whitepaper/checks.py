@@ -21,7 +21,7 @@ from templates.whitepaper.documents import words
 
 TITLE = "paper_title"
 PREVIEW, FULL_REPORT = 6, 25
-_NAME, _ENDING = 80, 40
+_NAME_LIMIT, _ENDING_LIMIT = 80, 40
 # The message for each problem, and the label of the button that fixes it.
 _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
     PaperProblem.DEFAULT_TITLE: (
@@ -152,15 +152,15 @@ def _finding(finding: EditorFinding) -> tuple[str, str, str]:
         case _:
             name, command = "", _COMMANDS.get(problem, "/whitepaper title")
     text, label = _TEXTS[problem]
-    ending = " ".join(detail[-_ENDING:].split()[-5:])
-    values = {"detail": truncate(detail, _NAME), "ending": ending}
+    ending = " ".join(detail[-_ENDING_LIMIT:].split()[-5:])
+    values = {"detail": truncate(detail, _NAME_LIMIT), "ending": ending}
     values["field"] = _FIELDS.get(detail, values["detail"])
     escaped = {key: mrkdwn(value) for key, value in values.items()}
     return text.format(name=name, **escaped), label, command
 
 
 def _name(title: str, ref: str = "") -> str:
-    return f"*{mrkdwn(truncate(title, _NAME))}*" + (f" ({ref})" if ref else "")
+    return f"*{mrkdwn(truncate(title, _NAME_LIMIT))}*" + (f" ({ref})" if ref else "")
 
 
 def title_form(state: RecordModalState, paper: Document) -> View:

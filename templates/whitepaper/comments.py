@@ -40,7 +40,7 @@ from templates.common.text import mrkdwn, plain, truncate
 from templates.common.times import reader_time
 from templates.common.words import count, long_date
 from templates.practices import buttons
-from templates.practices.formatting import named
+from templates.practices.formatting import quoted_title
 from templates.whitepaper.checks import command_button
 from templates.whitepaper.outline import COMMENTS, title_of
 
@@ -53,14 +53,14 @@ END = "comments_end"
 NEW = "comment_new"
 POSITION_MODAL = "comment_position"
 REPLY = "comment_answer"
-WINDOW = "comment_window"
+PERIOD_MODAL = "comment_window"
 STATES = {
     CommentState.OPEN: ":speech_balloon: open",
     CommentState.ACCEPTED: ":white_check_mark: accepted",
     CommentState.DECLINED: ":no_entry_sign: declined",
     CommentState.KEPT: ":arrow_right: deferred to the next edition",
 }
-_CHOICES: Mapping[str, str] = {
+_STATE_OPTIONS: Mapping[str, str] = {
     CommentState.ACCEPTED: "Accepted",
     CommentState.DECLINED: "Declined",
     CommentState.KEPT: "Deferred to the next edition",
@@ -75,7 +75,7 @@ _CONFLICT = (
     "Their version is shown here and yours is below. Combine them and select *Save* "
     "again."
 )
-_SHOWN = 1200
+_TEXT_LIMIT = 1200
 
 
 def overview(comments_overview: CommentsOverview) -> Post:
@@ -84,7 +84,7 @@ def overview(comments_overview: CommentsOverview) -> Post:
     lines += [f"• {_open_until(period)}" for period in comments_overview.windows]
     if not comments_overview.periods:
         lines.append("No comment period is open, but comments are welcome at any time.")
-    end_buttons = map(_end, comments_overview.periods[:1])
+    end_buttons = map(_end_button, comments_overview.periods[:1])
     rows = [
         pagination.row(
             f"{title_of(stored)}: {total}"
@@ -106,7 +106,7 @@ def overview(comments_overview: CommentsOverview) -> Post:
     return Post(text=fallback_text(*lines), blocks=blocks[:50])
 
 
-def _end(period: CommentPeriod) -> ButtonElement:
+def _end_button(period: CommentPeriod) -> ButtonElement:
     text = "Later comments will be considered for the next edition."
     confirm = Confirm("End the comment period?", text, "End now", "Keep open")
     return button("End comment period", END, period.id, confirm=confirm)
@@ -153,10 +153,10 @@ def _comment(entry: CommentView) -> str:
         facts.append("late")
     if entry.is_consolidated:
         facts.append("included in the cluster's position")
-    lines = [" · ".join(facts), truncate(mrkdwn(comment.text), _SHOWN)]
+    lines = [" · ".join(facts), truncate(mrkdwn(comment.text), _TEXT_LIMIT)]
     if comment.proposal:
         lines.append(
-            f"_Suggested wording:_ {truncate(mrkdwn(comment.proposal), _SHOWN)}"
+            f"_Suggested wording:_ {truncate(mrkdwn(comment.proposal), _TEXT_LIMIT)}"
         )
     if comment.consolidates:
         lines.append(f"Includes {count(len(comment.consolidates), 'comment')}.")
@@ -165,13 +165,15 @@ def _comment(entry: CommentView) -> str:
     return "\n".join(filter(None, lines))
 
 
-def form(state: RecordModalState, section: StoredSection, *, is_late: bool) -> View:
+def comment_modal(
+    state: RecordModalState, section: StoredSection, *, is_late: bool
+) -> View:
     """Return the modal for a new comment."""
-    blocks = title_of(section), _LATE if is_late else "", _fields("", "")
+    blocks = title_of(section), _LATE if is_late else "", _text_inputs("", "")
     return forms.modal(NEW, state, blocks, title="Comment", submit="Send")
 
 
-def _fields(text: str, proposal: str) -> list[Block]:
+def _text_inputs(text: str, proposal: str) -> list[Block]:
     text_input = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
     return [
         text_input("text", "Comment", text),
@@ -179,7 +181,7 @@ def _fields(text: str, proposal: str) -> list[Block]:
     ]
 
 
-def position(state: RecordModalState, view: PositionView) -> View:
+def position_modal(state: RecordModalState, view: PositionView) -> View:
     """Return the modal for a cluster's position, with its members' comments."""
     saved, comment = view.comment, view.unsaved or view.comment
     head = (
@@ -196,7 +198,7 @@ def position(state: RecordModalState, view: PositionView) -> View:
     }
     chosen = [str(number) for number in comment.consolidates if str(number) in options]
     label = "Colleagues' comments that it includes"
-    inputs = _fields(comment.text, comment.proposal)
+    inputs = _text_inputs(comment.text, comment.proposal)
     select = forms.multi_select("consolidates", label, options, chosen)
     return forms.modal(
         POSITION_MODAL, state, texts, inputs, select, title="Cluster position"
@@ -207,13 +209,15 @@ def _gist(comment: Comment) -> str:
     return " ".join((comment.text or comment.proposal).split())
 
 
-def answer(state: RecordModalState, section: StoredSection, entry: CommentView) -> View:
+def reply_modal(
+    state: RecordModalState, section: StoredSection, entry: CommentView
+) -> View:
     """Return the modal for replying to a comment."""
     comment = entry.comment
     blocks = (
         title_of(section),
         _comment(entry),
-        forms.menu("state", "Status", _CHOICES, comment.state, required=True),
+        forms.menu("state", "Status", _STATE_OPTIONS, comment.state, required=True),
         forms.text(
             "answer",
             "Your reply",
@@ -226,7 +230,7 @@ def answer(state: RecordModalState, section: StoredSection, entry: CommentView) 
     return forms.modal(REPLY, state, blocks, title="Reply")
 
 
-def window(
+def period_modal(
     state: RecordModalState, sections: Sequence[StoredSection], *, until: date
 ) -> View:
     """Return the modal that opens a comment period."""
@@ -248,7 +252,9 @@ def window(
             "before it closes."
         ),
     )
-    return forms.modal(WINDOW, state, blocks, title="Request comments", submit="Send")
+    return forms.modal(
+        PERIOD_MODAL, state, blocks, title="Request comments", submit="Send"
+    )
 
 
 def comment_saved(comment: Comment, section: StoredSection) -> Post:
@@ -289,7 +295,7 @@ def period_ended(period: CommentPeriod) -> Post:
 def period_announcement(notice: CommentPeriodNotice) -> Post:
     """Announce a comment period in the channel."""
     text = (
-        f":memo: *Please comment on {_about(notice)}* by {_until(notice)}.\nEach "
+        f":memo: *Please comment on {_scope(notice)}* by {_closing_date(notice)}.\nEach "
         "cluster can also submit one joint position. Later comments will be "
         "considered for the next edition."
     )
@@ -305,19 +311,19 @@ def _choose_section(sig_id: int) -> ButtonElement:
 def reminder(notice: CommentPeriodNotice) -> Post:
     """Remind the channel before a comment period ends."""
     return paragraph(
-        f":hourglass: The comment period for {_about(notice)} ends on "
-        f"{_until(notice)}, with {count(notice.comments, 'comment')} so far.",
+        f":hourglass: The comment period for {_scope(notice)} ends on "
+        f"{_closing_date(notice)}, with {count(notice.comments, 'comment')} so far.",
         _choose_section(notice.period.sig_id),
     )
 
 
-def _about(notice: CommentPeriodNotice) -> str:
+def _scope(notice: CommentPeriodNotice) -> str:
     if not notice.titles:
         return "the white paper"
     return f"the white paper ({mrkdwn(', '.join(notice.titles))})"
 
 
-def _until(notice: CommentPeriodNotice) -> str:
+def _closing_date(notice: CommentPeriodNotice) -> str:
     """Return the last day in the group's time zone; midnight ends the day before."""
     local = notice.period.closes_at.astimezone(ZoneInfo(notice.zone))
     last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
@@ -340,7 +346,7 @@ def reply_notification(notice: CommentReplyNotice) -> Post:
 def proposal(data: tuple[Practice, Comment]) -> Post:
     """Send the author a change or comment made in the white paper."""
     practice, comment = data
-    text = f"Someone reviewing the white paper has a suggestion for {named(practice)}:"
+    text = f"Someone reviewing the white paper has a suggestion for {quoted_title(practice)}:"
     text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
         text += f"\n*Suggested text:* {truncate(mrkdwn(comment.proposal), 1200)}"

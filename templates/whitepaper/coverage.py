@@ -24,10 +24,10 @@ from templates.common.words import count, series
 from templates.whitepaper.documents import describe_gaps
 from templates.whitepaper.documents.figures import alt_texts_by_name
 
-_ROWS = 40
-_NAME = 150
-_LINE = 400
-_TEXT = 4000
+_MAX_ROWS = 40
+_NAME_LIMIT = 150
+_LINE_LIMIT = 400
+_TEXT_LIMIT = 4000
 _ALT_TEXT_LIMIT = 1000
 # Lines per Slack section, few enough that none is truncated.
 _LINES_PER_SECTION = 7
@@ -37,7 +37,7 @@ _WARNINGS = {
     *(GapKind.NEVER_CITED, GapKind.OLD_FACTS),
 }
 
-SENDING = DeliveryMessages(
+CHART_PROGRESS = DeliveryMessages(
     progress="Creating the coverage charts…",
     done="Here are the coverage charts.",
     refused=(
@@ -66,13 +66,13 @@ def coverage(document: Document) -> Post:
         *_part("By cluster", [*_clusters(document)]),
         *_part(
             "Needs attention",
-            [f"• {mrkdwn(truncate(line, _LINE))}" for line in warnings],
+            [f"• {mrkdwn(truncate(line, _LINE_LIMIT))}" for line in warnings],
         ),
         "I'll send you the charts in a direct message."
         if alt_texts_by_name(document)
         else "There's nothing to chart yet. Share a practice with `/practice`.",
     ]
-    return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT))
+    return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT_LIMIT))
 
 
 def files(pictures: tuple[Picture, ...]) -> list[OutgoingFile]:
@@ -89,7 +89,7 @@ def files(pictures: tuple[Picture, ...]) -> list[OutgoingFile]:
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:
-    visible = truncate_list(lines, _ROWS, "• and {} more")
+    visible = truncate_list(lines, _MAX_ROWS, "• and {} more")
     for start in range(0, len(visible), _LINES_PER_SECTION):
         text = "\n".join(visible[start : start + _LINES_PER_SECTION])
         yield truncate(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
@@ -97,13 +97,13 @@ def _part(title: str, lines: list[str]) -> Iterator[str]:
 
 def _themes(overview: CoverageTable) -> Iterator[str]:
     for row in overview.rows:
-        name = mrkdwn(truncate(row.theme.label, _NAME))
+        name = mrkdwn(truncate(row.theme.label, _NAME_LIMIT))
         cells = zip(overview.countries, row.cells, strict=True)
         countries = [
             f"{code} {cell}" if cell > 1 else code for code, cell in cells if cell
         ]
         text = f"• {name}: {row.total} ({', '.join(countries) or 'no country given'})"
-        yield truncate(text, _LINE) if row.total else f"• {name}: *none yet*"
+        yield truncate(text, _LINE_LIMIT) if row.total else f"• {name}: *none yet*"
 
 
 def _clusters(document: Document) -> Iterator[str]:
@@ -114,12 +114,12 @@ def _clusters(document: Document) -> Iterator[str]:
             parts.append(f"{cluster.meetings} of {count(meetings, 'meeting')}")
         if cluster.recommendations:
             parts.append(f"cited in {count(cluster.recommendations, 'recommendation')}")
-        yield f"• {mrkdwn(truncate(cluster.name, _NAME))}: {', '.join(parts)}"
+        yield f"• {mrkdwn(truncate(cluster.name, _NAME_LIMIT))}: {', '.join(parts)}"
 
 
 CREDIT = "paper_credit"
 ROLES = "roles"
-_HOW = (
+_CREDIT_NOTE = (
     "The paper lists roles by organisation, never by person, using the "
     "<https://credit.niso.org|CRediT> taxonomy."
 )
@@ -135,7 +135,7 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
     After a concurrent edit it keeps the user's selection and shows the current roles
     above it.
     """
-    derived = _listed(roles.derived) if roles.derived else "none yet"
+    derived = _join_roles(roles.derived) if roles.derived else "none yet"
     subject = "Your roles" if roles.is_own else f"Roles for <@{roles.user_id}>"
     options = {str(role): role.word for role in CreditRole}
     chosen = roles.roles if roles.unsaved is None else roles.unsaved
@@ -143,8 +143,8 @@ def roles_modal(state: RecordModalState, roles: ContributorRoles) -> View:
     blocks = (
         ""
         if roles.unsaved is None
-        else _CONFLICT.format(_listed(roles.roles) or "no roles"),
-        f"{subject}, based on activity in the group: {derived}.\n{_HOW}",
+        else _CONFLICT.format(_join_roles(roles.roles) or "no roles"),
+        f"{subject}, based on activity in the group: {derived}.\n{_CREDIT_NOTE}",
         forms.multi_select(ROLES, "Roles", options, map(str, chosen), hint=hint),
     )
     # Modal versions start at 1.
@@ -160,9 +160,9 @@ def roles_saved(roles: ContributorRoles) -> Post:
             f"{subject} won't be credited with any roles in the next draft."
         )
     return paragraph(
-        f"{subject} will be credited in the next draft with: {_listed(roles.roles)}."
+        f"{subject} will be credited in the next draft with: {_join_roles(roles.roles)}."
     )
 
 
-def _listed(roles: Sequence[CreditRole]) -> str:
+def _join_roles(roles: Sequence[CreditRole]) -> str:
     return series([role.word.replace("&", "&amp;") for role in roles])

@@ -13,7 +13,7 @@ from templates.whitepaper.documents import PaperDraft
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import ExportedFile
 
-_SHOWN = 8
+_MAX_ITEMS = 8
 
 
 def draft_started(snapshot: Snapshot) -> Post:
@@ -37,7 +37,7 @@ def file_comment(edition: Edition) -> str:
     return f"Edition {edition.version} of the white paper, {state} on {day}."
 
 
-_AFTER_UPLOAD = {
+_UPLOAD_PROBLEMS = {
     UploadOutcome.REFUSED: (
         "I'm not allowed to upload files here. The edition has been saved, and your "
         "Convenor administrator can download it with `convenor whitepaper draft`."
@@ -57,7 +57,7 @@ def draft_ready(
     lines = [
         f"*Edition {draft.version}* of the white paper: {_contents(draft)}.",
         f"*What changed:* {mrkdwn(changes)}" if changes else "",
-        _AFTER_UPLOAD.get(outcome) or mrkdwn(error) or hint,
+        _UPLOAD_PROBLEMS.get(outcome) or mrkdwn(error) or hint,
     ]
     return paragraph("\n".join(filter(None, lines)))
 
@@ -68,7 +68,7 @@ def published(draft: PaperDraft, outcome: UploadOutcome, error: str = "") -> Pos
     return paragraph(
         f":page_facing_up: *Edition {draft.version} of the white paper has been "
         f"published:* {mrkdwn(draft.document.title)}\nIt contains {_contents(draft)}. "
-        f"{_AFTER_UPLOAD.get(outcome) or mrkdwn(error) or hint}"
+        f"{_UPLOAD_PROBLEMS.get(outcome) or mrkdwn(error) or hint}"
     )
 
 
@@ -83,7 +83,7 @@ def _contents(draft: PaperDraft) -> str:
 
 def bullets(lines: Sequence[str]) -> list[str]:
     """Return the first mrkdwn lines as bullets, with a count of the rest."""
-    return [f"• {line}" for line in truncate_list(lines, _SHOWN)]
+    return [f"• {line}" for line in truncate_list(lines, _MAX_ITEMS)]
 
 
 def draft_failed(sentence: str) -> Post:
@@ -186,7 +186,7 @@ def export_result(
             "If it's missing, please try again."
         ),
     }
-    return paragraph(results[outcome] + _replaced(exported.replaced))
+    return paragraph(results[outcome] + _replacement_note(exported.replaced))
 
 
 def export_failed(edition: Edition, form: ExportFormat, sentence: str) -> Post:
@@ -211,11 +211,11 @@ def _name(edition: Edition, form: ExportFormat) -> str:
     return f"*Edition {edition.version}*{mark} of the white paper as {form.word}"
 
 
-def _replaced(replaced: tuple[Replacement, ...]) -> str:
+def _replacement_note(replaced: tuple[Replacement, ...]) -> str:
     if not replaced:
         return ""
     items = truncate_list(
-        [f"{item.character} as {item.words}" for item in replaced], _SHOWN
+        [f"{item.character} as {item.words}" for item in replaced], _MAX_ITEMS
     )
     characters, replacements = (
         count(len(replaced), "character"),

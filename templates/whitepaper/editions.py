@@ -25,10 +25,10 @@ from templates.whitepaper.outline import STATES
 FEATURE = "editions"
 PUBLISH = "edition_publish"
 WITHDRAW = "edition_withdraw"
-_SHOWN = 8
-_WORDS = 280
+_MAX_ITEMS = 8
+_TEXT_LIMIT = 280
 _MARKS = {"same": "{}", "removed": "~{}~", "added": "*{}*"}
-_STATE = {
+_STATE_LABELS = {
     EditionState.DRAFT: "draft",
     EditionState.PUBLISHED: "*published*",
     EditionState.WITHDRAWN: "withdrawn",
@@ -61,11 +61,11 @@ def comparison(changes: EditionDiff, *, has_file: bool) -> Post:
     )
     if has_file:
         head += " I'll send you the full comparison in a direct message."
-    more = len(changes.changes) - _SHOWN
+    more = len(changes.changes) - _MAX_ITEMS
     rest = (
         f"_and {count(more, 'more change')} in the full comparison_" if more > 0 else ""
     )
-    return Post.of(head, map(_change, changes.changes[:_SHOWN]), rest)
+    return Post.of(head, map(_change, changes.changes[:_MAX_ITEMS]), rest)
 
 
 def comparison_file(changes: EditionDiff, title: str) -> OutgoingFile:
@@ -120,8 +120,8 @@ def publish_confirmation(
         names = ", ".join(
             mrkdwn(stored.section.title) for stored in readiness.not_agreed
         )
-        lines.append(f"Not marked as agreed yet: {truncate(names, _WORDS)}")
-    findings = [*checks.blocks(readiness, limit=_SHOWN * 2), *pending]
+        lines.append(f"Not marked as agreed yet: {truncate(names, _TEXT_LIMIT)}")
+    findings = [*checks.blocks(readiness, limit=_MAX_ITEMS * 2), *pending]
     if readiness.is_blocked:
         after = "You can publish once the :warning: items have been resolved."
         return Post.of(head, findings, "\n".join([*lines, after]))
@@ -174,19 +174,19 @@ def withdrawal_confirmation(edition: Edition) -> Post:
 
 def _edition(edition: Edition) -> str:
     text = (
-        f"*{edition.version}* · {long_date(edition.as_of)} · {_STATE[edition.state]}"
-        f"\n{mrkdwn(truncate(edition.summary, _WORDS))}"
+        f"*{edition.version}* · {long_date(edition.as_of)} · {_STATE_LABELS[edition.state]}"
+        f"\n{mrkdwn(truncate(edition.summary, _TEXT_LIMIT))}"
     )
     if edition.said:
-        text += f"\n_{mrkdwn(truncate(edition.said, _WORDS))}_"
+        text += f"\n_{mrkdwn(truncate(edition.said, _TEXT_LIMIT))}_"
     return f"{text}\n`sha256 {edition.sha256[:12]}`"
 
 
 def _change(change: PartChange) -> str:
-    title = f"*{mrkdwn(truncate(change.part.title, _WORDS))}*"
+    title = f"*{mrkdwn(truncate(change.part.title, _TEXT_LIMIT))}*"
     if change.is_new:
         text = " ".join(change.after.split())
-        return f"{title} is new: _{mrkdwn(truncate(text, _WORDS))}_"
+        return f"{title} is new: _{mrkdwn(truncate(text, _TEXT_LIMIT))}_"
     if change.is_removed:
         return f"{title} has been removed."
     return f"{title}: {_inline_diff(change)}"
@@ -200,12 +200,12 @@ def _inline_diff(change: PartChange) -> str:
         text = " ".join(words.split())
         if kind is diff.DiffKind.SAME:
             text = _shorten_context(text, is_first=not pieces)
-        escaped = mrkdwn(truncate(text, _WORDS))
+        escaped = mrkdwn(truncate(text, _TEXT_LIMIT))
         if not escaped:
             continue
         pieces.append(_MARKS[kind].format(escaped))
         length += len(text)
-        if length > _WORDS:
+        if length > _TEXT_LIMIT:
             pieces.append("…")
             break
     return " ".join(pieces)
@@ -225,7 +225,7 @@ def _newest(edition: Edition | None) -> str:
     if edition is None:
         return "*There are no editions yet.*"
     return (
-        f"*Edition {edition.version}* ({_STATE[edition.state].strip('*')}), "
+        f"*Edition {edition.version}* ({_STATE_LABELS[edition.state].strip('*')}), "
         f"{long_date(edition.as_of)}. {mrkdwn(edition.summary)}"
     )
 

@@ -14,7 +14,7 @@ from templates.common.messages import truncate_list
 from templates.common.text import truncate
 from templates.common.words import count
 
-_EXCERPT = 120
+_EXCERPT_LIMIT = 120
 OUTCOME_LABELS = {
     MergeOutcome.CHANGED: "has changes",
     MergeOutcome.MERGED: "has changes, merged with recent edits in Slack",
@@ -32,8 +32,11 @@ _EDIT_COMMANDS = {
     "theme": "`/sig themes`",
     "overview": "`/sig themes`",
 }
-_BY_SECTION = {"networks": "`/sig networks`", "annex_contributors": "`/sig members`"}
-_OTHERWISE = "the group's records, or `/whitepaper outline` for titles and order"
+_SECTION_COMMANDS = {
+    "networks": "`/sig networks`",
+    "annex_contributors": "`/sig members`",
+}
+_DEFAULT_HINT = "the group's records, or `/whitepaper outline` for titles and order"
 
 
 def plain_text(name: str, plan: PaperImportPlan) -> str:
@@ -137,7 +140,9 @@ def _generated(edit: GeneratedEdit) -> str:
         context = f" about {_quoted(edit.before)}" if edit.before else ""
         suggestion = _quoted(edit.said) + context if edit.said else change
         section = edit.section.replace("_", " ")
-        return f"{truncate(edit.by, _EXCERPT)} suggests in {section}: {suggestion}"
+        return (
+            f"{truncate(edit.by, _EXCERPT_LIMIT)} suggests in {section}: {suggestion}"
+        )
     where = f" in line {edit.line}" if edit.line else ""
     return (
         f"Not imported, because the text{where} is filled in automatically: {change}. "
@@ -148,9 +153,9 @@ def _generated(edit: GeneratedEdit) -> str:
 def _where_to_edit(anchor: str) -> str:
     kind, _, name = anchor.partition("-")
     if kind == "sec":
-        return _BY_SECTION.get(name, _OTHERWISE)
+        return _SECTION_COMMANDS.get(name, _DEFAULT_HINT)
     command = _EDIT_COMMANDS.get(kind)
-    return command.format(ref=anchor.upper()) if command else _OTHERWISE
+    return command.format(ref=anchor.upper()) if command else _DEFAULT_HINT
 
 
 def _losses(losses: Sequence[Loss], limit: int) -> str:
@@ -160,4 +165,4 @@ def _losses(losses: Sequence[Loss], limit: int) -> str:
 
 
 def _quoted(text: str) -> str:
-    return f"“{truncate(' '.join(text.split()), _EXCERPT)}”"
+    return f"“{truncate(' '.join(text.split()), _EXCERPT_LIMIT)}”"

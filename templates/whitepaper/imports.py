@@ -43,19 +43,19 @@ _CHANGED = (
     ":warning: Someone has just edited this section. The comparison below has been "
     "updated, and your text is still there."
 )
-_SHOWN = 8
-_EXCERPT = 120
-_LONGEST = 2600
-_HOW = (
+_MAX_ITEMS = 8
+_EXCERPT_LIMIT = 120
+_TEXT_LIMIT = 2600
+_UPLOAD_HELP = (
     "Upload an edited draft (comments and tracked changes are fine) or a paper that "
     "your group has already started. You'll see a preview first."
 )
 _AS_COMMENTS = "Save as comments"
-_NOT_TAKEN = (
+_NOT_IMPORTED = (
     "Suggestions and edits to automatic text haven't been imported. You can save them "
     "as comments on their sections."
 )
-_MOST_SECTIONS = 20  # per message
+_MAX_SECTIONS = 20  # per message
 
 
 class ImportTarget(NamedTuple):
@@ -71,29 +71,37 @@ def upload_modal(*, channel: str | None, sig_id: int) -> View:
     extensions = ("docx", "md", "markdown", "txt")
     file = uploads.file_input(FILE, "File", extensions, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}
-    return forms.modal(IMPORT, meta, _HOW, file, title="Import text", submit="Preview")
+    return forms.modal(
+        IMPORT, meta, _UPLOAD_HELP, file, title="Import text", submit="Preview"
+    )
 
 
 def preview(
-    name: str, plan: PaperImportPlan, target: ImportTarget, *, is_refreshed: bool = False
+    name: str,
+    plan: PaperImportPlan,
+    target: ImportTarget,
+    *,
+    is_refreshed: bool = False,
 ) -> Post:
     """Show a file's changes, with buttons to import or discard them."""
-    head = f"*{mrkdwn(truncate(name, _EXCERPT))}*{previews.summary(plan)}."
+    head = f"*{mrkdwn(truncate(name, _EXCERPT_LIMIT))}*{previews.summary(plan)}."
     if is_refreshed:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
-    lines = [mrkdwn(line) for line in previews.lines(plan, limit=_SHOWN)]
+    lines = [mrkdwn(line) for line in previews.lines(plan, limit=_MAX_ITEMS)]
     if plan.changes_nothing:
         lines.append("There's nothing to import.")
     if plan.conflicts:
         lines.append(
             "_Nothing will be overwritten. You can resolve conflicts after the import._"
         )
-    text = truncate("\n".join([head, *lines]), _LONGEST)
-    content = pack_lines(lines)[:_MOST_SECTIONS]
-    return Post.of(head, content, _steps(plan, target), text=text)
+    text = truncate("\n".join([head, *lines]), _TEXT_LIMIT)
+    content = pack_lines(lines)[:_MAX_SECTIONS]
+    return Post.of(head, content, _preview_buttons(plan, target), text=text)
 
 
-def _steps(plan: PaperImportPlan, target: ImportTarget) -> Iterator[ButtonElement]:
+def _preview_buttons(
+    plan: PaperImportPlan, target: ImportTarget
+) -> Iterator[ButtonElement]:
     if not plan.changes_nothing:
         yield _button("Import", APPLY, target, style="primary")
     if plan.generated:
@@ -113,12 +121,12 @@ def import_result(
             " Text that doesn't belong to a section is in *Unplaced text*. Move or "
             "delete it before you publish."
         )
-        steps.append(_command("Edit unplaced text", "edit unplaced", 1, target))
+        steps.append(_command_button("Edit unplaced text", "edit unplaced", 1, target))
     if plan.clean_edits or plan.unplaced or plan.title:
         text += " It will be in the next draft."
-        steps.insert(0, _command("Create draft", "draft", 0, target))
+        steps.insert(0, _command_button("Create draft", "draft", 0, target))
     save_prompt = (
-        (_NOT_TAKEN, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))
+        (_NOT_IMPORTED, _button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))
         if plan.generated
         else ()
     )
@@ -129,9 +137,11 @@ def comments_saved(titles: Sequence[str], skipped: int) -> Post:
     """Report which sections received comments."""
     if not titles:
         return paragraph("There are no suggestions left to save.")
-    names = ", ".join(mrkdwn(truncate(title, _EXCERPT)) for title in titles[:_SHOWN])
-    if len(titles) > _SHOWN:
-        names += f" and {len(titles) - _SHOWN} more"
+    names = ", ".join(
+        mrkdwn(truncate(title, _EXCERPT_LIMIT)) for title in titles[:_MAX_ITEMS]
+    )
+    if len(titles) > _MAX_ITEMS:
+        names += f" and {len(titles) - _MAX_ITEMS} more"
     text = f"Saved as comments on {names}. View them with `/whitepaper comments`."
     if skipped:
         text += (
@@ -249,18 +259,20 @@ def _difference(current: str, edited: str) -> str:
         lines += [f"- {line}" for line in old[start:end] if line.strip()]
         lines += [f"+ {line}" for line in new[new_start:new_end] if line.strip()]
     text = "\n".join(lines).replace("```", "'''")
-    return truncate(mrkdwn(text), _LONGEST) or "(only blank lines differ)"
+    return truncate(mrkdwn(text), _TEXT_LIMIT) or "(only blank lines differ)"
 
 
 def _conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
-    for conflict in conflicts[:_SHOWN]:
+    for conflict in conflicts[:_MAX_ITEMS]:
         yield f"*{mrkdwn(conflict.title)}* {previews.OUTCOME_LABELS[conflict.fate]}."
         yield _button("Resolve conflict", RESOLVE, ImportTarget(conflict.id, sig_id))
-    if len(conflicts) > _SHOWN:
-        yield f"and {len(conflicts) - _SHOWN} more (`/whitepaper conflicts`)"
+    if len(conflicts) > _MAX_ITEMS:
+        yield f"and {len(conflicts) - _MAX_ITEMS} more (`/whitepaper conflicts`)"
 
 
-def _command(text: str, words: str, index: int, target: ImportTarget) -> ButtonElement:
+def _command_button(
+    text: str, words: str, index: int, target: ImportTarget
+) -> ButtonElement:
     command = f"/whitepaper {words}"
     return buttons.button(
         text, buttons.INTENT_ACTIONS[index], target.sig_id, argument=command

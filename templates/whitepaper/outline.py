@@ -43,8 +43,8 @@ REMOVE = "outline_remove"
 RESTORE = "outline_put_back"
 REMOVED = "outline_removed"
 ADD = "outline_add"
-START = {template: f"outline_start_{template}" for template in OutlineTemplate}
-STEP = {
+USE_TEMPLATE = {template: f"outline_start_{template}" for template in OutlineTemplate}
+SET_STATE = {
     SectionState.DRAFT: "outline_to_draft",
     SectionState.IN_REVIEW: "outline_to_review",
     SectionState.AGREED: "outline_to_agreed",
@@ -56,7 +56,7 @@ MODES: Mapping[str, str] = {
     SectionMode.HANDWRITTEN: "Written by the group",
     SectionMode.MIXED: "Automatic, plus your own text",
 }
-_MODE = {
+_MODE_LABELS = {
     SectionMode.GENERATED: "automatic",
     SectionMode.HANDWRITTEN: "written by the group",
     SectionMode.MIXED: "automatic plus own text",
@@ -67,7 +67,7 @@ STATES = {
     SectionState.IN_REVIEW: ":eyes: in review",
     SectionState.AGREED: ":white_check_mark: agreed",
 }
-_STEP = {
+_STATE_BUTTON_LABELS = {
     SectionState.DRAFT: "Back to draft",
     SectionState.IN_REVIEW: "Ready for review",
     SectionState.AGREED: "Mark as agreed",
@@ -76,7 +76,7 @@ _SWITCH_WARNING = (
     "All your text will be kept. Empty sections that aren't in this outline will be "
     "removed, but you can restore them."
 )
-_TEMPLATES = (
+_TEMPLATES_HELP = (
     "*Standard*: summary, recommendations, practices, about the group. *Long*: adds "
     "the methodology, charts, the meeting log and other annexes. *Short*: key issues, "
     "practices, propositions. Readers never see empty sections."
@@ -84,7 +84,7 @@ _TEMPLATES = (
 _OWNER_LEFT = (
     ":warning: This section's owner has left the group. Please choose a new one."
 )
-_ROWS = 40
+_MAX_ROWS = 40
 
 
 def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
@@ -99,7 +99,9 @@ def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
         head,
         [pagination.row(line, SHOW, card.stored.id) for line, card in pairs],
         row(*page.buttons(FEATURE)),
-        [_outline_buttons(view), forms.note(_TEMPLATES)] if view.may_change else None,
+        [_outline_buttons(view), forms.note(_TEMPLATES_HELP)]
+        if view.may_change
+        else None,
         text=fallback_text(head, *lines),
     )
 
@@ -113,7 +115,7 @@ def _line(card: SectionCard, position: int | None = None) -> str:
     due = f"due {long_date(part.due_on)}" if part.due_on else ""
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
-    mode = "theme introduction" if part.is_opening else _MODE[part.mode]
+    mode = "theme introduction" if part.is_opening else _MODE_LABELS[part.mode]
     facts = filter(None, [state_of(part), mode, _owner(card), due])
     return (
         f"*{number}{mrkdwn(part.title)}*{lock_icon} `{part.key}`\n{' · '.join(facts)}"
@@ -122,7 +124,7 @@ def _line(card: SectionCard, position: int | None = None) -> str:
 
 def _outline_buttons(outline: OutlineView) -> Iterator[ButtonElement]:
     yield button("Add section", ADD)
-    for template, action_id in START.items():
+    for template, action_id in USE_TEMPLATE.items():
         text = f"Use {template} outline"
         yield button(
             text,
@@ -190,9 +192,13 @@ def _management_buttons(
         yield from [button("Restore section", RESTORE, value)] if is_leader else ()
         return
     for state in next_states(card.stored) if card.may_write else ():
-        word = "Reopen" if part.state is SectionState.AGREED else _STEP[state]
+        word = (
+            "Reopen"
+            if part.state is SectionState.AGREED
+            else _STATE_BUTTON_LABELS[state]
+        )
         if is_leader or state is not SectionState.AGREED:
-            yield button(word, STEP[state], value, part.revision)
+            yield button(word, SET_STATE[state], value, part.revision)
     if is_leader:
         yield button("Settings", SETTINGS, value)
         yield button("Move up", UP, value, position)
@@ -207,9 +213,9 @@ def removed_sections(view: OutlineView) -> Post:
         return paragraph("No sections have been removed.")
     rows = [
         pagination.row(title_of(stored), SHOW, stored.id)
-        for stored in view.removed[:_ROWS]
+        for stored in view.removed[:_MAX_ROWS]
     ]
-    more = len(view.removed) - _ROWS
+    more = len(view.removed) - _MAX_ROWS
     rest = forms.note(f"And {more} more, which will appear as you restore these.")
     head = "*Removed sections*. Their text has been kept."
     return Post.of(head, rows, rest if more > 0 else None)
@@ -221,7 +227,7 @@ def new_section_modal(
     """Return the modal for a new section."""
     blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
     if standard := {
-        section.key: f"{section.title} ({_MODE[section.mode]})"
+        section.key: f"{section.title} ({_MODE_LABELS[section.mode]})"
         for section in options.standard
     }:
         label = "Standard section"

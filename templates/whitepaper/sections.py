@@ -48,11 +48,11 @@ RESTORE = "section_restore"
 FILE = "section_file"
 DISCARD = "section_discard"
 FEATURE = "section"
-_PARTS = 4
-_PIECES = 20
-_SAME = 160
-_DIFF = 6000
-_ELEMENT = 2500
+_MAX_BODY_BLOCKS = 4
+_MAX_VERBATIM_BLOCKS = 20
+_CONTEXT_LIMIT = 160
+_DIFF_LIMIT = 6000
+_ELEMENT_LIMIT = 2500
 _HINT = (
     "You can use Markdown. Start headings with ###. For more than 3000 characters, "
     "edit the section as a file."
@@ -114,13 +114,15 @@ def _text(body: str, head: str) -> list[Block]:
     """Show a text verbatim, without parsing any markup."""
     if not body.strip():
         return [forms.note(f"{head} (empty)")]
-    parts = [body[at : at + _ELEMENT] for at in range(0, len(body), _ELEMENT)]
+    parts = [
+        body[at : at + _ELEMENT_LIMIT] for at in range(0, len(body), _ELEMENT_LIMIT)
+    ]
     more = (
         [forms.note("The rest of the text isn't shown.")]
-        if len(parts) > _PIECES
+        if len(parts) > _MAX_VERBATIM_BLOCKS
         else []
     )
-    blocks = (_rich([_part(part)]) for part in parts[:_PIECES])
+    blocks = (_rich([_part(part)]) for part in parts[:_MAX_VERBATIM_BLOCKS])
     return [forms.note(head), *blocks, *more]
 
 
@@ -135,7 +137,7 @@ def _rich(parts: Iterable[RichTextElementParts.Text]) -> RichTextBlock:
     return RichTextBlock(elements=[RichTextSectionElement(elements=list(parts))])
 
 
-def fits(view: SectionEditView) -> bool:
+def fits_in_modal(view: SectionEditView) -> bool:
     """Whether the text fits into a Slack input field."""
     body = view.unsaved.body if view.unsaved else view.stored.body
     return utf16_length(body) <= FORM_LIMIT
@@ -204,7 +206,9 @@ def _body(history: SectionHistory) -> Content:
         split_for_sections(body),
         forms.note("Select *Download* for the full text."),
     )
-    return map(mrkdwn, pieces[:_PARTS]), more if len(pieces) > _PARTS else None
+    return map(mrkdwn, pieces[:_MAX_BODY_BLOCKS]), more if len(
+        pieces
+    ) > _MAX_BODY_BLOCKS else None
 
 
 def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
@@ -235,7 +239,7 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
     return [section("\n".join(filter(None, lines))), *row(*buttons)]
 
 
-def difference(diff: RevisionDiff) -> Post:
+def revision_diff(diff: RevisionDiff) -> Post:
     """Show a revision's diff: deletions struck through, additions in bold."""
     head = f"{title_of(diff.stored)}: changes in revision {diff.revision.number}"
     changes = [
@@ -252,7 +256,10 @@ def difference(diff: RevisionDiff) -> Post:
     )
     note = forms.note("~removed~   *added*")
     return Post.of(
-        head, note, _rich(_diff_elements(diff.segments)), text=fallback_text(head, words)
+        head,
+        note,
+        _rich(_diff_elements(diff.segments)),
+        text=fallback_text(head, words),
     )
 
 
@@ -260,9 +267,9 @@ def _diff_elements(
     pieces: Iterable[DiffSegment],
 ) -> Iterator[RichTextElementParts.Text]:
     """Shorten unchanged text, and stop before the message gets too long."""
-    remaining, half = _DIFF, _SAME // 2
+    remaining, half = _DIFF_LIMIT, _CONTEXT_LIMIT // 2
     for change, full_text in pieces:
-        is_long = change is DiffKind.SAME and len(full_text) > _SAME
+        is_long = change is DiffKind.SAME and len(full_text) > _CONTEXT_LIMIT
         text = f"{full_text[:half]} … {full_text[-half:]}" if is_long else full_text
         if (remaining := remaining - len(text)) < 0:
             yield _part(" … download the section to see the rest.")

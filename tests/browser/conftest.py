@@ -57,7 +57,7 @@ def chromium() -> Iterator[Browser]:
         browser.close()
 
 
-class Pool:
+class TabPool:
     """A pool of reusable browser tabs, with one context per screen configuration.
 
     A new context costs a second of CPU time, a new tab half a second, and loading a
@@ -106,8 +106,8 @@ class Pool:
 
 
 @pytest.fixture(scope="session")
-def pool(chromium) -> Pool:
-    return Pool(chromium)
+def pool(chromium) -> TabPool:
+    return TabPool(chromium)
 
 
 @pytest.fixture(scope="session")
@@ -116,7 +116,7 @@ def ports() -> list[int]:
     return [0]
 
 
-def _serving(port: int) -> Playground:
+def _start_playground(port: int) -> Playground:
     playground = Playground(
         port=port,
         commands={
@@ -132,13 +132,13 @@ def _serving(port: int) -> Playground:
 def slack(ports) -> Iterator[Playground]:
     """The local Slack with the sample app connected by Socket Mode."""
     try:
-        playground = _serving(ports[0])
+        playground = _start_playground(ports[0])
     except OSError:  # another process took the port
-        playground = _serving(0)
+        playground = _start_playground(0)
     ports[0] = int(urlsplit(playground.url).port or 0)
     with contextlib.closing(playground):
-        sample_app.settle(playground)
-        with connected(playground, sample_app.make(client_of(playground))):
+        sample_app.seed_workspace(playground)
+        with connected(playground, sample_app.create_app(client_of(playground))):
             yield playground
 
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 # Interactive roles in the accessibility tree.
-OPERATED = {
+INTERACTIVE_ROLES = {
     "button",
     "checkbox",
     "combobox",
@@ -26,16 +26,16 @@ OPERATED = {
 }
 
 
-def write(tab: Page, text: str) -> None:
+def send(tab: Page, text: str) -> None:
     """Type a message and press Enter."""
     field = tab.get_by_role("textbox", name=re.compile("^Message"))
     field.fill(text)
     field.press("Enter")
 
 
-def form(tab: Page, kind: str = "everything"):
+def open_form(tab: Page, kind: str = "everything"):
     """Open a form and return its dialog."""
-    write(tab, f"/form {kind}")
+    send(tab, f"/form {kind}")
     dialog = tab.get_by_role("dialog")
     expect(dialog).to_be_visible()
     return dialog
@@ -60,7 +60,7 @@ def tab_to(tab: Page, name: str, limit: int = 60) -> None:
     pytest.fail(f"the keyboard does not reach {name}")
 
 
-def unnamed(tab: Page) -> list[str]:
+def unnamed_controls(tab: Page) -> list[str]:
     """Return the roles of controls that have no name for screen readers."""
     session = tab.context.new_cdp_session(tab)
     nodes = session.send("Accessibility.getFullAXTree")["nodes"]
@@ -70,11 +70,11 @@ def unnamed(tab: Page) -> list[str]:
         for node in nodes
         if not node.get("ignored")
     ]
-    assert any(role in OPERATED for role, _name in roles)
-    return [role for role, name in roles if role in OPERATED and not name]
+    assert any(role in INTERACTIVE_ROLES for role, _name in roles)
+    return [role for role, name in roles if role in INTERACTIVE_ROLES and not name]
 
 
-def assert_open_to_all(tab, rules=20):
+def assert_accessible(tab, rules=20):
     # The page's policy blocks injected scripts, so only these tests allow axe to run.
     options = {"runOnly": {"type": "tag", "values": RULES}, "preload": False}
     results = Axe().run(tab, options=options)

@@ -10,14 +10,14 @@ from slack_sdk import WebClient
 from bot.playground.server import Playground
 
 from browser.sample_blocks import (
-    blocks,
-    everything,
+    all_blocks,
+    full_form,
     modal,
     options,
     plain,
-    question,
+    prompt_blocks,
     section,
-    short,
+    short_form,
 )
 
 # Lets a test delay the response to the short form, to check the pending state.
@@ -50,7 +50,7 @@ MANIFEST: dict[str, Any] = {
 }
 
 
-def settle(slack: Playground) -> None:
+def seed_workspace(slack: Playground) -> None:
     """Add the people and channels."""
     workspace = slack.workspace
     workspace.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
@@ -76,7 +76,7 @@ def settle(slack: Playground) -> None:
     workspace.add_channel(id="COPEN", name="open-space", members=["UCHAIR"])
 
 
-def make(client: WebClient) -> App:
+def create_app(client: WebClient) -> App:
     app = App(
         client=client, process_before_response=True, token_verification_enabled=False
     )
@@ -89,7 +89,7 @@ def _forms(app: App) -> None:
     @app.command("/form")
     def open_form(ack, body, client):
         ack()
-        view = everything() if body.get("text") == "everything" else short()
+        view = full_form() if body.get("text") == "everything" else short_form()
         client.views_open(trigger_id=body["trigger_id"], view=view)
 
     @app.view("everything")
@@ -106,7 +106,7 @@ def _forms(app: App) -> None:
             return
         ack()
         time.sleep(0.1)
-        lines = [f"{name}: {_told(state)}" for name, state in values.items()]
+        lines = [f"{name}: {_describe_value(state)}" for name, state in values.items()]
         client.chat_postMessage(
             channel=body["user"]["id"], text="\n".join(["You sent", *lines])
         )
@@ -123,7 +123,7 @@ def _fields(app: App) -> None:
     @app.action({"block_id": "kind", "action_id": "static_select"})
     def on_select(ack, body, client, action):
         ack()
-        view = short()
+        view = short_form()
         view["blocks"].append(
             section(f"You chose {action['selected_option']['value']}.")
         )
@@ -132,7 +132,7 @@ def _fields(app: App) -> None:
     @app.action("push")
     def push(ack, body, client):
         ack()
-        view = short(step=2)
+        view = short_form(step=2)
         client.views_push(trigger_id=body["trigger_id"], view=view)
 
     @app.action("save")
@@ -161,7 +161,7 @@ def _shortcuts(app: App) -> None:
     @app.shortcut("new_form")
     def new_form(ack, body, client):
         ack()
-        client.views_open(trigger_id=body["trigger_id"], view=short())
+        client.views_open(trigger_id=body["trigger_id"], view=short_form())
 
     @app.shortcut("make_task")
     def make_task(ack, body, client):
@@ -173,7 +173,7 @@ def _shortcuts(app: App) -> None:
         )
 
 
-def _told(state: dict[str, Any]) -> str:
+def _describe_value(state: dict[str, Any]) -> str:
     key = next(key for key in state if key != "type")
     value = state[key]
     if key == "selected_option":
@@ -192,7 +192,7 @@ def _commands(app: App) -> None:
     def show(ack, client, command):
         ack()
         client.chat_postMessage(
-            channel=command["channel_id"], text="Blocks", blocks=blocks()
+            channel=command["channel_id"], text="Blocks", blocks=all_blocks()
         )
 
     @app.command("/whisper")
@@ -219,7 +219,7 @@ def _commands(app: App) -> None:
     @app.command("/ask")
     def ask(ack, client, command):
         ack()
-        client.chat_postMessage(channel="CSIG", text="Decide", blocks=question())
+        client.chat_postMessage(channel="CSIG", text="Decide", blocks=prompt_blocks())
 
 
 def _messages(app: App) -> None:

@@ -3,7 +3,7 @@
 from typing import Any
 
 HOSTILE = '<img src=x onerror="document.title=1"> & <!channel> *not bold* \u202egnp.exe'
-NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC; half past midnight in Tallinn
+LATE_EVENING = 1_780_263_000  # 31 May 2026 at 21:30 UTC; half past midnight in Tallinn
 
 
 def plain(text: str) -> dict[str, Any]:
@@ -66,7 +66,7 @@ THEMES = options(
 )
 
 
-def everything() -> dict[str, Any]:
+def full_form() -> dict[str, Any]:
     """Return a form with every kind of input."""
     return modal(
         "Every kind of field",
@@ -94,7 +94,7 @@ def everything() -> dict[str, Any]:
         field("Channel", "conversations_select"),
         field("Start", "datepicker"),
         field("Time", "timepicker"),
-        field("Meeting", "datetimepicker", initial_date_time=NIGHT),
+        field("Meeting", "datetimepicker", initial_date_time=LATE_EVENING),
         field("How far", "radio_buttons", options=options("Idea", "Running", "Done")),
         field(
             "Consent",
@@ -125,7 +125,7 @@ def everything() -> dict[str, Any]:
     )
 
 
-def short(step: int = 1) -> dict[str, Any]:
+def short_form(step: int = 1) -> dict[str, Any]:
     """Return a form that updates itself and pushes its second step from a button."""
     return modal(
         f"Step {step}",
@@ -149,7 +149,7 @@ def short(step: int = 1) -> dict[str, Any]:
     )
 
 
-def question() -> list[dict[str, Any]]:
+def prompt_blocks() -> list[dict[str, Any]]:
     """Return a prompt whose destructive button asks for confirmation."""
     confirm = {
         "title": plain("Remove it?"),
@@ -193,11 +193,11 @@ def question() -> list[dict[str, Any]]:
     ]
 
 
-def blocks() -> list[dict[str, Any]]:
+def all_blocks() -> list[dict[str, Any]]:
     """Return a message with blocks of all kinds."""
     text = (
         "*Bold*, _italic_, ~gone~, `code`, a <https://example.org|link>, <@UCHAIR> in "
-        f"<#CSIG>, <!date^{NIGHT}^{{date_short}} at {{time}}|then>, :tada: "
+        f"<#CSIG>, <!date^{LATE_EVENING}^{{date_short}} at {{time}}|then>, :tada: "
         "a &lt; b &amp;amp; c\n&gt; quoted\n```pre *formatted*```"
     )
     return [

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser.hands import write
-from support.processes import process
+from browser.hands import send
+from support.processes import run_process
 from support.word_editor import WordEditor
 
 TITLE = "Remote heart check in villages"
@@ -22,7 +22,7 @@ def demo_dir(tmp_path_factory):
 def demo_url(demo_dir):
     """Start the demo and return the address it prints."""
     command = ["-m", "bot", "demo", "--port", "0", "--keep", str(demo_dir)]
-    with process(command, {}, demo_dir.parent) as demo:
+    with run_process(command, {}, demo_dir.parent) as demo:
         lines = [demo.stdout.readline() for _ in range(3)]
         match = re.search(r"http://127\.0\.0\.1:\d+/", lines[-1])
         assert match, lines
@@ -43,7 +43,7 @@ def sign_in(demo_url, new_tab):
     return choose
 
 
-def said(tab, text):
+def find_message(tab, text):
     return tab.get_by_role("log").get_by_role("article").filter(has_text=text)
 
 
@@ -61,15 +61,15 @@ def fill_first_step(form):
 def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
     member, chair = sign_in("Cluster manager Estonia"), sign_in("Chair")
 
-    write(member, "/practice")
+    send(member, "/practice")
     form = member.get_by_role("dialog")
     expect(form.get_by_text("Your data:")).to_be_visible()
     expect(form.get_by_label("Where?")).to_have_value("Estonia")
     form.get_by_label("What do you do?").fill("A nurse checks hearts in villages")
     form.get_by_role("button", name="Share").click()
     expect(form).to_be_hidden()
-    expect(said(chair, "has been shared as an idea")).to_be_visible()
-    confirmation = said(member, "has been saved as an idea")
+    expect(find_message(chair, "has been shared as an idea")).to_be_visible()
+    confirmation = find_message(member, "has been saved as an idea")
     confirmation.get_by_role("button", name="More questions").click()
     fill_first_step(form)
     form.get_by_label("Start").fill("last year")
@@ -87,13 +87,13 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
     form.get_by_label("No patient can be identified").check()
     form.get_by_role("button", name="Save", exact=True).click()
     expect(form).to_be_hidden()
-    expect(said(member, "has been sent for review")).to_be_visible()
-    expect(said(chair, "has been sent for review")).to_be_hidden()
+    expect(find_message(member, "has been sent for review")).to_be_visible()
+    expect(find_message(chair, "has been sent for review")).to_be_hidden()
 
-    write(chair, "/practice accept P-25")
-    expect(said(chair, "notified the author")).to_be_visible()
-    write(chair, "/whitepaper draft")
-    expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
+    send(chair, "/practice accept P-25")
+    expect(find_message(chair, "notified the author")).to_be_visible()
+    send(chair, "/whitepaper draft")
+    expect(find_message(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
     with chair.expect_download() as download:
         chair.get_by_role("link", name=re.compile(r"white-paper-0\.2\.md")).click()
     paper = download.value.path().read_text("utf-8")
@@ -105,35 +105,39 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
 def test_draft_is_saved_and_resumed_on_phone(sign_in):
     member = sign_in("Newcomer", viewport={"width": 390, "height": 844})
 
-    write(member, "/practice")
+    send(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("Which cluster do you represent?").select_option(
         label="Life-sciences cluster, Lithuania"
     )
     form.get_by_label("What do you do?").fill("Our first idea")
     form.get_by_role("button", name="Share").click()
-    expect(said(member, "Our first idea” has been saved as an idea")).to_be_visible()
-    write(member, "/practice")
+    expect(
+        find_message(member, "Our first idea” has been saved as an idea")
+    ).to_be_visible()
+    send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Half a thought")
     form.get_by_role("button", name="Save and finish later").click()
     expect(form.get_by_text("has been saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
-    write(member, "/practice mine")
-    said(member, "Your practices").get_by_role("button", name="Continue").click()
+    send(member, "/practice mine")
+    find_message(member, "Your practices").get_by_role(
+        "button", name="Continue"
+    ).click()
 
     expect(form.get_by_label("Title", exact=True)).to_have_value("Half a thought")
 
 
 def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     member = sign_in("Cluster manager Denmark")
-    write(member, "/practice")
+    send(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("What do you do?").fill("Come in with this")
     form.get_by_role("button", name="Share").click()
-    expect(said(member, "has been saved as an idea")).to_be_visible()
-    write(member, "/practice")
+    expect(find_message(member, "has been saved as an idea")).to_be_visible()
+    send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")
     text = "Two steps:\n1. a *nurse* comes\n  - with a tablet"
@@ -142,7 +146,7 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     expect(form.get_by_text("has been saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
-    write(member, "/practice")
+    send(member, "/practice")
     expect(form.get_by_text("You have an unfinished draft")).to_be_visible()
     form.get_by_role("combobox").first.select_option(label="Formatted in the demo")
     expect(form.get_by_label("Description")).to_have_value(text)
@@ -170,12 +174,12 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
 
 def test_guest_and_outsider_are_refused(sign_in):
     guest = sign_in("Hospital")
-    write(guest, "/whitepaper draft")
+    send(guest, "/whitepaper draft")
     guest.get_by_role("dialog").get_by_role("button", name="Continue").click()
-    expect(said(guest, "the chair, secretariat or editors")).to_be_visible()
+    expect(find_message(guest, "the chair, secretariat or editors")).to_be_visible()
 
     stranger = sign_in("Visitor from another network")
-    write(stranger, "/practice")
+    send(stranger, "/practice")
     expect(stranger.get_by_role("dialog")).to_be_hidden()
 
 
@@ -202,10 +206,10 @@ def test_edited_word_file_is_imported(sign_in, demo_dir):
     paper.write_bytes(word.save())
 
     secretariat.get_by_label("Attach files").set_input_files(paper)
-    preview = said(secretariat, "1 changed section")
+    preview = find_message(secretariat, "1 changed section")
     preview.get_by_role("button", name="Import").click()
 
-    expect(said(secretariat, "Imported: 1 changed section")).to_be_visible()
+    expect(find_message(secretariat, "Imported: 1 changed section")).to_be_visible()
 
 
 def test_skipping_days_sends_due_reminder(sign_in):
@@ -218,7 +222,7 @@ def test_skipping_days_sends_due_reminder(sign_in):
         before = today.inner_text()
         chair.get_by_role("button", name="Skip to next day").click()
         expect(today).not_to_have_text(before)
-        if said(chair, "Reminder: M-13").count():
+        if find_message(chair, "Reminder: M-13").count():
             break
 
-    expect(said(chair, "Reminder: M-13")).to_be_visible()
+    expect(find_message(chair, "Reminder: M-13")).to_be_visible()

@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser.hands import form, messages, tab_to, unnamed, write
+from browser.hands import messages, open_form, send, tab_to, unnamed_controls
 from browser.sample_app import DESKTOP, PHONE
 
-SHOWN_OFF = "document.documentElement.scrollWidth > innerWidth"
+OVERFLOWS = "document.documentElement.scrollWidth > innerWidth"
 
 
 def test_form_can_be_completed_by_keyboard(visit):
@@ -87,28 +87,28 @@ def test_form_can_be_completed_by_keyboard(visit):
 def test_every_control_has_accessible_name(visit, options):
     tab = visit("UCHAIR", "CSIG", **options)
     for line in ("A word", "/ask", "/show", "/file", "/whisper"):
-        write(tab, line)
+        send(tab, line)
     expect(messages(tab)).to_have_count(5)
 
-    assert unnamed(tab) == []
-    dialog = form(tab)
+    assert unnamed_controls(tab) == []
+    dialog = open_form(tab)
     dialog.get_by_text("Choose options").click()
     dialog.get_by_label("Partners").focus()
     expect(dialog.get_by_role("button", name="Ministry")).to_be_visible()
-    assert unnamed(tab) == []
+    assert unnamed_controls(tab) == []
 
 
 def test_phone_layout_has_no_overflow(visit):
     tab = visit("UCHAIR", "CSIG", viewport=PHONE, has_touch=True, is_mobile=True)
     for line in ("/ask", "/show", "/file", "x" * 300):
-        write(tab, line)
+        send(tab, line)
     expect(messages(tab)).to_have_count(4)
-    assert not tab.evaluate(SHOWN_OFF)
+    assert not tab.evaluate(OVERFLOWS)
 
     menu = tab.get_by_role("button", name="Menu")
     expect(tab.get_by_role("link", name="board")).to_be_hidden()
     menu.tap()
-    assert not tab.evaluate(SHOWN_OFF)
+    assert not tab.evaluate(OVERFLOWS)
     tab.get_by_role("link", name="board").tap()
     expect(tab.get_by_role("heading", name="#board")).to_be_visible()
     expect(tab.get_by_role("navigation")).to_be_hidden()
@@ -116,11 +116,11 @@ def test_phone_layout_has_no_overflow(visit):
     messages(tab).last.get_by_label(re.compile("^More actions")).tap()
     tab.get_by_role("link", name="Reply in thread").tap()
     expect(tab.get_by_role("textbox", name="Reply in thread")).to_be_visible()
-    assert not tab.evaluate(SHOWN_OFF)
+    assert not tab.evaluate(OVERFLOWS)
     tab.get_by_role("link", name="Close thread").tap()
 
-    dialog = form(tab)
-    assert not tab.evaluate(SHOWN_OFF)
+    dialog = open_form(tab)
+    assert not tab.evaluate(OVERFLOWS)
     body = dialog.locator(".body")
     assert body.evaluate("n => n.scrollWidth <= n.clientWidth")
     for control in dialog.locator("input, select, textarea, summary, button").all():
@@ -136,7 +136,7 @@ def test_phone_layout_has_no_overflow(visit):
 
 def test_buttons_meet_touch_target_size(visit):
     tab = visit("UCHAIR", "CSIG", viewport=PHONE, has_touch=True, is_mobile=True)
-    write(tab, "/ask")
+    send(tab, "/ask")
     expect(messages(tab)).to_have_count(1)
 
     boxes = [b.bounding_box() for b in tab.get_by_role("button").all()]

@@ -5,12 +5,12 @@ import threading
 from playwright.sync_api import expect
 
 from browser import sample_app
-from browser.hands import form, messages
+from browser.hands import messages, open_form
 
 
 def test_error_is_shown_at_field_and_input_is_kept(visit):
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab)
+    dialog = open_form(tab)
     dialog.get_by_label("Title").fill("taken")
     dialog.get_by_label("Description").fill("two\nlines")
     dialog.get_by_label("Country").select_option("Malta")
@@ -42,7 +42,7 @@ def test_error_is_shown_at_field_and_input_is_kept(visit):
 
 def test_every_field_type_reaches_app(visit, tmp_path):
     tab = visit("UESTONIA", "CSIG")
-    dialog = form(tab)
+    dialog = open_form(tab)
     paper = tmp_path / "paper.txt"
     paper.write_text("words")
 
@@ -98,7 +98,7 @@ def test_every_field_type_reaches_app(visit, tmp_path):
 
 def test_file_chosen_during_rerender_is_attached(visit, tmp_path):
     tab = visit("UESTONIA", "CSIG")
-    dialog = form(tab)
+    dialog = open_form(tab)
     paper = tmp_path / "paper.txt"
     paper.write_text("words")
 
@@ -119,7 +119,7 @@ def test_double_click_submits_once(visit, slack, monkeypatch):
     may_answer = threading.Event()
     monkeypatch.setattr(sample_app, "may_answer", may_answer)
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab, "short")
+    dialog = open_form(tab, "short")
     dialog.get_by_label("Name").fill("once")
 
     dialog.get_by_role("button", name="Send it").dblclick()
@@ -135,7 +135,7 @@ def test_double_click_submits_once(visit, slack, monkeypatch):
 
 def test_input_survives_view_update(visit):
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab, "short")
+    dialog = open_form(tab, "short")
     dialog.get_by_label("Name").fill("kept")
 
     dialog.get_by_label("Kind").select_option("Large")
@@ -147,7 +147,7 @@ def test_input_survives_view_update(visit):
 
 def test_modal_button_sends_current_input(visit):
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab)
+    dialog = open_form(tab)
     dialog.get_by_label("Title").fill("half done")
 
     dialog.get_by_role("button", name="Save for later").click()
@@ -158,7 +158,7 @@ def test_modal_button_sends_current_input(visit):
 
 def test_escape_closes_one_modal_and_cross_closes_all(visit, slack):
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab, "short")
+    dialog = open_form(tab, "short")
     dialog.get_by_label("Name").fill("below")
     dialog.get_by_role("button", name="Open another").click()
     expect(dialog.get_by_role("heading", name="Step 2")).to_be_visible()
@@ -179,7 +179,7 @@ def test_escape_closes_one_modal_and_cross_closes_all(visit, slack):
 
 def test_modal_survives_page_reload(visit):
     tab = visit("UCHAIR", "CSIG")
-    form(tab, "short")
+    open_form(tab, "short")
 
     tab.reload()
 

@@ -5,14 +5,14 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from browser.hands import form, messages, write
+from browser.hands import messages, open_form, send
 from browser.sample_blocks import HOSTILE, plain
 
 
 def test_buttons_confirm_and_update_their_message(visit, slack):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "/ask")
-    write(tab, "/ask")
+    send(tab, "/ask")
+    send(tab, "/ask")
     expect(messages(tab)).to_have_count(2)
     confirm = tab.get_by_role("dialog", name="Remove it?")
 
@@ -33,7 +33,7 @@ def test_buttons_confirm_and_update_their_message(visit, slack):
 
 def test_keyboard_selection_sends_one_action(visit, slack):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "/ask")
+    send(tab, "/ask")
     reviewer = messages(tab).get_by_role("combobox", name="Pick a reviewer")
     reviewer.focus()
 
@@ -52,7 +52,7 @@ def test_keyboard_selection_sends_one_action(visit, slack):
 
 def test_overflow_menu_works_by_keyboard(visit):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "/ask")
+    send(tab, "/ask")
     dots = messages(tab).get_by_label("More: ")
     dots.focus()
 
@@ -73,9 +73,9 @@ def test_command_failures_are_reported(visit, slack):
     tab = visit("UCHAIR", "CSIG")
     slack.courier.timeout = 0.05
 
-    write(tab, "/nothing")
+    send(tab, "/nothing")
     expect(messages(tab).last).to_contain_text("/nothing is not a valid command.")
-    write(tab, "/slow")
+    send(tab, "/slow")
 
     expect(messages(tab).last).to_contain_text("/slow failed with the error")
     expect(messages(tab).last).to_contain_text("operation_timeout")
@@ -101,13 +101,13 @@ def test_markup_in_user_text_is_not_rendered(visit, slack):
     channel.topic = HOSTILE
     slack.workspace.users["UESTONIA"].real_name = HOSTILE
     tab = visit("UCHAIR", "CSIG")
-    dialog = form(tab)
+    dialog = open_form(tab)
     dialog.get_by_label("Title").fill(HOSTILE)
     dialog.get_by_role("button", name="Send it").click()
     expect(dialog).to_be_hidden()
 
-    write(tab, HOSTILE)
-    write(tab, "/show")
+    send(tab, HOSTILE)
+    send(tab, "/show")
 
     last = messages(tab).last
     expect(last.locator(".section").get_by_text(HOSTILE)).to_be_visible()
@@ -126,7 +126,7 @@ def test_markup_in_user_text_is_not_rendered(visit, slack):
 def test_right_to_left_text_keeps_its_direction(visit):
     tab = visit("UCHAIR", "CSIG")
 
-    write(tab, "שלום לכולם")
+    send(tab, "שלום לכולם")
 
     text = messages(tab).get_by_text("שלום לכולם")
     expect(text).to_be_visible()
@@ -136,7 +136,7 @@ def test_right_to_left_text_keeps_its_direction(visit):
 def test_all_block_types_render_in_user_time_zone(visit):
     tab = visit("UESTONIA", "CSIG")
 
-    write(tab, "/show")
+    send(tab, "/show")
 
     message = messages(tab)
     expect(message.get_by_role("heading", name="Blocks of all kinds")).to_be_visible()
@@ -153,7 +153,7 @@ def test_all_block_types_render_in_user_time_zone(visit):
 
 def test_file_download_and_upload(visit, tmp_path):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "/file")
+    send(tab, "/file")
 
     with tab.expect_download() as download:
         messages(tab).get_by_role("link", name=re.compile("draft.txt")).click()
@@ -168,7 +168,7 @@ def test_file_download_and_upload(visit, tmp_path):
 
 def test_reply_is_posted_in_thread(visit):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "A question")
+    send(tab, "A question")
     messages(tab).get_by_label(re.compile("^More actions")).click()
 
     tab.get_by_role("link", name="Reply in thread").click()
@@ -187,7 +187,7 @@ def test_reply_is_posted_in_thread(visit):
 
 def test_message_and_global_shortcuts(visit):
     tab = visit("UCHAIR", "CSIG")
-    write(tab, "Somebody should do this")
+    send(tab, "Somebody should do this")
     messages(tab).get_by_label(re.compile("^More actions")).click()
     tab.get_by_role("button", name="Make a task").click()
     tab.get_by_role("link", name="1 reply").click()

@@ -9,17 +9,17 @@ from bot.playground import page
 from bot.playground.server import Playground
 
 from browser import sample_app
-from browser.hands import form, messages, write
+from browser.hands import messages, open_form, send
 
 
 def test_two_users_in_two_tabs(visit):
     chair, estonia = visit("UCHAIR", "CSIG"), visit("UESTONIA", "CSIG")
-    write(chair, "Who is there?")
+    send(chair, "Who is there?")
     expect(messages(estonia)).to_contain_text("Who is there?")
 
-    write(estonia, "/whisper just me")
+    send(estonia, "/whisper just me")
     expect(messages(estonia).last).to_contain_text("Only you: just me")
-    write(estonia, "Estonia is here, @chair")
+    send(estonia, "Estonia is here, @chair")
 
     expect(messages(chair).last).to_contain_text("Estonia is here, @Chair")
     expect(chair.get_by_text("just me")).to_have_count(0)
@@ -28,7 +28,7 @@ def test_two_users_in_two_tabs(visit):
 def test_other_users_direct_message_is_flagged(visit):
     tab = visit("UCHAIR", "CSIG")
     other = visit("UESTONIA", "CSIG")
-    dialog = form(other)
+    dialog = open_form(other)
     dialog.get_by_label("Title").fill("news")
     dialog.get_by_role("button", name="Send it").click()
 
@@ -53,7 +53,7 @@ def test_opening_home_tab_publishes_it(visit):
     expect(tab.get_by_role("heading", name="Your home")).to_be_visible()
     expect(tab.get_by_text("Welcome, @Chair.")).to_be_visible()
     tab.get_by_role("link", name="Messages").click()
-    write(tab, "hello")
+    send(tab, "hello")
     expect(messages(tab).last).to_contain_text("Hello to you.")
 
 
@@ -65,7 +65,7 @@ def test_newcomer_can_join_channel(visit):
     tab.get_by_role("link", name="sig-digitalisation").click()
     composer = tab.get_by_role("textbox", name="Message #sig-digitalisation")
     expect(composer).to_be_visible()
-    write(tab, "New here")
+    send(tab, "New here")
 
     expect(messages(tab)).to_contain_text("New here")
 
@@ -75,7 +75,7 @@ def test_outsider_has_no_commands(visit):
 
     tab.get_by_role("textbox", name=re.compile("^Message")).fill("/")
     expect(tab.get_by_role("listbox")).to_be_hidden()
-    write(tab, "/form")
+    send(tab, "/form")
 
     expect(messages(tab).last).to_contain_text("/form is not a valid command.")
     expect(tab.get_by_role("link", name="Convenor")).to_have_count(0)
@@ -102,7 +102,7 @@ def test_page_loads_no_external_resources(visit, slack):
     tab.on("request", lambda request: urls.append(request.url))
     tab.reload()
     tab.get_by_role("link", name="Chair").click()
-    write(tab, "/show")
+    send(tab, "/show")
 
     expect(messages(tab)).to_have_count(1)
 
@@ -115,7 +115,7 @@ def test_page_reports_outage_and_reconnects(new_tab):
     def demo(port: int = 0) -> Playground:
         playground = Playground(port=port)
         playground.extra_routes += page.routes(playground)
-        sample_app.settle(playground)
+        sample_app.seed_workspace(playground)
         return playground
 
     tab = new_tab()
@@ -123,7 +123,7 @@ def test_page_reports_outage_and_reconnects(new_tab):
         tab.goto(f"{first.url}/#/UCHAIR/CSIG")
         expect(tab.get_by_text("No messages yet.")).to_be_visible()
     expect(tab.locator("#offline")).to_contain_text("The demo isn't responding.")
-    write(tab, "is anybody there?")
+    send(tab, "is anybody there?")
     expect(tab.locator("#notice")).to_contain_text("Is it still running?")
     field = tab.get_by_role("textbox", name="Message #sig-digitalisation")
     expect(field).to_have_value("is anybody there?")

@@ -5,13 +5,13 @@ import pytest
 from templates.whitepaper import documents
 from templates.whitepaper.documents.pages import render_html
 
-from browser.hands import assert_open_to_all
+from browser.hands import assert_accessible
 from support.factories_paper import AS_OF, corpus_snapshot
 from support.printed_paper import SQUARE, paper
 
 WIDE = {"width": 1366, "height": 900}
 NARROW = {"width": 360, "height": 740}
-STICKS_OUT = "document.documentElement.scrollWidth > window.innerWidth"
+OVERFLOWS = "document.documentElement.scrollWidth > window.innerWidth"
 
 
 @pytest.fixture(scope="module")
@@ -40,18 +40,18 @@ def open_html(new_tab, page):
 
 @pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
 def test_short_paper_has_no_axe_violations(open_html, viewport):
-    assert_open_to_all(open_html(viewport=viewport, bypass_csp=True))
+    assert_accessible(open_html(viewport=viewport, bypass_csp=True))
 
 
 def test_sample_paper_has_no_axe_violations(open_html, long_page):
-    assert_open_to_all(open_html(long_page, viewport=WIDE, bypass_csp=True))
+    assert_accessible(open_html(long_page, viewport=WIDE, bypass_csp=True))
 
 
 @pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
 def test_paper_has_no_horizontal_overflow(open_html, long_page, viewport):
     tab = open_html(long_page, viewport=viewport)
 
-    assert tab.evaluate(STICKS_OUT) is False
+    assert tab.evaluate(OVERFLOWS) is False
 
 
 def test_image_is_embedded_and_displayed(open_html):

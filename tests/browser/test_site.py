@@ -10,10 +10,10 @@ from bot.domain.common.privacy import Consent, PrivacyChoices
 from templates.overview import link_pages
 from templates.whitepaper import documents, site
 
-from browser.hands import assert_open_to_all
+from browser.hands import assert_accessible
 from support.factories_paper import AS_OF, corpus_snapshot
 
-STICKS_OUT = "document.documentElement.scrollWidth > innerWidth"
+OVERFLOWS = "document.documentElement.scrollWidth > innerWidth"
 
 
 @pytest.fixture(scope="module")
@@ -39,8 +39,8 @@ def test_page_is_accessible_and_self_contained(new_tab, folder, name):
     tab.goto((folder / name).as_uri())
 
     assert all(url.startswith(folder.as_uri()) for url in urls)
-    assert tab.evaluate(STICKS_OUT) is False
-    assert_open_to_all(tab, rules=15)
+    assert tab.evaluate(OVERFLOWS) is False
+    assert_accessible(tab, rules=15)
 
 
 def test_search_map_and_filters_narrow_list(new_tab, folder):

@@ -25,7 +25,7 @@ def main() -> None:
     for _ in sys.stdin:
         child = os.fork()
         if child == 0:
-            live(lease)
+            run_bot(lease)
         children.append(child)
         print(child, flush=True)  # noqa: T201 - the answer
     for child in children:
@@ -35,7 +35,7 @@ def main() -> None:
             continue
 
 
-def live(lease: timedelta) -> None:
+def run_bot(lease: timedelta) -> None:
     """Run a bot until it is killed, logging to a file."""
     log = os.open(LOG, os.O_CREAT | os.O_APPEND | os.O_WRONLY)
     devnull = os.open(os.devnull, os.O_RDONLY)

@@ -16,8 +16,8 @@ from bot.playground.server import Playground
 from storage.group import sigs
 
 from support.groups import TEAM
-from support.processes import environment_of, nursery, wait_for
-from support.reminder_group import act, everything, join
+from support.processes import bot_spawner, environment_of, wait_for
+from support.reminder_group import add_action, add_member, outbox_rows
 
 PEOPLE = [f"U{number:04}" for number in range(12)]
 CHANNEL = "CSIG"
@@ -45,22 +45,22 @@ def test_each_owner_is_reminded_once_despite_kills(
     slack, database, database_url, tmp_path
 ):
     now = system_clock().replace(microsecond=0)
-    plan(database, due=now + timedelta(seconds=2), now=now)
+    schedule_reminders(database, due=now + timedelta(seconds=2), now=now)
     environment = environment_of(slack, database_url)
-    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+    with bot_spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
         for count in (1, 4, 7):
             bot = spawn_bot()
-            wait_for(lambda: sum(posts(slack).values()) >= count)  # noqa: B023 - used at once
+            wait_for(lambda: sum(count_reminders(slack).values()) >= count)  # noqa: B023 - used at once
             os.kill(bot, signal.SIGKILL)
         spawn_bot()
-        slack.wait_until(lambda: set(posts(slack)) == set(PEOPLE))
-        wait_for(lambda: is_settled(database))
+        slack.wait_until(lambda: set(count_reminders(slack)) == set(PEOPLE))
+        wait_for(lambda: all_sent(database))
         time.sleep(LEASE_SECONDS)  # let in-flight messages arrive
 
-    assert posts(slack) == Counter(PEOPLE)
+    assert count_reminders(slack) == Counter(PEOPLE)
 
 
-def plan(database, *, due, now):
+def schedule_reminders(database, *, due, now):
     """Schedule a reminder for every user at ``due``, when the quiet hours end.
 
     The users' time zone is chosen so that ``due`` is around noon.
@@ -77,18 +77,18 @@ def plan(database, *, due, now):
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     for user in PEOPLE:
         # A snooze that ends today triggers a reminder even at the weekend.
-        owner, today = join(database, sig, user, zone=zone), local.date()
-        act(database, sig, owner, today, now=now, snoozed_until=today)
-    due_times = {due_at for *_, due_at, _ in everything(database)}
+        owner, today = add_member(database, sig, user, zone=zone), local.date()
+        add_action(database, sig, owner, today, now=now, snoozed_until=today)
+    due_times = {due_at for *_, due_at, _ in outbox_rows(database)}
     assert due_times == {due}
 
 
-def is_settled(database):
-    states = {row[2] for row in everything(database) if row[0].startswith("action")}
+def all_sent(database):
+    states = {row[2] for row in outbox_rows(database) if row[0].startswith("action")}
     return states == {MessageState.SENT}
 
 
-def posts(slack):
+def count_reminders(slack):
     """Count the reminders that each user received."""
     return Counter(
         user

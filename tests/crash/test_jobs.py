@@ -19,7 +19,7 @@ from templates.imports.spreadsheets import SAVE
 
 from support.fault_injection import CHANNEL, WRITERS
 from support.groups import TEAM, onboard
-from support.processes import environment_of, nursery, wait_for
+from support.processes import bot_spawner, environment_of, wait_for
 
 pytestmark = [
     pytest.mark.timeout(900),
@@ -48,7 +48,7 @@ def restart_bots(deployment):
     setup.set_up(deployment.database, **channel, chairs=["UCHAIR"], name="Group")
     onboard(deployment.database, CHANNEL, *WRITERS)
     environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
-    with nursery(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
+    with bot_spawner(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
         pids = [spawn_bot() for _ in range(1 if deployment.database.is_sqlite else 2)]
 
         def kill():
@@ -199,7 +199,7 @@ def test_killed_backup_leaves_no_files_and_is_retried(deployment, rounds):
         insert_all_new(session, InboundRow, rows)
     folder, seen = deployment.folder / "backups", set()
     environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
-    with nursery(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
+    with bot_spawner(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
         for _ in [*rounds, *rounds]:
             pid = spawn_bot()
             wait_for(lambda: {*folder.glob(".*")} - seen)  # noqa: B023

@@ -23,14 +23,14 @@ from storage.group import sigs
 from storage.meetings import series
 from storage.tables import OutboxRow
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.groups import TEAM
-from support.processes import environment_of, nursery, wait_for
+from support.processes import bot_spawner, environment_of, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]
 LEASE_SECONDS = 5  # a post may take a third of this on a busy machine
 REMINDERS_PER_KILL = 10
-BEFORE = timedelta(minutes=15)
+LEAD_TIME = timedelta(minutes=15)
 
 
 @pytest.fixture
@@ -49,16 +49,16 @@ def test_each_reminder_is_posted_once_despite_kills(
     slack, database, database_url, tmp_path, kills
 ):
     total = REMINDERS_PER_KILL * kills
-    expected = plan(database, total, seconds=kills * 0.2)
+    expected = schedule_reminders(database, total, seconds=kills * 0.2)
     environment = environment_of(slack, database_url)
-    with nursery(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+    with bot_spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
         kill_at_random(slack, spawn_bot, kills)
-        posted_during_kills = sum(posts(slack).values())
-        slack.wait_until(lambda: set(posts(slack)) >= expected)
-        wait_for(lambda: is_settled(database))
+        posted_during_kills = sum(count_posts(slack).values())
+        slack.wait_until(lambda: set(count_posts(slack)) >= expected)
+        wait_for(lambda: all_sent(database))
         time.sleep(LEASE_SECONDS)  # let in-flight messages arrive
 
-    counts = posts(slack)
+    counts = count_posts(slack)
     print(f"{total} due, {posted_during_kills} posted between {kills} kills")  # noqa: T201
     assert {key: times for key, times in counts.items() if times > 1} == {}
     assert set(counts) == expected
@@ -66,7 +66,7 @@ def test_each_reminder_is_posted_once_despite_kills(
     assert posted_during_kills >= 2 * kills
 
 
-def plan(database, total, *, seconds):
+def schedule_reminders(database, total, *, seconds):
     """Schedule reminders that fall due in quick succession, and return their keys.
 
     They are planned in the usual way, 15 minutes before the meetings of one group per
@@ -80,7 +80,7 @@ def plan(database, total, *, seconds):
             sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
             for index in range(number, total, len(CHANNELS)):
                 due = start + timedelta(seconds=index / total * seconds)
-                meetings.add(session, sig.id, meeting(due + BEFORE, index))
+                meetings.add(session, sig.id, meeting(due + LEAD_TIME, index))
             meeting_reminders.replan(UnitOfWork(session=session, sig=sig, now=now))
     with database.read() as session:
         keys = {
@@ -94,7 +94,7 @@ def plan(database, total, *, seconds):
 
 def meeting(starts_at, number):
     wall = starts_at.replace(tzinfo=None)
-    return a_meeting(wall, zone="UTC", title=f"Meeting {number} of all")
+    return make_meeting(wall, zone="UTC", title=f"Meeting {number} of all")
 
 
 def kill_at_random(slack, spawn_bot, kills):
@@ -106,14 +106,14 @@ def kill_at_random(slack, spawn_bot, kills):
     rng = random.Random(7)  # noqa: S311 - repeatable, not secret
     bots = [spawn_bot(), spawn_bot()]
     for _ in range(kills):
-        target = sum(posts(slack).values()) + rng.randint(2, 5)
-        wait_for(lambda: sum(posts(slack).values()) >= target)  # noqa: B023 - used at once
+        target = sum(count_posts(slack).values()) + rng.randint(2, 5)
+        wait_for(lambda: sum(count_posts(slack).values()) >= target)  # noqa: B023 - used at once
         time.sleep(rng.uniform(0, 0.05))
         os.kill(bots.pop(rng.randrange(2)), signal.SIGKILL)
         bots.append(spawn_bot())
 
 
-def is_settled(database):
+def all_sent(database):
     """Return whether the outbox has nothing left to send."""
     with database.read() as session:
         states = session.exec(select(OutboxRow.state)).all()
@@ -129,7 +129,7 @@ def messages(slack):
         ]
 
 
-def posts(slack):
+def count_posts(slack):
     """Count the posted messages by outbox key."""
     payloads = [
         (message.metadata or {}).get("event_payload") or {}

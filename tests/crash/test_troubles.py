@@ -13,7 +13,7 @@ from support.fault_injection import CHANNEL, is_ready
 from support.groups import TEAM
 from support.processes import ROOT, wait_for
 from who_may.scene import Scene
-from who_may.series_doings import typed
+from who_may.series_doings import meeting_values
 
 
 def test_rolling_update(deployment, request):
@@ -83,7 +83,7 @@ def test_shutdown_during_upload_posts_file_once(deployment):
         deployment.database, members.Origin(team_id=TEAM, user_id="UCHAIR")
     )
     day = f"{system_clock().date() + timedelta(days=30)}"
-    meeting = typed(Scene(None), "", days=0, day=day)
+    meeting = meeting_values(Scene(None), "", days=0, day=day)
     creation.schedule(
         deployment.database, system_clock, chair, nonce="a", values=meeting
     )

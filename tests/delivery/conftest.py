@@ -5,8 +5,8 @@ import pytest
 from bot.playground.server import Playground
 
 from support.clocks import Clock
-from support.groups import a_submitted_practice
-from support.outbox_worker import CHANNEL, a_worker
+from support.groups import add_submitted_practice
+from support.outbox_worker import CHANNEL, make_worker
 
 
 @pytest.fixture(scope="session")
@@ -39,9 +39,9 @@ def clock():
 
 @pytest.fixture
 def worker(slack, database, clock):
-    return a_worker(slack, database, clock)
+    return make_worker(slack, database, clock)
 
 
 @pytest.fixture
 def practice(database):
-    return a_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
+    return add_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")

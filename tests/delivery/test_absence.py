@@ -8,7 +8,7 @@ from bot.services.overview import heartbeat
 
 from support.groups import enqueue
 from support.outbox_worker import CHANNEL
-from support.setup_forms import told
+from support.setup_forms import direct_messages_with
 
 SORRY = "I was unavailable"
 
@@ -30,7 +30,7 @@ def test_chair_gets_outage_summary(slack, database, worker, practice, clock):
 
     worker.deliver_due()
 
-    (notice,) = told(slack.person("UCHAIR"), SORRY)
+    (notice,) = direct_messages_with(slack.person("UCHAIR"), SORRY)
     assert "I sent 1 message late. I skipped 1 out-of-date message" in notice
 
 
@@ -43,4 +43,4 @@ def test_brief_or_partial_outage_is_not_reported(slack, database, worker, clock)
 
     worker.deliver_due()
 
-    assert told(slack.person("UCHAIR"), SORRY) == []
+    assert direct_messages_with(slack.person("UCHAIR"), SORRY) == []

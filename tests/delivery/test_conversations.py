@@ -10,9 +10,9 @@ from bot.domain.matching import OfferKind
 from bot.services import matching
 from storage import matching as matching_rows
 
-from support.factories_matching import a_statement, two_clusters
-from support.groups import a_caller, remove_membership
-from support.outbox_worker import a_worker, state
+from support.factories_matching import make_offer_input, seed_two_clusters
+from support.groups import add_caller, remove_membership
+from support.outbox_worker import make_worker, message_state
 
 PEOPLE = ("UNEED", "UHAS")
 
@@ -30,19 +30,19 @@ def slack(slack):
 @pytest.fixture
 def accepted(database, clock, worker):
     """An introduction that both accepted: group id, introduction id, person ids."""
-    sig, one, other = two_clusters(database)
-    seeker = a_caller(database, sig, Role.MEMBER, "UNEED", cluster_id=one)
-    provider = a_caller(database, sig, Role.MEMBER, "UHAS", cluster_id=other)
-    a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    sig, one, other = seed_two_clusters(database)
+    seeker = add_caller(database, sig, Role.MEMBER, "UNEED", cluster_id=one)
+    provider = add_caller(database, sig, Role.MEMBER, "UHAS", cluster_id=other)
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
     for caller, kind in ((seeker, OfferKind.NEED), (provider, OfferKind.OFFER)):
-        matching.state(
+        matching.create_offer(
             database,
             clock,
             caller=caller,
             nonce=kind,
-            values=a_statement(kind=kind, text="Test <beds> & @channel"),
+            values=make_offer_input(kind=kind, text="Test <beds> & @channel"),
         )
-    (match,) = matching.matches(database, clock, caller=seeker)
+    (match,) = matching.list_matches(database, clock, caller=seeker)
     need_id, offer_id = match.pair.need.id, match.pair.offer.id
     matching.propose(
         database, clock, caller=provider, need_id=need_id, offer_id=offer_id
@@ -61,7 +61,7 @@ def accepted(database, clock, worker):
     )
 
 
-def together(slack):
+def group_messages(slack):
     """Return the messages in the pair's group conversation."""
     channels = [c for c in slack.workspace.channels.values() if c.is_mpim]
     return [
@@ -69,12 +69,12 @@ def together(slack):
     ]
 
 
-def told(slack, user, words):
+def direct_messages(slack, user, words):
     return [m for m in slack.person(user).direct_messages() if words in m.text]
 
 
-def of_introduction(database, introduction_id):
-    return state(database, f"introduction:{introduction_id}:together")
+def introduction_state(database, introduction_id):
+    return message_state(database, f"introduction:{introduction_id}:together")
 
 
 def test_introduction_is_posted_once_and_mentions_both(
@@ -83,13 +83,13 @@ def test_introduction_is_posted_once_and_mentions_both(
     worker.deliver_due()
     worker.deliver_due()
 
-    (message,) = together(slack)
+    (message,) = group_messages(slack)
     text = message.blocks[0]["text"]["text"]
     assert "<@UNEED>" in text
     assert "<@UHAS>" in text
     assert "Test &lt;beds&gt; &amp; @\u200bchannel" in text
-    assert of_introduction(database, accepted[1]) is MessageState.SENT
-    assert told(slack, "UNEED", "You both agreed")
+    assert introduction_state(database, accepted[1]) is MessageState.SENT
+    assert direct_messages(slack, "UNEED", "You both agreed")
 
 
 def test_lost_response_is_looked_up_in_conversation(
@@ -98,12 +98,12 @@ def test_lost_response_is_looked_up_in_conversation(
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    assert of_introduction(database, accepted[1]) is MessageState.CLAIMED
+    assert introduction_state(database, accepted[1]) is MessageState.CLAIMED
     clock.moment += timedelta(seconds=61)
-    a_worker(slack, database, clock, "second").deliver_due()
+    make_worker(slack, database, clock, "second").deliver_due()
 
-    assert len(together(slack)) == 1
-    assert of_introduction(database, accepted[1]) is MessageState.SENT
+    assert len(group_messages(slack)) == 1
+    assert introduction_state(database, accepted[1]) is MessageState.SENT
 
 
 @pytest.mark.parametrize("method", ["conversations.open", "chat.postMessage"])
@@ -111,22 +111,22 @@ def test_failed_post_is_retried_after_lookup(slack, worker, accepted, method):
     slack.faults.server_error(method=method)
 
     worker.deliver_due()
-    assert together(slack) == []
+    assert group_messages(slack) == []
     worker.clock.moment += timedelta(seconds=61)
     worker.deliver_due()
 
-    assert len(together(slack)) == 1
+    assert len(group_messages(slack)) == 1
 
 
 def test_rate_limited_open_is_retried(slack, database, worker, accepted, clock):
     slack.faults.rate_limit(retry_after=30, method="conversations.open")
 
     worker.deliver_due()
-    assert of_introduction(database, accepted[1]) is MessageState.PENDING
+    assert introduction_state(database, accepted[1]) is MessageState.PENDING
     clock.moment += timedelta(seconds=31)
     worker.deliver_due()
 
-    assert len(together(slack)) == 1
+    assert len(group_messages(slack)) == 1
 
 
 def test_missing_scope_falls_back_to_direct_messages(slack, database, worker, accepted):
@@ -135,10 +135,10 @@ def test_missing_scope_falls_back_to_direct_messages(slack, database, worker, ac
     worker.deliver_due()
     worker.deliver_due()
 
-    assert together(slack) == []
-    assert len(told(slack, "UNEED", "<@UHAS>")) == 1
-    assert len(told(slack, "UHAS", "<@UNEED>")) == 1
-    assert of_introduction(database, accepted[1]) is MessageState.CANCELLED
+    assert group_messages(slack) == []
+    assert len(direct_messages(slack, "UNEED", "<@UHAS>")) == 1
+    assert len(direct_messages(slack, "UHAS", "<@UNEED>")) == 1
+    assert introduction_state(database, accepted[1]) is MessageState.CANCELLED
     assert slack.person("UCHAIR").direct_messages() == []
 
 
@@ -152,8 +152,8 @@ def test_post_is_not_repeated_without_history_scope(
     clock.moment += timedelta(seconds=61)
     worker.deliver_due()
 
-    assert len(together(slack)) == 1
-    assert len(told(slack, "UNEED", "<@UHAS>")) == 1
+    assert len(group_messages(slack)) == 1
+    assert len(direct_messages(slack, "UNEED", "<@UHAS>")) == 1
 
 
 def test_deactivated_account_is_reported(slack, database, worker, accepted):
@@ -161,9 +161,9 @@ def test_deactivated_account_is_reported(slack, database, worker, accepted):
 
     worker.deliver_due()
 
-    (message,) = told(slack, "UNEED", "<@UHAS>")
+    (message,) = direct_messages(slack, "UNEED", "<@UHAS>")
     assert "one of the two accounts can't be reached" in message.text
-    assert together(slack) == []
+    assert group_messages(slack) == []
 
 
 def test_member_who_left_is_not_named(slack, database, worker, accepted):
@@ -173,15 +173,15 @@ def test_member_who_left_is_not_named(slack, database, worker, accepted):
 
     worker.deliver_due()
 
-    assert together(slack) == []
-    assert told(slack, "UNEED", "UHAS") == []
-    (message,) = told(slack, "UNEED", "the other person has since left")
+    assert group_messages(slack) == []
+    assert direct_messages(slack, "UNEED", "UHAS") == []
+    (message,) = direct_messages(slack, "UNEED", "the other person has since left")
     assert "Lisbon Health Cluster" in message.text
-    assert told(slack, "UHAS", "You both agreed") == []
+    assert direct_messages(slack, "UHAS", "You both agreed") == []
 
 
 def test_two_workers_post_once(slack, database, worker, accepted, clock):
-    for sender in (worker, a_worker(slack, database, clock, "second")):
+    for sender in (worker, make_worker(slack, database, clock, "second")):
         sender.deliver_due()
 
-    assert len(together(slack)) == 1
+    assert len(group_messages(slack)) == 1

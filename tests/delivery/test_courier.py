@@ -14,13 +14,13 @@ from storage.common import outbox
 from storage.group import sigs
 from storage.tables import OutboxRow
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.groups import TEAM
 
-START = a_meeting().starts_at
+START = make_meeting().starts_at
 
 
-def done(worker):
+def wait_until_idle(worker):
     """Wait until the worker has finished its queued rounds."""
     worker._pool.submit(lambda: None).result()
 
@@ -32,9 +32,9 @@ def test_tick_plans_and_delivers_but_wake_only_delivers():
     )
 
     worker.wake()
-    done(worker)
+    wait_until_idle(worker)
     worker.tick()
-    done(worker)
+    wait_until_idle(worker)
     worker.close()
 
     assert seen == ["deliver", "plan", "deliver"]
@@ -54,7 +54,7 @@ def test_failing_job_does_not_block_others():
         lambda: seen.append("deliver"), lambda: [fail, busy, lambda: seen.append("on")]
     )
     worker.tick()
-    done(worker)
+    wait_until_idle(worker)
     worker.close()
 
     assert seen == ["failed", "on", "deliver"]
@@ -76,7 +76,7 @@ def test_periodic_jobs_cover_every_group(database):
         with database.begin() as session:
             sig = sigs.add(session, Sig(name=f"Group {number}"))
             sigs.bind(session, sig.id, team_id=TEAM, channel_id=f"C{number}")
-            meetings.add(session, sig.id, a_meeting())
+            meetings.add(session, sig.id, make_meeting())
 
     PeriodicJobs(database, lambda: now).run()
 
@@ -98,7 +98,7 @@ def test_groups_are_processed_in_batches(sqlite_database, clock):
             sig = sigs.add(
                 session, Sig(name="Group", team_id=TEAM, channel_id=f"C{number}")
             )
-            meetings.add(session, sig.id, a_meeting())
+            meetings.add(session, sig.id, make_meeting())
     jobs, planned = PeriodicJobs(sqlite_database, clock), []
 
     for _ in range(2):

@@ -15,7 +15,7 @@ from storage.group import sigs
 
 from support.factories import NOW
 from support.groups import TEAM, enqueue
-from support.outbox_worker import CHANNEL, a_worker, posted
+from support.outbox_worker import CHANNEL, channel_texts, make_worker
 
 
 @pytest.fixture
@@ -25,24 +25,24 @@ def carriers():
 
 @pytest.fixture
 def worker(slack, database, clock, carriers):
-    return a_worker(slack, database, clock, carriers=carriers)
+    return make_worker(slack, database, clock, carriers=carriers)
 
 
-def message(database, key="first"):
+def get_message(database, key="first"):
     with database.read() as session:
         return outbox.by_key(session, key)
 
 
-def told(slack):
+def chair_notices(slack):
     return [dm.text for dm in slack.person("UCHAIR").direct_messages()]
 
 
-def group(database, practice):
+def get_group(database, practice):
     with database.read() as session:
         return sigs.get(session, practice.sig_id)
 
 
-def see(database, clock, status):
+def record_channel_status(database, clock, status):
     channel_state = ChannelState(status=status)
     setup.record_state(
         database, clock, team_id=TEAM, channel_id=CHANNEL, state=channel_state
@@ -69,18 +69,21 @@ def test_archived_channel_is_detected_and_messages_wait(
     worker.deliver_due()
     worker.deliver_due()
 
-    assert group(database, practice).state is SigState.ARCHIVED
-    assert message(database).state is MessageState.PENDING
-    assert message(database, "second").attempts == 0
-    (notice,) = told(slack)
+    assert get_group(database, practice).state is SigState.ARCHIVED
+    assert get_message(database).state is MessageState.PENDING
+    assert get_message(database, "second").attempts == 0
+    (notice,) = chair_notices(slack)
     assert "has been archived, so I can't post there" in notice
 
     unarchive(slack)
     clock.later(hours=1)
-    see(database, clock, ChannelStatus.OPEN)
+    record_channel_status(database, clock, ChannelStatus.OPEN)
     worker.deliver_due()
 
-    assert [text.endswith("(posted late)") for text in posted(slack)] == [True, True]
+    assert [text.endswith("(posted late)") for text in channel_texts(slack)] == [
+        True,
+        True,
+    ]
 
 
 def test_message_expiring_during_archive_is_missed(
@@ -94,9 +97,9 @@ def test_message_expiring_during_archive_is_missed(
     clock.later(hours=1)
     PeriodicJobs(database, clock).run()
 
-    assert message(database).state is MessageState.MISSED
+    assert get_message(database).state is MessageState.MISSED
     with database.read() as session:
-        reason = outbox.with_reason(session, message(database).id)[1]
+        reason = outbox.with_reason(session, get_message(database).id)[1]
     assert reason == "the group had no channel"
 
 
@@ -108,9 +111,9 @@ def test_other_archived_channel_does_not_archive_group(
 
     worker.deliver_due()
 
-    assert message(database).state is MessageState.FAILED
-    assert group(database, practice).state is SigState.ACTIVE
-    assert "the channel is archived" in told(slack)[0]
+    assert get_message(database).state is MessageState.FAILED
+    assert get_group(database, practice).state is SigState.ACTIVE
+    assert "the channel is archived" in chair_notices(slack)[0]
 
 
 def test_rate_limited_message_is_late_from_due_time(
@@ -123,8 +126,8 @@ def test_rate_limited_message_is_late_from_due_time(
     clock.later(seconds=701)
     worker.deliver_due()
 
-    assert posted(slack)[0].endswith("(posted late)")
-    assert message(database).due_at == NOW
+    assert channel_texts(slack)[0].endswith("(posted late)")
+    assert get_message(database).due_at == NOW
 
 
 def test_rate_limited_channel_is_skipped(slack, database, worker, practice):
@@ -135,8 +138,8 @@ def test_rate_limited_channel_is_skipped(slack, database, worker, practice):
 
     assert worker.deliver_due() == 2
 
-    assert message(database, "key-19").attempts == 0
-    assert message(database, "other").state is MessageState.SENT
+    assert get_message(database, "key-19").attempts == 0
+    assert get_message(database, "other").state is MessageState.SENT
 
 
 def test_retry_time_applies_to_other_workers(slack, database, worker, practice, clock):
@@ -160,8 +163,8 @@ def test_lookup_tolerates_clock_running_ahead(slack, database, worker, practice,
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert len(posted(slack)) == 1
-    assert message(database).state is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert get_message(database).state is MessageState.SENT
 
 
 def test_clock_going_back_causes_no_duplicate_or_loss(
@@ -178,7 +181,7 @@ def test_clock_going_back_causes_no_duplicate_or_loss(
     clock.later(hours=2)
     worker.deliver_due()
 
-    assert len(posted(slack)) == 2
+    assert len(channel_texts(slack)) == 2
 
 
 def test_late_lookup_records_original_send_time(
@@ -193,8 +196,8 @@ def test_late_lookup_records_original_send_time(
     worker.deliver_due()
 
     with database.read() as session:
-        sent_at = outbox.MESSAGES.rows(session, id=message(database).id)[0].sent_at
-    assert sent_at - message(database).due_at < timedelta(minutes=1)
+        sent_at = outbox.MESSAGES.rows(session, id=get_message(database).id)[0].sent_at
+    assert sent_at - get_message(database).due_at < timedelta(minutes=1)
 
 
 # --- Carriers ------------------------------------------------------------------------
@@ -213,7 +216,7 @@ def send_by_carrier(database, practice, worker, carriers):
         carriers["mailto"] = carry
         enqueue(database, practice, recipient="mailto:someone@example.org")
         worker.deliver_due()
-        return message(database).state
+        return get_message(database).state
 
     return run
 
@@ -243,7 +246,7 @@ def test_carrier_connection_error_is_retried_as_uncertain(
     worker.deliver_due()
 
     assert seen == [True]
-    assert message(database).state is MessageState.SENT
+    assert get_message(database).state is MessageState.SENT
 
 
 def test_unknown_address_scheme_fails(slack, database, practice, worker):
@@ -251,4 +254,4 @@ def test_unknown_address_scheme_fails(slack, database, practice, worker):
 
     worker.deliver_due()
 
-    assert message(database).state is MessageState.FAILED
+    assert get_message(database).state is MessageState.FAILED

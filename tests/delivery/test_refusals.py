@@ -12,11 +12,11 @@ from bot.slack import errors as error_rules
 from storage.common import outbox
 from storage.group import sigs
 
-from support.groups import a_caller, a_submitted_practice, enqueue
-from support.outbox_worker import CHANNEL, a_worker, posted, state
+from support.groups import add_caller, add_submitted_practice, enqueue
+from support.outbox_worker import CHANNEL, channel_texts, make_worker, message_state
 
 POST = "chat.postMessage"
-NEVER = (
+PERMANENT = (
     "restricted_action_read_only_channel",
     "restricted_action_thread_only_channel",
     "restricted_action_non_threadable_channel",
@@ -25,20 +25,20 @@ NEVER = (
     "message_limit_exceeded",
     "an_error_that_nobody_has_heard_of",
 )
-OFF = ("account_inactive", "token_revoked", "invalid_auth", "missing_scope")
-PASSING = ("internal_error", "fatal_error", "service_unavailable", "request_timeout")
+APP_DISABLED = ("account_inactive", "token_revoked", "invalid_auth", "missing_scope")
+TEMPORARY = ("internal_error", "fatal_error", "service_unavailable", "request_timeout")
 
 
-def told(slack, user="UCHAIR"):
+def notices_for(slack, user="UCHAIR"):
     return [dm.text for dm in slack.person(user).direct_messages()]
 
 
-def tries(slack, method=POST, channel=CHANNEL):
+def call_count(slack, method=POST, channel=CHANNEL):
     calls = [call for call in slack.calls if call.method == method]
     return len([call for call in calls if call.args.get("channel") == channel])
 
 
-def pass_time(worker, *, hours, step=timedelta(minutes=20)):
+def run_for(worker, *, hours, step=timedelta(minutes=20)):
     """Advance the clock in steps, delivering after each."""
     end = worker.clock() + timedelta(hours=hours)
     while worker.clock() < end:
@@ -51,7 +51,7 @@ def overdue(database):
         return outbox.overdue_since(session)
 
 
-@pytest.mark.parametrize("error", NEVER)
+@pytest.mark.parametrize("error", PERMANENT)
 def test_permanent_error_is_tried_and_reported_once(
     slack, database, worker, practice, error
 ):
@@ -59,12 +59,12 @@ def test_permanent_error_is_tried_and_reported_once(
     slack.faults.refuse(error, times=999, method=POST, channel=CHANNEL)
 
     worker.deliver_due()
-    pass_time(worker, hours=6)
+    run_for(worker, hours=6)
 
-    assert state(database) is MessageState.FAILED
-    assert tries(slack) == 1
+    assert message_state(database) is MessageState.FAILED
+    assert call_count(slack) == 1
     assert overdue(database) is None
-    (notice,) = told(slack)
+    (notice,) = notices_for(slack)
     assert notice.startswith("A message about a practice to the channel couldn't be")
 
 
@@ -74,30 +74,30 @@ def test_unknown_error_code_is_quoted(slack, database, worker, practice):
 
     worker.deliver_due()
 
-    assert "“brand new reason”" in told(slack)[0]
+    assert "“brand new reason”" in notices_for(slack)[0]
 
 
-@pytest.mark.parametrize("error", PASSING)
+@pytest.mark.parametrize("error", TEMPORARY)
 def test_temporary_error_backs_off_then_fails(slack, database, worker, practice, error):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse(error, times=999, method=POST, channel=CHANNEL)
 
     worker.deliver_due()
-    pass_time(worker, hours=1, step=timedelta(minutes=2))
-    first = tries(slack)
-    pass_time(worker, hours=1, step=timedelta(minutes=2))
+    run_for(worker, hours=1, step=timedelta(minutes=2))
+    first = call_count(slack)
+    run_for(worker, hours=1, step=timedelta(minutes=2))
 
     assert 4 <= first <= 8
-    assert tries(slack) - first <= 2
-    assert told(slack) == []
-    pass_time(worker, hours=36, step=timedelta(minutes=61))
-    assert state(database) is MessageState.FAILED
-    assert tries(slack) < 40
+    assert call_count(slack) - first <= 2
+    assert notices_for(slack) == []
+    run_for(worker, hours=36, step=timedelta(minutes=61))
+    assert message_state(database) is MessageState.FAILED
+    assert call_count(slack) < 40
     assert overdue(database) is None
-    assert len(told(slack)) == 1
+    assert len(notices_for(slack)) == 1
 
 
-@pytest.mark.parametrize("error", [*PASSING, "rate_limited", "ratelimited"])
+@pytest.mark.parametrize("error", [*TEMPORARY, "rate_limited", "ratelimited"])
 def test_message_is_posted_once_after_temporary_error(
     slack, database, worker, practice, error
 ):
@@ -105,10 +105,10 @@ def test_message_is_posted_once_after_temporary_error(
     slack.faults.refuse(error, times=3, method=POST)
 
     worker.deliver_due()
-    pass_time(worker, hours=1)
+    run_for(worker, hours=1)
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.SENT
 
 
 def test_connection_failures_do_not_count_as_attempts(
@@ -119,16 +119,16 @@ def test_connection_failures_do_not_count_as_attempts(
     worker.deliver_due()
     with slack.workspace.change():
         slack.workspace.channels[CHANNEL].messages.clear()
-    pass_time(worker, hours=1)
+    run_for(worker, hours=1)
     slack.faults.clear()
     slack.faults.refuse("internal_error", method=POST)
 
-    pass_time(worker, hours=1)
+    run_for(worker, hours=1)
 
-    assert state(database) is MessageState.SENT
+    assert message_state(database) is MessageState.SENT
 
 
-@pytest.mark.parametrize("error", OFF)
+@pytest.mark.parametrize("error", APP_DISABLED)
 def test_messages_wait_while_app_is_disabled(slack, database, worker, practice, error):
     for number in range(5):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
@@ -136,14 +136,14 @@ def test_messages_wait_while_app_is_disabled(slack, database, worker, practice, 
     slack.faults.refuse(error, times=99_999)
 
     worker.deliver_due()
-    pass_time(worker, hours=72, step=timedelta(hours=6))
+    run_for(worker, hours=72, step=timedelta(hours=6))
 
     assert overdue(database) is not None
     slack.faults.clear()
-    pass_time(worker, hours=1)
-    assert len(posted(slack)) == 5
-    assert state(database, "direct") is MessageState.SENT
-    assert told(slack) == []
+    run_for(worker, hours=1)
+    assert len(channel_texts(slack)) == 5
+    assert message_state(database, "direct") is MessageState.SENT
+    assert notices_for(slack) == []
 
 
 def test_missing_optional_scope_is_reported(slack, worker, practice):
@@ -153,8 +153,8 @@ def test_missing_optional_scope_is_reported(slack, worker, practice):
     worker.deliver_due()
     slack.installation.scopes.add("mpim:write")
 
-    assert state(worker.db) is MessageState.FAILED
-    assert "a permission is missing" in told(slack)[0]
+    assert message_state(worker.db) is MessageState.FAILED
+    assert "a permission is missing" in notices_for(slack)[0]
 
 
 def test_failures_with_same_cause_share_one_notice(slack, database, worker, practice):
@@ -164,17 +164,17 @@ def test_failures_with_same_cause_share_one_notice(slack, database, worker, prac
 
     worker.deliver_due()
     enqueue(database, practice, "later", recipient=CHANNEL, due_at=worker.clock())
-    pass_time(worker, hours=6)
+    run_for(worker, hours=6)
 
-    (notice,) = told(slack)
+    (notice,) = notices_for(slack)
     assert notice.startswith(
         "7 messages couldn't be delivered: posting in the channel is restricted"
     )
     assert "7 about a practice to the channel" in notice
 
-    pass_time(worker, hours=24 * 8, step=timedelta(hours=12))
-    assert len(told(slack)) == 2
-    assert told(slack)[1].startswith("A message about a practice to the channel")
+    run_for(worker, hours=24 * 8, step=timedelta(hours=12))
+    assert len(notices_for(slack)) == 2
+    assert notices_for(slack)[1].startswith("A message about a practice to the channel")
 
 
 def test_different_cause_gets_own_notice(slack, database, worker, practice):
@@ -185,7 +185,7 @@ def test_different_cause_gets_own_notice(slack, database, worker, practice):
 
     worker.deliver_due()
 
-    assert len(told(slack)) == 2
+    assert len(notices_for(slack)) == 2
 
 
 def test_rejected_notice_is_retried_for_week(slack, database, worker, practice):
@@ -194,31 +194,31 @@ def test_rejected_notice_is_retried_for_week(slack, database, worker, practice):
 
     worker.deliver_due()
     assert overdue(database) > worker.clock()
-    pass_time(worker, hours=72, step=timedelta(hours=12))
-    assert len(told(slack)) == 1
+    run_for(worker, hours=72, step=timedelta(hours=12))
+    assert len(notices_for(slack)) == 1
 
     enqueue(database, practice, "next", recipient=CHANNEL, due_at=worker.clock())
     slack.faults.refuse("restricted_action", times=999, method=POST)
-    pass_time(worker, hours=24 * 20, step=timedelta(hours=12))
-    assert tries(slack, channel="UCHAIR") == 3 + 7
+    run_for(worker, hours=24 * 20, step=timedelta(hours=12))
+    assert call_count(slack, channel="UCHAIR") == 3 + 7
     assert overdue(database) is None
 
 
 def test_all_leaders_are_notified(slack, database, worker, practice):
     with database.read() as session:
         sig = sigs.get(session, practice.sig_id)
-    a_caller(database, sig, Role.SECRETARIAT, "UMEMBER")
+    add_caller(database, sig, Role.SECRETARIAT, "UMEMBER")
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse("restricted_action", method=POST)
 
     worker.deliver_due()
 
-    assert len(told(slack)) == len(told(slack, "UMEMBER")) == 1
+    assert len(notices_for(slack)) == len(notices_for(slack, "UMEMBER")) == 1
 
 
 def test_no_documented_error_loses_or_duplicates_message(slack, sqlite_database, clock):
-    database, worker = sqlite_database, a_worker(slack, sqlite_database, clock)
-    practice = a_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
+    database, worker = sqlite_database, make_worker(slack, sqlite_database, clock)
+    practice = add_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
     channel_errors = {"is_archived", "not_in_channel"}
     errors = [code for code in errors_of(POST) if code not in channel_errors]
     for error in errors:
@@ -228,10 +228,10 @@ def test_no_documented_error_loses_or_duplicates_message(slack, sqlite_database,
         clock.later(minutes=2)
         worker.deliver_due()
 
-    states = [state(database, error) for error in errors]
+    states = [message_state(database, error) for error in errors]
     assert set(states) == {MessageState.SENT, MessageState.FAILED}
-    assert len(posted(slack, "COTHER")) == states.count(MessageState.SENT)
-    assert len(told(slack)) == states.count(MessageState.FAILED)
+    assert len(channel_texts(slack, "COTHER")) == states.count(MessageState.SENT)
+    assert len(notices_for(slack)) == states.count(MessageState.FAILED)
 
 
 # --- Updates -------------------------------------------------------------------------
@@ -253,11 +253,11 @@ def test_rejected_update_is_reported(slack, database, worker, error):
     slack.faults.refuse(error, times=99, method="chat.update")
 
     worker.deliver_due()
-    pass_time(worker, hours=6)
+    run_for(worker, hours=6)
 
-    assert state(database, "refresh") is MessageState.FAILED
-    assert tries(slack, "chat.update") == 1
-    (notice,) = told(slack)
+    assert message_state(database, "refresh") is MessageState.FAILED
+    assert call_count(slack, "chat.update") == 1
+    (notice,) = notices_for(slack)
     assert notice.startswith("A message about a practice to the channel couldn't be")
 
 
@@ -270,7 +270,7 @@ def test_update_in_archived_channel_waits(slack, database, worker, practice):
 
     (call,) = [call for call in slack.calls if call.method == "chat.update"]
     assert call.error == "is_inactive"
-    assert state(database, "refresh") is MessageState.PENDING
+    assert message_state(database, "refresh") is MessageState.PENDING
     with database.read() as session:
         assert sigs.get(session, practice.sig_id).state is SigState.ARCHIVED
 
@@ -295,19 +295,19 @@ def test_notice_distinguishes_deactivated_from_missing_user(
     worker.deliver_due()
     slack.workspace.users["UMEMBER"].deleted = False
 
-    assert words in told(slack)[0]
+    assert words in notices_for(slack)[0]
 
 
 def test_second_worker_sends_no_duplicate_notice(
     slack, database, worker, practice, clock
 ):
-    workers = [worker, a_worker(slack, database, clock, "second")]
+    workers = [worker, make_worker(slack, database, clock, "second")]
     for number, sender in enumerate(workers):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
         slack.faults.refuse("restricted_action", method=POST, channel=CHANNEL)
         sender.deliver_due()
 
-    assert len(told(slack)) == 1
+    assert len(notices_for(slack)) == 1
 
 
 def test_user_disabled_is_not_app_disabled():

@@ -4,36 +4,42 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from support.refused_scenes import SCENES, play, upload
-from tools.refused import a_group, life, quietened, refused_days, refused_scene
+from support.refused_scenes import SCENARIOS, run_scenario, upload
+from tools.refused import (
+    build_group,
+    run_failing_days,
+    run_failing_scenario,
+    simulated_bot,
+    without_pending,
+)
 
-FEW = 300
+MAX_CALLS = 300
 
 
 @pytest.fixture(scope="module")
 def group(tmp_path_factory):
-    return a_group(tmp_path_factory.mktemp("refused"))
+    return build_group(tmp_path_factory.mktemp("refused"))
 
 
 @pytest.fixture(scope="module")
 def quiet_group(group):
     """The group with an empty outbox, as a function so that hypothesis prints less."""
-    quiet = quietened(*group)
-    return lambda: life(*quiet)
+    quiet = without_pending(*group)
+    return lambda: simulated_bot(*quiet)
 
 
-def assert_whole(report):
+def assert_consistent(report):
     """Assert that nothing is lost, duplicated, unreported, leaked or still pending."""
     assert report.lost == report.duplicated == report.unreported == report.leaked == []
     assert report.waiting == []
 
 
 def test_two_days_with_fifth_of_calls_failing(group):
-    with life(*group) as simulation:
-        report = refused_days(simulation, days=2, share=0.2, seed=7)
+    with simulated_bot(*group) as simulation:
+        report = run_failing_days(simulation, days=2, share=0.2, seed=7)
 
         assert report.refused > 10
-        assert_whole(report)
+        assert_consistent(report)
         assert simulation.convenor.problems() == []
 
 
@@ -46,7 +52,7 @@ def test_failed_reply_to_failed_download_does_not_crash(quiet_group, caplog):
     with quiet_group() as simulation:
         simulation.slack.faults.refuse("access_denied", method="files.info")
         simulation.slack.faults.refuse("token_expired", method="chat.postMessage")
-        play(simulation, upload)
+        run_scenario(simulation, upload)
 
     assert crashes(caplog) == []
 
@@ -59,14 +65,16 @@ def refused_scenes(request):
 
 def test_scenarios_survive_random_errors(quiet_group, caplog, refused_scenes):
     @settings(max_examples=refused_scenes, deadline=None, phases=[Phase.generate])
-    @given(st.sampled_from(SCENES), st.sampled_from([0.3, 1]), st.integers(0, 10**6))
+    @given(st.sampled_from(SCENARIOS), st.sampled_from([0.3, 1]), st.integers(0, 10**6))
     def try_it(scenario, share, seed):
         caplog.clear()
         with quiet_group() as simulation:
-            calls, report = refused_scene(simulation, scenario, share=share, seed=seed)
+            calls, report = run_failing_scenario(
+                simulation, scenario, share=share, seed=seed
+            )
 
-            assert_whole(report)
-            assert calls < FEW
+            assert_consistent(report)
+            assert calls < MAX_CALLS
             assert simulation.slack.complaints == []
         assert crashes(caplog) == []
 

@@ -12,9 +12,9 @@ from bot.services.overview import delivery
 from storage import practices
 from storage.common import outbox
 
-from support.factories import NOW, a_practice
+from support.factories import NOW, make_practice
 from support.groups import enqueue
-from support.outbox_worker import CHANNEL, a_worker, posted, state
+from support.outbox_worker import CHANNEL, channel_texts, make_worker, message_state
 
 
 def test_due_message_is_posted_once(slack, database, worker, practice):
@@ -24,8 +24,8 @@ def test_due_message_is_posted_once(slack, database, worker, practice):
     assert worker.deliver_due() == 1
     assert worker.deliver_due() == 0
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.SENT
 
 
 def test_lost_response_is_looked_up_not_reposted(
@@ -35,12 +35,12 @@ def test_lost_response_is_looked_up_not_reposted(
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    assert state(database) is MessageState.CLAIMED
+    assert message_state(database) is MessageState.CLAIMED
     clock.later(seconds=61)
-    a_worker(slack, database, clock, "second").deliver_due()
+    make_worker(slack, database, clock, "second").deliver_due()
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.SENT
 
 
 def test_failed_post_is_retried_after_lookup(slack, database, worker, practice, clock):
@@ -48,12 +48,12 @@ def test_failed_post_is_retried_after_lookup(slack, database, worker, practice, 
     slack.faults.server_error(method="chat.postMessage")
 
     worker.deliver_due()
-    assert posted(slack) == []
+    assert channel_texts(slack) == []
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.SENT
 
 
 def test_direct_message_is_looked_up(slack, database, worker, practice, clock):
@@ -65,7 +65,7 @@ def test_direct_message_is_looked_up(slack, database, worker, practice, clock):
     worker.deliver_due()
 
     assert len(slack.person("UMEMBER").direct_messages()) == 1
-    assert state(database) is MessageState.SENT
+    assert message_state(database) is MessageState.SENT
 
 
 def test_uncertain_message_fails_without_history_scope(
@@ -79,8 +79,8 @@ def test_uncertain_message_fails_without_history_scope(
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.FAILED
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.FAILED
     (notice,) = slack.person("UCHAIR").direct_messages()
     assert "I cannot find out whether it was posted" in notice.text
 
@@ -93,15 +93,15 @@ def test_rate_limit_blocks_only_one_channel(slack, database, worker, practice, c
 
     worker.deliver_due()
 
-    assert posted(slack) == []
-    assert len(posted(slack, "COTHER")) == 1
+    assert channel_texts(slack) == []
+    assert len(channel_texts(slack, "COTHER")) == 1
     calls = [call for call in slack.calls if call.method == "chat.postMessage"]
     assert len(calls) == 2
     clock.later(seconds=29)
     assert worker.deliver_due() == 0
     clock.later(seconds=2)
     worker.deliver_due()
-    assert len(posted(slack)) == 2
+    assert len(channel_texts(slack)) == 2
 
 
 def test_message_stays_uncertain_while_lookup_is_rate_limited(
@@ -117,8 +117,8 @@ def test_message_stays_uncertain_while_lookup_is_rate_limited(
 
     worker.deliver_due()
 
-    assert len(posted(slack)) == 1
-    assert state(database) is MessageState.SENT
+    assert len(channel_texts(slack)) == 1
+    assert message_state(database) is MessageState.SENT
 
 
 @pytest.mark.parametrize("error", ["channel_not_found", "restricted_action"])
@@ -131,7 +131,7 @@ def test_undeliverable_message_notifies_chair_once(
     worker.deliver_due()
     worker.deliver_due()
 
-    assert state(database) is MessageState.FAILED
+    assert message_state(database) is MessageState.FAILED
     assert len(slack.person("UCHAIR").direct_messages()) == 1
 
 
@@ -149,8 +149,8 @@ def test_expired_message_is_missed(slack, database, worker, practice, clock):
 
     worker.deliver_due()
 
-    assert posted(slack) == []
-    assert state(database) is MessageState.MISSED
+    assert channel_texts(slack) == []
+    assert message_state(database) is MessageState.MISSED
 
 
 def test_expired_uncertain_message_is_found_or_missed(
@@ -178,9 +178,9 @@ def test_expired_uncertain_message_is_found_or_missed(
 
     worker.deliver_due()
 
-    assert state(database, "found") is MessageState.SENT
-    assert state(database, "missed") is MessageState.MISSED
-    assert len(posted(slack)) == 1
+    assert message_state(database, "found") is MessageState.SENT
+    assert message_state(database, "missed") is MessageState.MISSED
+    assert len(channel_texts(slack)) == 1
 
 
 def test_late_message_is_marked(slack, database, worker, practice, clock):
@@ -189,34 +189,34 @@ def test_late_message_is_marked(slack, database, worker, practice, clock):
 
     worker.deliver_due()
 
-    assert posted(slack)[0].endswith("(posted late)")
+    assert channel_texts(slack)[0].endswith("(posted late)")
 
 
 def test_obsolete_message_is_cancelled(slack, database, worker, practice):
-    enqueue(database, a_practice(id=99, sig_id=practice.sig_id), recipient=CHANNEL)
+    enqueue(database, make_practice(id=99, sig_id=practice.sig_id), recipient=CHANNEL)
 
     worker.deliver_due()
 
-    assert state(database) is MessageState.CANCELLED
-    assert posted(slack) == []
+    assert message_state(database) is MessageState.CANCELLED
+    assert channel_texts(slack) == []
 
 
 def test_paused_worker_does_not_post(slack, database, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
-    paused = a_worker(slack, database, lambda: moments.pop(0), "paused")
+    paused = make_worker(slack, database, lambda: moments.pop(0), "paused")
     # Claimed and checked at noon; then the machine sleeps for 50 seconds.
     moments = [NOW, NOW, NOW + timedelta(seconds=50), NOW + timedelta(seconds=50)]
 
     paused.deliver_due()
 
-    assert posted(slack) == []
-    assert state(database) is MessageState.CLAIMED
+    assert channel_texts(slack) == []
+    assert message_state(database) is MessageState.CLAIMED
 
 
 def test_two_workers_post_each_message_once(slack, database, practice, clock):
     for number in range(40):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
-    workers = [a_worker(slack, database, clock, name) for name in ("one", "two")]
+    workers = [make_worker(slack, database, clock, name) for name in ("one", "two")]
     threads = [threading.Thread(target=sender.deliver_due) for sender in workers]
 
     for thread in threads:
@@ -224,7 +224,7 @@ def test_two_workers_post_each_message_once(slack, database, practice, clock):
     for thread in threads:
         thread.join()
 
-    assert len(posted(slack)) == 40
+    assert len(channel_texts(slack)) == 40
 
 
 def test_refresh_of_unposted_message_is_cancelled(slack, database, worker, practice):
@@ -232,7 +232,7 @@ def test_refresh_of_unposted_message_is_cancelled(slack, database, worker, pract
 
     worker.deliver_due()
 
-    assert state(database) is MessageState.CANCELLED
+    assert message_state(database) is MessageState.CANCELLED
 
 
 def test_refresh_waits_for_uncertain_original(slack, database, worker, practice, clock):
@@ -246,14 +246,14 @@ def test_refresh_waits_for_uncertain_original(slack, database, worker, practice,
     enqueue(database, practice, "refresh", recipient=CHANNEL, kind=refresh)
 
     worker.deliver_due()
-    assert state(database, "refresh") is MessageState.PENDING
+    assert message_state(database, "refresh") is MessageState.PENDING
     clock.later(seconds=61)
     worker.deliver_due()
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert state(database, "refresh") is MessageState.SENT
-    assert posted(slack) == ["*P-1* has been withdrawn."]
+    assert message_state(database, "refresh") is MessageState.SENT
+    assert channel_texts(slack) == ["*P-1* has been withdrawn."]
 
 
 @pytest.mark.parametrize(
@@ -278,7 +278,7 @@ def test_refresh_is_cancelled_only_if_original_is_deleted(
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert state(database, "refresh") is expected
+    assert message_state(database, "refresh") is expected
 
 
 def test_failure_after_lost_lease_sends_no_notice(
@@ -293,7 +293,7 @@ def test_failure_after_lost_lease_sends_no_notice(
     delivery.fail(database, stale, worker="slow", reason="x", now=clock())
     worker.deliver_due()
 
-    assert state(database) is MessageState.SENT
+    assert message_state(database) is MessageState.SENT
     assert slack.person("UCHAIR").direct_messages() == []
 
 

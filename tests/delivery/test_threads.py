@@ -7,7 +7,7 @@ from storage.common import outbox
 
 from support.factories import NOW
 from support.groups import enqueue
-from support.outbox_worker import CHANNEL, state
+from support.outbox_worker import CHANNEL, message_state
 
 
 @pytest.fixture
@@ -84,11 +84,11 @@ def test_uncertain_reply_is_looked_up_in_thread(slack, database, worker, clock, 
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    assert state(database, "answer") is MessageState.CLAIMED
+    assert message_state(database, "answer") is MessageState.CLAIMED
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert state(database, "answer") is MessageState.SENT
+    assert message_state(database, "answer") is MessageState.SENT
     assert len(threads(slack)) == 2
 
 
@@ -102,7 +102,7 @@ def test_failed_reply_is_retried_after_lookup(slack, database, worker, clock, qu
     clock.later(seconds=61)
     worker.deliver_due()
 
-    assert state(database, "answer") is MessageState.SENT
+    assert message_state(database, "answer") is MessageState.SENT
     assert len(threads(slack)) == 2
 
 
@@ -115,7 +115,7 @@ def test_reply_without_parent_is_cancelled(slack, database, worker, queue, key):
 
     worker.deliver_due()
 
-    assert state(database, "answer") is MessageState.CANCELLED
+    assert message_state(database, "answer") is MessageState.CANCELLED
     assert threads(slack) == {}
     assert len(slack.person("UCHAIR").direct_messages()) == 1
 
@@ -125,5 +125,5 @@ def test_deleted_thread_is_reported_once(slack, database, worker, queue):
 
     worker.deliver_due()
 
-    assert state(database, "answer") is MessageState.FAILED
+    assert message_state(database, "answer") is MessageState.FAILED
     assert len(slack.person("UCHAIR").direct_messages()) == 1

@@ -5,9 +5,9 @@ import re
 
 from bot.services import exchange
 
-from support.exchange_fields import page
-from support.exchange_files import clock, give, take
-from support.exchange_full import the_full_group
+from support.exchange_fields import render_reference
+from support.exchange_files import clock, export_json, import_json
+from support.exchange_full import full_group
 from support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "exchange-format.md"
@@ -27,8 +27,8 @@ def keys_of(value):
 
 
 def test_every_exported_key_is_documented(sqlite_database, tmp_path):
-    take(sqlite_database, the_full_group())
-    exported = give(sqlite_database, tmp_path)
+    import_json(sqlite_database, full_group())
+    exported = export_json(sqlite_database, tmp_path)
     exported = {name: exported[name] for name in exported.keys() - _FOREIGN}
     sources = exported.pop(_BY_NAME)
 
@@ -41,7 +41,7 @@ def test_every_exported_key_is_documented(sqlite_database, tmp_path):
 
 
 def test_documented_example_imports(sqlite_database):
-    take(sqlite_database, the_full_group())
+    import_json(sqlite_database, full_group())
     (example,) = re.findall(r"`(\{.+\})`", DOCUMENT.read_text("utf-8"))
 
     report = exchange.import_file(sqlite_database, clock, example.encode())
@@ -51,6 +51,6 @@ def test_documented_example_imports(sqlite_database):
 
 def test_field_reference_is_up_to_date():
     if os.environ.get("UPDATE_GOLDEN"):
-        FIELDS.write_text(page(), "utf-8")
+        FIELDS.write_text(render_reference(), "utf-8")
 
-    assert FIELDS.read_text("utf-8") == page()
+    assert FIELDS.read_text("utf-8") == render_reference()

@@ -20,13 +20,13 @@ PROSE = " ".join(["A nurse is on call by video for the care homes of the county.
 OLE = b"\xd0\xcf\x11\xe0"
 
 
-def saved(document):
+def to_bytes(document):
     file = BytesIO()
     (document.write if isinstance(document, pypdf.PdfWriter) else document.save)(file)
     return file.getvalue()
 
 
-def zipped(name):
+def zip_with(name):
     file = BytesIO()
     with ZipFile(file, "w") as archive:
         archive.writestr(name, "<a/>")
@@ -37,10 +37,10 @@ def pdf(source):
     return typst.compile(source.encode(), ignore_system_fonts=True)
 
 
-def protected(password):
+def protected_pdf(password):
     writer = pypdf.PdfWriter(clone_from=BytesIO(pdf(PROSE)))
     writer.encrypt(password, "owner", algorithm="AES-256")
-    return saved(writer)
+    return to_bytes(writer)
 
 
 def test_word_keeps_headings_lists_and_tables():
@@ -54,7 +54,7 @@ def test_word_keeps_headings_lists_and_tables():
     value.add_paragraph("Hospital")
     document.sections[0].header.paragraphs[0].text = "Letterhead"
 
-    assert read_text("wrong.pdf", saved(document)) == (
+    assert read_text("wrong.pdf", to_bytes(document)) == (
         "# Night nurses\n\n## Results\n\n- Fewer calls\n  - At night\n\n"
         "| Partners | Homes; Hospital |"
     )
@@ -70,7 +70,7 @@ def test_word_omits_hidden_and_deleted_text():
         run = f'<w:r><w:t xml:space="preserve"> {tag}</w:t></w:r>'
         paragraph._p.append(parse_xml(f"<w:{tag} {nsdecls('w')}>{run}</w:{tag}>"))
 
-    assert read_text("a.docx", saved(document)) == "Seen ins"
+    assert read_text("a.docx", to_bytes(document)) == "Seen ins"
 
 
 def test_word_large_and_bold_lines_become_headings():
@@ -79,7 +79,7 @@ def test_word_large_and_bold_lines_become_headings():
     document.add_paragraph().add_run("Solution").bold = True
     document.add_paragraph(PROSE)
 
-    text = read_text("a.docx", saved(document))
+    text = read_text("a.docx", to_bytes(document))
 
     assert text == f"# Night nurses\n\n### Solution\n\n{PROSE}"
 
@@ -94,7 +94,7 @@ def test_slides_omit_hidden_slides_and_notes():
     slide.placeholders[1].text = "Fewer calls\nAt night"
     slide.placeholders[1].text_frame.paragraphs[1].level = 1
 
-    text = read_text("a.pptx", saved(deck))
+    text = read_text("a.pptx", to_bytes(deck))
 
     assert text == "# Night nurses\n\n## Results\n\n- Fewer calls\n  - At night"
 
@@ -122,7 +122,7 @@ def test_pdf_table_keeps_rows_with_wrapped_or_empty_cells():
 
 
 def test_pdf_with_empty_password_is_read():
-    assert read_text("a.pdf", protected("")) == PROSE
+    assert read_text("a.pdf", protected_pdf("")) == PROSE
 
 
 @pytest.mark.parametrize("is_html", [False, True])
@@ -153,16 +153,16 @@ def test_plain_text_is_unchanged(encoding):
     ("make", "message"),
     [
         (lambda: b" \n", "no text in this file"),
-        (lambda: saved(docx.Document()), "no text in this file"),
-        (lambda: saved(docx.Document())[:500], "damaged"),
+        (lambda: to_bytes(docx.Document()), "no text in this file"),
+        (lambda: to_bytes(docx.Document())[:500], "damaged"),
         (lambda: pdf(PROSE)[:500], "PDF is damaged"),
         (lambda: pdf("#rect()"), "scan"),
-        (lambda: protected("secret"), "password-protected"),
+        (lambda: protected_pdf("secret"), "password-protected"),
         (lambda: OLE + "EncryptedPackage".encode("utf-16-le"), "password-protected"),
         (lambda: OLE + "__substg1.0_".encode("utf-16-le"), r"Outlook .* as \.eml"),
         (lambda: OLE, r"\.doc, .* save it as"),
-        (lambda: zipped("content.xml"), r"\.odt, .* save it as"),
-        (lambda: zipped("other"), "zip files"),
+        (lambda: zip_with("content.xml"), r"\.odt, .* save it as"),
+        (lambda: zip_with("other"), "zip files"),
         (lambda: b"{\\rtf1 a}", r"\.rtf"),
         (lambda: b"\x89PNG", "an image"),
     ],

@@ -28,7 +28,7 @@ def small_sandbox():
 def test_damaged_sample_is_read_or_rejected_cleanly(name):
     seeds = range(3 if name == "word-return" else 20)  # this target is slow
 
-    crashes = {seed: run(fuzz_cases.crash_of_seed, name, seed) for seed in seeds}
+    crashes = {seed: run(fuzz_cases.find_crash_for_seed, name, seed) for seed in seeds}
 
     assert crashes == dict.fromkeys(crashes)
 
@@ -40,7 +40,9 @@ def test_fuzzer_finding_does_not_crash(name, old, new):
     sample = target(name).sample
     assert old in sample
 
-    assert run(fuzz_cases.crash, name, sample.replace(old, new, 1).encode()) is None
+    assert (
+        run(fuzz_cases.find_crash, name, sample.replace(old, new, 1).encode()) is None
+    )
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from bot.slack import files as slack_files
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import sentence
 
-ANSWERS = {
+RESPONSES = {
     "sign-in": lambda _: HTMLResponse("<html>Sign in</html>"),
     "moved": lambda request: RedirectResponse(f"/{request.path_params['rest']}"),
     "forbidden": lambda _: PlainTextResponse("no", 403),
@@ -29,7 +29,7 @@ ANSWERS = {
 @pytest.fixture
 def slack():
     routes = [
-        Route(f"/{name}/{{rest:path}}", respond) for name, respond in ANSWERS.items()
+        Route(f"/{name}/{{rest:path}}", respond) for name, respond in RESPONSES.items()
     ]
     with Playground(extra_routes=routes) as playground:
         playground.workspace.add_user(id="U1", name="member")
@@ -41,14 +41,14 @@ def client(slack):
     return WebClient(slack.bot_token, base_url=slack.api_url, timeout=slack.patience)
 
 
-def a_file(slack, data=b"## Title", *, under=""):
+def make_file(slack, data=b"## Title", *, under=""):
     file = slack.person("U1").new_file("form.md", data)
     file.base_url = f"{slack.url}{under}"
     return file.id
 
 
 def test_fetch_returns_name_owner_and_data(slack, client):
-    file = slack_files.fetch(client, a_file(slack))
+    file = slack_files.fetch(client, make_file(slack))
 
     assert (file.name, file.user, file.data) == ("form.md", "U1", b"## Title")
 
@@ -63,11 +63,11 @@ def test_fetch_returns_name_owner_and_data(slack, client):
 )
 def test_failed_download_is_reported(slack, client, under, message):
     with pytest.raises(UnavailableError, match=message):
-        slack_files.fetch(client, a_file(slack, under=under))
+        slack_files.fetch(client, make_file(slack, under=under))
 
 
 def test_redirect_within_slack_is_followed(slack, client):
-    file = slack_files.fetch(client, a_file(slack, under="/moved"))
+    file = slack_files.fetch(client, make_file(slack, under="/moved"))
 
     assert file.data == b"## Title"
 
@@ -84,7 +84,7 @@ def test_redirect_to_other_host_is_not_followed():
             client = WebClient(slack.bot_token, base_url=slack.api_url)
 
             with pytest.raises(UnavailableError):
-                slack_files.fetch(client, a_file(slack, under="/a"))
+                slack_files.fetch(client, make_file(slack, under="/a"))
 
     assert requests == []
 
@@ -105,7 +105,7 @@ def test_files_are_uploaded_in_batches_of_ten(slack, client):
 
 def test_download_stops_at_size_limit(slack, client):
     with pytest.raises(InvalidInputError, match="This file is 200 kB"):
-        slack_files.fetch(client, a_file(slack, under="/huge"))
+        slack_files.fetch(client, make_file(slack, under="/huge"))
 
 
 @pytest.mark.parametrize(
@@ -120,7 +120,7 @@ def test_download_stops_at_size_limit(slack, client):
     ],
 )
 def test_token_is_not_sent_outside_slack(slack, client, address):
-    file_id = a_file(slack)
+    file_id = make_file(slack)
     slack.workspace.files[file_id].base_url = address
 
     with pytest.raises(UnavailableError, match="is stored outside Slack"):

@@ -16,9 +16,15 @@ from storage.group import members
 from storage.tables import OutboxRow
 
 from playground.kit import client_of
-from support.calendar_client import Client
-from support.calendar_group import CHANNEL, Clock, a_group, a_worker, in_days
-from support.groups import a_caller, remove_membership
+from support.calendar_client import CalendarClient
+from support.calendar_group import (
+    CHANNEL,
+    Clock,
+    in_days,
+    make_calendar_group,
+    make_worker,
+)
+from support.groups import add_caller, remove_membership
 
 COMPLETE = "files.completeUploadExternal"
 
@@ -51,7 +57,7 @@ def clock():
 
 @pytest.fixture
 def group(database, clock):
-    return a_group(database, clock)
+    return make_calendar_group(database, clock)
 
 
 @pytest.fixture
@@ -67,7 +73,7 @@ def start_worker(slack, database, clock, name="first"):
         clock=clock,
         workspaces=SingleWorkspace(client, bot_user_id=bot_user),
     )
-    return a_worker(database, clock, client, {calendars.FILE: files}, name)
+    return make_worker(database, clock, client, {calendars.FILE: files}, name)
 
 
 def uploads(slack, channel=CHANNEL):
@@ -96,7 +102,7 @@ def states(database, kind=MessageKind.MEETING_FILE):
 
 
 def request_file(database, clock, group, meeting, user="UMEMBER"):
-    caller = a_caller(database, group.sig, Role.MEMBER, user)
+    caller = add_caller(database, group.sig, Role.MEMBER, user)
     return calendars.request_file(database, clock, caller=caller, meeting_id=meeting.id)
 
 
@@ -109,7 +115,7 @@ def test_file_is_posted_in_announcement_thread(slack, group, worker, database):
     (notice,) = notices(slack)
     ((file, thread),) = uploads(slack)
     assert (file.name, thread) == ("M-1.ics", notice.ts)
-    client = Client()
+    client = CalendarClient()
     client.receive(slack.person("UMEMBER").download(file))
     assert client.start_times == [meeting.starts_at]
     assert states(database) == [MessageState.SENT]
@@ -117,7 +123,7 @@ def test_file_is_posted_in_announcement_thread(slack, group, worker, database):
 
 
 def test_move_and_cancel_files_update_client(slack, group, worker, clock):
-    client, member = Client(), slack.person("UMEMBER")
+    client, member = CalendarClient(), slack.person("UMEMBER")
     meeting = group.schedule()
     other = group.schedule(in_days(20))
     worker.deliver_due()
@@ -208,7 +214,7 @@ def test_superseded_file_is_not_sent(slack, group, worker, database, clock):
     worker.deliver_due()
 
     ((file, _),) = uploads(slack)
-    client = Client()
+    client = CalendarClient()
     client.receive(slack.person("UMEMBER").download(file))
     assert client.start_times == [moved.starts_at]
     assert states(database) == [MessageState.CANCELLED, MessageState.SENT]
@@ -234,7 +240,7 @@ def test_requested_file_includes_new_agenda(slack, group, worker, database, cloc
     request_file(database, clock, group, meeting)
     worker.deliver_due()
 
-    client = Client()
+    client = CalendarClient()
     files = dm_files(slack)
     assert len(files) == 2
     for file in reversed(files):  # the old one, opened late, changes nothing

@@ -74,8 +74,8 @@ def test_doctor_reports_unreachable_smtp_server():
     address = f"smtp://u:hidden@127.0.0.1:{free_port()}"
     loaded = settings(convenor_smtp_url=address, convenor_mail_from="a@b.eu")
 
-    (finding,) = doctor._mail(loaded)
+    (finding,) = doctor._check_mail(loaded)
 
     assert "Check CONVENOR_SMTP_URL" in finding.advice
     assert "hidden" not in finding.advice
-    assert list(doctor._mail(settings())) == []
+    assert list(doctor._check_mail(settings())) == []

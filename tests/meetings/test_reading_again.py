@@ -12,7 +12,7 @@ from bot.domain.meetings.calendars import Calendar, Invitation
 from templates.meetings.invitations import feed, ics_file
 
 from support.calendar_client import instants
-from support.calendar_group import a_meeting
+from support.calendar_group import make_meeting
 
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Υγεία; здоровье, 🎉")
@@ -22,7 +22,7 @@ ZONES = ("Europe/Brussels", "Europe/Dublin", "America/New_York", "Asia/Kolkata",
 def entry(zone, attendee="", **changes):
     local = datetime(2026, 7, 7, 14)  # noqa: DTZ001 - wall time
     changes["starts_at"] = local.replace(tzinfo=ZoneInfo(zone)).astimezone(UTC)
-    meeting = a_meeting(local, id=3, zone=zone, title="Ω, é; 界\n🎉" * 20, **changes)
+    meeting = make_meeting(local, id=3, zone=zone, title="Ω, é; 界\n🎉" * 20, **changes)
     return Invitation(
         meeting=meeting,
         sig=SIG,

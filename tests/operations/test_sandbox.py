@@ -47,7 +47,7 @@ def test_errors_are_reraised_in_parent(sandbox, index):
     [
         runaway_functions.allocate,
         runaway_functions.recurse,
-        runaway_functions.answer_too_much,
+        runaway_functions.return_huge_result,
     ],
 )
 def test_memory_limit_is_enforced_and_pool_recovers(sandbox, function):
@@ -71,7 +71,7 @@ def test_time_limit_is_enforced_and_pool_recovers(function):
 
 def test_terminated_child_asks_for_retry(sandbox):
     with pytest.raises(UnavailableError, match="send it again"):
-        sandbox.run(runaway_functions.be_stopped)
+        sandbox.run(runaway_functions.terminate_self)
 
 
 def test_dead_idle_child_is_replaced(sandbox):
@@ -85,7 +85,9 @@ def test_dead_idle_child_is_replaced(sandbox):
 def test_threads_share_two_children(sandbox):
     with ThreadPoolExecutor(10) as pool:
         results = [
-            *pool.map(lambda n: sandbox.run(runaway_functions.chatter, n), range(100))
+            *pool.map(
+                lambda n: sandbox.run(runaway_functions.write_to_stdout, n), range(100)
+            )
         ]
 
     assert [value for value, _ in results] == [*range(100)]

@@ -2,7 +2,7 @@ import pytest
 
 from bot.settings import SettingsError, load, load_database_url
 
-GOOD = {"slack_bot_token": "xoxb-1", "slack_app_token": "xapp-1"}
+VALID = {"slack_bot_token": "xoxb-1", "slack_app_token": "xapp-1"}
 
 
 @pytest.fixture(autouse=True)
@@ -41,7 +41,7 @@ def _no_environment(monkeypatch):
 )
 def test_invalid_setting_error_is_one_line_with_name(changes, name):
     values = {
-        key: value for key, value in (GOOD | changes).items() if value is not None
+        key: value for key, value in (VALID | changes).items() if value is not None
     }
 
     with pytest.raises(SettingsError) as caught:
@@ -79,7 +79,7 @@ def test_non_utf8_file_is_reported(tmp_path, encoding):
 
 
 def test_repr_hides_secrets():
-    settings = load(None, **GOOD, slack_signing_secret="hush")
+    settings = load(None, **VALID, slack_signing_secret="hush")
 
     assert "xoxb-1" not in repr(settings)
     assert "hush" not in repr(settings)
@@ -118,4 +118,4 @@ def test_unreadable_file_is_reported(tmp_path):
     with pytest.raises(
         SettingsError, match=r"^cannot read .+: input/output error\. Run"
     ):
-        load(path, **GOOD)
+        load(path, **VALID)

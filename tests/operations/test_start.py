@@ -3,17 +3,17 @@
 import subprocess
 import sys
 
-LATE = {
+LAZY = {
     *("jinja2", "markdown", "markdown_it", "nh3", "PIL", "docx", "pptx", "mammoth"),
     *("typst", "openpyxl", "icalendar", "holidays", "rapidfuzz", "alembic"),
     "chardet",
 }
-START = "import sys, bot.cli.run; print(*sys.modules)"
+SCRIPT = "import sys, bot.cli.run; print(*sys.modules)"
 
 
 def test_heavy_libraries_are_not_imported_at_startup():
     result = subprocess.run(  # noqa: S603 - our own text
-        [sys.executable, "-c", START], capture_output=True, text=True, check=True
+        [sys.executable, "-c", SCRIPT], capture_output=True, text=True, check=True
     )
 
-    assert LATE & set(result.stdout.split()) == set()
+    assert LAZY & set(result.stdout.split()) == set()

@@ -15,15 +15,15 @@ from bot.playground import page
 from bot.playground.server import Playground
 
 from playground.bots import connected
-from playground.kit import MORE_SCOPES, bolt_app, client_of, open_modal, settle
+from playground.kit import EXTRA_SCOPES, bolt_app, client_of, open_modal, seed_workspace
 from playground.paging import MANIFEST
 
 
 @pytest.fixture
 def slack() -> Iterator[Playground]:
     with Playground() as playground:
-        playground.installation.scopes |= MORE_SCOPES
-        yield settle(playground)
+        playground.installation.scopes |= EXTRA_SCOPES
+        yield seed_workspace(playground)
 
 
 @pytest.fixture
@@ -36,7 +36,7 @@ def app(client):
     return bolt_app(client)
 
 
-def hang_up(handler: SocketModeHandler) -> None:
+def close_handler(handler: SocketModeHandler) -> None:
     # The SDK's threads notice a shutdown only on input: the reader needs a message or a
     # closed socket, which the fixture provides.
     handler.client.closed = True
@@ -63,7 +63,7 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
     slack.sockets.drop()
     slack.wait_until(lambda: not any(h.client.is_connected() for h in handlers))
     for handler in handlers:
-        hang_up(handler)
+        close_handler(handler)
 
 
 @pytest.fixture
@@ -72,7 +72,7 @@ def web_slack() -> Iterator[Playground]:
     playground = Playground()
     playground.extra_routes += page.routes(playground, manifest=MANIFEST)
     with playground:
-        yield settle(playground)
+        yield seed_workspace(playground)
 
 
 @pytest.fixture

@@ -14,13 +14,13 @@ from bot.playground.server import Playground
 
 OTHER_TEAM = "T0ELSEWHERE"
 # Scopes that the local Slack supports but the bot does not request.
-MORE_SCOPES = {
+EXTRA_SCOPES = {
     *("chat:write.public", "im:read", "mpim:read", "canvases:read"),
     *("reactions:read", "reactions:write", "team:read"),
 }
 
 
-def settle(slack: Playground) -> Playground:
+def seed_workspace(slack: Playground) -> Playground:
     """Add a chair, a member, two guests, an outside user and channels."""
     workspace = slack.workspace
     workspace.add_user(id="UCHAIR", name="chair", real_name="Chair", is_admin=True)
@@ -64,7 +64,7 @@ def bolt_app(client: WebClient, secret: str | None = None) -> App:
     )
 
 
-def refused(call: Callable[..., object], **kwargs: Any) -> str:
+def error_code(call: Callable[..., object], **kwargs: Any) -> str:
     """Return the error code of a rejected call."""
     with pytest.raises(SlackApiError) as caught:
         call(**kwargs)

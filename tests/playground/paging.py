@@ -21,7 +21,7 @@ MANIFEST = {
 }
 
 
-class Answer:
+class PageResponse:
     """The status, headers and body of a response."""
 
     def __init__(self, response: http.client.HTTPResponse) -> None:
@@ -33,14 +33,14 @@ class Answer:
         return json.loads(self.body)
 
 
-def ask(
+def request_page(
     slack: Playground,
     path: str,
     body: object = None,
     *,
     headers: dict[str, str | None] | None = None,
     **query: str | int,
-) -> Answer:
+) -> PageResponse:
     """Send a request as the page would, omitting headers that are None."""
     parts = urlsplit(slack.url)
     all_headers = {"Sec-Fetch-Site": "same-origin"} | (headers or {})
@@ -56,28 +56,28 @@ def ask(
     present = {name: value for name, value in all_headers.items() if value is not None}
     connection.request("GET" if data is None else "POST", target, data, present)
     with connection.getresponse() as raw:
-        response = Answer(raw)
+        response = PageResponse(raw)
     connection.close()
     return response
 
 
 def state(slack: Playground, me: str = "", place: str = "", **query: str | int) -> Any:
-    response = ask(slack, "/play/state", me=me, place=place, **query)
+    response = request_page(slack, "/play/state", me=me, place=place, **query)
     assert response.status == 200, response.body
     return response.json
 
 
 def act(slack: Playground, me: str, place: str, verb: str, **body: Any) -> Any:
-    response = ask(slack, f"/play/act/{verb}", body, me=me, place=place)
+    response = request_page(slack, f"/play/act/{verb}", body, me=me, place=place)
     assert response.status == 200, response.body
     return response.json["outcome"]
 
 
-def shown(trees: list) -> str:
+def tree_text(trees: list) -> str:
     """Return the text of JSON-decoded render trees."""
-    return "".join(t if isinstance(t, str) else shown(t[2]) for t in trees)
+    return "".join(t if isinstance(t, str) else tree_text(t[2]) for t in trees)
 
 
 def messages(slack: Playground, me: str, place: str) -> list[str]:
     items = state(slack, me, place)["items"]
-    return [shown([item["tree"]]) for item in items if item["tree"][0] == "article"]
+    return [tree_text([item["tree"]]) for item in items if item["tree"][0] == "article"]

@@ -7,12 +7,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.playground.server import Playground
 
-from playground.kit import (
-    client_of,
-    fetch,
-    refused,
-    settle,
-)
+from playground.kit import client_of, error_code, fetch, seed_workspace
 
 
 @pytest.mark.parametrize(
@@ -24,14 +19,14 @@ from playground.kit import (
     ],
 )
 def test_invalid_token_is_rejected(slack, token, error):
-    assert refused(client_of(slack, token).auth_test) == error
+    assert error_code(client_of(slack, token).auth_test) == error
 
 
 def test_connections_open_requires_app_token(slack, client):
     response = client.apps_connections_open(app_token=slack.app_token)
 
     assert response["url"].startswith("ws://127.0.0.1:")
-    assert refused(client.api_call, api_method="apps.connections.open") == (
+    assert error_code(client.api_call, api_method="apps.connections.open") == (
         "not_allowed_token_type"
     )
 
@@ -47,12 +42,12 @@ def test_token_is_accepted_in_form_body(slack):
 def test_uninstall_revokes_token(slack, client):
     slack.admin.uninstall()
 
-    assert refused(client.auth_test) == "account_inactive"
+    assert error_code(client.auth_test) == "account_inactive"
 
 
 def test_missing_scope_error_names_scopes():
     with Playground(scopes=["commands", "chat:write"]) as slack:
-        client = client_of(settle(slack))
+        client = client_of(seed_workspace(slack))
         with pytest.raises(SlackApiError) as caught:
             client.users_info(user="UCHAIR")
 
@@ -92,7 +87,7 @@ def test_response_header_lists_granted_scopes(client):
 )
 def test_each_method_requires_its_scope(method, args, needed):
     with Playground(scopes=["commands"]) as slack:
-        client = client_of(settle(slack))
+        client = client_of(seed_workspace(slack))
         with pytest.raises(SlackApiError) as caught:
             client.api_call(method, params=args)
 
@@ -102,7 +97,7 @@ def test_each_method_requires_its_scope(method, args, needed):
 
 @pytest.mark.parametrize("method", ["chat.scheduleMessage", "no.such", "pins.add"])
 def test_unsupported_method_is_unknown(client, method):
-    assert refused(client.api_call, api_method=method) == "unknown_method"
+    assert error_code(client.api_call, api_method=method) == "unknown_method"
 
 
 def test_missing_argument_is_named(client):
@@ -116,7 +111,7 @@ def test_missing_argument_is_named(client):
 def test_method_can_be_disabled(slack, client):
     slack.installation.methods_off.add("conversations.history")
 
-    assert refused(client.conversations_history, channel="CSIG") == "unknown_method"
+    assert error_code(client.conversations_history, channel="CSIG") == "unknown_method"
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from playground.kit import (
 SELECT = {"type": "static_select", "action_id": "pick"}
 
 
-def refusal(check, *args, **kwargs) -> SlackError:
+def raised_error(check, *args, **kwargs) -> SlackError:
     with pytest.raises(SlackError) as caught:
         check(*args, **kwargs)
     return caught.value
@@ -177,7 +177,7 @@ def refusal(check, *args, **kwargs) -> SlackError:
     ],
 )
 def test_invalid_blocks_give_slack_error_message(blocks, message):
-    error = refusal(validation.check_blocks, blocks)
+    error = raised_error(validation.check_blocks, blocks)
 
     assert error.error == "invalid_blocks"
     assert error.messages == (message,)
@@ -186,7 +186,7 @@ def test_invalid_blocks_give_slack_error_message(blocks, message):
 def test_total_block_length_is_limited():
     blocks = [section("x" * 2700)] * 5
 
-    error = refusal(validation.check_blocks, blocks)
+    error = raised_error(validation.check_blocks, blocks)
 
     assert error.error == "msg_blocks_too_long"
 
@@ -246,7 +246,7 @@ def test_action_id_may_repeat_across_blocks():
     ],
 )
 def test_invalid_message_gives_slack_error_code(content, error):
-    assert refusal(validation.check_message, content).error == error
+    assert raised_error(validation.check_message, content).error == error
 
 
 @pytest.mark.parametrize(
@@ -303,7 +303,7 @@ def test_invalid_message_gives_slack_error_code(content, error):
     ],
 )
 def test_invalid_modal_gives_slack_error_message(view, message):
-    error = refusal(validation.check_view, view, kind="modal")
+    error = raised_error(validation.check_view, view, kind="modal")
 
     assert error.error == "invalid_arguments"
     assert message in error.messages
@@ -312,7 +312,10 @@ def test_invalid_modal_gives_slack_error_message(view, message):
 def test_view_over_250_kb_is_too_large():
     view = modal(*[section("ü" * 1000)] * 50)
 
-    assert refusal(validation.check_view, view, kind="modal").error == "view_too_large"
+    assert (
+        raised_error(validation.check_view, view, kind="modal").error
+        == "view_too_large"
+    )
 
 
 @pytest.mark.parametrize(
@@ -326,7 +329,7 @@ def test_view_over_250_kb_is_too_large():
     ],
 )
 def test_invalid_options_response_is_rejected(answer):
-    assert refusal(validation.check_options, answer).error == "invalid_arguments"
+    assert raised_error(validation.check_options, answer).error == "invalid_arguments"
 
 
 def test_empty_options_response_is_valid():

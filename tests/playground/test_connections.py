@@ -29,7 +29,7 @@ def test_bot_requests_new_ticket_after_rejection(slack, app, connect, chair):
     slack.faults.refuse_tickets(2)
     slack.sockets.drop()
 
-    slack.wait_until(lambda: len(opened(slack)) >= 4)
+    slack.wait_until(lambda: len(open_calls(slack)) >= 4)
     slack.wait_until(lambda: slack.sockets.lines)
     assert chair.command("/practice").ok
 
@@ -40,7 +40,7 @@ def test_bot_reconnects_after_dropped_connection(slack, app, connect, chair, res
     connect(ping_interval=0.05)
     slack.sockets.drop(reset=reset)
 
-    slack.wait_until(lambda: len(opened(slack)) == 2 and slack.sockets.lines)
+    slack.wait_until(lambda: len(open_calls(slack)) == 2 and slack.sockets.lines)
     assert chair.command("/practice").ok
 
 
@@ -83,5 +83,5 @@ def test_commands_work_with_several_connections(slack, app, connect, chair):
     assert len(slack.sockets.lines) == 2
 
 
-def opened(slack) -> list:
+def open_calls(slack) -> list:
     return [call for call in slack.calls if call.method == "apps.connections.open"]

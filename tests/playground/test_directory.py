@@ -1,6 +1,6 @@
 """Users, channels and group direct messages through the Web API."""
 
-from playground.kit import OTHER_TEAM, refused
+from playground.kit import OTHER_TEAM, error_code
 
 
 def test_users_info_flags_guests_and_strangers(slack, client):
@@ -13,7 +13,7 @@ def test_users_info_flags_guests_and_strangers(slack, client):
     assert (single["is_restricted"], single["is_ultra_restricted"]) == (True, True)
     assert (visitor["team_id"], visitor["is_stranger"]) == (OTHER_TEAM, True)
     assert client.users_info(user="UMEMBER")["user"]["tz"] == "Europe/Lisbon"
-    assert refused(client.users_info, user="UNOBODY") == "user_not_found"
+    assert error_code(client.users_info, user="UNOBODY") == "user_not_found"
 
 
 def test_email_requires_its_scope(slack, client):
@@ -35,14 +35,14 @@ def test_conversations_open_returns_direct_channel(slack, client):
     channel = client.conversations_open(users="UCHAIR")["channel"]["id"]
 
     assert channel == slack.workspace.direct_channel("UCHAIR").id
-    assert refused(client.conversations_open, users="UGONE") == "user_disabled"
-    assert refused(client.conversations_open, users="UNOBODY") == "user_not_found"
+    assert error_code(client.conversations_open, users="UGONE") == "user_disabled"
+    assert error_code(client.conversations_open, users="UNOBODY") == "user_not_found"
 
 
 def test_invalid_paging_and_unknown_channel_are_rejected(client):
-    assert refused(client.conversations_info, channel="C1") == "channel_not_found"
+    assert error_code(client.conversations_info, channel="C1") == "channel_not_found"
     history = client.conversations_history
-    assert refused(history, channel="CSIG", oldest="today") == "invalid_ts_oldest"
-    assert refused(history, channel="CSIG", cursor="!") == "invalid_cursor"
-    assert refused(history, channel="CSIG", limit=1001) == "invalid_limit"
-    assert refused(history, channel="CSIG", limit="many") == "invalid_limit"
+    assert error_code(history, channel="CSIG", oldest="today") == "invalid_ts_oldest"
+    assert error_code(history, channel="CSIG", cursor="!") == "invalid_cursor"
+    assert error_code(history, channel="CSIG", limit=1001) == "invalid_limit"
+    assert error_code(history, channel="CSIG", limit="many") == "invalid_limit"

@@ -10,7 +10,7 @@ from bot.playground import validation
 from bot.playground.people.typing import from_markup, to_markup
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
-TYPED = """\
+MARKUP = """\
 Two steps for @member in #sig:
 1. a *nurse* comes
   - with a _tablet_
@@ -29,13 +29,13 @@ def workspace(slack):
 
 
 def test_markup_round_trips(workspace):
-    value = from_markup(workspace, TYPED.replace("@member in #sig", "all"))
+    value = from_markup(workspace, MARKUP.replace("@member in #sig", "all"))
 
-    assert to_markup(value) == TYPED.replace("@member in #sig", "all")
+    assert to_markup(value) == MARKUP.replace("@member in #sig", "all")
 
 
 def test_markup_becomes_rich_text(workspace):
-    value = from_markup(workspace, TYPED)
+    value = from_markup(workspace, MARKUP)
 
     kinds = [part["type"].removeprefix("rich_text_") for part in value["elements"]]
     assert kinds == [
@@ -53,15 +53,15 @@ def test_markup_becomes_rich_text(workspace):
 @given(st.lists(WORDS, max_size=5))
 def test_any_markup_gives_valid_stable_rich_text(lines):
     text = "\n".join(lines)
-    value = from_markup(_Nobody(), text)
+    value = from_markup(_EmptyWorkspace(), text)
 
     validation.check_blocks([value] if value["elements"] else [])
-    assert from_markup(_Nobody(), to_markup(value)) == from_markup(
-        _Nobody(), to_markup(from_markup(_Nobody(), to_markup(value)))
+    assert from_markup(_EmptyWorkspace(), to_markup(value)) == from_markup(
+        _EmptyWorkspace(), to_markup(from_markup(_EmptyWorkspace(), to_markup(value)))
     )
 
 
-class _Nobody:
+class _EmptyWorkspace:
     """A workspace without users or channels."""
 
     users: ClassVar = {}

@@ -8,7 +8,7 @@ import pytest
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import modal, refused
+from playground.kit import error_code, modal
 
 
 def test_rate_limit_sets_retry_after_and_expires(slack, client):
@@ -29,7 +29,9 @@ def test_rate_limit_can_target_one_channel(slack, client):
     slack.faults.rate_limit(method="chat.postMessage", channel="CSIG")
 
     assert client.chat_postMessage(channel="CBOARD", text="x")["ok"]
-    assert refused(client.chat_postMessage, channel="CSIG", text="x") == "ratelimited"
+    assert (
+        error_code(client.chat_postMessage, channel="CSIG", text="x") == "ratelimited"
+    )
 
 
 def test_server_error_has_no_side_effects(slack, client):

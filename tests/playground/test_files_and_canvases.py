@@ -3,7 +3,7 @@
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import fetch, refused, section
+from playground.kit import error_code, fetch, section
 
 
 def document(markdown: str) -> dict:
@@ -43,7 +43,9 @@ def test_upload_can_be_completed_only_once(client):
     arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
     client.files_completeUploadExternal(**arguments)
 
-    assert refused(client.files_completeUploadExternal, **arguments) == "file_not_found"
+    assert (
+        error_code(client.files_completeUploadExternal, **arguments) == "file_not_found"
+    )
 
 
 def test_upload_without_content_cannot_be_completed(client):
@@ -51,8 +53,10 @@ def test_upload_without_content_cannot_be_completed(client):
     arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": "CSIG"}
 
     assert fetch(ticket["upload_url"], b"too long")[0] == 400
-    assert refused(client.files_completeUploadExternal, **arguments) == "file_not_found"
-    assert refused(client.files_info, file=ticket["file_id"]) == "file_not_found"
+    assert (
+        error_code(client.files_completeUploadExternal, **arguments) == "file_not_found"
+    )
+    assert error_code(client.files_info, file=ticket["file_id"]) == "file_not_found"
 
 
 def test_incomplete_upload_is_not_stored(slack, client):
@@ -77,7 +81,7 @@ def test_sharing_file_requires_membership(client, channel, error):
     fetch(ticket["upload_url"], b"abc")
     arguments = {"files": [{"id": ticket["file_id"]}], "channel_id": channel}
 
-    assert refused(client.files_completeUploadExternal, **arguments) == error
+    assert error_code(client.files_completeUploadExternal, **arguments) == error
 
 
 def test_upload_to_user_with_blocks_as_comment(slack, client):
@@ -115,7 +119,7 @@ def test_multipart_upload_is_accepted(client):
     ],
 )
 def test_completion_requires_uploaded_files(client, arguments):
-    error = refused(
+    error = error_code(
         client.api_call, api_method="files.completeUploadExternal", json=arguments
     )
 
@@ -128,11 +132,11 @@ def test_completion_validates_thread_and_channel_count(client):
     files = [{"id": ticket["file_id"]}]
 
     assert (
-        refused(client.files_completeUploadExternal, files=files, thread_ts="1.2")
+        error_code(client.files_completeUploadExternal, files=files, thread_ts="1.2")
         == "invalid_arguments"
     )
     assert (
-        refused(
+        error_code(
             client.files_completeUploadExternal,
             files=files,
             channels=["CSIG"] * 101,
@@ -143,7 +147,7 @@ def test_completion_validates_thread_and_channel_count(client):
 
 def test_upload_requires_length(client):
     assert (
-        refused(client.files_getUploadURLExternal, filename="a.txt", length=0)
+        error_code(client.files_getUploadURLExternal, filename="a.txt", length=0)
         == "missing_argument"
     )
 
@@ -172,11 +176,11 @@ def test_canvas_is_visible_after_access_is_granted(slack, client):
 def test_free_workspace_allows_one_canvas_per_channel(slack, client):
     slack.workspace.is_free = True
     try:
-        standalone_error = refused(client.canvases_create, title="Notes")
+        standalone_error = error_code(client.canvases_create, title="Notes")
         canvas_id = client.conversations_canvases_create(
             channel_id="CSIG", document_content=document("# A")
         )["canvas_id"]
-        duplicate_error = refused(client.canvases_create, channel_id="CSIG")
+        duplicate_error = error_code(client.canvases_create, channel_id="CSIG")
     finally:
         slack.workspace.is_free = False
 
@@ -201,13 +205,13 @@ def test_canvas_edit_takes_one_operation_per_call(slack, client):
     assert stored["markdown"] == "start\nmiddle\nend"
     assert stored["title"] == "Title"
     assert (
-        refused(
+        error_code(
             client.canvases_edit, canvas_id=canvas, changes=[edit("replace", "x")] * 2
         )
         == "invalid_arguments"
     )
     assert (
-        refused(client.canvases_edit, canvas_id="F1", changes=[edit("replace", "x")])
+        error_code(client.canvases_edit, canvas_id="F1", changes=[edit("replace", "x")])
         == "canvas_not_found"
     )
 
@@ -217,13 +221,14 @@ def test_unsupported_canvas_operations_are_rejected(client):
 
     def error(operation: str) -> str:
         change = {"operation": operation, "document_content": document("x")}
-        return refused(client.canvases_edit, canvas_id=canvas, changes=[change])
+        return error_code(client.canvases_edit, canvas_id=canvas, changes=[change])
 
     assert error("insert_after") == "canvas_editing_failed"
     assert error("shuffle") == "invalid_arguments"
     arguments = {"channel_id": "COPEN", "document_content": document("x")}
     assert (
-        refused(client.conversations_canvases_create, **arguments) == "not_in_channel"
+        error_code(client.conversations_canvases_create, **arguments)
+        == "not_in_channel"
     )
 
 
@@ -249,7 +254,7 @@ def test_channel_has_at_most_one_canvas(slack, client):
 
     assert len(slack.person("UMEMBER").canvases()) == 1
     assert (
-        refused(client.conversations_canvases_create, **arguments)
+        error_code(client.conversations_canvases_create, **arguments)
         == "channel_canvas_already_exists"
     )
 
@@ -259,13 +264,13 @@ def test_canvas_access_takes_channels_or_users_not_both(client):
     both = {"channel_ids": ["CSIG"], "user_ids": ["UCHAIR"]}
 
     assert (
-        refused(
+        error_code(
             client.canvases_access_set, canvas_id=canvas, access_level="read", **both
         )
         == "invalid_arguments"
     )
     assert (
-        refused(
+        error_code(
             client.canvases_access_set,
             canvas_id=canvas,
             access_level="read",

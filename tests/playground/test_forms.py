@@ -114,10 +114,10 @@ def test_element_state_matches_slack_format(show_modal, chair, control, entered,
 
     actual = chair.view["state"]["values"]["b"]["e"]
     assert actual.pop("type") == control["type"]
-    assert _values_of_options(actual) == state
+    assert _option_values(actual) == state
 
 
-def _values_of_options(state: dict) -> dict:
+def _option_values(state: dict) -> dict:
     def value(content):
         if isinstance(content, list):
             return [value(item) for item in content]

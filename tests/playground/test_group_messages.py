@@ -4,17 +4,17 @@ import pytest
 
 from bot.playground.page.screen import UserScreen
 
-from playground.kit import refused
+from playground.kit import error_code
 
 
-def opened(client, users="UCHAIR,UMEMBER", **options):
+def open_mpim(client, users="UCHAIR,UMEMBER", **options):
     return client.conversations_open(users=users, **options)["channel"]
 
 
 def test_mpim_is_reused_regardless_of_user_order(slack, client):
-    first = opened(client)
-    reordered = opened(client, "UMEMBER,UCHAIR")
-    other = opened(client, "UCHAIR,UGUEST")
+    first = open_mpim(client)
+    reordered = open_mpim(client, "UMEMBER,UCHAIR")
+    other = open_mpim(client, "UCHAIR,UGUEST")
 
     assert first == reordered
     assert first["id"] != other["id"]
@@ -23,7 +23,7 @@ def test_mpim_is_reused_regardless_of_user_order(slack, client):
 
 
 def test_mpim_has_its_own_conversation_type(client):
-    channel = opened(client, return_im=True)
+    channel = open_mpim(client, return_im=True)
 
     assert (channel["is_mpim"], channel["is_private"], channel["is_im"]) == (
         True,
@@ -34,7 +34,7 @@ def test_mpim_has_its_own_conversation_type(client):
 
 
 def test_only_mpim_members_see_its_messages(slack, client):
-    channel = opened(client)["id"]
+    channel = open_mpim(client)["id"]
 
     client.chat_postMessage(channel=channel, text="Hello, you two")
 
@@ -60,23 +60,23 @@ def test_only_mpim_members_see_its_messages(slack, client):
 def test_mpim_with_invalid_users_is_rejected(slack, client, users, error):
     slack.workspace.add_user(id="UGONE", deleted=True)
 
-    assert refused(client.conversations_open, users=users) == error
+    assert error_code(client.conversations_open, users=users) == error
 
 
 def test_duplicate_user_id_opens_direct_message(slack, client):
     slack.installation.scopes.discard("mpim:write")
 
-    channel = opened(client, "UCHAIR,UCHAIR")
+    channel = open_mpim(client, "UCHAIR,UCHAIR")
 
     assert channel["id"].startswith("D")
 
 
 def test_mpim_reopens_by_id_but_channel_does_not(slack, client):
-    channel = opened(client)
+    channel = open_mpim(client)
 
     assert client.conversations_open(channel=channel["id"])["channel"] == channel
     assert (
-        refused(client.conversations_open, channel="CSIG")
+        error_code(client.conversations_open, channel="CSIG")
         == "method_not_supported_for_channel_type"
     )
 
@@ -96,14 +96,14 @@ def test_mpim_reopens_by_id_but_channel_does_not(slack, client):
     ],
 )
 def test_mpim_methods_require_their_scopes(slack, client, scope, call):
-    channel = opened(client)["id"]
+    channel = open_mpim(client)["id"]
     slack.installation.scopes.discard(scope)
 
-    assert refused(lambda: call(client, channel)) == "missing_scope"
+    assert error_code(lambda: call(client, channel)) == "missing_scope"
 
 
 def test_mpim_message_event_requires_subscription(slack, client):
-    channel = opened(client)["id"]
+    channel = open_mpim(client)["id"]
     member = slack.person("UMEMBER")
 
     member.say(channel, "Nobody listens")
@@ -116,7 +116,7 @@ def test_mpim_message_event_requires_subscription(slack, client):
 
 
 def test_page_names_mpim_after_other_members(slack, client):
-    opened(client)
+    open_mpim(client)
 
     screen = UserScreen(slack, None, slack.person("UMEMBER"), "").to_json(
         thread="", last=1

@@ -8,7 +8,15 @@ from slack_bolt import BoltResponse
 
 from bot.playground.server import Playground
 
-from playground.kit import bolt_app, client_of, fetch, field, modal, settle, text_input
+from playground.kit import (
+    bolt_app,
+    client_of,
+    fetch,
+    field,
+    modal,
+    seed_workspace,
+    text_input,
+)
 
 
 @pytest.fixture
@@ -24,7 +32,7 @@ def port():
 def slack(port):
     url = f"http://127.0.0.1:{port}/slack/events"
     with Playground(events_url=url) as playground:
-        yield settle(playground)
+        yield seed_workspace(playground)
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from bot.playground.api.conversations import page
 from bot.playground.methods import Args
-from bot.playground.people.typing import encoded, escaped
+from bot.playground.people.typing import encode, escape
 from bot.playground.schema import with_ids_and_defaults
 from bot.playground.server import Playground
 
@@ -26,7 +26,7 @@ def test_pages_concatenate_to_full_list(items, limit):
 
 @given(st.text())
 def test_escaping_removes_brackets_and_is_reversible(text):
-    safe = escaped(text)
+    safe = escape(text)
 
     assert not set("<>") & set(safe)
     restored = safe.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
@@ -37,7 +37,7 @@ def test_escaping_removes_brackets_and_is_reversible(text):
 def test_text_without_references_is_only_escaped(text):
     workspace = Playground().workspace
 
-    assert html.unescape(encoded(workspace, text)) == html.unescape(escaped(text))
+    assert html.unescape(encode(workspace, text)) == html.unescape(escape(text))
 
 
 @given(st.integers(2, 40))

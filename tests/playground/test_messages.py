@@ -3,14 +3,9 @@
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import (
-    actions,
-    button,
-    refused,
-    section,
-)
+from playground.kit import actions, button, error_code, section
 
-KEY = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
+METADATA = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
 
 
 @pytest.mark.parametrize(
@@ -25,14 +20,14 @@ KEY = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
     ],
 )
 def test_post_to_unreachable_channel_is_rejected(client, channel, error):
-    assert refused(client.chat_postMessage, channel=channel, text="x") == error
+    assert error_code(client.chat_postMessage, channel=channel, text="x") == error
 
 
 def test_post_without_membership_requires_public_scope(slack, client):
     assert client.chat_postMessage(channel="COPEN", text="x")["ok"]
     slack.installation.scopes.remove("chat:write.public")
 
-    assert refused(client.chat_postMessage, channel="COPEN", text="x") == (
+    assert error_code(client.chat_postMessage, channel="COPEN", text="x") == (
         "not_in_channel"
     )
 
@@ -49,7 +44,7 @@ def test_invalid_blocks_error_has_details(client):
 
 
 def test_malformed_blocks_json_is_rejected(client):
-    error = refused(
+    error = error_code(
         client.api_call,
         api_method="chat.postMessage",
         params={"channel": "CSIG", "blocks": "[{"},
@@ -136,7 +131,7 @@ def test_threaded_ephemeral_is_visible_only_after_reply(slack, client):
     ],
 )
 def test_ephemeral_requires_bot_and_user_in_channel(client, channel, user, error):
-    assert error == refused(
+    assert error == error_code(
         client.chat_postEphemeral, channel=channel, user=user, text="x"
     )
 
@@ -158,11 +153,11 @@ def test_bot_can_update_only_its_own_messages(slack, client):
     message = slack.person("UCHAIR").say("CSIG", "Mine")
 
     assert (
-        refused(client.chat_update, channel="CSIG", ts=message.ts, text="x")
+        error_code(client.chat_update, channel="CSIG", ts=message.ts, text="x")
         == "cant_update_message"
     )
     assert (
-        refused(client.chat_update, channel="CSIG", ts="1.2", text="x")
+        error_code(client.chat_update, channel="CSIG", ts="1.2", text="x")
         == "message_not_found"
     )
 
@@ -173,7 +168,7 @@ def test_update_text_limit_is_in_bytes(client, letter, limit):
     client.chat_update(channel="CSIG", ts=ts, text=letter * limit)
 
     assert (
-        refused(client.chat_update, channel="CSIG", ts=ts, text=letter * (limit + 1))
+        error_code(client.chat_update, channel="CSIG", ts=ts, text=letter * (limit + 1))
         == "msg_too_long"
     )
 
@@ -184,20 +179,20 @@ def test_deleted_message_is_not_found(slack, client):
 
     assert slack.person("UCHAIR").messages("CSIG") == []
     assert (
-        refused(client.chat_getPermalink, channel="CSIG", message_ts=ts)
+        error_code(client.chat_getPermalink, channel="CSIG", message_ts=ts)
         == "message_not_found"
     )
 
 
 def test_history_omits_metadata_payload_by_default(client):
-    client.chat_postMessage(channel="CSIG", text="x", metadata=KEY)
+    client.chat_postMessage(channel="CSIG", text="x", metadata=METADATA)
 
     (short,) = client.conversations_history(channel="CSIG")["messages"]
     (full,) = client.conversations_history(channel="CSIG", include_all_metadata=True)[
         "messages"
     ]
     assert short["metadata"] == {"event_type": "reminder"}
-    assert full["metadata"] == KEY
+    assert full["metadata"] == METADATA
 
 
 def test_history_bounds_are_exclusive_by_default(client):
@@ -238,11 +233,11 @@ def test_replies_appear_in_thread_not_history(client):
     assert top["reply_count"] == 2
     assert [message["text"] for message in thread] == ["Parent", "Reply", "Again"]
     assert (
-        refused(client.conversations_replies, channel="CSIG", ts="1.1")
+        error_code(client.conversations_replies, channel="CSIG", ts="1.1")
         == "thread_not_found"
     )
     assert (
-        refused(client.chat_postMessage, channel="CSIG", text="x", thread_ts="1.1")
+        error_code(client.chat_postMessage, channel="CSIG", text="x", thread_ts="1.1")
         == "thread_not_found"
     )
 
@@ -252,7 +247,7 @@ def test_replies_appear_in_thread_not_history(client):
     [("COPEN", "not_in_channel"), ("CSECRET", "channel_not_found")],
 )
 def test_history_requires_membership(client, channel, error):
-    assert refused(client.conversations_history, channel=channel) == error
+    assert error_code(client.conversations_history, channel=channel) == error
 
 
 def test_said_searches_everything_displayed(slack, client):

@@ -5,7 +5,7 @@ import json
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from playground.paging import act, ask, messages, shown, state
+from playground.paging import act, messages, request_page, state, tree_text
 
 
 def test_malformed_requests_are_rejected(web_slack):
@@ -17,11 +17,13 @@ def test_malformed_requests_are_rejected(web_slack):
         ("upload", {"files": [{"name": "", "data": ""}]}),
         ("upload", {"files": "x"}),
     ]:
-        response = ask(web_slack, f"/play/act/{verb}", body, me="UCHAIR", place="CSIG")
+        response = request_page(
+            web_slack, f"/play/act/{verb}", body, me="UCHAIR", place="CSIG"
+        )
 
         assert response.status == 400, verb
     for raw in (b"{", b"[]", b"\xff"):
-        assert ask(web_slack, "/play/act/send", raw, me="UCHAIR").status == 400
+        assert request_page(web_slack, "/play/act/send", raw, me="UCHAIR").status == 400
 
 
 def test_client_refusals_are_reported_as_sentences(web_slack):
@@ -132,7 +134,9 @@ def test_other_users_file_cannot_be_attached(web_slack, connect_web_bot):
     assert outcome["text"] == "That file isn't yours."
     own_file = {"name": "mine.txt", "data": base64.b64encode(b"mine").decode()}
     assert act(web_slack, "UCHAIR", "CSIG", "attach", **ids, files=[own_file])["ok"]
-    assert "mine.txt" in shown([state(web_slack, "UCHAIR", "CSIG")["modal"]["tree"]])
+    assert "mine.txt" in tree_text(
+        [state(web_slack, "UCHAIR", "CSIG")["modal"]["tree"]]
+    )
 
 
 def test_app_secrets_do_not_reach_browser(web_slack, connect_web_bot):

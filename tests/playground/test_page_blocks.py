@@ -22,7 +22,7 @@ NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC
 CONTROLS = {"input", "select", "textarea", "button", "summary"}
 
 
-def in_form(kind: str, **extra: Any) -> dict[str, Any]:
+def input_block(kind: str, **extra: Any) -> dict[str, Any]:
     """Return an input block with an element of this type; menus get two options."""
     element = {"type": kind, "action_id": "a b", **extra.pop("element", {})}
     if kind in {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}:
@@ -34,7 +34,7 @@ def in_form(kind: str, **extra: Any) -> dict[str, Any]:
     return stored
 
 
-def drawn(block: dict, **surface: Any) -> DomElement:
+def render(block: dict, **surface: Any) -> DomElement:
     ctx = RenderContext(
         people={"U1": "Anna", "U2": "Bert"},
         channels={"C1": "one"},
@@ -53,7 +53,7 @@ def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
             yield from elements(tree.children)
 
 
-def one(tree: DomElement, tag: str) -> DomElement:
+def find_one(tree: DomElement, tag: str) -> DomElement:
     (match,) = [element for element in elements([tree]) if element.tag == tag]
     return match
 
@@ -64,7 +64,7 @@ def state(kind: str, value: Any) -> dict[str, Any]:
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
 def test_controls_are_labelled_and_ids_are_unique_and_safe(kind):
-    tree = drawn(in_form(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
+    tree = render(input_block(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
 
     nodes = list(elements([tree]))
     ids = [e.attributes["id"] for e in nodes if "id" in e.attributes]
@@ -80,7 +80,7 @@ def test_controls_are_labelled_and_ids_are_unique_and_safe(kind):
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
 def test_hint_and_error_are_linked_to_control(kind):
-    tree = drawn(in_form(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
+    tree = render(input_block(kind, hint=plain("Hint")), errors={"b é": "Wrong"})
 
     texts = {
         e.attributes["id"]: text_content([e])
@@ -99,10 +99,10 @@ def test_hint_and_error_are_linked_to_control(kind):
 
 @pytest.mark.parametrize("kind", sorted(SLOTS))
 def test_control_outside_input_block_is_labelled(kind):
-    element = in_form(kind)["element"] | {"placeholder": plain("Pick one")}
+    element = input_block(kind)["element"] | {"placeholder": plain("Pick one")}
     block = {"type": "actions", "block_id": "b", "elements": [element]}
 
-    tree = drawn(block)
+    tree = render(block)
 
     labels = [e.attributes.get("aria-label") for e in elements([tree])]
     assert "Pick one" in labels
@@ -119,19 +119,21 @@ def test_control_outside_input_block_is_labelled(kind):
     ],
 )
 def test_input_shows_current_value(kind, value, expected):
-    tree = drawn(in_form(kind), values=state(kind, value))
+    tree = render(input_block(kind), values=state(kind, value))
 
-    assert one(tree, "input").attributes["value"] == expected
+    assert find_one(tree, "input").attributes["value"] == expected
 
 
 def test_textarea_shows_current_value_and_counter():
-    block = in_form("plain_text_input", element={"multiline": True, "max_length": 9})
+    block = input_block(
+        "plain_text_input", element={"multiline": True, "max_length": 9}
+    )
 
-    tree = drawn(block, values=state("plain_text_input", "a\n<b>"))
+    tree = render(block, values=state("plain_text_input", "a\n<b>"))
 
-    assert one(tree, "textarea").children == ["a\n<b>"]
-    assert one(tree, "textarea").attributes["maxlength"] == "9"
-    assert text_content([one(tree, "span")]) == "5/9"
+    assert find_one(tree, "textarea").children == ["a\n<b>"]
+    assert find_one(tree, "textarea").attributes["maxlength"] == "9"
+    assert text_content([find_one(tree, "span")]) == "5/9"
 
 
 def test_rich_text_input_shows_markup():
@@ -145,9 +147,11 @@ def test_rich_text_input_shows_markup():
         ],
     }
 
-    tree = drawn(in_form("rich_text_input"), values=state("rich_text_input", value))
+    tree = render(
+        input_block("rich_text_input"), values=state("rich_text_input", value)
+    )
 
-    assert one(tree, "textarea").children == ["one "]
+    assert find_one(tree, "textarea").children == ["one "]
 
 
 @pytest.mark.parametrize(
@@ -163,13 +167,13 @@ def test_rich_text_input_shows_markup():
     ],
 )
 def test_selected_options_are_marked(kind, value, expected):
-    block = in_form(kind)
+    block = input_block(kind)
     if isinstance(value, dict):
         value = block["element"]["options"][1]
     elif value and isinstance(value[0], dict):
         value = block["element"]["options"][: len(value)]
 
-    tree = drawn(block, values=state(kind, value))
+    tree = render(block, values=state(kind, value))
 
     selected = {
         e.attributes["value"]
@@ -185,10 +189,10 @@ def test_grouped_options_are_numbered_consecutively():
         {"label": plain("South"), "options": [option("Malta"), option("Italy")]},
     ]
     for kind in ("static_select", "multi_static_select"):
-        block = in_form(kind, element={"options": [], "option_groups": groups})
+        block = input_block(kind, element={"options": [], "option_groups": groups})
         block["element"].pop("options")
 
-        tree = drawn(block)
+        tree = render(block)
 
         values = [
             e.attributes["value"]
@@ -202,22 +206,22 @@ def test_grouped_options_are_numbered_consecutively():
 
 def test_long_list_has_search_box():
     options = [option(f"Theme {number}") for number in range(9)]
-    block = in_form("multi_static_select", element={"options": options})
+    block = input_block("multi_static_select", element={"options": options})
 
-    tree = drawn(block)
+    tree = render(block)
 
     searches = [e for e in elements([tree]) if e.attributes.get("type") == "search"]
     assert [e.attributes["aria-label"] for e in searches] == ["Search in Label"]
 
 
 def test_fields_are_marked_optional_or_required():
-    required = drawn(in_form("plain_text_input"))
-    optional = drawn(in_form("plain_text_input", optional=True))
+    required = render(input_block("plain_text_input"))
+    optional = render(input_block("plain_text_input", optional=True))
 
     assert text_content([required]) == "Label"
-    assert one(required, "input").attributes["aria-required"] == "true"
+    assert find_one(required, "input").attributes["aria-required"] == "true"
     assert text_content([optional]) == "Label (optional)"
-    assert "aria-required" not in one(optional, "input").attributes
+    assert "aria-required" not in find_one(optional, "input").attributes
 
 
 @pytest.mark.parametrize(
@@ -233,14 +237,14 @@ def test_fields_are_marked_optional_or_required():
     ],
 )
 def test_parse_value_converts_browser_input(kind, raw, expected):
-    element = in_form(kind)["element"]
+    element = input_block(kind)["element"]
 
     assert fields.parse_value(element, raw, zone=BRUSSELS) == expected
 
 
 @pytest.mark.parametrize("raw", ["2", "-1", "x", "²", "9" * 10])
 def test_unknown_option_index_is_refused(raw):
-    element = in_form("static_select")["element"]
+    element = input_block("static_select")["element"]
 
     with pytest.raises(ClientRefusalError):
         fields.parse_value(element, raw, zone=UTC)
@@ -257,31 +261,32 @@ def test_suggestion_button_selects_its_option():
         ("external_select", other),
         ("multi_external_select", [current, other]),
     ):
-        block = in_form(kind)
+        block = input_block(kind)
         initial = current if kind == "external_select" else [current]
-        surface = Surface(
-            prefix="", ctx=RenderContext(), values=state(kind, initial)
-        )
+        surface = Surface(prefix="", ctx=RenderContext(), values=state(kind, initial))
         widget = fields.SurfaceElement(block, block["element"], surface)
 
         (button,) = fields.suggestions(widget, [other])
 
         action = json.loads(button.attributes["data-act"])
-        assert (action["verb"], fields.changed(widget, action)) == ("choose", value)
+        assert (action["verb"], fields.apply_change(widget, action)) == (
+            "choose",
+            value,
+        )
         assert text_content([button]) == "Two"
 
 
 def test_add_and_drop_apply_to_current_selection():
     """The second of two quick clicks comes from a page that has not seen the first."""
     kind, first, second = "multi_external_select", option("One"), option("Two")
-    block = in_form(kind)
+    block = input_block(kind)
     surface = Surface(
         prefix="", ctx=RenderContext(), values=state(kind, [first, second])
     )
     widget = fields.SurfaceElement(block, block["element"], surface)
 
-    assert fields.changed(widget, {"drop": first}) == [second]
-    assert fields.changed(widget, {"add": second}) == [first, second]
+    assert fields.apply_change(widget, {"drop": first}) == [second]
+    assert fields.apply_change(widget, {"add": second}) == [first, second]
 
 
 def test_external_images_are_not_loaded():
@@ -298,7 +303,7 @@ def test_external_images_are_not_loaded():
         "accessory": {"type": "image", **image},
     }
 
-    trees = [drawn(block), drawn(small), drawn(aside)]
+    trees = [render(block), render(small), render(aside)]
 
     assert "evil.example" not in json.dumps(trees)
     assert all("Image: A map" in text_content([tree]) for tree in trees)
@@ -306,15 +311,15 @@ def test_external_images_are_not_loaded():
 
 def test_unsupported_types_get_placeholder():
     block = {"type": "hologram", "block_id": "b"}
-    field = in_form("plain_text_input")
+    field = input_block("plain_text_input")
     field["element"]["type"] = "mind_reader"
     actions = {"type": "actions", "block_id": "b"}
     unsupported = {"type": "workflow_button", "action_id": "a", "text": plain("Go")}
 
-    assert "“hologram”" in text_content([drawn(block)])
-    assert "“mind_reader”" in text_content([drawn(field)])
+    assert "“hologram”" in text_content([render(block)])
+    assert "“mind_reader”" in text_content([render(field)])
     assert "“workflow_button”" in text_content(
-        [drawn(actions | {"elements": [unsupported]})]
+        [render(actions | {"elements": [unsupported]})]
     )
 
 
@@ -322,10 +327,10 @@ def test_url_button_opens_link_and_notifies_app():
     button = {"type": "button", "action_id": "a", "text": plain("Read")}
     block = {"type": "actions", "block_id": "b"}
 
-    good = drawn(block | {"elements": [button | {"url": "https://a.example"}]})
-    bad = drawn(block | {"elements": [button | {"url": "javascript:alert(1)"}]})
+    good = render(block | {"elements": [button | {"url": "https://a.example"}]})
+    bad = render(block | {"elements": [button | {"url": "javascript:alert(1)"}]})
 
-    link = one(good, "a").attributes
+    link = find_one(good, "a").attributes
     assert link["href"] == "https://a.example"
     assert link["rel"] == "noopener noreferrer"
     assert json.loads(link["data-act"])["verb"] == "press"
@@ -341,9 +346,9 @@ def test_confirmation_dialog_uses_app_text():
         "confirm": confirm,
     }
 
-    tree = drawn({"type": "actions", "block_id": "b", "elements": [button]})
+    tree = render({"type": "actions", "block_id": "b", "elements": [button]})
 
-    dialog = json.loads(one(tree, "button").attributes["data-confirm"])
+    dialog = json.loads(find_one(tree, "button").attributes["data-confirm"])
     assert "Are you sure?" in json.dumps(dialog)
     assert "Really?" in json.dumps(dialog)
 
@@ -358,7 +363,7 @@ def test_first_table_row_is_header():
     settings = [{"align": "right"}]
     block = {"type": "table", "block_id": "b", "column_settings": settings}
 
-    tree = drawn(block | {"rows": [[cell, cell], [cell, rich]]})
+    tree = render(block | {"rows": [[cell, cell], [cell, rich]]})
 
     assert [e.tag for e in elements([tree]) if e.tag in {"th", "td"}] == [
         "th",

@@ -8,7 +8,7 @@ import pytest
 from bot.playground import page
 
 CSS = (Path(page.__file__).parent / "static" / "page.css").read_text("utf-8")
-DAY, NIGHT = re.findall(r":root \{(.*?)\n\s*\}", CSS, re.DOTALL)[:2]
+LIGHT, DARK = re.findall(r":root \{(.*?)\n\s*\}", CSS, re.DOTALL)[:2]
 # Text needs a contrast of 4.5:1 and meaningful lines 3:1 (WCAG 2.2, success criteria
 # 1.4.3 and 1.4.11).
 TEXT, LINE = 4.5, 3
@@ -51,7 +51,7 @@ def contrast(first: str, second: str) -> float:
     return (lighter + 0.05) / (darker + 0.05)
 
 
-@pytest.mark.parametrize("rules", [DAY, NIGHT], ids=["day", "night"])
+@pytest.mark.parametrize("rules", [LIGHT, DARK], ids=["day", "night"])
 @pytest.mark.parametrize(("foreground", "background", "minimum"), PAIRS)
 def test_contrast_meets_wcag_minimum(rules, foreground, background, minimum):
     colours = dict(re.findall(r"--([\w-]+): #([0-9a-f]+);", rules))

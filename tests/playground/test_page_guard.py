@@ -4,7 +4,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from playground.paging import ask
+from playground.paging import request_page
 
 
 @pytest.mark.parametrize(
@@ -24,7 +24,9 @@ from playground.paging import ask
 def test_foreign_host_or_origin_is_forbidden(web_slack, path, headers):
     body = {"text": "hello"} if "act" in path else None
 
-    response = ask(web_slack, path, body, headers=headers, me="UCHAIR", place="CSIG")
+    response = request_page(
+        web_slack, path, body, headers=headers, me="UCHAIR", place="CSIG"
+    )
 
     assert response.status == 403
     assert web_slack.person("UCHAIR").messages("CSIG") == []
@@ -42,14 +44,16 @@ def test_foreign_host_or_origin_is_forbidden(web_slack, path, headers):
 def test_actions_require_same_origin_json(web_slack, headers, status):
     query = {"me": "UCHAIR", "place": "CSIG"}
 
-    response = ask(web_slack, "/play/act/send", {"text": "x"}, headers=headers, **query)
+    response = request_page(
+        web_slack, "/play/act/send", {"text": "x"}, headers=headers, **query
+    )
 
     assert response.status == status
     assert web_slack.person("UCHAIR").messages("CSIG") == []
 
 
 def test_actions_require_post(web_slack):
-    response = ask(web_slack, "/play/act/send", me="UCHAIR", place="CSIG")
+    response = request_page(web_slack, "/play/act/send", me="UCHAIR", place="CSIG")
 
     assert response.status == 405
 
@@ -58,14 +62,14 @@ def test_actions_require_post(web_slack):
 def test_loopback_host_names_are_accepted(web_slack, name):
     port = urlsplit(web_slack.url).port
 
-    response = ask(web_slack, "/", headers={"Host": f"{name}:{port}"})
+    response = request_page(web_slack, "/", headers={"Host": f"{name}:{port}"})
 
     assert response.status == 200
     assert response.headers["Content-Type"] == "text/html; charset=utf-8"
 
 
 def test_csp_forbids_external_resources(web_slack):
-    response = ask(web_slack, "/", headers={"Sec-Fetch-Site": "none"})
+    response = request_page(web_slack, "/", headers={"Sec-Fetch-Site": "none"})
 
     policy = response.headers["Content-Security-Policy"]
     assert "default-src 'none'" in policy
@@ -77,7 +81,7 @@ def test_csp_forbids_external_resources(web_slack):
 
 @pytest.mark.parametrize("name", ["page.js", "page.css", "icon.svg", "wire.js"])
 def test_static_files_are_served(web_slack, name):
-    response = ask(web_slack, f"/play/{name}")
+    response = request_page(web_slack, f"/play/{name}")
 
     assert response.status == 200
     assert response.headers["Content-Type"].startswith(("text/", "image/svg"))
@@ -87,4 +91,4 @@ def test_static_files_are_served(web_slack, name):
     "name", ["nothing.js", "..%2f__init__.py", "%2e%2e", "acts.py"]
 )
 def test_other_files_are_not_served(web_slack, name):
-    assert ask(web_slack, f"/play/{name}").status == 404
+    assert request_page(web_slack, f"/play/{name}").status == 404

@@ -5,8 +5,8 @@ import pytest
 from bot.playground import page
 from bot.playground.server import Playground
 
-from playground.kit import settle
-from playground.paging import act, ask, state
+from playground.kit import seed_workspace
+from playground.paging import act, request_page, state
 
 
 def test_user_picker_omits_bots_and_deleted_accounts(web_slack):
@@ -24,8 +24,8 @@ def test_user_picker_omits_bots_and_deleted_accounts(web_slack):
 @pytest.mark.parametrize("me", ["UGONE", "UNOBODY", "U0CONVENOR", "USLACKBOT"])
 def test_unselectable_user_cannot_act(web_slack, me):
     assert state(web_slack, me)["me"] is None
-    assert ask(web_slack, "/play/act/send", {"text": "x"}, me=me).status == 404
-    assert ask(web_slack, "/play/file/F1", me=me).status == 404
+    assert request_page(web_slack, "/play/act/send", {"text": "x"}, me=me).status == 404
+    assert request_page(web_slack, "/play/file/F1", me=me).status == 404
 
 
 def test_state_lists_channels_commands_and_shortcuts(web_slack):
@@ -71,7 +71,7 @@ def test_registered_commands_are_listed_without_manifest():
     playground = Playground()
     playground.extra_routes += page.routes(playground)
     with playground:
-        settle(playground)
+        seed_workspace(playground)
         assert state(playground, "UCHAIR", "CSIG")["commands"] == []
         playground.installation.commands = {"/b", "/a"}
 

@@ -11,8 +11,8 @@ import pytest
 from bot.playground import page
 from bot.playground.server import Playground
 
-from playground.kit import settle
-from playground.paging import act, ask, messages, shown, state
+from playground.kit import seed_workspace
+from playground.paging import act, messages, request_page, state, tree_text
 from support.processes import wait_for
 
 
@@ -24,8 +24,8 @@ def test_messages_are_grouped_by_day_in_user_time_zone(web_slack):
     now = web_slack.workspace.now()
     today = datetime.fromtimestamp(now, ZoneInfo("Europe/Lisbon"))
     assert len(items) == 2
-    assert shown([items[0]["tree"]]) == f"{today:%A} {today.day} {today:%B %Y}"
-    assert "Hello <b> & *all*" in shown([items[1]["tree"]])
+    assert tree_text([items[0]["tree"]]) == f"{today:%A} {today.day} {today:%B %Y}"
+    assert "Hello <b> & *all*" in tree_text([items[1]["tree"]])
 
 
 def test_only_latest_messages_are_shown(web_slack):
@@ -35,7 +35,7 @@ def test_only_latest_messages_are_shown(web_slack):
 
     items = state(web_slack, "UCHAIR", "CSIG", last=5)["items"]
 
-    assert "Show earlier" in shown([items[0]["tree"]])
+    assert "Show earlier" in tree_text([items[0]["tree"]])
     assert len(items) == 1 + 1 + 5
 
 
@@ -55,9 +55,9 @@ def test_replies_are_counted_and_shown_in_thread(web_slack):
 
     screen = state(web_slack, "UCHAIR", "CSIG", thread=root.ts)
 
-    assert [shown([i["tree"]]).count("1 reply") for i in screen["items"]] == [0, 1]
-    assert "answer" not in shown([i["tree"] for i in screen["items"]])
-    assert "answer" in shown([i["tree"] for i in screen["thread"]])
+    assert [tree_text([i["tree"]]).count("1 reply") for i in screen["items"]] == [0, 1]
+    assert "answer" not in tree_text([i["tree"] for i in screen["items"]])
+    assert "answer" in tree_text([i["tree"] for i in screen["thread"]])
     assert state(web_slack, "UCHAIR", "CSIG", thread="1.0")["thread"] == []
 
 
@@ -74,15 +74,15 @@ def test_download_requires_access_to_file(web_slack):
         "CBOARD", "plän <b>.html", b"<script>1</script>"
     )
 
-    allowed = ask(web_slack, f"/play/file/{file.id}", me="UCHAIR")
-    denied = ask(web_slack, f"/play/file/{file.id}", me="UMEMBER")
+    allowed = request_page(web_slack, f"/play/file/{file.id}", me="UCHAIR")
+    denied = request_page(web_slack, f"/play/file/{file.id}", me="UMEMBER")
 
     assert allowed.body == b"<script>1</script>"
     disposition = allowed.headers["Content-Disposition"]
     assert disposition == "attachment; filename*=UTF-8''pl%C3%A4n%20%3Cb%3E.html"
     assert allowed.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
     assert denied.status == 403
-    assert ask(web_slack, "/play/file/F0", me="UCHAIR").status == 404
+    assert request_page(web_slack, "/play/file/F0", me="UCHAIR").status == 404
 
 
 @pytest.fixture
@@ -91,7 +91,7 @@ def no_polling(monkeypatch):
     monkeypatch.setattr(page, "_POLL_SECONDS", 3600)
 
 
-def somebody_waits(slack):
+def has_waiters(slack):
     return slack.workspace._changed._waiters
 
 
@@ -103,7 +103,7 @@ def test_long_poll_returns_on_new_message(web_slack, no_polling):
         target=lambda: results.append(state(web_slack, "UMEMBER", "CSIG", since=digest))
     )
     poller.start()
-    wait_for(lambda: somebody_waits(web_slack))
+    wait_for(lambda: has_waiters(web_slack))
     assert results == []
     web_slack.person("UCHAIR").say("CSIG", "news")
     poller.join()
@@ -118,10 +118,10 @@ def test_long_poll_ignores_invisible_changes(web_slack, no_polling):
         target=lambda: results.append(state(web_slack, "UGUEST", "CSIG", since=digest))
     )
     poller.start()
-    wait_for(lambda: somebody_waits(web_slack))
+    wait_for(lambda: has_waiters(web_slack))
 
     web_slack.person("UCHAIR").say("CBOARD", "not for guests")
-    wait_for(lambda: somebody_waits(web_slack))
+    wait_for(lambda: has_waiters(web_slack))
 
     assert results == []
     web_slack.person("UCHAIR").say("CSIG", "for all")
@@ -134,7 +134,7 @@ def test_long_poll_does_not_block_shutdown(monkeypatch):
     playground = Playground()
     playground.extra_routes += page.routes(playground)
     playground.start()
-    settle(playground)
+    seed_workspace(playground)
     digest = state(playground, "UCHAIR", "CSIG")["digest"]
     ended = []
 
@@ -146,7 +146,7 @@ def test_long_poll_does_not_block_shutdown(monkeypatch):
 
     poller = threading.Thread(target=wait)
     poller.start()
-    wait_for(lambda: somebody_waits(playground))
+    wait_for(lambda: has_waiters(playground))
     playground.close()
 
     poller.join()

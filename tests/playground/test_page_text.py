@@ -24,10 +24,10 @@ from bot.playground.page.text import (
     text_content,
     with_emoji,
 )
-from bot.playground.people.typing import escaped
+from bot.playground.people.typing import escape
 
 NOON = datetime(2026, 5, 31, 12, tzinfo=UTC).timestamp()
-READER = RenderContext(
+CONTEXT = RenderContext(
     names={"UCHAIR": "Chair"},
     channels={"CSIG": "sig"},
     zone=ZoneInfo("Europe/Tallinn"),
@@ -97,7 +97,7 @@ def elements(trees: Iterable[Tree]) -> Iterator[DomElement]:
     ],
 )
 def test_mrkdwn_renders_as_in_slack(source, expected):
-    trees = mrkdwn(source, READER)
+    trees = mrkdwn(source, CONTEXT)
 
     assert html(trees) == expected
 
@@ -118,7 +118,7 @@ def test_mrkdwn_renders_as_in_slack(source, expected):
 def test_dates_use_user_time_zone(template, expected):
     late = int(datetime(2026, 5, 31, 21, 30, tzinfo=UTC).timestamp())
 
-    trees = mrkdwn(f"<!date^{late}^{template}|fallback>", READER)
+    trees = mrkdwn(f"<!date^{late}^{template}|fallback>", CONTEXT)
 
     assert text_content(trees) == expected
 
@@ -126,7 +126,8 @@ def test_dates_use_user_time_zone(template, expected):
 @pytest.mark.parametrize("stamp", ["", "x", "1e99", "99999999999999"])
 def test_invalid_date_shows_fallback(stamp):
     assert (
-        text_content(mrkdwn(f"<!date^{stamp}^{{date}}|some day>", READER)) == "some day"
+        text_content(mrkdwn(f"<!date^{stamp}^{{date}}|some day>", CONTEXT))
+        == "some day"
     )
 
 
@@ -140,7 +141,7 @@ def test_invalid_date_shows_fallback(stamp):
     ],
 )
 def test_ago_token_gives_relative_time(seconds, expected):
-    assert READER.format_date(NOON + seconds, "{ago}") == expected
+    assert CONTEXT.format_date(NOON + seconds, "{ago}") == expected
 
 
 def test_unknown_zone_falls_back_to_utc():
@@ -169,7 +170,7 @@ def test_rich_text_renders_each_element_type():
     ]
     block = {"elements": [{"type": "rich_text_section", "elements": pieces}]}
 
-    trees = rich_text(block, READER)
+    trees = rich_text(block, CONTEXT)
 
     assert text_content(trees) == (
         "<b> &amp; https://a.example@Chair#sig@group@here🎉#ff00002026-05-31new"
@@ -190,7 +191,7 @@ def test_rich_text_renders_lists_quotes_and_code():
         part("rich_text_preformatted", "x = 1"),
     ]
 
-    trees = rich_text({"elements": parts}, READER)
+    trees = rich_text({"elements": parts}, CONTEXT)
 
     assert html(trees) == (
         "<ol><li>one</li><li>two</li></ol><ul><li>one</li><li>two</li></ul>"
@@ -209,7 +210,7 @@ def test_el_omits_none_and_false():
 
 @given(st.text())
 def test_any_text_renders_to_safe_elements(source):
-    trees = mrkdwn(source, READER)
+    trees = mrkdwn(source, CONTEXT)
 
     json.dumps(trees)
     for element in elements(trees):
@@ -221,7 +222,7 @@ def test_any_text_renders_to_safe_elements(source):
 
 @given(st.text(alphabet="ab &<>/=\"'!@#\u202e\u05d0;amplgt"))
 def test_escaped_text_renders_unchanged(text):
-    trees = mrkdwn(escaped(text), READER)
+    trees = mrkdwn(escape(text), CONTEXT)
 
     quoted = any(line.startswith(">") for line in text.split("\n"))
     assert quoted or text_content(trees) == text
@@ -229,12 +230,12 @@ def test_escaped_text_renders_unchanged(text):
 
 @given(st.text(alphabet="*_~ a", max_size=2_000))
 def test_style_markers_never_lengthen_text(source):
-    assert len(text_content(mrkdwn(source, READER))) <= len(source)
+    assert len(text_content(mrkdwn(source, CONTEXT))) <= len(source)
 
 
 @pytest.mark.parametrize("piece", ["*a ", "_*~", "<", "`", "```", ":a", "&gt;", "*_"])
 def test_pathological_input_renders_without_hanging(piece):
-    trees = mrkdwn(piece * (40_000 // len(piece)), READER)
+    trees = mrkdwn(piece * (40_000 // len(piece)), CONTEXT)
 
     assert text_content(trees)
 
@@ -255,6 +256,6 @@ def test_date_is_capitalised_only_at_line_start():
     late = int(datetime(2026, 5, 31, 21, 30, tzinfo=UTC).timestamp())
     day = f"<!date^{late}^{{date_pretty}}|fallback>"
 
-    trees = mrkdwn(f"Due {day} or *{day}*\n{day}", READER)
+    trees = mrkdwn(f"Due {day} or *{day}*\n{day}", CONTEXT)
 
     assert text_content(trees) == "Due tomorrow or tomorrow\nTomorrow"

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.playground.people import ClientRefusalError
-from bot.playground.people.typing import encoded, rich_text
+from bot.playground.people.typing import encode, rich_text
 
 from playground.kit import (
     TOOLS,
@@ -133,15 +133,15 @@ def test_mention_by_display_name(slack):
     workspace = slack.workspace
     workspace.add_user(id="UHEAD", name="head", real_name="Head of office")
 
-    assert encoded(workspace, "@Head of office, look") == "<@UHEAD>, look"
-    assert encoded(workspace, f"@{workspace.bot.real_name}") == f"<@{workspace.bot.id}>"
+    assert encode(workspace, "@Head of office, look") == "<@UHEAD>, look"
+    assert encode(workspace, f"@{workspace.bot.real_name}") == f"<@{workspace.bot.id}>"
 
 
 def test_text_is_encoded_with_references_and_entities(slack):
     workspace = slack.workspace
     text = "@member see #sig <b> & https://a.eu/?x=1&y=2 @here @nobody"
 
-    assert encoded(workspace, text) == (
+    assert encode(workspace, text) == (
         "<@UMEMBER> see <#CSIG|sig> &lt;b&gt; &amp; <https://a.eu/?x=1&amp;y=2> "
         "<!here> @nobody"
     )

@@ -14,7 +14,7 @@ from websockets.sync.client import connect
 
 from bot.playground.server import Playground
 
-from playground.kit import client_of, fetch, settle
+from playground.kit import client_of, fetch, seed_workspace
 from support.processes import wait_for
 
 
@@ -45,7 +45,7 @@ def test_server_restarts_on_same_port():
     assert slack.url == url
     slack.close()
     with pytest.raises(RuntimeError):
-        settle(slack).person("UCHAIR").command("/practice")
+        seed_workspace(slack).person("UCHAIR").command("/practice")
 
 
 def test_extra_routes_are_served():
@@ -59,7 +59,7 @@ def test_extra_routes_are_served():
 def test_timestamps_follow_injected_clock():
     noon = datetime(2026, 12, 1, 12, tzinfo=UTC)
     with Playground(clock=lambda: noon) as slack:
-        client = client_of(settle(slack))
+        client = client_of(seed_workspace(slack))
         stamps = [client.chat_postMessage(channel="CSIG", text="x")["ts"] for _ in "12"]
 
     assert stamps == ["1796126400.000000", "1796126400.000001"]

@@ -7,7 +7,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.playground.people import ClientRefusalError
 
-from playground.kit import field, home, modal, plain, refused, section, text_input
+from playground.kit import error_code, field, home, modal, plain, section, text_input
 
 
 @pytest.fixture
@@ -35,7 +35,7 @@ def test_trigger_id_is_single_use(client, trigger):
     client.views_open(trigger_id=trigger_id, view=modal())
 
     assert (
-        refused(client.views_open, trigger_id=trigger_id, view=modal())
+        error_code(client.views_open, trigger_id=trigger_id, view=modal())
         == "exchanged_trigger_id"
     )
 
@@ -46,14 +46,14 @@ def test_trigger_id_expires(slack, client, trigger):
     time.sleep(0.02)
 
     assert (
-        refused(client.views_open, trigger_id=trigger_id, view=modal())
+        error_code(client.views_open, trigger_id=trigger_id, view=modal())
         == "expired_trigger_id"
     )
 
 
 def test_unknown_trigger_id_is_rejected(client):
     assert (
-        refused(client.views_open, trigger_id="1.2.3", view=modal())
+        error_code(client.views_open, trigger_id="1.2.3", view=modal())
         == "invalid_trigger_id"
     )
 
@@ -74,7 +74,7 @@ def test_modal_stack_is_limited_to_three(client, trigger, chair):
     assert third["root_view_id"] == first["id"]
     assert third["previous_view_id"]
     assert (
-        refused(client.views_push, trigger_id=trigger(), view=modal())
+        error_code(client.views_push, trigger_id=trigger(), view=modal())
         == "push_limit_reached"
     )
     chair.close_view()
@@ -85,7 +85,9 @@ def test_push_requires_trigger_from_open_modal(slack, client, trigger):
     outside = slack.site.triggers.issue("UCHAIR")
     client.views_open(trigger_id=trigger(), view=modal())
 
-    assert refused(client.views_push, trigger_id=outside, view=modal()) == "not_found"
+    assert (
+        error_code(client.views_push, trigger_id=outside, view=modal()) == "not_found"
+    )
 
 
 def test_update_checks_view_id_external_id_and_hash(client, trigger, chair):
@@ -96,15 +98,17 @@ def test_update_checks_view_id_external_id_and_hash(client, trigger, chair):
 
     assert chair.view["title"]["text"] == "B"
     assert (
-        refused(
+        error_code(
             client.views_update, view_id=view["id"], hash=view["hash"], view=modal()
         )
         == "hash_conflict"
     )
-    assert refused(client.views_update, external_id="e1", view=modal()) == "not_found"
-    assert refused(client.views_update, view_id="V1", view=modal()) == "not_found"
     assert (
-        refused(client.api_call, api_method="views.update", json={"view": modal()})
+        error_code(client.views_update, external_id="e1", view=modal()) == "not_found"
+    )
+    assert error_code(client.views_update, view_id="V1", view=modal()) == "not_found"
+    assert (
+        error_code(client.api_call, api_method="views.update", json={"view": modal()})
         == "invalid_arguments"
     )
 
@@ -113,7 +117,9 @@ def test_external_id_must_be_unique(client, trigger):
     client.views_open(trigger_id=trigger(), view=modal(external_id="e1"))
 
     assert (
-        refused(client.views_push, trigger_id=trigger(), view=modal(external_id="e1"))
+        error_code(
+            client.views_push, trigger_id=trigger(), view=modal(external_id="e1")
+        )
         == "duplicate_external_id"
     )
 
@@ -137,7 +143,9 @@ def test_closed_view_cannot_be_updated(client, trigger, chair):
     view = client.views_open(trigger_id=trigger(), view=modal())["view"]
     chair.close_view()
 
-    assert refused(client.views_update, view_id=view["id"], view=modal()) == "not_found"
+    assert (
+        error_code(client.views_update, view_id=view["id"], view=modal()) == "not_found"
+    )
     with pytest.raises(ClientRefusalError):
         chair.submit()
 
@@ -151,7 +159,7 @@ def test_home_tab_publish_checks_hash(client, chair):
     assert second["id"] == first["id"]
     assert chair.home["blocks"][0]["text"]["text"] == "2"
     assert (
-        refused(
+        error_code(
             client.views_publish,
             user_id="UCHAIR",
             view=home(section("3")),
@@ -162,13 +170,17 @@ def test_home_tab_publish_checks_hash(client, chair):
 
 
 def test_home_tab_requires_known_user_and_feature(slack, client):
-    assert refused(client.views_publish, user_id="U1", view=home()) == "user_not_found"
+    assert (
+        error_code(client.views_publish, user_id="U1", view=home()) == "user_not_found"
+    )
     slack.installation.home_tab = False
-    assert refused(client.views_publish, user_id="UCHAIR", view=home()) == "not_enabled"
+    assert (
+        error_code(client.views_publish, user_id="UCHAIR", view=home()) == "not_enabled"
+    )
 
 
 def test_modal_cannot_be_published_as_home_tab(client):
     assert (
-        refused(client.views_publish, user_id="UCHAIR", view=modal())
+        error_code(client.views_publish, user_id="UCHAIR", view=modal())
         == "invalid_arguments"
     )

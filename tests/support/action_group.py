@@ -13,7 +13,7 @@ from storage.tables import OutboxRow
 
 from support.factories import NOW
 from support.groups import TEAM
-from support.held_meeting import a_hall
+from support.held_meeting import make_meeting_group
 
 TODAY = NOW.date()
 
@@ -23,11 +23,11 @@ def days(count):
     return TODAY + timedelta(days=count)
 
 
-class Office:
+class ActionFixture:
     """A group with a meeting, and helpers for its action items."""
 
     def __init__(self, database):
-        self.meeting = a_hall(database)
+        self.meeting = make_meeting_group(database)
         self.database = database
         self.sig = self.meeting.sig
 
@@ -73,12 +73,12 @@ class Office:
             return [outbox.by_key(session, key) for key in keys]
 
 
-def an_office(database):
+def make_action_fixture(database):
     """Store a group with a chair, an editor, members of two clusters and a guest."""
-    return Office(database)
+    return ActionFixture(database)
 
 
-def many(convenor, user_id, count, *, channel="CSIG"):
+def add_many_actions(convenor, user_id, count, *, channel="CSIG"):
     """Assign many action items to one person, some of them overdue."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, channel)

@@ -5,19 +5,19 @@ from contextlib import contextmanager
 from bot import app, cli, metrics
 from storage.common import engines
 
-ASKED = "Slack asks."
+REQUEST_MARKER = "Slack asks."
 
 
-class Telling(metrics.InFlight):
+class ReportingInFlight(metrics.InFlight):
     @contextmanager
     def track(self):
         with super().one():
-            print(ASKED, flush=True)  # noqa: T201 - the test waits for it
+            print(REQUEST_MARKER, flush=True)  # noqa: T201 - the test waits for it
             yield
 
 
 def main() -> None:
-    metrics.InFlight = Telling
+    metrics.InFlight = ReportingInFlight
     engines.BUSY_MILLISECONDS = 60_000
     app.DRAIN_SECONDS = 60
     cli.main()

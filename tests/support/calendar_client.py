@@ -25,7 +25,7 @@ def instants(data):
     )
 
 
-class Client:
+class CalendarClient:
     """Keeps, per UID, the event with the highest SEQUENCE, then the latest DTSTAMP."""
 
     def __init__(self):

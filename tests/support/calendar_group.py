@@ -20,7 +20,7 @@ from storage.meetings import calendars
 
 from support.clocks import Clock
 from support.factories import NOW
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 
 CHANNEL = "CSIG"
 ZONE = "Europe/Brussels"
@@ -32,7 +32,7 @@ def in_days(days, *, clock=NOW):
     return datetime(day.year, day.month, day.day, 14)  # noqa: DTZ001 - wall time
 
 
-def a_meeting(local, **changes):
+def make_meeting(local, **changes):
     values = {
         "number": 0,
         "title": "Monthly meeting",
@@ -49,7 +49,7 @@ def a_meeting(local, **changes):
 
 
 @dataclass
-class Group:
+class CalendarGroup:
     """A stored group, with helpers for changing its meetings."""
 
     database: object
@@ -60,7 +60,7 @@ class Group:
         with self.database.begin() as session:
             work = UnitOfWork(session=session, sig=self.sig, now=self.clock())
             return scheduling_commands.create(
-                work, a_meeting(local or in_days(10), **changes)
+                work, make_meeting(local or in_days(10), **changes)
             )
 
     def move(self, meeting, local):
@@ -84,7 +84,7 @@ class Group:
         agendas.propose(
             self.database,
             self.clock,
-            caller=a_caller(self.database, self.sig, role, by),
+            caller=add_caller(self.database, self.sig, role, by),
             number=meeting.number,
             nonce=title,
             values=values,
@@ -117,18 +117,18 @@ class Group:
         return person
 
 
-def a_group(database, clock):
+def make_calendar_group(database, clock):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Digital health"))
         sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     with database.read() as session:
         sig = sigs.get(session, sig.id)
-    a_caller(database, sig, Role.CHAIR, "UCHAIR")
-    a_caller(database, sig, Role.MEMBER, "UMEMBER")
-    return Group(database, clock, sig)
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
+    add_caller(database, sig, Role.MEMBER, "UMEMBER")
+    return CalendarGroup(database, clock, sig)
 
 
-def a_worker(database, clock, client, carriers, name="first"):
+def make_worker(database, clock, client, carriers, name="first"):
     return OutboxWorker(
         db=database,
         clock=clock,

@@ -25,7 +25,7 @@ def empty_lines():
 
 def endless_word():
     """Return a Word file of 100 kB with four million paragraphs."""
-    sample, pack = fuzz_targets.packed(
+    sample, pack = fuzz_targets.zipped_target(
         fuzz_targets.word_file(), fuzz_targets.MAIN, bytes
     )[:2]
     return pack(sample.replace("<w:body>", "<w:body>" + "<w:p/>" * 4_000_000).encode())

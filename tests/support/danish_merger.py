@@ -21,7 +21,7 @@ from storage.group import members as member_rows
 from templates.whitepaper.documents import build_draft
 
 from support import copies
-from support.exchange_files import give, take, the_corpus
+from support.exchange_files import export_json, import_json, load_corpus
 
 TEAM, CHANNEL, CHAIR = "T0PLAYGROUND", "CSIG", "UCHAIR"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
@@ -48,9 +48,9 @@ def clock():
     return NOW
 
 
-def the_file():
+def export_data():
     """Return the sample group with the five clusters in place of the merged one."""
-    value = json.loads(json.dumps(the_corpus()).replace('"cl-dk"', '"welfare-tech"'))
+    value = json.loads(json.dumps(load_corpus()).replace('"cl-dk"', '"welfare-tech"'))
     (model,) = (c for c in value["clusters"] if c["id"] == "welfare-tech")
     value["clusters"].remove(model)
     for key, (name, _) in CLUSTERS.items():
@@ -63,7 +63,7 @@ def the_file():
         present = meeting["attendance"]["present"]
         if "welfare-tech" in present:
             present += sorted(set(CLUSTERS) - {"welfare-tech"})
-    _give_work(value["action_items"])
+    _assign_actions(value["action_items"])
     value["members"] = [
         {
             "id": f"voice-{key}",
@@ -77,7 +77,7 @@ def the_file():
     return value
 
 
-def _give_work(actions):
+def _assign_actions(actions):
     """Add two open actions, each owned by one cluster and supported by another."""
     owned = [a for a in actions if a["owner"] == "welfare-tech"]
     first, second = owned[0], owned[-1]
@@ -89,12 +89,12 @@ def _give_work(actions):
 
 def prepare(database):
     """Import the group, give it a channel and a chair, and return the chair."""
-    copies.filled(database, "five Danish clusters", lambda: _fill(database))
+    copies.populate_cached(database, "five Danish clusters", lambda: _fill(database))
     return chair(database)
 
 
 def _fill(database):
-    report = take(database, the_file())
+    report = import_json(database, export_data())
     with database.begin() as session:
         sig = sigs.bind(session, report.sig.id, team_id=TEAM, channel_id=CHANNEL)
         person = member_rows.add_person(session, Person(team_id=TEAM, user_id=CHAIR))
@@ -111,14 +111,14 @@ def chair(database):
     return members.find(database, origin)
 
 
-def ids(database, sig_id):
+def cluster_ids_by_key(database, sig_id):
     """Return the group's cluster ids by key."""
     with database.read() as session:
         return {c.key: c.id for c in clusters.clusters(session, sig_id)}
 
 
-def the_plan(database, caller, **changes):
-    by_key = ids(database, caller.sig.id)
+def make_plan(database, caller, **changes):
+    by_key = cluster_ids_by_key(database, caller.sig.id)
     values = {
         "kind": SuccessionKind.MERGER,
         "predecessors": tuple(by_key[key] for key in CLUSTERS),
@@ -131,28 +131,29 @@ def the_plan(database, caller, **changes):
 
 def merge(database, caller, nonce="nonce", **changes):
     """Preview and confirm the merger, and return it."""
-    plan = the_plan(database, caller, **changes)
+    plan = make_plan(database, caller, **changes)
     preview = mergers.preview(database, clock, caller=caller, plan=plan)
     return mergers.commit(
         database, clock, caller=caller, plan=plan, nonce=nonce, digest=preview.digest
     )
 
 
-def paper(database, sig_id):
+def draft_paper(database, sig_id):
     """Return a draft of the paper, generated for a fixed date."""
     return build_draft(snapshot_for_operator(database, sig_id), as_of=AS_OF)
 
 
-def known(database, caller):
+def clusters_by_key(database, caller):
     with database.read() as session:
         stored = clusters.clusters(session, caller.sig.id)
     return {c.key: c for c in stored}
 
 
-def votes(database, caller):
+def voting_keys(database, caller):
     """Return the keys of the clusters that have a vote."""
     by_id = {
-        cluster_id: key for key, cluster_id in ids(database, caller.sig.id).items()
+        cluster_id: key
+        for key, cluster_id in cluster_ids_by_key(database, caller.sig.id).items()
     }
     with database.read() as session:
         return {
@@ -161,25 +162,25 @@ def votes(database, caller):
         }
 
 
-def action(database, caller, key):
+def get_action(database, caller, key):
     with database.read() as session:
         items = actions.all_actions(session, caller.sig.id)
     return next(a for a in items if a.key == key)
 
 
-def everything(database, caller, folder):
+def snapshot(database, caller, folder):
     """Return the group's export and its paper, i.e. all user-visible state."""
-    value = give(database, folder, sig_id=caller.sig.id)
+    value = export_json(database, folder, sig_id=caller.sig.id)
     with database.read() as session:
         profiles = clusters.clusters(session, caller.sig.id)
     unversioned = [replace(c, version=0) for c in profiles]
-    return value, unversioned, paper(database, caller.sig.id).markdown
+    return value, unversioned, draft_paper(database, caller.sig.id).markdown
 
 
 def undo(database, caller, merger):
     return mergers.undo(database, clock, caller=caller, succession_id=merger.id)
 
 
-def new_id(database, caller):
+def successor_id(database, caller):
     """Return the id of the merged cluster."""
-    return ids(database, caller.sig.id)["danish-life-science-cluster"]
+    return cluster_ids_by_key(database, caller.sig.id)["danish-life-science-cluster"]

@@ -48,7 +48,7 @@ no later than Friday | 2027-02-12
 due Fri | 2027-02-12
 until Thurs | 2027-02-11
 """
-COUNTED = """
+RELATIVE = """
 today | 2027-02-10
 tonight | 2027-02-10
 by the end of the day | 2027-02-10
@@ -88,7 +88,7 @@ in 999 months | no day
 in a few days | none
 soon | none
 """
-WRITTEN = """
+ABSOLUTE = """
 3 December | 2027-12-03
 by 3 December | 2027-12-03
 by the 3rd of December | 2027-12-03
@@ -234,7 +234,7 @@ noon on Friday | 2027-02-12
 3 December, 14:00 CET | 2027-12-03
 """
 # Daylight saving changes, and time zones where the date differs.
-ELSEWHERE = [
+EDGE_CASES = [
     # Half an hour before midnight in winter time, and after it in summer time.
     (BRUSSELS, "2027-03-27T22:30", "today | 2027-03-27"),
     (BRUSSELS, "2027-03-27T22:30", "tomorrow | 2027-03-28"),
@@ -318,7 +318,7 @@ ELSEWHERE = [
 ]
 
 # An input line, its title if different, and the expected date.
-FOUND = """
+IN_SENTENCES = """
 send the figures by 3 December | send the figures | 2027-12-03
 send the figures in two weeks | send the figures | 2027-02-24
 send the figures next Friday | send the figures | ? 2027-02-12 2027-02-19
@@ -365,8 +365,8 @@ def table(text, zone=BRUSSELS, now=WEDNESDAY):
 ALL = [
     *(
         row
-        for text in (DAYS_OF_THE_WEEK, COUNTED, WRITTEN, PERIODS, NO_DATES)
+        for text in (DAYS_OF_THE_WEEK, RELATIVE, ABSOLUTE, PERIODS, NO_DATES)
         for row in table(text)
     ),
-    *(row for zone, now, line in ELSEWHERE for row in table(line, zone, now)),
+    *(row for zone, now, line in EDGE_CASES for row in table(line, zone, now)),
 ]

@@ -31,15 +31,15 @@ from storage.tables import MeetingRow, OutboxRow, PracticeRevisionRow
 from templates.common.messages import Post
 
 from support.factories import NOW
-from who_may.meeting_doings import a_draft
+from who_may.meeting_doings import make_notes_draft
 from who_may.scene import TODAY, Scene
 
 # A channel without a group, where the bot posts its welcome.
-FREE = "CFREE"
-Say = Callable[[Scene], OutboxMessage]
+FREE_CHANNEL = "CFREE"
+MessageFactory = Callable[[Scene], OutboxMessage]
 
 
-def _of(kind, subject, *, to="author", key="a:b:r1:c") -> Say:
+def _message(kind, subject, *, to="author", key="a:b:r1:c") -> MessageFactory:
     """Return a factory for a message to a person about a record of the scene."""
 
     def build(scene: Scene) -> OutboxMessage:
@@ -56,19 +56,19 @@ def _of(kind, subject, *, to="author", key="a:b:r1:c") -> Say:
     return build
 
 
-def _group(scene: Scene) -> int:
+def _group_id(scene: Scene) -> int:
     return scene.sig.id
 
 
-def _review(scene: Scene) -> int:
+def _review_id(scene: Scene) -> int:
     return scene.ids.review_of[scene.account("reviewer")]
 
 
-def _asked(scene: Scene) -> int:
+def _introduction_id(scene: Scene) -> int:
     return scene.ids.introduction_of[scene.account("member")]
 
 
-def _held(name: str) -> Callable[[Scene], int]:
+def _meeting_id(name: str) -> Callable[[Scene], int]:
     def find(scene: Scene) -> int:
         with scene.database.read() as session:
             number = getattr(scene.ids, name)
@@ -77,19 +77,19 @@ def _held(name: str) -> Callable[[Scene], int]:
     return find
 
 
-def _note(scene: Scene) -> int:
+def _note_id(scene: Scene) -> int:
     return scene.ids.minutes_note_of[scene.account("chair")]
 
 
-def _file(scene: Scene) -> str:
+def _ics_key(scene: Scene) -> str:
     return f"meeting:{scene.ids.coming_id}:ics:0:{scene.account('member')}:"
 
 
-def _proposed(version: int) -> Callable[[Scene], str]:
+def _proposal_key(version: int) -> Callable[[Scene], str]:
     return lambda scene: f"proposal:{scene.sig.id}:v{version}:1"
 
 
-def _last_day(scene: Scene) -> str:
+def _expiry_key(scene: Scene) -> str:
     last = TODAY + timedelta(days=90)
     return f"external:{scene.sig.id}:{scene.ids.guest}:{last}:1"
 
@@ -100,11 +100,11 @@ def _any_row(scene: Scene) -> int:
         return session.exec(query.order_by(OutboxRow.id)).first()
 
 
-def _answered(scene: Scene) -> str:
+def _rsvp_key(scene: Scene) -> str:
     return f"meeting:{scene.ids.coming_id}:meeting_announced:0:channel:answers:1"
 
 
-def _before(scene: Scene) -> str:
+def _reminder_key(scene: Scene) -> str:
     """Return the key of the RSVP reminder."""
     with scene.database.read() as session:
         _, meeting = meetings.find_by_id(session, scene.ids.coming_id)
@@ -123,17 +123,17 @@ def _without_minutes(scene: Scene) -> OutboxMessage:
 
 
 def _without_link(scene: Scene) -> int:
-    meeting_id = _held("unattended")(scene)
+    meeting_id = _meeting_id("unattended")(scene)
     with scene.database.begin() as session:
         update_rows(session, MeetingRow, {"join_url": ""}, id=meeting_id)
     return meeting_id
 
 
-def _forwarded(scene: Scene) -> str:
-    return f"notes:{a_draft(scene).token}:{scene.callers['chair'].person.id}"
+def _notes_key(scene: Scene) -> str:
+    return f"notes:{make_notes_draft(scene).token}:{scene.callers['chair'].person.id}"
 
 
-def _to_do(kind: MessageKind) -> Say:
+def _action_reminder(kind: MessageKind) -> MessageFactory:
     """Return a factory for a reminder of the member's action that is due today."""
 
     def build(scene: Scene) -> OutboxMessage:
@@ -154,7 +154,7 @@ def _to_do(kind: MessageKind) -> Say:
                 for member in members.roster(session, sig.id)
                 if member.person.id == person_id
             )
-        *_, due = action_rules.reminders(tasks[0], reader, sig)
+        *_, due = action_rules.plan_reminders(tasks[0], reader, sig)
         return OutboxMessage(
             key=due.key,
             kind=kind,
@@ -167,19 +167,19 @@ def _to_do(kind: MessageKind) -> Say:
     return build
 
 
-def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
+def _change_notice(kind: MessageKind, name: str, sequence: int) -> MessageFactory:
     """Return a factory for a notice about a meeting changed that many times."""
 
     def build(scene: Scene) -> str:
         return f"meeting:{getattr(scene.ids, name)}:{kind}:{sequence}:channel"
 
-    return _of(kind, name, to="channel", key=build)
+    return _message(kind, name, to="channel", key=build)
 
 
 def _question(scene: Scene) -> OutboxMessage:
     """Return the weekly question to an author about what an idea is missing."""
     person = scene.callers["author"].person
-    build = _of(
+    build = _message(
         K.PRACTICE_PERMISSION, "idea", key=f"practice:{scene.ids.idea}:permission"
     )
     with scene.database.begin() as session:
@@ -199,147 +199,171 @@ def _question(scene: Scene) -> OutboxMessage:
 
 def _backup_failed(scene: Scene) -> OutboxMessage:
     with scene.database.begin() as session:
-        heartbeat.note_backup(session, NOW, error="The folder is read-only.")
-    return _of(K.BACKUP_FAILED, _any_row, to="chair")(scene)
+        heartbeat.record_backup(session, NOW, error="The folder is read-only.")
+    return _message(K.BACKUP_FAILED, _any_row, to="chair")(scene)
 
 
 K = MessageKind
-_MESSAGES: dict[MessageKind, Say] = {
-    K.PRACTICE_SUBMITTED: _of(K.PRACTICE_SUBMITTED, "waiting", to="channel"),
-    K.PRACTICE_REFRESH: _of(K.PRACTICE_REFRESH, "accepted", to="channel"),
-    K.PRACTICE_ACCEPTED: _of(K.PRACTICE_ACCEPTED, "accepted"),
-    K.PRACTICE_TAKEN_UP: _of(K.PRACTICE_TAKEN_UP, "taken_up"),
-    K.PRACTICE_CHANGES: _of(K.PRACTICE_CHANGES, "sent_back"),
-    K.PRACTICE_NUDGE: _of(K.PRACTICE_NUDGE, "sent_back"),
-    K.PRACTICE_EDITED: _of(K.PRACTICE_EDITED, "edited"),
-    K.PRACTICE_REJECTED: _of(K.PRACTICE_REJECTED, "rejected"),
-    K.PRACTICE_WITHDRAWN: _of(K.PRACTICE_WITHDRAWN, "withdrawn"),
-    K.PRACTICE_PUBLISHED: _of(K.PRACTICE_PUBLISHED, "published"),
-    K.PRACTICE_SUPERSEDED: _of(K.PRACTICE_SUPERSEDED, "replaced"),
+_MESSAGES: dict[MessageKind, MessageFactory] = {
+    K.PRACTICE_SUBMITTED: _message(K.PRACTICE_SUBMITTED, "waiting", to="channel"),
+    K.PRACTICE_REFRESH: _message(K.PRACTICE_REFRESH, "accepted", to="channel"),
+    K.PRACTICE_ACCEPTED: _message(K.PRACTICE_ACCEPTED, "accepted"),
+    K.PRACTICE_TAKEN_UP: _message(K.PRACTICE_TAKEN_UP, "taken_up"),
+    K.PRACTICE_CHANGES: _message(K.PRACTICE_CHANGES, "sent_back"),
+    K.PRACTICE_NUDGE: _message(K.PRACTICE_NUDGE, "sent_back"),
+    K.PRACTICE_EDITED: _message(K.PRACTICE_EDITED, "edited"),
+    K.PRACTICE_REJECTED: _message(K.PRACTICE_REJECTED, "rejected"),
+    K.PRACTICE_WITHDRAWN: _message(K.PRACTICE_WITHDRAWN, "withdrawn"),
+    K.PRACTICE_PUBLISHED: _message(K.PRACTICE_PUBLISHED, "published"),
+    K.PRACTICE_SUPERSEDED: _message(K.PRACTICE_SUPERSEDED, "replaced"),
     K.PRACTICE_QUESTION: _question,
-    K.PRACTICE_PERMISSION: _of(K.PRACTICE_PERMISSION, "idea"),
-    K.PRACTICE_IMPORTED: _of(K.PRACTICE_IMPORTED, "imported"),
-    K.REVIEW_ASKED: _of(K.REVIEW_ASKED, _review, to="reviewer"),
-    K.REVIEW_NUDGE: _of(K.REVIEW_NUDGE, _review, to="reviewer"),
-    K.REVIEW_OVER: _of(K.REVIEW_OVER, "review_over", to="reviewer"),
-    K.REVIEW_MISSING: _of(K.REVIEW_MISSING, "waiting", to="chair"),
-    K.REVIEW_ADVICE: _of(K.REVIEW_ADVICE, "waiting", to="chair"),
-    K.CLUSTER_PROPOSED: _of(
-        K.CLUSTER_PROPOSED, "proposal", to="secretariat", key=_proposed(1)
+    K.PRACTICE_PERMISSION: _message(K.PRACTICE_PERMISSION, "idea"),
+    K.PRACTICE_IMPORTED: _message(K.PRACTICE_IMPORTED, "imported"),
+    K.REVIEW_ASKED: _message(K.REVIEW_ASKED, _review_id, to="reviewer"),
+    K.REVIEW_NUDGE: _message(K.REVIEW_NUDGE, _review_id, to="reviewer"),
+    K.REVIEW_OVER: _message(K.REVIEW_OVER, "review_over", to="reviewer"),
+    K.REVIEW_MISSING: _message(K.REVIEW_MISSING, "waiting", to="chair"),
+    K.REVIEW_ADVICE: _message(K.REVIEW_ADVICE, "waiting", to="chair"),
+    K.CLUSTER_PROPOSED: _message(
+        K.CLUSTER_PROPOSED, "proposal", to="secretariat", key=_proposal_key(1)
     ),
-    K.CLUSTER_PROPOSAL_REFRESH: _of(
-        K.CLUSTER_PROPOSAL_REFRESH, "declined", to="secretariat", key=_proposed(1)
+    K.CLUSTER_PROPOSAL_REFRESH: _message(
+        K.CLUSTER_PROPOSAL_REFRESH, "declined", to="secretariat", key=_proposal_key(1)
     ),
-    K.CLUSTER_PROPOSAL_DECIDED: _of(
-        K.CLUSTER_PROPOSAL_DECIDED, "declined", to="latecomer", key=_proposed(1)
+    K.CLUSTER_PROPOSAL_DECIDED: _message(
+        K.CLUSTER_PROPOSAL_DECIDED, "declined", to="latecomer", key=_proposal_key(1)
     ),
-    K.EXTERNAL_INVITED: _of(K.EXTERNAL_INVITED, "guest", to="guest"),
-    K.EXTERNAL_ENDING: _of(K.EXTERNAL_ENDING, "guest", to="member", key=_last_day),
-    K.CHAIR_GONE: _of(K.CHAIR_GONE, "someone", to="secretariat"),
+    K.EXTERNAL_INVITED: _message(K.EXTERNAL_INVITED, "guest", to="guest"),
+    K.EXTERNAL_ENDING: _message(
+        K.EXTERNAL_ENDING, "guest", to="member", key=_expiry_key
+    ),
+    K.CHAIR_GONE: _message(K.CHAIR_GONE, "someone", to="secretariat"),
     K.BOT_GREETING: lambda _: OutboxMessage(
         key="greeting",
         kind=K.BOT_GREETING,
         sig_id=0,
         object_id=0,
-        recipient=FREE,
+        recipient=FREE_CHANNEL,
         due_at=NOW,
     ),
-    K.MEMBER_GREETING: _of(K.MEMBER_GREETING, _group, to="chair"),
-    K.GROUP_SET_UP: _of(K.GROUP_SET_UP, _group, to="channel"),
-    K.CHANNEL_ARCHIVED: _of(K.CHANNEL_ARCHIVED, _group, to="chair"),
-    K.CHANNEL_DELETED: _of(K.CHANNEL_DELETED, _group, to="chair"),
-    K.CHANNEL_LEFT: _of(K.CHANNEL_LEFT, _group, to="chair"),
-    K.CHANNEL_SHARED: _of(K.CHANNEL_SHARED, _group, to="chair"),
-    K.CHAIRS_CHANNEL_LOST: _of(K.CHAIRS_CHANNEL_LOST, _group, to="chair"),
-    K.INTRODUCTION_ASKED: _of(K.INTRODUCTION_ASKED, _asked, to="member"),
-    K.INTRODUCTION_ANSWERED: _of(K.INTRODUCTION_ANSWERED, _asked, to="member"),
-    K.INTRODUCTION: _of(K.INTRODUCTION, "agreed", to="member"),
-    K.INTRODUCTION_DIRECT: _of(K.INTRODUCTION_DIRECT, "agreed", to="member"),
-    K.CLUSTERS_CHANGED: _of(K.CLUSTERS_CHANGED, "succession", to="channel"),
-    K.CLUSTERS_RESTORED: _of(K.CLUSTERS_RESTORED, "succession", to="channel"),
-    K.MEETING_STARTED: _of(K.MEETING_STARTED, _held("running"), to="channel"),
-    K.MEETING_CLOSED: _of(K.MEETING_CLOSED, _held("circulated_meeting"), to="channel"),
-    K.MEETING_ENDED: _of(K.MEETING_ENDED, _held("circulated_meeting"), to="channel"),
-    K.MEETING_NOTE: _of(K.MEETING_NOTE, _note, to="channel"),
-    K.MEETING_NOTE_REFRESH: _of(K.MEETING_NOTE_REFRESH, _note, to="channel"),
-    K.DECISION_RECORDED: _of(K.DECISION_RECORDED, "decision_open_id", to="channel"),
-    K.DECISION_REFRESH: _of(K.DECISION_REFRESH, "decision_first_id", to="channel"),
-    K.DECISION_DECIDED: _of(K.DECISION_DECIDED, "decision_first_id", to="channel"),
-    K.ACTION_RECORDED: _of(K.ACTION_RECORDED, "action", to="channel"),
-    K.ACTION_REFRESH: _of(K.ACTION_REFRESH, "action", to="channel"),
-    K.ACTION_CHANGED: _of(
+    K.MEMBER_GREETING: _message(K.MEMBER_GREETING, _group_id, to="chair"),
+    K.GROUP_SET_UP: _message(K.GROUP_SET_UP, _group_id, to="channel"),
+    K.CHANNEL_ARCHIVED: _message(K.CHANNEL_ARCHIVED, _group_id, to="chair"),
+    K.CHANNEL_DELETED: _message(K.CHANNEL_DELETED, _group_id, to="chair"),
+    K.CHANNEL_LEFT: _message(K.CHANNEL_LEFT, _group_id, to="chair"),
+    K.CHANNEL_SHARED: _message(K.CHANNEL_SHARED, _group_id, to="chair"),
+    K.CHAIRS_CHANNEL_LOST: _message(K.CHAIRS_CHANNEL_LOST, _group_id, to="chair"),
+    K.INTRODUCTION_ASKED: _message(K.INTRODUCTION_ASKED, _introduction_id, to="member"),
+    K.INTRODUCTION_ANSWERED: _message(
+        K.INTRODUCTION_ANSWERED, _introduction_id, to="member"
+    ),
+    K.INTRODUCTION: _message(K.INTRODUCTION, "agreed", to="member"),
+    K.INTRODUCTION_DIRECT: _message(K.INTRODUCTION_DIRECT, "agreed", to="member"),
+    K.CLUSTERS_CHANGED: _message(K.CLUSTERS_CHANGED, "succession", to="channel"),
+    K.CLUSTERS_RESTORED: _message(K.CLUSTERS_RESTORED, "succession", to="channel"),
+    K.MEETING_STARTED: _message(
+        K.MEETING_STARTED, _meeting_id("running"), to="channel"
+    ),
+    K.MEETING_CLOSED: _message(
+        K.MEETING_CLOSED, _meeting_id("circulated_meeting"), to="channel"
+    ),
+    K.MEETING_ENDED: _message(
+        K.MEETING_ENDED, _meeting_id("circulated_meeting"), to="channel"
+    ),
+    K.MEETING_NOTE: _message(K.MEETING_NOTE, _note_id, to="channel"),
+    K.MEETING_NOTE_REFRESH: _message(K.MEETING_NOTE_REFRESH, _note_id, to="channel"),
+    K.DECISION_RECORDED: _message(
+        K.DECISION_RECORDED, "decision_open_id", to="channel"
+    ),
+    K.DECISION_REFRESH: _message(K.DECISION_REFRESH, "decision_first_id", to="channel"),
+    K.DECISION_DECIDED: _message(K.DECISION_DECIDED, "decision_first_id", to="channel"),
+    K.ACTION_RECORDED: _message(K.ACTION_RECORDED, "action", to="channel"),
+    K.ACTION_REFRESH: _message(K.ACTION_REFRESH, "action", to="channel"),
+    K.ACTION_CHANGED: _message(
         K.ACTION_CHANGED, "action_open_id", key="action:1:moved:v1:UAUTHOR"
     ),
-    K.ACTIONS_CARRIED: _of(K.ACTIONS_CARRIED, _held("circulated_meeting"), to="chair"),
-    K.ACTIONS_TO_ASSIGN: _of(K.ACTIONS_TO_ASSIGN, _group, to="chair"),
-    K.ACTION_REMINDER: _to_do(K.ACTION_REMINDER),
-    K.ACTION_REMINDER_REFRESH: _to_do(K.ACTION_REMINDER_REFRESH),
-    K.ACTION_DIGEST: _of(K.ACTION_DIGEST, "someone", to="member"),
-    K.ACTION_DIGEST_REFRESH: _of(K.ACTION_DIGEST_REFRESH, "someone", to="member"),
-    K.MINUTES_CIRCULATED: _of(
+    K.ACTIONS_CARRIED: _message(
+        K.ACTIONS_CARRIED, _meeting_id("circulated_meeting"), to="chair"
+    ),
+    K.ACTIONS_TO_ASSIGN: _message(K.ACTIONS_TO_ASSIGN, _group_id, to="chair"),
+    K.ACTION_REMINDER: _action_reminder(K.ACTION_REMINDER),
+    K.ACTION_REMINDER_REFRESH: _action_reminder(K.ACTION_REMINDER_REFRESH),
+    K.ACTION_DIGEST: _message(K.ACTION_DIGEST, "someone", to="member"),
+    K.ACTION_DIGEST_REFRESH: _message(K.ACTION_DIGEST_REFRESH, "someone", to="member"),
+    K.MINUTES_CIRCULATED: _message(
         K.MINUTES_CIRCULATED,
-        _held("circulated_meeting"),
+        _meeting_id("circulated_meeting"),
         to="channel",
         key="minutes:1:r2:circulated",
     ),
-    K.MINUTES_REFRESH: _of(
+    K.MINUTES_REFRESH: _message(
         K.MINUTES_REFRESH,
-        _held("circulated_meeting"),
+        _meeting_id("circulated_meeting"),
         to="channel",
         key="minutes:1:r2:circulated:3",
     ),
-    K.MEETING_ANSWERS: _of(K.MEETING_ANSWERS, "coming_id", to="channel", key=_answered),
-    K.AGENDA_PROPOSED: _of(K.AGENDA_PROPOSED, "coming_id", to="chair"),
-    K.MINUTES_CORRECTION: _of(K.MINUTES_CORRECTION, "correction", to="chair"),
-    K.POLL_OPENED: _of(K.POLL_OPENED, "poll_open", to="channel"),
-    K.POLL_REFRESH: _of(K.POLL_REFRESH, "poll_open", to="channel"),
-    K.POLL_OVER: _of(K.POLL_OVER, "poll_decided", to="channel"),
-    K.POLL_REMINDER: _of(K.POLL_REMINDER, "poll_open", to="member"),
-    K.POLL_RESULT: _of(K.POLL_RESULT, "poll_closed", to="chair"),
-    K.POLL_RESULT_REFRESH: _of(K.POLL_RESULT_REFRESH, "poll_decided", to="chair"),
-    K.POLL_ZONE: _of(K.POLL_ZONE, "poll_open"),
-    K.CALL_OPENED: _of(K.CALL_OPENED, "call_open", to="channel"),
-    K.CALL_REFRESH: _of(K.CALL_REFRESH, "call_open", to="channel"),
-    K.CALL_ASKED: _of(K.CALL_ASKED, "call_open", to="member"),
-    K.CALL_REMINDER: _of(K.CALL_REMINDER, "call_open", to="member"),
-    K.CALL_OVER: _of(K.CALL_OVER, "call_over", to="channel"),
-    K.CALL_RESULT: _of(K.CALL_RESULT, "call_over", to="channel"),
-    K.EDITION_WITHDRAWN: _of(K.EDITION_WITHDRAWN, "edition_id", to="channel"),
-    K.ROUND_OPENED: _of(K.ROUND_OPENED, "advice_asked_id", to="channel"),
-    K.ROUND_REMINDER: _of(K.ROUND_REMINDER, "advice_asked_id", to="channel"),
-    K.ROUND_ENDED: _of(K.ROUND_ENDED, "advice_asked_id", to="channel"),
-    K.ROUND_DISPUTED: _of(K.ROUND_DISPUTED, "advice_asked_id", to="channel"),
-    K.RECOMMENDATION_RULED: _of(K.RECOMMENDATION_RULED, "advice_id", to="channel"),
-    K.RECOMMENDATION_PROPOSED: _of(K.RECOMMENDATION_PROPOSED, "advice_id", to="chair"),
-    K.COMMENTS_OPENED: _of(K.COMMENTS_OPENED, "window", to="channel"),
-    K.COMMENTS_REMINDER: _of(K.COMMENTS_REMINDER, "window", to="channel"),
-    K.COMMENT_ANSWERED: _of(K.COMMENT_ANSWERED, "comment_answered"),
-    K.MEETING_ANNOUNCED: _changed(K.MEETING_ANNOUNCED, "coming_id", 0),
-    K.MEETING_MOVED: _changed(K.MEETING_MOVED, "moved_id", 1),
-    K.MEETING_OVERTAKEN: _of(
+    K.MEETING_ANSWERS: _message(
+        K.MEETING_ANSWERS, "coming_id", to="channel", key=_rsvp_key
+    ),
+    K.AGENDA_PROPOSED: _message(K.AGENDA_PROPOSED, "coming_id", to="chair"),
+    K.MINUTES_CORRECTION: _message(K.MINUTES_CORRECTION, "correction", to="chair"),
+    K.POLL_OPENED: _message(K.POLL_OPENED, "poll_open", to="channel"),
+    K.POLL_REFRESH: _message(K.POLL_REFRESH, "poll_open", to="channel"),
+    K.POLL_OVER: _message(K.POLL_OVER, "poll_decided", to="channel"),
+    K.POLL_REMINDER: _message(K.POLL_REMINDER, "poll_open", to="member"),
+    K.POLL_RESULT: _message(K.POLL_RESULT, "poll_closed", to="chair"),
+    K.POLL_RESULT_REFRESH: _message(K.POLL_RESULT_REFRESH, "poll_decided", to="chair"),
+    K.POLL_ZONE: _message(K.POLL_ZONE, "poll_open"),
+    K.CALL_OPENED: _message(K.CALL_OPENED, "call_open", to="channel"),
+    K.CALL_REFRESH: _message(K.CALL_REFRESH, "call_open", to="channel"),
+    K.CALL_ASKED: _message(K.CALL_ASKED, "call_open", to="member"),
+    K.CALL_REMINDER: _message(K.CALL_REMINDER, "call_open", to="member"),
+    K.CALL_OVER: _message(K.CALL_OVER, "call_over", to="channel"),
+    K.CALL_RESULT: _message(K.CALL_RESULT, "call_over", to="channel"),
+    K.EDITION_WITHDRAWN: _message(K.EDITION_WITHDRAWN, "edition_id", to="channel"),
+    K.ROUND_OPENED: _message(K.ROUND_OPENED, "advice_asked_id", to="channel"),
+    K.ROUND_REMINDER: _message(K.ROUND_REMINDER, "advice_asked_id", to="channel"),
+    K.ROUND_ENDED: _message(K.ROUND_ENDED, "advice_asked_id", to="channel"),
+    K.ROUND_DISPUTED: _message(K.ROUND_DISPUTED, "advice_asked_id", to="channel"),
+    K.RECOMMENDATION_RULED: _message(K.RECOMMENDATION_RULED, "advice_id", to="channel"),
+    K.RECOMMENDATION_PROPOSED: _message(
+        K.RECOMMENDATION_PROPOSED, "advice_id", to="chair"
+    ),
+    K.COMMENTS_OPENED: _message(K.COMMENTS_OPENED, "window", to="channel"),
+    K.COMMENTS_REMINDER: _message(K.COMMENTS_REMINDER, "window", to="channel"),
+    K.COMMENT_ANSWERED: _message(K.COMMENT_ANSWERED, "comment_answered"),
+    K.MEETING_ANNOUNCED: _change_notice(K.MEETING_ANNOUNCED, "coming_id", 0),
+    K.MEETING_MOVED: _change_notice(K.MEETING_MOVED, "moved_id", 1),
+    K.MEETING_OVERTAKEN: _message(
         K.MEETING_OVERTAKEN, "moved_id", to="channel", key="a:overtaken:1"
     ),
-    K.MEETING_CHANGED: _changed(K.MEETING_CHANGED, "changed_id", 1),
-    K.MEETING_CANCELLED: _changed(K.MEETING_CANCELLED, "off_id", 1),
-    K.MEETING_REOPENED: _changed(K.MEETING_REOPENED, "reopened_id", 2),
-    K.MEETING_HOLIDAY: _of(K.MEETING_HOLIDAY, "on_holiday_id", to="chair"),
-    K.SERIES_ANNOUNCED: _of(K.SERIES_ANNOUNCED, "series", to="channel"),
-    K.SERIES_ENDED: _of(K.SERIES_ENDED, "series_ended", to="channel"),
-    K.MEETING_FILE_NOTE: _of(K.MEETING_FILE_NOTE, "coming_id", to="member", key=_file),
-    K.MEETING_REMINDER: _of(K.MEETING_REMINDER, "coming_id", to="channel", key=_before),
+    K.MEETING_CHANGED: _change_notice(K.MEETING_CHANGED, "changed_id", 1),
+    K.MEETING_CANCELLED: _change_notice(K.MEETING_CANCELLED, "off_id", 1),
+    K.MEETING_REOPENED: _change_notice(K.MEETING_REOPENED, "reopened_id", 2),
+    K.MEETING_HOLIDAY: _message(K.MEETING_HOLIDAY, "on_holiday_id", to="chair"),
+    K.SERIES_ANNOUNCED: _message(K.SERIES_ANNOUNCED, "series", to="channel"),
+    K.SERIES_ENDED: _message(K.SERIES_ENDED, "series_ended", to="channel"),
+    K.MEETING_FILE_NOTE: _message(
+        K.MEETING_FILE_NOTE, "coming_id", to="member", key=_ics_key
+    ),
+    K.MEETING_REMINDER: _message(
+        K.MEETING_REMINDER, "coming_id", to="channel", key=_reminder_key
+    ),
     K.MINUTES_MISSING: _without_minutes,
-    K.MEETING_LINK_MISSING: _of(K.MEETING_LINK_MISSING, _without_link, to="chair"),
-    K.NOTES_FORWARDED: _of(K.NOTES_FORWARDED, "someone", to="chair", key=_forwarded),
-    K.ACTIONS_ASSIGNED: _to_do(K.ACTIONS_ASSIGNED),
-    K.PRACTICE_PROPOSAL: lambda scene: _of(
+    K.MEETING_LINK_MISSING: _message(K.MEETING_LINK_MISSING, _without_link, to="chair"),
+    K.NOTES_FORWARDED: _message(
+        K.NOTES_FORWARDED, "someone", to="chair", key=_notes_key
+    ),
+    K.ACTIONS_ASSIGNED: _action_reminder(K.ACTIONS_ASSIGNED),
+    K.PRACTICE_PROPOSAL: lambda scene: _message(
         K.PRACTICE_PROPOSAL, "comment_answered", key=f"practice:{scene.ids.accepted}:"
     )(scene),
-    K.MEETING_NUDGE: _of(K.MEETING_NUDGE, "moved_id", to="member"),
-    K.ABSENCE: _of(K.ABSENCE, _any_row, to="chair", key="absence:1:1790000000"),
-    K.DRAFT_INTERRUPTED: _of(K.DRAFT_INTERRUPTED, _any_row, to="channel"),
+    K.MEETING_NUDGE: _message(K.MEETING_NUDGE, "moved_id", to="member"),
+    K.ABSENCE: _message(K.ABSENCE, _any_row, to="chair", key="absence:1:1790000000"),
+    K.DRAFT_INTERRUPTED: _message(K.DRAFT_INTERRUPTED, _any_row, to="channel"),
     K.BACKUP_FAILED: _backup_failed,
-    K.RETENTION: _of(K.RETENTION, _any_row, to="chair"),
-    K.DELIVERY_FAILED: _of(K.DELIVERY_FAILED, _any_row, to="chair"),
+    K.RETENTION: _message(K.RETENTION, _any_row, to="chair"),
+    K.DELIVERY_FAILED: _message(K.DELIVERY_FAILED, _any_row, to="chair"),
 }
 _WITHOUT_CHANNEL = {K.CHANNEL_ARCHIVED, K.CHANNEL_DELETED, K.CHANNEL_LEFT}
 
@@ -351,7 +375,7 @@ def covered() -> set[MessageKind]:
 
 def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
     """Yield each kind of message with its post, as rendered by the worker."""
-    tell_all(scene)
+    mark_all_sent(scene)
     for kind, build in _MESSAGES.items():
         with scene.database.begin() as session:
             state = SigState.ARCHIVED if kind in _WITHOUT_CHANNEL else SigState.ACTIVE
@@ -367,7 +391,7 @@ def posts(scene: Scene) -> Iterator[tuple[OutboxMessage, Post]]:
         yield message, post
 
 
-def tell_all(scene: Scene) -> None:
+def mark_all_sent(scene: Scene) -> None:
     """Mark all pending messages as sent in the database."""
     with scene.database.begin() as session:
         for row in session.exec(select(OutboxRow)):

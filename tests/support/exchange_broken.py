@@ -3,7 +3,7 @@
 import re
 
 
-def change(path, value):
+def set_value(path, value):
     def apply(corpus):
         *parents, last = path
         target = corpus
@@ -14,165 +14,165 @@ def change(path, value):
     return apply
 
 
-def repeat(name):
+def duplicate_first(name):
     return lambda corpus: corpus[name].append(dict(corpus[name][0]))
 
 
 BROKEN = {
     "too long": (
-        change(["practices", 3, "title"], "x" * 120),
+        set_value(["practices", 3, "title"], "x" * 120),
         ["practices[3] P-04: title: That's 120 characters; the limit is 100."],
     ),
     "empty after normalising": (
-        change(["practices", 3, "title"], "\u200b \u2060"),
+        set_value(["practices", 3, "title"], "\u200b \u2060"),
         ["practices[3] P-04: title: Please enter a title."],
     ),
     "number for text": (
-        change(["practices", 3, "summary"], 7),
+        set_value(["practices", 3, "summary"], 7),
         ["practices[3] P-04: summary: This must be text in quotes."],
     ),
     "text for a number": (
-        change(["practices", 3, "trl"], "9"),
+        set_value(["practices", 3, "trl"], "9"),
         ["practices[3] P-04: trl: This must be a whole number."],
     ),
     "true for a number": (
-        change(["practices", 3, "trl"], value=True),
+        set_value(["practices", 3, "trl"], value=True),
         ["practices[3] P-04: trl: This must be a whole number."],
     ),
     "number too large": (
-        change(["clusters", 0, "members_total"], 10**30),
+        set_value(["clusters", 0, "members_total"], 10**30),
         ["clusters[0] cl-ee: members_total: Enter a number from 0 to 2147483647."],
     ),
     "unknown theme": (
-        change(["practices", 3, "themes"], ["alchemy"]),
+        set_value(["practices", 3, "themes"], ["alchemy"]),
         ["practices[3] P-04: themes: Unknown reference: alchemy."],
     ),
     "unknown cluster": (
-        change(["practices", 3, "cluster"], "cl-xx"),
+        set_value(["practices", 3, "cluster"], "cl-xx"),
         ["practices[3] P-04: cluster: Unknown reference: cl-xx."],
     ),
     "unknown country": (
-        change(["practices", 3, "country"], "EL"),
+        set_value(["practices", 3, "country"], "EL"),
         ["practices[3] P-04: country: I don't recognise this country code"],
     ),
     "unknown source": (
-        change(["practices", 3, "provenance", 0, "source"], "S99"),
+        set_value(["practices", 3, "provenance", 0, "source"], "S99"),
         ["practices[3] P-04: provenance[0].source: Unknown reference: S99."],
     ),
     "unknown meeting": (
-        change(["action_items", 0, "meeting"], "M-2021-99"),
+        set_value(["action_items", 0, "meeting"], "M-2021-99"),
         ["action_items[0] A-2021-01: meeting: Unknown reference: M-2021-99."],
     ),
     "unknown owner": (
-        change(["action_items", 0, "owner"], "nobody"),
+        set_value(["action_items", 0, "owner"], "nobody"),
         ["action_items[0] A-2021-01: owner: Unknown reference: nobody."],
     ),
     "unknown practice": (
-        change(["recommendations", 0, "evidence_practices", 1], "P-99"),
+        set_value(["recommendations", 0, "evidence_practices", 1], "P-99"),
         ["recommendations[0] R-01: evidence_practices: Unknown reference: P-99."],
     ),
     "unknown decision": (
-        change(["recommendations", 0, "decision"], "D-1"),
+        set_value(["recommendations", 0, "decision"], "D-1"),
         ["recommendations[0] R-01: decision: Unknown reference: D-1."],
     ),
     "unknown presenter": (
-        change(["meetings", 1, "agenda", 0, "presenter"], "nobody"),
+        set_value(["meetings", 1, "agenda", 0, "presenter"], "nobody"),
         ["meetings[1] M-2021-02: agenda[0].presenter: Unknown reference: nobody."],
     ),
     "unknown section owner": (
-        change(["white_paper", "sections", 0, "owner"], "nobody"),
+        set_value(["white_paper", "sections", 0, "owner"], "nobody"),
         ["white_paper.sections[0].owner: Unknown reference: nobody."],
     ),
     "impossible date": (
-        change(["action_items", 0, "due"], "2021-02-30"),
+        set_value(["action_items", 0, "due"], "2021-02-30"),
         ["action_items[0] A-2021-01: due: Enter a date such as 2021-03-15."],
     ),
     "impossible time": (
-        change(["meetings", 0, "starts_local"], "tomorrow"),
+        set_value(["meetings", 0, "starts_local"], "tomorrow"),
         ["meetings[0] M-2021-01: starts_local: Enter a local time such as"],
     ),
     "wrong utc": (
-        change(["meetings", 0, "starts_utc"], "2021-01-12T14:00Z"),
+        set_value(["meetings", 0, "starts_utc"], "2021-01-12T14:00Z"),
         ["meetings[0] M-2021-01: starts_utc: 2021-01-12T14:00 in Europe/Brussels is"],
     ),
     "unknown zone": (
-        change(["meetings", 0, "tz"], "Mars/Olympus"),
+        set_value(["meetings", 0, "tz"], "Mars/Olympus"),
         [
             "meetings[0] M-2021-01: tz: Enter a time zone such as Europe/Brussels.",
         ],
     ),
     "zone outside its folder": (
-        change(["clusters", 0, "tz"], "../../etc/passwd"),
+        set_value(["clusters", 0, "tz"], "../../etc/passwd"),
         ["clusters[0] cl-ee: tz: Enter a time zone such as Europe/Brussels."],
     ),
     "draft": (
-        change(["practices", 3, "status"], "draft"),
+        set_value(["practices", 3, "status"], "draft"),
         ["practices[3] P-04: status: Drafts are private"],
     ),
     "unknown status": (
-        change(["practices", 3, "status"], "great"),
+        set_value(["practices", 3, "status"], "great"),
         ["practices[3] P-04: status: Choose one of: draft, idea, submitted"],
     ),
     "no address": (
-        change(["practices", 3, "links"], ["javascript:alert(1)"]),
+        set_value(["practices", 3, "links"], ["javascript:alert(1)"]),
         ["practices[3] P-04: links: “javascript:alert(1)” isn't a web address"],
     ),
     "no identifier": (
-        change(["practices", 3, "id"], None),
+        set_value(["practices", 3, "id"], None),
         ["practices[3]: id: This is missing."],
     ),
     "odd identifier": (
-        change(["themes", 0, "id"], "a b/../c"),
+        set_value(["themes", 0, "id"], "a b/../c"),
         ["themes[0] a b/../c: id: Use up to 80 letters"],
     ),
     "no number": (
-        change(["action_items", 29, "id"], "A-final"),
+        set_value(["action_items", 29, "id"], "A-final"),
         ["action_items[29] A-final: id: The id must end in a number"],
     ),
     "same practice twice": (
-        repeat("practices"),
+        duplicate_first("practices"),
         [
             "practices[24] P-01: id: P-01 appears twice; the first is practices[0]",
         ],
     ),
     "same decision twice": (
-        change(["meetings", 1, "decisions", 0, "id"], "D-2021-01"),
+        set_value(["meetings", 1, "decisions", 0, "id"], "D-2021-01"),
         ["meetings[1] M-2021-02: decisions[0].id: D-2021-01 appears twice; the first"],
     ),
     "same number twice": (
-        change(["practices", 3, "id"], "P-005"),
+        set_value(["practices", 3, "id"], "P-005"),
         ["practices[4] P-05: id: The number 5 belongs to P-005."],
     ),
     "person like a cluster": (
-        change(["roles", 0, "id"], "cl-ee"),
+        set_value(["roles", 0, "id"], "cl-ee"),
         ["clusters[0] cl-ee: id: cl-ee appears twice; the first is roles[0] cl-ee."],
     ),
     "same section twice": (
-        change(["white_paper", "sections", 1, "key"], "title_page"),
+        set_value(["white_paper", "sections", 1, "key"], "title_page"),
         ["white_paper.sections: title_page appears twice."],
     ),
     "text with a mark": (
-        change(["white_paper", "sections", 2, "body_md"], "<!-- sig:end x -->"),
+        set_value(["white_paper", "sections", 2, "body_md"], "<!-- sig:end x -->"),
         ["white_paper.sections[2].body_md: One line looks like a section marker"],
     ),
     "text that cannot be stored": (
-        change(["white_paper", "sections", 2, "body_md"], "a\x00b"),
+        set_value(["white_paper", "sections", 2, "body_md"], "a\x00b"),
         ["white_paper.sections[2].body_md: This contains a character that can't"],
     ),
     "list for an object": (
-        change(["white_paper"], []),
+        set_value(["white_paper"], []),
         ["white_paper: This must be an object { ... }."],
     ),
     "object for a list": (
-        change(["practices"], {}),
+        set_value(["practices"], {}),
         ["practices: This must be a list [ ... ]."],
     ),
     "text for a record": (
-        change(["themes", 13], "ai"),
+        set_value(["themes", 13], "ai"),
         ["themes[13]: This must be an object { ... }."],
     ),
     "present and absent": (
-        change(["meetings", 0, "attendance", "absent"], ["cl-ee"]),
+        set_value(["meetings", 0, "attendance", "absent"], ["cl-ee"]),
         [
             (
                 "meetings[0] M-2021-01: attendance.absent: cl-ee is also listed "
@@ -181,7 +181,7 @@ BROKEN = {
         ],
     ),
     "account without workspace": (
-        change(["roles", 0, "slack_user_id"], "U1"),
+        set_value(["roles", 0, "slack_user_id"], "U1"),
         ["roles[0] chair: slack_user_id: This also requires slack_team_id."],
     ),
 }
@@ -199,17 +199,17 @@ CLUSTER, NETWORK, THEME, EXTERNAL, NEED, SIG = RECORDS
 HISTORY = "objectives_history"
 
 
-def broken(case):
+def _form_case(case):
     """Return a corruption of a group and the start of the expected error."""
     record, field, value, reason = case
     steps = [int(step) if step.isdigit() else step for step in field.split(".")]
     path = re.sub(r"\.(\d+)", r"[\1]", field)
     location = f"{record}.{path}" if record == SIG else f"{record}: {path}"
-    return change([*RECORDS[record], *steps], value), f"{location}: {reason}"
+    return set_value([*RECORDS[record], *steps], value), f"{location}: {reason}"
 
 
 # The group's activity records: each field with a value that its form rejects.
-_LIFE = {
+_FORM_FIELDS = {
     "acronym": (CLUSTER, "acronym", "x" * 31, "That's 31 characters; the limit is 30."),
     "city": (CLUSTER, "city", "x" * 81, "That's 81 characters; the limit is 80."),
     "script": (
@@ -346,4 +346,4 @@ _LIFE = {
     "need in print": (NEED, "may_print", 1, "This must be true or false."),
     "need state": (NEED, "state", "gone", "Choose one of: open, closed."),
 }
-BROKEN_LIFE = {name: broken(case) for name, case in _LIFE.items()}
+BROKEN_FORM_FIELDS = {name: _form_case(case) for name, case in _FORM_FIELDS.items()}

@@ -6,7 +6,7 @@ MEETING = "meetings[0] M-2021-01"
 ACTION = "action_items[30] A-2021-31"
 DECISION = "decisions[0] D-21"
 SERIES = "meeting_series[0] S-1"
-SECOND = "meeting_series[1] S-"
+SECOND_SERIES = "meeting_series[1] S-"
 MEMBER = "members[0] m-ee"
 PART_PATHS = {
     RECOMMENDATION: ["recommendations", 0],
@@ -15,7 +15,7 @@ PART_PATHS = {
     ACTION: ["action_items", 30],
     DECISION: ["decisions", 0],
     SERIES: ["meeting_series", 0],
-    SECOND: ["meeting_series", 1],
+    SECOND_SERIES: ["meeting_series", 1],
     MEMBER: ["members", 0],
 }
 _SUMMARY = "sections.2"
@@ -27,9 +27,9 @@ _TEXT = "This must be text in quotes."
 _LIST = "This must be a list [ ... ]."
 _MISSING = "This is missing."
 _TWICE = "appears twice."
-_FIRST = "The end date can't be before the start date."
+_DATE_ORDER = "The end date can't be before the start date."
 # The record, the changed field, its value, and the expected error and its field.
-PARTS = {
+BROKEN_PARTS = {
     "rounds": (RECOMMENDATION, "rounds", {}, _LIST),
     "author": (RECOMMENDATION, "author", "nobody", _UNKNOWN),
     "author cluster": (
@@ -48,13 +48,13 @@ PARTS = {
         RECOMMENDATION,
         "rounds.0.closes_at",
         "2021-01-01T00:00Z",
-        _FIRST,
+        _DATE_ORDER,
     ),
     "count of a round": (
         RECOMMENDATION,
         "rounds.0.ended_at",
         "2021-01-01T00:00Z",
-        _FIRST,
+        _DATE_ORDER,
     ),
     "no zone": (
         RECOMMENDATION,
@@ -132,7 +132,12 @@ PARTS = {
         "nobody",
         _UNKNOWN,
     ),
-    "window ends": (PAPER, "comment_windows.0.closes_at", "2021-01-01T00:00Z", _FIRST),
+    "window ends": (
+        PAPER,
+        "comment_windows.0.closes_at",
+        "2021-01-01T00:00Z",
+        _DATE_ORDER,
+    ),
     "note": (PAPER, "comment_windows.0.note", "x" * 501, "That's 501 characters"),
     "comment twice": (PAPER, "comments.1.id", "c-1", "c-1 appears twice."),
     "comment id": (PAPER, "comments.0.id", "position:1:2:0", "Use up to 80 letters"),
@@ -202,7 +207,7 @@ PARTS = {
         "An agenda item also requires a meeting",
     ),
     "point to come": (ACTION, "point", 99, "There is no item 99 on this agenda."),
-    "series id": (SECOND, "id", "S-1", "S-1 appears twice"),
+    "series id": (SECOND_SERIES, "id", "S-1", "S-1 appears twice"),
     "series to come": (SERIES, "replaces", "S-2", "No earlier series"),
     "series title": (SERIES, "title", "x" * 151, "That's 151 characters"),
     "cadence": (SERIES, "cadence", "daily", "Choose one of: weekday_of_month"),
@@ -219,12 +224,12 @@ PARTS = {
         "Public holidays aren't available",
     ),
     "reminders": (SERIES, "reminder_minutes.0", -5, "Enter a number from 0 to"),
-    "end of a series": (SERIES, "ends_on", "2020-01-01", _FIRST),
+    "end of a series": (SERIES, "ends_on", "2020-01-01", _DATE_ORDER),
     "misspelt": (SERIES, "evry", 2, "Unknown field."),
 }
 
 
-def breaking(case):
+def part_case(case):
     """Return a case's corruption of the full group, its record and its error."""
     record, field, value, reason = case
     *parents, last = [

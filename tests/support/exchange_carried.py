@@ -9,54 +9,54 @@ _TIMES = {
     "created_at": "when the row was made here",
     "updated_at": "when the row was changed here",
 }
-_MOVES = {"updated_at": "when the row was changed here"}
-_LOCK = {"version": "the lock of forms that are open here"}
+_UPDATED_AT = {"updated_at": "when the row was changed here"}
+_VERSION = {"version": "the lock of forms that are open here"}
 _SOURCE = {"source": "makes a form or message that comes twice one thing"}
 _EXTRA = {"extra": "what files said beyond what is known; it comes back as a whole"}
 _THREAD = "belongs to a message in a channel of the old server"
 _PLAIN = _TIMES
-_LOCKED = _TIMES | _LOCK
+_VERSIONED = _TIMES | _VERSION
 
 # Exported tables, with their excluded columns.
-CARRIED: Mapping[str, Mapping[str, str]] = {
+EXPORTED: Mapping[str, Mapping[str, str]] = {
     "action_carry": _PLAIN,
     "action_co_owner": _PLAIN,
-    "action_item": _LOCKED | _SOURCE | _EXTRA,
-    "agenda_item": _LOCKED,
+    "action_item": _VERSIONED | _SOURCE | _EXTRA,
+    "agenda_item": _VERSIONED,
     "attendance": _PLAIN,
     "ballot": {"created_at": "when the cluster voted first; its last word counts"},
-    "call": _LOCKED | _EXTRA,
+    "call": _VERSIONED | _EXTRA,
     "call_answer": _PLAIN,
     "call_practice": _PLAIN,
-    "cluster": _LOCKED | _EXTRA,
+    "cluster": _VERSIONED | _EXTRA,
     "cluster_network": _PLAIN,
-    "comment_window": _LOCKED,
+    "comment_window": _VERSIONED,
     "consent": _PLAIN,
-    "contributor_credit": _LOCKED,
-    "decision": _LOCKED | _SOURCE | _EXTRA,
+    "contributor_credit": _VERSIONED,
+    "decision": _VERSIONED | _SOURCE | _EXTRA,
     "edition": _PLAIN,
-    "meeting": _LOCKED
+    "meeting": _VERSIONED
     | _EXTRA
     | {"thread_channel_id": _THREAD, "thread_ts": _THREAD}
     | {"minutes_waived": "only stops reminders in Slack"},
-    "meeting_note": _LOCKED | _SOURCE,
-    "meeting_series": _LOCKED | _SOURCE,
-    "membership": _LOCKED
+    "meeting_note": _VERSIONED | _SOURCE,
+    "meeting_series": _VERSIONED | _SOURCE,
+    "membership": _VERSIONED
     | _EXTRA
     | {"email": "an address is personal and asked for again"},
-    "minutes": _MOVES,
+    "minutes": _UPDATED_AT,
     "minutes_answer": _PLAIN | {"source": "is made anew of the meeting"},
     "minutes_approval": _PLAIN,
-    "network": _LOCKED | _EXTRA,
-    "offer": _LOCKED | _EXTRA,
-    "organisation": _LOCKED,
+    "network": _VERSIONED | _EXTRA,
+    "offer": _VERSIONED | _EXTRA,
+    "organisation": _VERSIONED,
     "paper_import": _PLAIN
     | {
         "text": "what it changed is in the texts, what not in the conflicts",
         "preview": "only a draft that waits for a yes needs it",
         "notes": "only a draft that waits for a yes needs them",
     },
-    "person": _LOCKED
+    "person": _VERSIONED
     | {
         "notice_version": "the privacy notice is shown again",
         "notice_seen_at": "the privacy notice is shown again",
@@ -64,7 +64,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
         "paused_until": "how long someone paused their messages; personal",
         "key": "a person has a key in each group",
     },
-    "practice": _LOCKED
+    "practice": _VERSIONED
     | _EXTRA
     | {
         "nonce": "makes a form that comes twice one practice",
@@ -73,18 +73,18 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     "practice_network": _PLAIN,
     "practice_revision": _PLAIN,
     "practice_theme": _PLAIN,
-    "recommendation": _LOCKED | _SOURCE | _EXTRA,
+    "recommendation": _VERSIONED | _SOURCE | _EXTRA,
     "recommendation_position": _PLAIN,
     "recommendation_practice": _PLAIN,
     "recommendation_round": _PLAIN,
     "recommendation_theme": _PLAIN,
-    "scheme": _LOCKED | _EXTRA,
-    "section": _LOCKED | {"removed_at": "whether it is out of the paper is said"},
-    "section_comment": _MOVES | _LOCK,
-    "section_conflict": _LOCKED,
-    "section_revision": _MOVES
+    "scheme": _VERSIONED | _EXTRA,
+    "section": _VERSIONED | {"removed_at": "whether it is out of the paper is said"},
+    "section_comment": _UPDATED_AT | _VERSION,
+    "section_conflict": _VERSIONED,
+    "section_revision": _UPDATED_AT
     | {"created_at": "carried as `at`, but of a newest text that came with a file"},
-    "sig": _LOCKED
+    "sig": _VERSIONED
     | _EXTRA
     | {
         "team_id": "where the group lives in Slack is decided there",
@@ -97,7 +97,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     "sig_counter": _PLAIN,
     "sig_objectives": _PLAIN | {"decision_id": "nothing writes it yet"},
     "source": _PLAIN | _EXTRA,
-    "succession": _LOCKED
+    "succession": _VERSIONED
     | _EXTRA
     | {
         "made_by": "who pressed the button is in the audit trail",
@@ -105,13 +105,13 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
         "moved": "what changed hands is undone only where it was done",
     },
     "succession_part": _PLAIN,
-    "theme": _LOCKED
+    "theme": _VERSIONED
     | _EXTRA
     | {"moved": "what changed hands is undone only where it was done"},
-    "white_paper": _LOCKED | _EXTRA,
+    "white_paper": _VERSIONED | _EXTRA,
 }
 # Tables that are never exported.
-LEFT_OUT: Mapping[str, str] = {
+EXCLUDED: Mapping[str, str] = {
     "audit_event": "who did what by ids that mean something in this database only",
     "calendar_feed": "secret addresses of calendars; they are made anew",
     "cluster_proposal": "a newcomer's wish that waits for an answer; personal",

@@ -25,7 +25,7 @@ format](exchange-format.md).
 
 This page is written from the program: `UPDATE_GOLDEN=1 make test ARGS="-k docs"`.
 """
-_PLAIN = {
+_DESCRIPTIONS = {
     kinds.Verbatim: "text, byte for byte",
     kinds.TextList: "list of texts",
     kinds.UrlField: "web address",
@@ -50,7 +50,7 @@ _NUMBERED = {
 }
 
 
-def page():
+def render_reference():
     return "\n".join(
         [HEAD, *(line for name in PARTS for line in _table(name, PARTS[name]))]
     )
@@ -66,7 +66,7 @@ def _table(path, record):
             is_required = field.default is MISSING
         is_required |= record is PracticeRecord and field.name in REQUIRED
         name = f"**`{field.name}`**" if is_required else f"`{field.name}`"
-        yield f"| {name} | {_words(field.kind, f'{path}.{field.name}')} |"
+        yield f"| {name} | {_describe(field.kind, f'{path}.{field.name}')} |"
     yield ""
     for field in fields:
         if isinstance(field.kind, kinds.NestedRecord | kinds.NestedRecords):
@@ -84,10 +84,10 @@ def _fields(record):
             yield field
 
 
-def _words(kind, path):
+def _describe(kind, path):
     if kind in (KEY, SLUG):
         return "identifier" if kind == KEY else "word in lower case"
-    text = _PLAIN.get(type(kind), "")
+    text = _DESCRIPTIONS.get(type(kind), "")
     match kind:
         case kinds.ShortText(limit=limit) | kinds.LongText(limit=limit):
             text = (

@@ -20,39 +20,39 @@ def clock():
     return datetime(2026, 11, 21, 12, tzinfo=UTC)
 
 
-def the_corpus():
+def load_corpus():
     return json.loads(CORPUS.read_text("utf-8"))
 
 
-def take(database, value, **options):
+def import_json(database, value, **options):
     """Import a file given as bytes or as JSON values."""
     data = value if isinstance(value, bytes) else json.dumps(value).encode()
     return exchange.import_file(database, clock, data, **options)
 
 
-def prepare(database, value):
+def seed_database(database, value):
     """Populate a database as if the file had been imported into an empty one."""
     data = json.dumps(value).encode()
-    copies.filled(database, data, lambda: take(database, data))
+    copies.populate_cached(database, data, lambda: import_json(database, data))
 
 
-def give(database, folder, sig_id=None):
+def export_json(database, folder, sig_id=None):
     """Export and return the JSON values."""
     exchange.export(database, sig_id, folder)
     return json.loads((folder / exchange.JSON_NAME).read_text("utf-8"))
 
 
-def problems_of(database, value):
+def import_errors(database, value):
     """Import a file that must be rejected entirely, and return the errors."""
     with database.read() as session:
         before = sigs.all_sigs(session)
     with pytest.raises(ImportRejectedError) as caught:
-        take(database, value)
+        import_json(database, value)
     with database.read() as session:
         assert sigs.all_sigs(session) == before
     return list(caught.value.problems)
 
 
-def record(value, name, key):
+def find_record(value, name, key):
     """Return the record of a list by its identifier."""
     return next(item for item in value[name] if item["id"] == key)

@@ -2,25 +2,25 @@
 
 import copy
 
-from support.exchange_files import record, the_corpus
+from support.exchange_files import find_record, load_corpus
 from support.exchange_full_parts import (
     ACTION,
-    ASKED,
-    CALL,
+    ACTION_HISTORY,
     COMMENTS,
     CONSENT,
+    CONSULTATION,
     CREDIT,
     DRAFTS,
     EDITION,
-    FORMER,
-    NAMED_ANEW,
-    NOTED,
+    FORMER_CLUSTER,
+    NOTES_AND_MINUTES,
     PRACTICE,
+    RENAMING,
     SECTION,
+    SECTION_HISTORY,
     SERIES,
+    SURVEY,
     WINDOWS,
-    WORKED,
-    WRITTEN_BY,
 )
 
 SETTINGS = {
@@ -90,7 +90,7 @@ MEMBER = {
     "slack_user_id": "U0EE",
     "slack_team_id": "T0HOME",
 }
-EXTERNAL = {
+GUEST = {
     "id": "ext-hta",
     "role": "external",
     "name": "health economist",
@@ -130,7 +130,7 @@ OFFER = {
     "may_print": True,
     "state": "closed",
 }
-SCHEDULED = {
+MEETING_FIELDS = {
     "occurs_on": "2021-12-07",
     "uid": "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001",
     "sequence": 3,
@@ -141,12 +141,12 @@ SCHEDULED = {
     "ended_at": "2021-12-14T14:31Z",
     "guests": ["A visitor of the ministry"],
 }
-DECIDED = {
+DECISION_FIELDS = {
     "dissent": "One cluster objected.\nIt said why.",
     "decided_on": "2021-01-12",
     "quorum_met": False,
 }
-WRITTEN = {
+WRITTEN_DECISION = {
     "id": "D-21",
     "text": "Decided by written procedure.",
     "kind": "consensus",
@@ -168,43 +168,43 @@ WRITTEN = {
 }
 
 
-def the_full_group():
+def full_group():
     """Return the sample with a value in every field that it leaves out."""
-    group = the_corpus()
+    group = load_corpus()
     group["sig"] = SETTINGS
-    record(group, "clusters", "cl-ee").update(PROFILE)
+    find_record(group, "clusters", "cl-ee").update(PROFILE)
     group["networks"][0] |= RELATION
     group["funding_schemes"] = [SCHEME]
-    record(group, "themes", "ai")["description"] = "What learns.\nAnd errs."
-    record(group, "themes", "skills")["merged_into"] = "ai"
-    group["members"] = [MEMBER | CREDIT, EXTERNAL | {"credit": []}]
-    record(group, "meetings", "M-2021-12").update(SCHEDULED)
-    item = record(group, "meetings", "M-2021-12")["agenda"][0]
+    find_record(group, "themes", "ai")["description"] = "What learns.\nAnd errs."
+    find_record(group, "themes", "skills")["merged_into"] = "ai"
+    group["members"] = [MEMBER | CREDIT, GUEST | {"credit": []}]
+    find_record(group, "meetings", "M-2021-12").update(MEETING_FIELDS)
+    item = find_record(group, "meetings", "M-2021-12")["agenda"][0]
     item |= {"network": "cebr", "state": "deferred"}
-    record(group, "meetings", "M-2021-01")["decisions"][0] |= DECIDED
-    group["decisions"] = [WRITTEN]
+    find_record(group, "meetings", "M-2021-01")["decisions"][0] |= DECISION_FIELDS
+    group["decisions"] = [WRITTEN_DECISION]
     item |= {
         "proposed_by": "m-ee",
         "carried_from": {"meeting": "M-2021-01", "point": 2},
     }
-    first = record(group, "meetings", "M-2021-01")
-    first.update(NOTED)
+    first = find_record(group, "meetings", "M-2021-01")
+    first.update(NOTES_AND_MINUTES)
     group["meeting_series"] = SERIES
     occurrence = {"series": "S-1", "occurs_on": "2021-11-09"}
-    record(group, "meetings", "M-2021-11").update(occurrence)
+    find_record(group, "meetings", "M-2021-11").update(occurrence)
     first["decisions"][0] |= {"point": 2, "author": "chair"}
-    action = record(group, "action_items", "A-2021-01")
-    group["action_items"].append(action | ACTION | WORKED)
-    practice = copy.deepcopy(record(group, "practices", "P-01")) | PRACTICE
+    action = find_record(group, "action_items", "A-2021-01")
+    group["action_items"].append(action | ACTION | ACTION_HISTORY)
+    practice = copy.deepcopy(find_record(group, "practices", "P-01")) | PRACTICE
     practice["consent"] |= CONSENT
     group["practices"].append(practice)
-    group["clusters"].append(FORMER | {"members_research": 4})
-    group["successions"] = [NAMED_ANEW]
+    group["clusters"].append(FORMER_CLUSTER | {"members_research": 4})
+    group["successions"] = [RENAMING]
     group["offers"] = [OFFER, NEED]
-    group["calls"] = [CALL]
-    record(group, "recommendations", "R-01").update(ASKED)
+    group["calls"] = [SURVEY]
+    find_record(group, "recommendations", "R-01").update(CONSULTATION)
     sections = {section["key"]: section for section in group["white_paper"]["sections"]}
-    sections["executive_summary"].update(WRITTEN_BY)
+    sections["executive_summary"].update(SECTION_HISTORY)
     group["white_paper"]["sections"].append(SECTION)
     group["white_paper"]["contact"] = "office@example.org"
     group["white_paper"]["editions"] = [EDITION]

@@ -1,7 +1,7 @@
 """Nested and additional records of the full group."""
 
-MEANWHILE = "2026-11-10T09:30:15.000007Z"
-ASKED = {
+PRECISE_TIME = "2026-11-10T09:30:15.000007Z"
+CONSULTATION = {
     "author": "m-ee",
     "author_cluster": "cl-ee",
     "other": "R-02",
@@ -35,7 +35,7 @@ ASKED = {
         },
     ],
 }
-CALL = {
+SURVEY = {
     "id": "call-1",
     "text": "What would help you most next year?",
     "opened_at": "2026-11-01T08:00Z",
@@ -55,7 +55,7 @@ CALL = {
         },
     ],
 }
-WRITTEN_BY = {
+SECTION_HISTORY = {
     "revision": 4,
     "revisions": [
         {
@@ -66,7 +66,7 @@ WRITTEN_BY = {
             "at": "2026-10-01T08:00Z",
         },
         {"revision": 3, "body_md": "", "at": "2026-10-02T08:00Z"},
-        {"revision": 4, "author": "chair", "reason": "Again", "at": MEANWHILE},
+        {"revision": 4, "author": "chair", "reason": "Again", "at": PRECISE_TIME},
     ],
 }
 WINDOWS = [
@@ -145,7 +145,7 @@ DRAFTS = [
 ]
 CREDIT = {"credit": ["methodology", "writing_editing"], "credit_by": "chair"}
 
-NOTED = {
+NOTES_AND_MINUTES = {
     "notes": [
         {"position": 1, "point": 1, "text": "Welcome.\nAll of you.", "author": "m-ee"},
         {"position": 2, "text": "Later."},
@@ -180,7 +180,7 @@ NOTED = {
         "person": "chair",
     },
 }
-WORKED = {
+ACTION_HISTORY = {
     "point": 2,
     "said_by": "m-ee",
     "recorded_by": "chair",
@@ -243,7 +243,7 @@ SECTION = {
     "template": "networks",
     "removed": True,
 }
-FORMER = {
+FORMER_CLUSTER = {
     "id": "cl-former",
     "name": "A cluster that was",
     "name_original": None,
@@ -260,7 +260,7 @@ FORMER = {
     "networks": [],
     "status": "merged",
 }
-NAMED_ANEW = {
+RENAMING = {
     "id": "renamed",
     "kind": "rename",
     "effective_on": "2020-01-01",

@@ -1,26 +1,26 @@
 """A small group with work in progress, for tests of nested records."""
 
-from support.exchange_files import give
+from support.exchange_files import export_json
 from support.exchange_full_parts import COMMENTS, DRAFTS, WINDOWS
 
 AT = "2026-11-01T08:00Z"
 LATER = "2026-11-02T08:00Z"
 
 
-def text(number, body=None, **overrides):
+def make_revision(number, body=None, **overrides):
     data = {"revision": number, "author": "m", "reason": f"{number}.", "at": AT}
     return data | ({} if body is None else {"body_md": body}) | overrides
 
 
-def a_round(**overrides):
+def make_round(**overrides):
     return {"number": 1, "opened_at": AT, "closes_at": "2026-11-20T08:00Z"} | overrides
 
 
-def a_position(cluster, stance, said_at=AT, **overrides):
+def make_position(cluster, stance, said_at=AT, **overrides):
     return {"cluster": cluster, "stance": stance, "said_at": said_at} | overrides
 
 
-def the_small_group():
+def small_group():
     """Return a small group with work in progress."""
     return {
         "clusters": [
@@ -50,7 +50,7 @@ def the_small_group():
                 "title": "Do it",
                 "statement": "It is good.",
                 "status": "discussed",
-                "rounds": [a_round(positions=[a_position("c", "support")])],
+                "rounds": [make_round(positions=[make_position("c", "support")])],
             }
         ],
         "white_paper": {
@@ -62,7 +62,7 @@ def the_small_group():
                     "mode": "handwritten",
                     "body_md": "Two.",
                     "revision": 2,
-                    "revisions": [text(1, "One."), text(2)],
+                    "revisions": [make_revision(1, "One."), make_revision(2)],
                 }
                 for key in ("executive_summary", "methodology")
             ],
@@ -78,24 +78,24 @@ def summary_of(data):
     return paper_of(data)["sections"][0]
 
 
-def talk(data):
+def with_comments(data):
     """Add comments on the group's paper."""
     keys = {"m-ee": "m", "chair": "m", "cl-ee": "c"}
-    paper_of(data)["comment_windows"] = named(WINDOWS, keys)
-    paper_of(data)["comments"] = named(COMMENTS, keys)
-    paper_of(data)["edited_drafts"] = named(DRAFTS, keys)
+    paper_of(data)["comment_windows"] = _replace_keys(WINDOWS, keys)
+    paper_of(data)["comments"] = _replace_keys(COMMENTS, keys)
+    paper_of(data)["edited_drafts"] = _replace_keys(DRAFTS, keys)
     return data
 
 
-def named(value, names):
+def _replace_keys(value, names):
     if isinstance(value, list):
-        return [named(item, names) for item in value]
+        return [_replace_keys(item, names) for item in value]
     if isinstance(value, dict):
-        return {name: named(item, names) for name, item in value.items()}
+        return {name: _replace_keys(item, names) for name, item in value.items()}
     return names.get(value, value) if isinstance(value, str) else value
 
 
-def held(data):
+def with_minutes(data):
     """Record the meeting as held, with minutes."""
     data["meetings"][0] |= {
         "notes": [
@@ -112,5 +112,5 @@ def held(data):
     return data
 
 
-def exported(database, tmp_path, name="out", sig_id=None):
-    return give(database, tmp_path / name, sig_id)
+def export_to(database, tmp_path, name="out", sig_id=None):
+    return export_json(database, tmp_path / name, sig_id)

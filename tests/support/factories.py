@@ -17,7 +17,7 @@ from bot.domain.practices import (
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 
 
-def a_content(**changes):
+def make_content(**changes):
     values = {
         "title": "Digital prescriptions in all pharmacies",
         "summary": "Doctors prescribe, pharmacies dispense, nobody carries paper.",
@@ -33,7 +33,7 @@ def a_content(**changes):
     return PracticeContent(**(values | changes))
 
 
-def a_consent(**changes):
+def make_consent(**changes):
     values = {
         "publish": True,
         "licence": "CC-BY-4.0",
@@ -44,20 +44,20 @@ def a_consent(**changes):
     return PublicationConsent(**(values | changes))
 
 
-def a_practice(**changes):
+def make_practice(**changes):
     values = {
         "id": 1,
         "sig_id": 1,
         "number": 7,
         "status": PracticeStatus.ACCEPTED,
-        "content": a_content(),
-        "consent": a_consent(),
+        "content": make_content(),
+        "consent": make_consent(),
         "author_id": 1,
     }
     return Practice(**(values | changes))
 
 
-def a_member(person_id, role=Role.MEMBER, cluster_id=None, **person):
+def make_member(person_id, role=Role.MEMBER, cluster_id=None, **person):
     """Return a member; a higher id means that they joined later."""
     return Member(
         person=Person(id=person_id, team_id="T1", user_id=f"U{person_id}", **person),

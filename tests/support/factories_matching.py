@@ -14,7 +14,7 @@ from support.groups import TEAM
 TODAY = NOW.date()
 
 
-def an_offer(number=1, kind=OfferKind.OFFER, **changes):
+def make_offer(number=1, kind=OfferKind.OFFER, **changes):
     values = {
         "id": number,
         "sig_id": 1,
@@ -30,7 +30,7 @@ def an_offer(number=1, kind=OfferKind.OFFER, **changes):
     return Offer(**values | changes)
 
 
-def a_statement(**changes):
+def make_offer_input(**changes):
     values = {
         "kind": OfferKind.OFFER,
         "theme": "telehealth",
@@ -40,17 +40,17 @@ def a_statement(**changes):
     return OfferInput(**values | changes)
 
 
-def two_clusters(database, channel="CSIG", quiet=(time(0), time(0))):
+def seed_two_clusters(database, channel="CSIG", quiet=(time(0), time(0))):
     """Store a group with themes, two clusters and, by default, no quiet hours."""
     with database.begin() as session:
         group = Sig(name="Group", quiet_from=quiet[0], quiet_until=quiet[1])
         sig = sigs.add(session, group)
         themes.ensure_themes(session, sig.id, DEFAULT_THEMES)
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
-        return sig, *two_more_clusters(session, sig.id)
+        return sig, *add_two_clusters(session, sig.id)
 
 
-def two_more_clusters(session, sig_id):
+def add_two_clusters(session, sig_id):
     """Store two clusters and return their ids."""
     names = {"ee": "Tallinn Health Cluster", "pt": "Lisbon Health Cluster"}
     return [

@@ -8,7 +8,7 @@ from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 BRUSSELS = "Europe/Brussels"
 
 
-def a_meeting(starts_local=None, **changes):
+def make_meeting(starts_local=None, **changes):
     """Return a one-hour meeting at a local time in its zone."""
     zone = changes.pop("zone", BRUSSELS)
     wall = starts_local or datetime(2026, 12, 8, 14, 0)  # noqa: DTZ001 - wall time

@@ -60,7 +60,7 @@ def number(key):
 # --- Factories ---
 
 
-def a_consent(**changes):
+def make_consent(**changes):
     values = {
         "publish": True,
         "licence": "CC-BY-4.0",
@@ -71,7 +71,7 @@ def a_consent(**changes):
     return PublicationConsent(**values | changes)
 
 
-def a_practice(number=1, *, consent=None, **changes):
+def make_practice(number=1, *, consent=None, **changes):
     """Return an accepted, public practice; ``changes`` are applied by field name."""
     content = {
         "title": f"Practice {number}",
@@ -93,16 +93,16 @@ def a_practice(number=1, *, consent=None, **changes):
         "number": number,
     } | overrides
     return Practice(
-        content=PracticeContent(**content), consent=consent or a_consent(), **values
+        content=PracticeContent(**content), consent=consent or make_consent(), **values
     )
 
 
-def a_section(key, mode="handwritten", **changes):
+def make_section(key, mode="handwritten", **changes):
     values = {"title": key.replace("_", " ").capitalize(), "position": 1} | changes
     return Section(key=key, mode=SectionMode(mode), **values)
 
 
-def a_recommendation(number=1, **changes):
+def make_recommendation(number=1, **changes):
     values = {
         "title": f"Recommendation {number}",
         "statement": "They should.",
@@ -113,7 +113,7 @@ def a_recommendation(number=1, **changes):
     return Recommendation(number=number, **values | changes)
 
 
-def a_meeting(number=1, **changes):
+def make_meeting(number=1, **changes):
     starts = datetime(2021, number, 12, 14, 0)  # noqa: DTZ001 - wall time
     values = {
         "title": f"Meeting {number}",
@@ -128,7 +128,7 @@ def a_meeting(number=1, **changes):
     return Meeting(number=number, **values | changes)
 
 
-def a_decision(number=1, **changes):
+def make_decision(number=1, **changes):
     values = {
         "text": f"Decision {number}.",
         "kind": "consensus",
@@ -157,7 +157,7 @@ def long_paper():
     return Paper(title="A long paper", sections=TEMPLATES[OutlineTemplate.LONG])
 
 
-def a_snapshot(**changes):
+def make_snapshot(**changes):
     """Return a group with two themes, the default outline and nothing else."""
     values = {
         "group_name": "A group",

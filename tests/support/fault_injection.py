@@ -17,14 +17,21 @@ from storage.common.database import open_database
 from storage.tables import metadata
 
 from support.groups import onboard
-from support.processes import ROOT, environment_of, free_port, get, process, wait_for
+from support.processes import (
+    ROOT,
+    environment_of,
+    free_port,
+    http_get,
+    run_process,
+    wait_for,
+)
 
 CHANNEL = "CSIG"
 WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{number}" for number in range(10)]
-PASSING = ("internal_error", "service_unavailable", "request_timeout")
+TEMPORARY_ERRORS = ("internal_error", "service_unavailable", "request_timeout")
 
 
-class Site:
+class Deployment:
     """A local Slack and a database; ``accepted`` lists the confirmed titles."""
 
     def __init__(self, slack, url, folder, stack):
@@ -39,7 +46,7 @@ class Site:
             "PORT": str(port)
         }
         script = [str(ROOT / "tests" / "crash" / "hasty.py"), "run", str(version)]
-        bot = self.stack.enter_context(process(script, settings, self.folder))
+        bot = self.stack.enter_context(run_process(script, settings, self.folder))
         bot.address = f"http://127.0.0.1:{port}"
         wait_for(lambda: is_ready(bot))
         onboard(self.database, CHANNEL, *WRITERS, *READERS)
@@ -114,7 +121,7 @@ class Site:
 
     def inject_slack_faults(self, share):
         self.slack.faults.latency(0.1)
-        self.slack.faults.refuse_some(share, errors=lambda _: PASSING)
+        self.slack.faults.refuse_some(share, errors=lambda _: TEMPORARY_ERRORS)
         self.slack.faults.lose_answers(share)
 
     @contextmanager
@@ -160,14 +167,14 @@ def _admin(url):
 
 
 def is_ready(bot):
-    return get(f"{bot.address}/readyz")[0] == 200
+    return http_get(f"{bot.address}/readyz")[0] == 200
 
 
 @contextmanager
-def a_site(url, folder):
+def start_deployment(url, folder):
     with Playground(deliver_timeout=3) as slack, ExitStack() as stack:
         slack.site.triggers.lifetime = 3
         for user in (*WRITERS, *READERS):
             slack.workspace.add_user(id=user)
         slack.workspace.add_channel(id=CHANNEL, members=[*WRITERS, *READERS])
-        yield Site(slack, url, folder, stack)
+        yield Deployment(slack, url, folder, stack)

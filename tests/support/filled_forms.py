@@ -29,10 +29,10 @@ ANSWERS = {
 
 def as_markdown(*practices):
     """Write each practice's answers below the questions, as the form instructs."""
-    return "\n".join(_one(answers) for answers in practices)
+    return "\n".join(_fill_markdown(answers) for answers in practices)
 
 
-def _one(answers):
+def _fill_markdown(answers):
     form = EMPTY
     for name, text in answers.items():
         # As the form instructs, escape a leading # with a backslash. A leading

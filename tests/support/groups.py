@@ -17,12 +17,12 @@ from storage.tables import MembershipRow
 
 from support import copies
 from support.exchange_files import CORPUS
-from support.factories import NOW, a_content, a_practice
+from support.factories import NOW, make_content, make_practice
 
 TEAM = "T0PLAYGROUND"
 
 
-def a_submitted_practice(database, *, channel, chair):
+def add_submitted_practice(database, *, channel, chair):
     """Store a group with a chair who has submitted P-1."""
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
@@ -30,12 +30,12 @@ def a_submitted_practice(database, *, channel, chair):
         person = members.add_person(session, Person(team_id=TEAM, user_id=chair))
         membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
         members.set_membership(session, membership)
-        draft = a_practice(
+        draft = make_practice(
             id=0,
             sig_id=sig.id,
             number=None,
             status="draft",
-            content=a_content(themes=()),
+            content=make_content(themes=()),
             consent=None,
             author_id=person.id,
         )
@@ -78,23 +78,23 @@ def enqueue(database, practice, key="first", *, recipient, due_at=NOW, **changes
         outbox.enqueue(session, message)
 
 
-def the_sample_group(database):
+def import_sample_group(database):
     """Import the 2021 sample group and return it."""
 
     def fill():
         return exchange.import_file(database, lambda: NOW, CORPUS).sig
 
-    return copies.filled(database, "the sample group", fill)
+    return copies.populate_cached(database, "the sample group", fill)
 
 
-def the_sample_group_in(url):
+def import_sample_group_at(url):
     """Import the sample group into the database that a bot will start with."""
     database = open_database(url)
-    the_sample_group(database)
+    import_sample_group(database)
     database.close()
 
 
-def a_caller(database, sig, role, user="UCALLER", **fields):
+def add_caller(database, sig, role, user="UCALLER", **fields):
     """Add a member to a group and return them as a caller."""
     with database.begin() as session:
         person = members.add_person(session, Person(team_id=TEAM, user_id=user))
@@ -105,7 +105,7 @@ def a_caller(database, sig, role, user="UCALLER", **fields):
     return Caller(sig=sig, person=person, actor=actor)
 
 
-def a_cluster(database, sig_id, country):
+def ensure_cluster(database, sig_id, country):
     """Get or create a country's cluster and return its id."""
     with database.begin() as session:
         for cluster in clusters.clusters(session, sig_id):
@@ -117,12 +117,12 @@ def a_cluster(database, sig_id, country):
         return clusters.add_cluster(session, sig_id, new).id
 
 
-def seat(database, channel, user_id, role, country=None, *, team=TEAM):
+def assign_role(database, channel, user_id, role, country=None, *, team=TEAM):
     """Give someone a role in the channel's group and a cluster to represent."""
     onboard(database, channel, user_id, team=team)
     with database.read() as session:
         sig = sigs.by_channel(session, team, channel)
-    cluster_id = a_cluster(database, sig.id, country) if country else None
+    cluster_id = ensure_cluster(database, sig.id, country) if country else None
     with database.begin() as session:
         person = members.find_person(session, team, user_id)
         membership = Membership(

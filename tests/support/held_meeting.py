@@ -13,13 +13,13 @@ from storage.group import sigs
 
 from support import copies
 from support.factories import NOW
-from support.factories_matching import two_more_clusters
-from support.groups import TEAM, a_caller
-from support.scenarios_meetings import a_planned_meeting
+from support.factories_matching import add_two_clusters
+from support.groups import TEAM, add_caller
+from support.scenarios_meetings import add_meeting_now
 
 
 @dataclass
-class Hall:
+class MeetingGroup:
     """A group of two clusters, its members and an adjustable clock."""
 
     database: object
@@ -42,7 +42,7 @@ class Hall:
         return self.do(live.end, "chair", text=f"M-{self.number}")
 
     def note(self, text, name="member", *, source=None):
-        return self.do(live.note, name, text=text, source=source or text[:50])
+        return self.do(live.add_note, name, text=text, source=source or text[:50])
 
     def decide(self, text="We go on.", kind=DecisionKind.VOTE, **changes):
         if kind is DecisionKind.WRITTEN:
@@ -76,21 +76,21 @@ class Hall:
         )
 
 
-def a_hall(database, *, meeting=True):
+def make_meeting_group(database, *, meeting=True):
     """Store the group; its chair represents no cluster."""
-    sig, people, number = copies.filled(
+    sig, people, number = copies.populate_cached(
         database, ("hall", meeting), lambda: _fill(database, meeting=meeting)
     )
-    return Hall(database, sig, dict(people), number)
+    return MeetingGroup(database, sig, dict(people), number)
 
 
 def _fill(database, *, meeting):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
-        first, second = two_more_clusters(session, sig.id)
+        first, second = add_two_clusters(session, sig.id)
     people = {
-        name: a_caller(database, sig, role, f"U{name.upper()}", **extra)
+        name: add_caller(database, sig, role, f"U{name.upper()}", **extra)
         for name, role, extra in (
             ("chair", Role.CHAIR, {}),
             ("editor", Role.EDITOR, {"cluster_id": first}),
@@ -101,5 +101,5 @@ def _fill(database, *, meeting):
             ("guest", Role.EXTERNAL, {"meetings": (99,)}),
         )
     }
-    number = a_planned_meeting(database, sig.id, NOW).number if meeting else 0
+    number = add_meeting_now(database, sig.id, NOW).number if meeting else 0
     return sig, people, number

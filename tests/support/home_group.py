@@ -31,10 +31,10 @@ from storage.tables import (
 from templates.overview.home import page
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller, a_cluster
+from support.groups import TEAM, add_caller, ensure_cluster
 
-NEVER_MORE = 100
-KILOBYTES = 250_000
+MAX_BLOCKS = 100
+MAX_BYTES = 250_000
 LONG = "A title that goes on & on, with <brackets> and *stars* " * 20
 _STATES = (
     PracticeStatus.DRAFT,
@@ -44,7 +44,9 @@ _STATES = (
 )
 
 
-def fill(session, caller, *, actions=0, practices=0, polls=0, rounds=0, first=1):
+def add_workload(
+    session, caller, *, actions=0, practices=0, polls=0, rounds=0, first=1
+):
     """Give a member that many actions, practices, reviews, polls and rounds."""
     sig_id, person_id = caller.sig.id, caller.person.id
     session.add_all(
@@ -72,7 +74,7 @@ def fill(session, caller, *, actions=0, practices=0, polls=0, rounds=0, first=1)
         row.status = _STATES[index % len(_STATES)]
     session.add_all(rows)
     session.flush()
-    session.add_all(_text(row) for row in rows)
+    session.add_all(_revision(row) for row in rows)
     session.add_all(
         ReviewRow(
             sig_id=sig_id,
@@ -126,7 +128,7 @@ def _round(recommendation_id):
     )
 
 
-def _text(row):
+def _revision(row):
     blank = dict.fromkeys(
         (
             *("summary", "problem", "description", "organisation", "stakeholders"),
@@ -148,13 +150,13 @@ def clock():
     return NOW
 
 
-def somebody(
+def add_member(
     database, sig, role=Role.MEMBER, user="UCALLER", country=None, **membership
 ):
     """Add a member who has already seen the privacy notice."""
     if country:
-        membership["cluster_id"] = a_cluster(database, sig.id, country)
-    caller = a_caller(database, sig, role, user, **membership)
+        membership["cluster_id"] = ensure_cluster(database, sig.id, country)
+    caller = add_caller(database, sig, role, user, **membership)
     with database.begin() as session:
         person = replace(
             caller.person, notice_version=NOTICE_VERSION, notice_seen_at=NOW
@@ -171,12 +173,12 @@ def screen(database, user="UCALLER", now=NOW):
     return home.screen(database, lambda: now, origin=origin(user))
 
 
-def shown(state, notice=""):
+def render_home(state, notice=""):
     """Return the Home tab with *More* expanded, validated against Slack's rules."""
     if state.home is not None:
         state = replace(state, home=replace(state.home, is_expanded=True))
     view = page.view(state, notice=notice).to_dict()
     playground_validation.check_view(view, kind="home")
-    assert len(view["blocks"]) <= NEVER_MORE
-    assert len(json.dumps(view).encode()) <= KILOBYTES
+    assert len(view["blocks"]) <= MAX_BLOCKS
+    assert len(json.dumps(view).encode()) <= MAX_BYTES
     return view

@@ -9,7 +9,7 @@ from bot.playground import validation as playground_validation
 from templates.whitepaper import documents
 from templates.whitepaper.documents.figures import alt_texts_by_name
 
-from support.paper_readers import READERS, folded
+from support.paper_readers import READERS, collapse_spaces
 from support.paths import DATA
 
 ADVERSARIAL = DATA / "adversarial.json"
@@ -43,7 +43,7 @@ MORE_TEXTS = [
 ]
 SENTINEL = "An ordinary sentence of a neighbour."
 FORBIDDEN = {"pre", "code", "blockquote", "li", "table", "td"}
-OUTSIDERS = {
+UNSAFE_TAGS = {
     *("script", "svg", "iframe", "object", "embed", "form", "input", "abbr"),
     *("button", "link", "base", "video", "audio"),
 }
@@ -56,7 +56,7 @@ PRINTED = {
 }
 
 
-def assert_paper_holds(snapshot, *, bare, as_of, printed):
+def assert_paper_is_safe(snapshot, *, bare, as_of, printed):
     """Check the paper with every parser; ``bare`` is the paper without the texts.
 
     ``printed`` pairs each text with the printed fields it was entered in.
@@ -64,7 +64,7 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
     draft = documents.build_draft(snapshot, as_of=as_of)
     without = documents.build_draft(bare, as_of=as_of)
     expected = sorted(
-        folded(f"{normalise_line(practice.content.title)} ({practice.ref})")
+        collapse_spaces(f"{normalise_line(practice.content.title)} ({practice.ref})")
         for practice in snapshot.practices
     )
     for name, read in READERS.items():
@@ -76,14 +76,14 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
         paths = [path for text, path in page.paragraphs if SENTINEL in text]
         assert len(paths) == 2, name
         assert not FORBIDDEN & {tag for path in paths for tag in path}, name
-        assert not OUTSIDERS & set(page.elements), name
+        assert not UNSAFE_TAGS & set(page.elements), name
         # Only the paper's own images are allowed.
         assert page.elements.count("img") in {0, len(alt_texts_by_name(draft.document))}
         assert not [
             attribute for attribute in page.attributes if attribute[:2] == "on"
         ], name
         assert all(len(set(shape)) == 1 for shape in page.shapes), name
-        for text, times in _said(printed).items():
+        for text, times in _expected_counts(printed).items():
             assert page.text.count(text) >= times, (name, text)
 
 
@@ -96,7 +96,7 @@ def headings(page):
     return boxes, [line for line in lines if line not in ignored]
 
 
-def _said(printed):
+def _expected_counts(printed):
     """Count how often each text was entered in a printed field."""
     counts = Counter()
     for text, fields in printed:
@@ -105,7 +105,7 @@ def _said(printed):
             printed_fields -= {
                 "evidence"
             }  # a result that repeats them is not printed again
-        counts[folded(normalise(text))] += len(printed_fields)
+        counts[collapse_spaces(normalise(text))] += len(printed_fields)
     return counts
 
 

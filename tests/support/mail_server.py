@@ -17,7 +17,7 @@ FROM = "group@example.eu"
 
 
 @dataclass
-class Postbox:
+class SmtpHandler:
     """An SMTP handler that records messages and can simulate failures.
 
     ``answers`` are returned in order instead of a success reply. With ``hangs_up`` it
@@ -60,10 +60,10 @@ def free_port():
         return sock.getsockname()[1]
 
 
-NOWHERE = MailServer(host="127.0.0.1", port=free_port(), implicit_tls=False)
+UNREACHABLE = MailServer(host="127.0.0.1", port=free_port(), implicit_tls=False)
 
 
-def rows(database):
+def outbox_states(database):
     with database.read() as session:
         query = select(OutboxRow).where(
             OutboxRow.kind == MessageKind.MEETING_MAIL.value

@@ -18,12 +18,12 @@ from storage.group import members, sigs
 from storage.meetings import agendas
 
 from support.factories import NOW
-from support.groups import TEAM, onboard, seat
+from support.groups import TEAM, assign_role, onboard
 
 ZONE = "Europe/Brussels"
 
 
-def a_meeting(starts_at=NOW + timedelta(days=10), **changes):
+def make_meeting(starts_at=NOW + timedelta(days=10), **changes):
     """Return a meeting, by default ten days from now."""
     local = starts_at.astimezone(ZoneInfo(ZONE)).replace(tzinfo=None)
     values = {
@@ -41,7 +41,7 @@ def a_meeting(starts_at=NOW + timedelta(days=10), **changes):
     return Meeting(**(values | changes))
 
 
-def an_item(item_id, position=None, **changes):
+def make_item(item_id, position=None, **changes):
     """Return an accepted ten-minute agenda item."""
     values = {
         "id": item_id,
@@ -54,9 +54,9 @@ def an_item(item_id, position=None, **changes):
     return AgendaItem(**(values | changes))
 
 
-def plan(database, sig_id, *, now=NOW, days=10, **changes):
+def add_meeting(database, sig_id, *, now=NOW, days=10, **changes):
     """Store a meeting that many days from now; return it."""
-    meeting = a_meeting(now + timedelta(days=days), **changes)
+    meeting = make_meeting(now + timedelta(days=days), **changes)
     with database.begin() as session:
         return meetings.add(session, sig_id, replace(meeting, id=0, number=0))
 
@@ -74,7 +74,7 @@ def read(database, sig_id, meeting):
         return meetings.find(session, sig_id, meeting.number)
 
 
-def put(database, sig_id, meeting, *titles, **changes):
+def add_items(database, sig_id, meeting, *titles, **changes):
     """Add items to a meeting's agenda and return them."""
     with database.begin() as session:
         last = len(meetings.find(session, sig_id, meeting.number).agenda)
@@ -83,31 +83,31 @@ def put(database, sig_id, meeting, *titles, **changes):
                 session,
                 sig_id,
                 meeting,
-                item=an_item(0, last + offset, title=title, **changes),
+                item=make_item(0, last + offset, title=title, **changes),
             )
             for offset, title in enumerate(titles, start=1)
         ]
 
 
-def group_in(database, channel, *, team=TEAM):
+def load_group(database, channel, *, team=TEAM):
     with database.read() as session:
         return sigs.by_channel(session, team, channel)
 
 
-def seated(database, channel):
+def seat_members(database, channel):
     """Add a chair, two members of one cluster, one of another, and an observer."""
-    seat(database, channel, "UCHAIR", Role.CHAIR)
-    seat(database, channel, "UMEMBER", Role.MEMBER, "EE")
-    seat(database, channel, "UOTHER", Role.ALTERNATE, "EE")
-    seat(database, channel, "UTHIRD", Role.MEMBER, "DK")
-    seat(database, channel, "UWATCH", Role.OBSERVER)
-    return group_in(database, channel)
+    assign_role(database, channel, "UCHAIR", Role.CHAIR)
+    assign_role(database, channel, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(database, channel, "UOTHER", Role.ALTERNATE, "EE")
+    assign_role(database, channel, "UTHIRD", Role.MEMBER, "DK")
+    assign_role(database, channel, "UWATCH", Role.OBSERVER)
+    return load_group(database, channel)
 
 
-def guest(database, channel, user_id, *, team=TEAM, **terms):
+def invite_guest(database, channel, user_id, *, team=TEAM, **terms):
     """Invite a guest to some or all meetings."""
     onboard(database, channel, user_id, team=team)
-    sig = group_in(database, channel, team=team)
+    sig = load_group(database, channel, team=team)
     with database.begin() as session:
         person = members.find_person(session, team, user_id)
         membership = Membership(

@@ -19,7 +19,7 @@ from support.paths import ROOT
 _TESTS = ROOT / "tests"
 
 
-def read(text: str) -> datetime:
+def parse_moment(text: str) -> datetime:
     """Parse a moment given on the command line.
 
     Raises:
@@ -36,7 +36,7 @@ def read(text: str) -> datetime:
     return parsed.replace(tzinfo=zone) if zone else parsed
 
 
-def handed_over() -> dict[str, str]:
+def subprocess_environment() -> dict[str, str]:
     """Return the environment that gives a Python subprocess the same simulated time."""
     if not time_machine.escape_hatch.is_travelling():
         return {"PYTHONPATH": str(_TESTS.parent)}

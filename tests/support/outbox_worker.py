@@ -9,7 +9,7 @@ from playground.kit import client_of
 CHANNEL = "CSIG"
 
 
-def a_worker(slack, database, clock, name="first", **more):
+def make_worker(slack, database, clock, name="first", **more):
     """Return a worker whose Slack client does not retry."""
     client = client_of(slack)
     return OutboxWorker(
@@ -22,12 +22,12 @@ def a_worker(slack, database, clock, name="first", **more):
     )
 
 
-def state(database, key="first"):
+def message_state(database, key="first"):
     """Return a message's delivery state."""
     with database.read() as session:
         return outbox.by_key(session, key).state
 
 
-def posted(slack, channel=CHANNEL):
+def channel_texts(slack, channel=CHANNEL):
     """Return the messages that the chair sees in a channel, oldest first."""
     return [message.text for message in slack.person("UCHAIR").messages(channel)]

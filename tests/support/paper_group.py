@@ -16,7 +16,7 @@ OUTLOOK = "The next edition follows.\n"
 
 
 @dataclass
-class Desk:
+class PaperFixture:
     """A group's chair and editor, with helpers for working on the paper."""
 
     group: Group
@@ -86,10 +86,10 @@ class Desk:
         return self.apply_import(self.preview_import(markdown, caller), caller)
 
 
-def a_desk(database):
+def seed_paper(database):
     """Return a group whose paper has an introduction and an outlook."""
     group = Group(database)
-    fixture = Desk(
+    fixture = PaperFixture(
         group=group,
         chair=group.add(Role.CHAIR, "UCHAIR"),
         editor=group.add(Role.EDITOR, "UEDITOR"),

@@ -82,7 +82,7 @@ class Page(HTMLParser):
 
     @property
     def text(self):
-        return folded("".join(self.words))
+        return collapse_spaces("".join(self.words))
 
     @property
     def outline(self):
@@ -90,7 +90,9 @@ class Page(HTMLParser):
         return [
             (
                 level,
-                folded(_ANCHOR.sub("", text)) if text.endswith("}") else folded(text),
+                collapse_spaces(_ANCHOR.sub("", text))
+                if text.endswith("}")
+                else collapse_spaces(text),
             )
             for level, text in self.headings
         ]
@@ -100,7 +102,7 @@ class Page(HTMLParser):
         return [[len(row) for row in table] for table in self.tables]
 
 
-def folded(text):
+def collapse_spaces(text):
     return " ".join(text.split())
 
 
@@ -110,7 +112,7 @@ def our_page(markdown):
     return Page(re.sub(r"<nav.*?</nav>", "", page, flags=re.DOTALL))
 
 
-def other_page(markdown):
+def python_markdown_page(markdown):
     """Render the file with Python-Markdown, with all extensions enabled."""
     body = _FRONT_MATTER.sub("", markdown)
     return Page(Markdown(extensions=_ALL_EXTENSIONS).convert(body))
@@ -124,6 +126,6 @@ def commonmark_page(markdown):
 
 READERS = {
     "our page": our_page,
-    "Python-Markdown": other_page,
+    "Python-Markdown": python_markdown_page,
     "CommonMark": commonmark_page,
 }

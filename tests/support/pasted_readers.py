@@ -15,7 +15,7 @@ from bot.domain.whitepaper import Paper
 from templates.whitepaper import documents
 from templates.whitepaper.documents.pages import HtmlElement, parse_html
 
-from support.factories_paper import AS_OF, a_section, a_snapshot
+from support.factories_paper import AS_OF, make_section, make_snapshot
 
 _MARKS = {"sub": "_{%s}", "sup": "^{%s}"}
 _INLINE = {"a", "br", "code", "em", "strong", "s", "sub", "sup"}
@@ -24,10 +24,10 @@ _INLINE = {"a", "br", "code", "em", "strong", "s", "sub", "sup"}
 def paper_of(texts):
     """Return the Markdown of a paper with each text as a section."""
     sections = tuple(
-        a_section(f"text_{index}", body=text, position=index)
+        make_section(f"text_{index}", body=text, position=index)
         for index, text in enumerate(texts)
     )
-    snapshot = a_snapshot(paper=Paper(title="Pasted", sections=sections))
+    snapshot = make_snapshot(paper=Paper(title="Pasted", sections=sections))
     return documents.build_draft(snapshot, as_of=AS_OF).markdown
 
 

@@ -14,7 +14,7 @@ from storage.group import sigs as sig_rows
 from storage.tables import AuditEventRow, OutboxRow
 
 from support.clocks import Clock
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 
 CHANNEL = "CSIG"
 
@@ -45,7 +45,7 @@ class Group:
 
     def add(self, role, user, cluster=None, **fields) -> Caller:
         cluster_id = cluster.id if cluster else None
-        return a_caller(
+        return add_caller(
             self.database, self.sig, role, user, cluster_id=cluster_id, **fields
         )
 

@@ -12,7 +12,7 @@ from storage import meetings
 from storage.common import outbox
 from storage.tables import OutboxRow
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 
 CHANNEL = "CSIG"
 START = datetime(2026, 12, 8, 13, tzinfo=UTC)
@@ -22,7 +22,7 @@ LEASE = timedelta(seconds=60)
 
 def schedule(database, sig, meeting=None, *, now=LONG_BEFORE):
     with database.begin() as session:
-        added = meetings.add(session, sig.id, meeting or a_meeting())
+        added = meetings.add(session, sig.id, meeting or make_meeting())
         meeting_reminders.replan(
             UnitOfWork(session=session, sig=sig, now=now), [added.number]
         )
@@ -56,24 +56,24 @@ def planned(database, state=MessageState.PENDING):
         ]
 
 
-def everything(database):
+def outbox_rows(database):
     with database.read() as session:
         rows = session.exec(select(OutboxRow).order_by(OutboxRow.id))
         return [(row.id, row.key, row.state, row.due_at, row.not_after) for row in rows]
 
 
-def ladder(start=START):
+def default_reminders(start=START):
     steps = ({"days": 14}, {"days": 5}, {"days": 1}, {"minutes": 15})
     return [(CHANNEL, start - timedelta(**step)) for step in steps]
 
 
-def due(database, now):
+def claim_due(database, now):
     """Claim the due messages, as the worker does, and return them rendered."""
     claimed = []
     with database.begin() as session:
         while message := outbox.claim(session, now, LEASE, "worker"):
             claimed.append(message)
     return [
-        (message, meeting_reminders.for_message(database, message))
+        (message, meeting_reminders.load_reminder(database, message))
         for message in claimed
     ]

@@ -40,7 +40,7 @@ _RESET_SEQUENCE = (
 )
 
 
-def memory() -> str | None:
+def ram_folder() -> str | None:
     """Return a RAM-backed folder, if there is one with enough space."""
     if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > _MIN_FREE_BYTES:
         return str(_MEMORY)
@@ -60,7 +60,7 @@ def server() -> Iterator[str | None]:
     # Keep names short: macOS limits socket paths to 103 bytes. Avoid pytest's own
     # folders, which the unprivileged user cannot access.
     with (
-        tempfile.TemporaryDirectory(prefix="pg", dir=memory()) as data,
+        tempfile.TemporaryDirectory(prefix="pg", dir=ram_folder()) as data,
         tempfile.TemporaryDirectory(prefix="s", dir="/tmp") as socket,
         _running(_Server(binaries, Path(data), Path(socket))),
     ):

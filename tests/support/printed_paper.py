@@ -10,10 +10,10 @@ from templates.whitepaper import documents
 
 from support.factories_paper import (
     AS_OF,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
 )
 
 # A red square of 8 by 8 pixels.
@@ -70,18 +70,18 @@ The end.
 def paper(analysis=ANALYSIS, **changes):
     """Return the Markdown of a small paper."""
     sections = (
-        a_section("title_page", "generated", position=0),
-        a_section("colophon", "mixed", position=1, body="Our views."),
-        a_section("analysis", position=2, body=analysis),
-        a_section("practices", "generated", position=3),
-        a_section("recommendations", "generated", position=4),
-        a_section("annex_register", "generated", position=5),
+        make_section("title_page", "generated", position=0),
+        make_section("colophon", "mixed", position=1, body="Our views."),
+        make_section("analysis", position=2, body=analysis),
+        make_section("practices", "generated", position=3),
+        make_section("recommendations", "generated", position=4),
+        make_section("annex_register", "generated", position=5),
     )
     practices = (
-        a_practice(1, title=GREEK, summary=CYRILLIC, description=LATIN),
-        a_practice(2, title="Doctors on screens", themes=("two",), country="DK"),
+        make_practice(1, title=GREEK, summary=CYRILLIC, description=LATIN),
+        make_practice(2, title="Doctors on screens", themes=("two",), country="DK"),
     )
-    values = {"practices": practices, "recommendations": (a_recommendation(1),)}
+    values = {"practices": practices, "recommendations": (make_recommendation(1),)}
     values |= changes
     details = Paper(
         title="The printed paper",
@@ -90,7 +90,7 @@ def paper(analysis=ANALYSIS, **changes):
         sections=sections,
     )
     return documents.build_draft(
-        a_snapshot(paper=details, **values), as_of=AS_OF
+        make_snapshot(paper=details, **values), as_of=AS_OF
     ).markdown
 
 

@@ -39,7 +39,7 @@ def free_port() -> int:
 
 
 @contextmanager
-def process(
+def run_process(
     arguments: Sequence[str],
     environment: dict[str, str],
     folder: Path,
@@ -53,7 +53,7 @@ def process(
     }
     with subprocess.Popen(  # noqa: S603 - our own command line
         [sys.executable, *arguments],
-        env=inherited | environment | moments.handed_over(),
+        env=inherited | environment | moments.subprocess_environment(),
         cwd=folder,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -67,12 +67,12 @@ def process(
 
 
 @contextmanager
-def nursery(
+def bot_spawner(
     environment: dict[str, str], folder: Path, *, lease: float
 ) -> Iterator[Callable[[], int]]:
     """Yield a function that starts a bot and returns its pid; stop all bots on exit."""
     script = [str(ROOT / "tests" / "crash" / "nursery.py"), str(lease)]
-    with process(script, environment, folder, stdin=subprocess.PIPE) as child:
+    with run_process(script, environment, folder, stdin=subprocess.PIPE) as child:
 
         def spawn() -> int:
             child.stdin.write("another\n")
@@ -88,7 +88,7 @@ def nursery(
             print(log.read_text() if log.exists() else "no bot was started")  # noqa: T201
 
 
-def get(url: str) -> tuple[int, str]:
+def http_get(url: str) -> tuple[int, str]:
     try:
         with urllib.request.urlopen(url, timeout=Playground.patience) as response:  # noqa: S310 - loopback
             return response.status, response.read().decode()
@@ -106,6 +106,6 @@ def wait_for(condition) -> None:
         time.sleep(0.05)
 
 
-def resident(pid: int) -> float:
+def resident_megabytes(pid: int) -> float:
     """Return a process's resident memory in MB."""
     return int(subprocess.check_output(["/bin/ps", "-o", "rss=", str(pid)])) / 1024  # noqa: S603

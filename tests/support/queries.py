@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 
 @contextmanager
-def noted(database):
+def record_statements(database):
     """Yield a list that collects each statement with its parameters."""
     sent = []
 

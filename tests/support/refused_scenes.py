@@ -23,7 +23,7 @@ POLL = {
 SERIES = {"title": "Monthly meeting", "day": "2026-12-08", "time": "14:00"}
 
 
-class Direct:
+class InProcessTransport:
     """Delivers payloads to an in-process bot, without a connection."""
 
     def __init__(self, app):
@@ -36,7 +36,7 @@ class Direct:
         delivery.settle(json.loads(body) if body[0] == "{" else {"text": body})
 
 
-class Hand:
+class ScenarioUser:
     """One user's interactions, each with a timeout for the response."""
 
     def __init__(self, simulation, name):
@@ -78,7 +78,7 @@ def captions(message):
 
 
 def practice(simulation):
-    user = Hand(simulation, "author")
+    user = ScenarioUser(simulation, "author")
     user.command("/practice", "")
     user.expand("More questions")
     user.submit(**(STEP_1 | {"themes": ["first"]}))
@@ -86,54 +86,54 @@ def practice(simulation):
 
 
 def idea(simulation):
-    user = Hand(simulation, "author")
+    user = ScenarioUser(simulation, "author")
     user.command("/practice", "")
     user.submit(what="Nurses call patients at home", result="Fewer visits")
 
 
 def poll(simulation):
-    chair = Hand(simulation, "chair")
+    chair = ScenarioUser(simulation, "chair")
     chair.command("/meeting", "poll")
     chair.expand("More options")
     chair.submit(**POLL)
     simulation.convenor._slack_outbox.deliver_due()
-    member = Hand(simulation, "member")
+    member = ScenarioUser(simulation, "member")
     member.press("Vote")
     member.submit()
 
 
-def question(simulation):
+def survey(simulation):
     """Run a survey whose results are announced while Slack is still failing."""
-    chair = Hand(simulation, "chair")
+    chair = ScenarioUser(simulation, "chair")
     chair.command("/sig", "ask What would help you?")
     chair.submit(until="2026-11-22")
     chair.submit()
     simulation.convenor._slack_outbox.deliver_due()
-    member = Hand(simulation, "member")
+    member = ScenarioUser(simulation, "member")
     member.press("Answer")
     member.submit(text="Money")
 
 
 def schedule(simulation):
-    chair = Hand(simulation, "chair")
+    chair = ScenarioUser(simulation, "chair")
     chair.command("/meeting", "schedule")
     chair.submit(**SERIES)
     chair.submit()
 
 
 def action(simulation):
-    user = Hand(simulation, "member")
+    user = ScenarioUser(simulation, "member")
     user.command("/action", "@member send the list by 3 December 2027")
     user.press("Save")
 
 
 def draft(simulation):
-    Hand(simulation, "chair").command("/whitepaper", "draft")
+    ScenarioUser(simulation, "chair").command("/whitepaper", "draft")
 
 
 def canvas(simulation):
     simulation.slack.installation.scopes |= {"canvases:write"}
-    Hand(simulation, "chair").command("/whitepaper", "export canvas")
+    ScenarioUser(simulation, "chair").command("/whitepaper", "export canvas")
 
 
 def free_canvas(simulation):
@@ -142,7 +142,7 @@ def free_canvas(simulation):
 
 
 def upload(simulation):
-    user = Hand(simulation, "member")
+    user = ScenarioUser(simulation, "member")
     channel = simulation.slack.workspace.direct_channel(user.person.id).id
     user.person.upload(
         channel, "form.md", as_markdown(ANSWERS | {"themes": "first"}).encode()
@@ -153,7 +153,7 @@ def upload(simulation):
 
 
 def home(simulation):
-    user = Hand(simulation, "member")
+    user = ScenarioUser(simulation, "member")
     user.person.open_home()
     simulation.settle()
     if user.person.home:
@@ -169,13 +169,13 @@ def arrival(simulation):
     simulation.settle()
 
 
-SCENES = (
-    *(practice, idea, poll, question, schedule, action, draft, canvas),
+SCENARIOS = (
+    *(practice, idea, poll, survey, schedule, action, draft, canvas),
     *(free_canvas, upload, home, arrival),
 )
 
 
-def play(simulation, scenario):
+def run_scenario(simulation, scenario):
     """Run a scenario as far as it gets."""
     with suppress(ClientRefusalError):
         scenario(simulation)

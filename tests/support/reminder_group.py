@@ -18,7 +18,7 @@ from storage.group import members, sigs
 from storage.group.directory import directory
 from storage.tables import OutboxRow
 
-from support.groups import TEAM, a_cluster
+from support.groups import TEAM, ensure_cluster
 
 CHANNEL = "CSIG"
 # A Wednesday; the next digest is due on Monday 23 November at 8:00 UTC.
@@ -28,16 +28,16 @@ LEASE = timedelta(seconds=60)
 WORKER = "postman"
 
 
-def a_group(database, name="Group", channel=CHANNEL):
+def add_group(database, name="Group", channel=CHANNEL):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name=name))
         return sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
 
 
-def join(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
+def add_member(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
     """Add a member and return their key."""
     zone = terms.pop("zone", "Europe/Brussels")
-    cluster_id = a_cluster(database, sig.id, country) if country else None
+    cluster_id = ensure_cluster(database, sig.id, country) if country else None
     with database.begin() as session:
         new = Person(team_id=TEAM, user_id=user_id, zone=zone)
         person = members.add_person(session, new)
@@ -52,14 +52,14 @@ def join(database, sig, user_id, role=Role.MEMBER, country=None, **terms):
         return directory(session, sig.id).people[person.id]
 
 
-def move(database, user_id, **changes):
+def update_person(database, user_id, **changes):
     """Change a person's time zone or whether their account is active."""
     with database.begin() as session:
         person = members.find_person(session, TEAM, user_id)
         members.save_person(session, replace(person, **changes))
 
 
-def act(database, sig, owner=None, due_on=None, *, now=START, **changes):
+def add_action(database, sig, owner=None, due_on=None, *, now=START, **changes):
     """Record an action and schedule its reminders."""
     title = changes.pop("title", "Send the figures")
     new = ActionItem(number=0, title=title, owner=owner, due_on=due_on, **changes)
@@ -112,7 +112,7 @@ def deliver(database, now, *, dies=False):
                 )
 
 
-def pass_by(database, since, until, *, step=timedelta(hours=12)):
+def run_between(database, since, until, *, step=timedelta(hours=12)):
     """Advance time with the bot running; return what was sent and when.
 
     Starting at noon, it checks at noon and at midnight.
@@ -125,7 +125,7 @@ def pass_by(database, since, until, *, step=timedelta(hours=12)):
     return sent
 
 
-def everything(database):
+def outbox_rows(database):
     with database.read() as session:
         rows = session.exec(select(OutboxRow).order_by(OutboxRow.key))
         return [
@@ -138,7 +138,7 @@ def planned(database, kind="action"):
     """Return the recipient and due time of each pending message of a kind."""
     return [
         (recipient, f"{due_at:%F %R}")
-        for key, recipient, state, due_at, _ in everything(database)
+        for key, recipient, state, due_at, _ in outbox_rows(database)
         if state is MessageState.PENDING and key.startswith(kind)
     ]
 

@@ -13,11 +13,11 @@ from bot.services.practices import reviews
 from storage.group import members, sigs, themes
 
 from support import copies
-from support.factories import NOW, a_content
-from support.groups import TEAM, a_caller, a_cluster
+from support.factories import NOW, make_content
+from support.groups import TEAM, add_caller, ensure_cluster
 
 DECLARED = Declaration(has_rights=True, may_publish=True, names_no_patient=True)
-CAST = {
+MEMBERS = {
     "chair": (Role.CHAIR, "BE"),
     "secretariat": (Role.SECRETARIAT, None),
     "author": (Role.MEMBER, "EE"),
@@ -43,14 +43,14 @@ CHANGES = Opinion(
 DECLINE = Opinion(answers=ANSWERS, verdict=Verdict.DECLINE, comment="No.")
 
 
-class Board:
+class ReviewGroup:
     """A group's members and their review steps; each method calls one use case."""
 
-    def __init__(self, database, channel="CSIG", cast=CAST):
+    def __init__(self, database, channel="CSIG", cast=MEMBERS):
         self.database = database
         self.moment = NOW
         key = ("board", channel, *cast.items())
-        self.sig, people = copies.filled(
+        self.sig, people = copies.populate_cached(
             database, key, lambda: self._seed(channel, cast)
         )
         self.people = dict(people)
@@ -71,14 +71,16 @@ class Board:
     def _add_member(self, name, role, country):
         membership = {}
         if country:
-            membership["cluster_id"] = a_cluster(self.database, self.sig.id, country)
+            membership["cluster_id"] = ensure_cluster(
+                self.database, self.sig.id, country
+            )
         user = f"U{self.sig.id}{name.upper()}"
-        return a_caller(self.database, self.sig, role, user, **membership)
+        return add_caller(self.database, self.sig, role, user, **membership)
 
     def move(self, name, country):
         """Move a member to another cluster."""
         caller = self.people[name]
-        cluster_id = a_cluster(self.database, self.sig.id, country)
+        cluster_id = ensure_cluster(self.database, self.sig.id, country)
         with self.database.begin() as session:
             membership = members.any_membership(session, self.sig.id, caller.person.id)
             members.set_membership(session, replace(membership, cluster_id=cluster_id))
@@ -92,7 +94,7 @@ class Board:
             self.clock,
             caller=self.people[name],
             nonce=f"{self.sig.id}-{self.submitted}",
-            change=lambda _: a_content(**content),
+            change=lambda _: make_content(**content),
             declaration=DECLARED,
             needed=needed,
         )
@@ -119,7 +121,7 @@ class Board:
         )
 
     def start_review(self, name, practice):
-        return reviews.take_up(
+        return reviews.start_review(
             self.database,
             self.clock,
             caller=self.people[name],
@@ -127,7 +129,7 @@ class Board:
         )
 
     def submit_review(self, name, task, opinion, *, needed=2):
-        return reviews.give(
+        return reviews.submit_review(
             self.database,
             self.clock,
             caller=self.people[name],
@@ -137,7 +139,9 @@ class Board:
         )
 
     def review(self, name, practice, opinion, *, needed=2):
-        return self.submit_review(name, self.start_review(name, practice), opinion, needed=needed)
+        return self.submit_review(
+            name, self.start_review(name, practice), opinion, needed=needed
+        )
 
     def run(self, use_case, name, practice, **arguments):
         return use_case(

@@ -36,11 +36,11 @@ def recurse():
     return recurse()
 
 
-def answer_too_much():
+def return_huge_result():
     return bytes(101_000_000)
 
 
-def be_stopped():
+def terminate_self():
     os.kill(os.getpid(), signal.SIGTERM)
 
 
@@ -48,7 +48,7 @@ def fail(index):
     raise ERRORS[index]
 
 
-def chatter(value):
+def write_to_stdout(value):
     os.write(1, b"not a pickle")
     return value, os.getpid()
 

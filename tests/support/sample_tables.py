@@ -9,7 +9,7 @@ import docx
 import openpyxl
 
 from bot.domain.imports.spreadsheets.columns import FIELDS
-from bot.domain.imports.spreadsheets.detection import tables_in
+from bot.domain.imports.spreadsheets.detection import detect_tables
 from bot.uploads import workbooks
 
 from support.paths import DATA
@@ -33,7 +33,7 @@ def workbook(rows):
     return book
 
 
-def saved(rows, fmt):
+def to_file(rows, fmt):
     if fmt == "xlsx":
         return bytes_of(workbook(rows))
     if fmt == "docx":
@@ -53,12 +53,14 @@ def saved(rows, fmt):
 
 
 def tables_of(data):
-    return [table for sheet in workbooks.sheets(data) for table in tables_in(sheet, {})]
+    return [
+        table for sheet in workbooks.sheets(data) for table in detect_tables(sheet, {})
+    ]
 
 
-def read(example):
+def detect(example):
     """Return the detected kind, fields and titles."""
-    data = saved(example["rows"], example["saved_as"])
+    data = to_file(example["rows"], example["saved_as"])
     if not workbooks.is_table(data) or not (tables := tables_of(data)):
         return None, [None] * len(example["columns"]), []
     table = tables[0]

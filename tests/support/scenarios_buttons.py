@@ -19,17 +19,17 @@ from bot.playground.server import Playground
 from bot.slack.listeners import Listeners
 from templates.common.messages import PROBLEM, Post
 
-from support.time_travel import is_telling
+from support.time_travel import has_due_messages
 from who_may.scene import Scene
 
 CHANNEL = "CSIG"
-UNTOLD = (MessageState.PENDING, MessageState.CLAIMED)
+UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 FORGED = {"type": "plain_text", "text": "Forged"}
 Json = dict[str, Any]
 
 
 @dataclass(frozen=True)
-class Pressed:
+class ButtonPress:
     """A displayed button: its value and, if any, the form that contains it."""
 
     value: str
@@ -37,7 +37,7 @@ class Pressed:
 
 
 @dataclass
-class Floor:
+class InteractionHarness:
     """A running bot, its group, and the local Slack around it."""
 
     slack: Playground
@@ -77,7 +77,7 @@ class Floor:
         test.
         """
         self.convenor.tick()
-        self.slack.wait_until(lambda: not is_telling(self.convenor.deps, *UNTOLD))
+        self.slack.wait_until(lambda: not has_due_messages(self.convenor.deps, *UNSENT))
 
     def pressable(self, person) -> Iterator[tuple[SlackMessage, Json, Json]]:
         """Yield every button of what the bot has posted in the channel."""
@@ -88,13 +88,13 @@ class Floor:
 
     # What members were shown
 
-    def buttons(self) -> dict[str, list[Pressed]]:
+    def buttons(self) -> dict[str, list[ButtonPress]]:
         """Return where each button was seen, and with which values."""
-        buttons: dict[str, list[Pressed]] = {}
+        buttons: dict[str, list[ButtonPress]] = {}
         for body in self._published():
             view = body if body.get("type") == "modal" else None
             for element in _elements(body):
-                pressed = Pressed(str(element.get("value") or ""), view)
+                pressed = ButtonPress(str(element.get("value") or ""), view)
                 presses = buttons.setdefault(element["action_id"], [])
                 if pressed.value not in {press.value for press in presses}:
                     presses.append(pressed)
@@ -110,7 +110,7 @@ class Floor:
 
     # Forged interactions that Slack's client would not allow
 
-    def forge_press(self, person, action_id: str, pressed: Pressed) -> None:
+    def forge_press(self, person, action_id: str, pressed: ButtonPress) -> None:
         """Press a button that was shown to someone else."""
         site, workspace = self.slack.site, self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}

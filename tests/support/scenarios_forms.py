@@ -22,17 +22,17 @@ STEP_2 = {
 }
 
 
-def share(slack, person, *, channel, step_1=STEP_1, step_2=STEP_2):
+def share_practice(slack, person, *, channel, step_1=STEP_1, step_2=STEP_2):
     """Fill both steps of the form and submit it."""
     open_form(slack, person, channel=channel)
     person.fill(step_1)
     assert person.submit().errors == {}
     person.fill(step_2)
     assert person.submit().errors == {}
-    say_it_is_new(person)
+    confirm_not_duplicate(person)
 
 
-def say_it_is_new(person):
+def confirm_not_duplicate(person):
     """Answer the possible-duplicates prompt, if it appears."""
     if person.view is not None and person.view["callback_id"] == "practice_alike":
         person.fill({"choice": "new"})
@@ -41,45 +41,45 @@ def say_it_is_new(person):
 
 def open_form(slack, person, *, channel, text=""):
     """Open the full practice form, onboarding a new user if necessary."""
-    open_small_form(slack, person, channel=channel, text=text)
+    open_short_form(slack, person, channel=channel, text=text)
     if person.view["callback_id"] == "practice_first_idea":
         person.close_view()
         assert person.command("/practice", "mine", channel=channel).ok
         slack.wait_until(lambda: person.view is not None)
-        answer_welcome(person)
-        open_small_form(slack, person, channel=channel, text=text)
+        submit_welcome(person)
+        open_short_form(slack, person, channel=channel, text=text)
     if person.view["callback_id"] == "practice_idea":
-        ask_more(slack, person)
+        open_more_questions(slack, person)
 
 
-def ask_more(slack, person):
+def open_more_questions(slack, person):
     """Switch from the three-question form to the full form."""
     person.press(person.view, "More questions")
     slack.wait_until(lambda: person.view["callback_id"] == "practice_step_1")
 
 
-def open_small_form(slack, person, *, channel, text=""):
+def open_short_form(slack, person, *, channel, text=""):
     """Open the three-question form."""
     assert person.command("/practice", text, channel=channel).ok
     slack.wait_until(lambda: person.view is not None)
 
 
-def come_in(slack, person, **answers):
+def complete_welcome(slack, person, **answers):
     """Complete the welcome form, if shown, and wait for the next view."""
     if person.view["callback_id"] != "members_welcome":
         return
-    answer_welcome(person, **answers)
+    submit_welcome(person, **answers)
     slack.wait_until(lambda: person.view is not None)
 
 
-def answer_welcome(person, **answers):
+def submit_welcome(person, **answers):
     """Join the group, without a cluster unless the answers name one."""
     if "cluster" in [block["block_id"] for block in person.view["blocks"]]:
         person.fill({"cluster": "none"} | answers)
     assert person.submit().errors == {}
 
 
-def typed_in(view, name):
+def field_text(view, name):
     """Return the text in a form field of any type."""
     (state,) = view["state"]["values"][name].values()
     if "rich_text_value" in state:
@@ -87,20 +87,20 @@ def typed_in(view, name):
     return state["value"]
 
 
-def seen(person, channel, *words):
+def messages_with(person, channel, *words):
     """Return the visible messages that contain these words, oldest first."""
     return [
         m for m in person.messages(channel) if all(word in m.text for word in words)
     ]
 
 
-def unfold(slack, person):
+def expand_form(slack, person):
     """Press *More options*, and wait for the whole form."""
     assert person.press(person.view, "More options").ok
     slack.wait_until(lambda: "More options" not in str(person.view["blocks"]))
 
 
-def asked_in(view):
+def input_names(view):
     """Return the names of the inputs that a form shows."""
     return [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
 
@@ -108,6 +108,6 @@ def asked_in(view):
 def fill(slack, person, values):
     """Fill in a form, expanding *More options* for hidden fields."""
     is_collapsed = "More options" in str(person.view["blocks"])
-    if is_collapsed and not values.keys() <= {*asked_in(person.view)}:
-        unfold(slack, person)
+    if is_collapsed and not values.keys() <= {*input_names(person.view)}:
+        expand_form(slack, person)
     person.fill(values)

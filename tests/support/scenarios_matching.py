@@ -5,24 +5,24 @@ from bot.domain.group.models import Membership
 from storage.group import members, sigs
 from storage.tables import SigRow
 
-from support.factories_matching import two_more_clusters
+from support.factories_matching import add_two_clusters
 from support.groups import TEAM
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 TEXT = "A hospital that tries our remote ECG service for six months"
-FITTING = "Test beds for remote monitoring in two hospitals, nurses included"
+MATCHING_TEXT = "Test beds for remote monitoring in two hospitals, nurses included"
 MATCHES = "Matching offers and requests"
 
 
-def seated(slack, convenor):
+def seed_members(slack, convenor):
     """Return a member of each of two clusters, and a chair without a cluster."""
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         # Otherwise quiet hours would delay the questions when tests run at night.
         row = session.get(SigRow, sig.id)
         row.quiet_until = row.quiet_from
-        clusters = two_more_clusters(session, sig.id)
+        clusters = add_two_clusters(session, sig.id)
         for user, cluster_id in zip(("UMEMBER", "UOTHER"), clusters, strict=True):
             person = members.find_person(session, TEAM, user)
             members.set_membership(
@@ -42,16 +42,16 @@ def open_offer(slack, person):
     slack.wait_until(lambda: person.view is not None)
 
 
-def state(slack, person, kind, text, **values):
+def create_offer(slack, person, kind, text, **values):
     open_offer(slack, person)
     person.fill({"kind": kind, "theme": "telehealth", "text": text} | values)
     outcome = person.submit()
     assert outcome.errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "Saved and open until"))
+    slack.wait_until(lambda: messages_with(person, CHANNEL, "Saved and open until"))
 
 
-def match(slack, person):
-    before = len(seen(person, CHANNEL, MATCHES))
+def list_matches(slack, person):
+    before = len(messages_with(person, CHANNEL, MATCHES))
     person.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, MATCHES)) > before)
-    return seen(person, CHANNEL, MATCHES)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, MATCHES)) > before)
+    return messages_with(person, CHANNEL, MATCHES)[-1]

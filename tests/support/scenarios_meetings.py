@@ -14,14 +14,14 @@ from bot.domain.meetings import (
 from storage import meetings
 from storage.group import clusters, members, sigs
 
-from support.factories_matching import two_more_clusters
+from support.factories_matching import add_two_clusters
 from support.groups import TEAM
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
 
-def a_planned_meeting(database, sig_id, now, **changes):
+def add_meeting_now(database, sig_id, now, **changes):
     """Store a meeting that starts now, with two agenda items."""
     values = {
         "number": 0,
@@ -44,12 +44,12 @@ def a_planned_meeting(database, sig_id, now, **changes):
         return meetings.find(session, sig_id, meeting.number)
 
 
-def seated(slack, convenor):
+def seed_meeting(slack, convenor):
     """Schedule a meeting; return a member of each of two clusters and the chair."""
     db = convenor.deps.db
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        cluster_ids = two_more_clusters(session, sig.id)
+        cluster_ids = add_two_clusters(session, sig.id)
         for user, cluster_id in zip(("UMEMBER", "UOTHER"), cluster_ids, strict=True):
             person = members.find_person(session, TEAM, user)
             membership = Membership(
@@ -59,7 +59,7 @@ def seated(slack, convenor):
                 cluster_id=cluster_id,
             )
             members.set_membership(session, membership)
-    meeting = a_planned_meeting(db, sig.id, convenor.deps.clock())
+    meeting = add_meeting_now(db, sig.id, convenor.deps.clock())
     people = (slack.person(user) for user in ("UMEMBER", "UOTHER", "UCHAIR"))
     return (*people, meeting)
 
@@ -74,12 +74,12 @@ def mark_present(convenor, meeting, *, count=2):
         meetings.save(session, sig.id, [replace(stored, attendance=present)])
 
 
-def say(slack, person, command, text, words):
+def run_command(slack, person, command, text, words):
     """Run a command and return the private reply that contains these words."""
-    before = len(seen(person, CHANNEL, words))
+    before = len(messages_with(person, CHANNEL, words))
     assert person.command(command, text, channel=CHANNEL).ok
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def in_channel(person, words):
@@ -97,7 +97,7 @@ def posted(slack, person, words):
     return in_channel(person, words)[-1]
 
 
-def mark_all(group, count, *, percent=50):
+def set_attendance(group, count, *, percent=50):
     """Record attendance and the quorum percentage."""
     with group.database.begin() as session:
         sig = replace(sigs.get(session, group.sig.id), quorum_percent=percent)

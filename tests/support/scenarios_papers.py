@@ -1,6 +1,6 @@
 """Drafting the paper through Slack, for scenario tests."""
 
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
@@ -13,10 +13,12 @@ def draft(slack, person, channel=CHANNEL):
     """Draft the paper and return the new text files by suffix, without the images."""
     before, announcements = (
         len(files(person, channel)),
-        len(seen(person, channel, "*Edition")),
+        len(messages_with(person, channel, "*Edition")),
     )
     assert person.command("/whitepaper", "draft", channel=channel).ok
-    slack.wait_until(lambda: len(seen(person, channel, "*Edition")) > announcements)
+    slack.wait_until(
+        lambda: len(messages_with(person, channel, "*Edition")) > announcements
+    )
     slack.wait_until(lambda: len(files(person, channel)) >= before + 3)
     new = files(person, channel)[before:]
     return {

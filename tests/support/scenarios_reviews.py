@@ -6,57 +6,57 @@ from bot.domain.practices.reviews import Criterion
 from bot.domain.whitepaper import assemble
 from storage import practices, whitepaper
 
-from support.groups import seat
-from support.scenarios_forms import seen
+from support.groups import assign_role
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
-CAST = {
+MEMBERS = {
     "UCHAIR": (Role.CHAIR, "BE"),
     "UMEMBER": (Role.MEMBER, "EE"),
     "UDENMARK": (Role.REVIEWER, "DK"),
     "UPORTUGAL": (Role.REVIEWER, "PT"),
 }
-LOOKED_AT = {criterion.value: "yes" for criterion in Criterion}
-ACCEPT = LOOKED_AT | {
+ALL_YES = {criterion.value: "yes" for criterion in Criterion}
+ACCEPT = ALL_YES | {
     "verdict": "accept",
     "label": "good",
     "names_no_patient": ["names_no_patient"],
 }
-CHANGES = LOOKED_AT | {"evidence": "no", "verdict": "changes", "parts": ["evidence"]}
+CHANGES = ALL_YES | {"evidence": "no", "verdict": "changes", "parts": ["evidence"]}
 
 
-def the_board(slack, convenor):
+def seed_reviewers(slack, convenor):
     """Add and return the members: the chair, the author, Denmark and Portugal."""
-    for user_id, (role, country) in CAST.items():
+    for user_id, (role, country) in MEMBERS.items():
         if user_id not in slack.workspace.users:
             slack.workspace.add_user(id=user_id, name=user_id.lower())
             slack.workspace.channels[CHANNEL].members.append(user_id)
-        seat(convenor.deps.db, CHANNEL, user_id, role, country)
-    return tuple(slack.person(user_id) for user_id in CAST)
+        assign_role(convenor.deps.db, CHANNEL, user_id, role, country)
+    return tuple(slack.person(user_id) for user_id in MEMBERS)
 
 
-def told(person, text):
+def direct_messages(person, text):
     """Return the direct messages that contain this text, oldest first."""
-    return seen(person, f"D{person.id.removeprefix('U')}", text)
+    return messages_with(person, f"D{person.id.removeprefix('U')}", text)
 
 
 def review(slack, person, answers, text="Could you", *, remarks=None):
     """Open and submit the form from the latest direct message containing ``text``."""
-    slack.wait_until(lambda: told(person, text))
-    person.press(told(person, text)[-1], "Review")
+    slack.wait_until(lambda: direct_messages(person, text))
+    person.press(direct_messages(person, text)[-1], "Review")
     slack.wait_until(lambda: person.view is not None)
     for values in filter(None, (answers, remarks)):
         person.fill(values)
         assert person.submit().errors == {}
 
 
-def stored(convenor, number):
+def load_practice(convenor, number):
     """Load a practice from the database."""
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)
 
 
-def printed(convenor):
+def paper_content(convenor):
     """Return the content that a draft of the paper would include now."""
     with convenor.deps.db.read() as session:
         snapshot = whitepaper.snapshot(session, 1)

@@ -19,7 +19,7 @@ def hit_of(practice, words):
     return hit_for(record_of(practice), parse_query(words))
 
 
-def a_page(words, *practices, total=None, offset=0):
+def make_results(words, *practices, total=None, offset=0):
     return Results(
         sig_id=1,
         zone="UTC",

@@ -5,7 +5,7 @@ A guest is in the channel and can be invited; see `meeting_group`.
 
 import pytest
 
-from support.meeting_group import plan, seated
+from support.meeting_group import add_meeting, seat_members
 
 CHANNEL = "CSIG"
 MORE = ("UTHIRD", "UWATCH", "UEXT")
@@ -26,10 +26,10 @@ def db(convenor):
 
 @pytest.fixture
 def sig(db):
-    return seated(db, CHANNEL)
+    return seat_members(db, CHANNEL)
 
 
 @pytest.fixture
 def meeting(convenor, sig):
     """A meeting in ten days."""
-    return plan(convenor.deps.db, sig.id, now=convenor.deps.clock())
+    return add_meeting(convenor.deps.db, sig.id, now=convenor.deps.clock())

@@ -5,7 +5,7 @@ from bot.slack import scopes
 GROUP = {"name": "Prevention SIG", "objectives": "Share what keeps people well."}
 
 
-def an_admin(slack, user_id="UADMIN", *, channels=("CSIG", "CELSE"), **fields):
+def add_admin(slack, user_id="UADMIN", *, channels=("CSIG", "CELSE"), **fields):
     """Return an admin of the workspace who is in the channels."""
     fields.setdefault("is_admin", True)
     slack.workspace.add_user(id=user_id, tz="Europe/Tallinn", **fields)
@@ -31,7 +31,7 @@ def fill(person, values):
     return person.submit()
 
 
-def change(slack, person, part):
+def open_settings_section(slack, person, part):
     """Open a settings section from the overview."""
     person.press(person.view, "Edit", value=str(part))
     slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
@@ -48,6 +48,6 @@ def texts(person, channel):
     return [message.text for message in person.messages(channel)]
 
 
-def told(person, words):
+def direct_messages_with(person, words):
     """Return the direct messages with these words."""
     return [m.text for m in person.direct_messages() if words in m.text]

@@ -14,12 +14,12 @@ from sqlmodel import AutoString
 
 from storage.tables import metadata
 
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import Scene
 
-ELSEWHERE = "TELSEWHERE"
+OTHER_TEAM = "TELSEWHERE"
 # Columns without free text: identifiers, codes, kinds and timestamps.
-NO_WORDS = {
+NON_TEXT_COLUMNS = {
     *("key", "slug", "nonce", "submission_nonce", "sha256", "fingerprint", "label"),
     *("team_id", "user_id", "channel_id", "configured_channel_id", "ts", "recipient"),
     *("chairs_channel_id", "claimed_by", "notice_version", "policy_version"),
@@ -31,34 +31,34 @@ NO_WORDS = {
     *("thread_channel_id", "thread_ts", "thread_key"),
 }
 # These tables belong to no group or are derived from other text.
-_OF_NOBODY = {"inbound", "practice_search"}
+_UNOWNED_TABLES = {"inbound", "practice_search"}
 _Owners = dict[tuple[str, int], int]
 
 
-def three(database) -> tuple[Scene, Scene, Scene]:
+def build_three_groups(database) -> tuple[Scene, Scene, Scene]:
     """Build the groups and add the marker word to any text that lacks it."""
     scenes = (
-        build(Scene(database, marker="alphaword"), "Group"),
-        build(
+        seed_scene(Scene(database, marker="alphaword"), "Group"),
+        seed_scene(
             Scene(database, marker="bravoword", channel="CBRAVO", prefix="UB"),
             "Second group",
         ),
-        build(Scene(database, marker="charlieword", team=ELSEWHERE), "Group"),
+        seed_scene(Scene(database, marker="charlieword", team=OTHER_TEAM), "Group"),
     )
     words = {scene.sig.id: scene.marker for scene in scenes}
     with database.begin() as session:
         connection = session.connection()
-        for table, row, sig_id in owned(connection):
+        for table, row, sig_id in rows_with_group(connection):
             _mark(connection, table, row, words[sig_id])
     return scenes
 
 
-def unmarked(database, scene: Scene) -> set[str]:
+def unmarked_columns(database, scene: Scene) -> set[str]:
     """Return the text columns in which a group's marker word is missing."""
     seen: dict[str, bool] = {}
     with database.read() as session:
-        for table, row, sig_id in owned(session.connection()):
-            for column in _texts(table):
+        for table, row, sig_id in rows_with_group(session.connection()):
+            for column in _text_columns(table):
                 name = f"{table.name}.{column.name}"
                 is_marked = scene.marker in json.dumps(row[column.name])
                 if sig_id == scene.sig.id:
@@ -66,7 +66,7 @@ def unmarked(database, scene: Scene) -> set[str]:
     return {name for name, is_marked in seen.items() if not is_marked}
 
 
-def owned(connection) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
+def rows_with_group(connection) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
     """Yield every row with its group, resolved through its parent rows."""
     rows = (
         (table, row._asdict())
@@ -76,11 +76,11 @@ def owned(connection) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
     yield from _with_owners(rows, {}, _groups_of_people(connection))
 
 
-class Ledger:
+class ChangeTracker:
     """Tracks which group owns each row and whose rows have changed."""
 
     def __init__(self, connection) -> None:
-        self._rows = _as_stored(connection)
+        self._rows = _raw_rows(connection)
         self._people = _groups_of_people(connection)
         self._owners: _Owners = {}
         for _ in _with_owners(self._in_order(self._rows), self._owners, self._people):
@@ -88,7 +88,7 @@ class Ledger:
 
     def touched(self, connection) -> set[int]:
         """Return the groups with an inserted, deleted or updated row."""
-        current = _as_stored(connection)
+        current = _raw_rows(connection)
         people = self._people | _groups_of_people(connection)
         removed = self._in_order(
             {name: self._rows[name] - current[name] for name in current}
@@ -110,7 +110,7 @@ class Ledger:
                 yield table, dict(zip(table.columns.keys(), row, strict=True))
 
 
-def _as_stored(connection) -> dict[str, frozenset[tuple[Any, ...]]]:
+def _raw_rows(connection) -> dict[str, frozenset[tuple[Any, ...]]]:
     """Return all rows as raw driver values, which is several times faster."""
     rows = {}
     for table in metadata.sorted_tables:
@@ -124,7 +124,7 @@ def _with_owners(
     rows, owners: _Owners, people
 ) -> Iterator[tuple[sa.Table, dict[str, Any], int]]:
     for table, row in rows:
-        if table.name in _OF_NOBODY:
+        if table.name in _UNOWNED_TABLES:
             continue
         sig_id = _owner(table, row, owners, people)
         if sig_id is not None:
@@ -167,11 +167,11 @@ def _parents(table) -> list[tuple[str, str]]:
     ]
 
 
-def _texts(table) -> list[sa.Column]:
+def _text_columns(table) -> list[sa.Column]:
     return [
         column
         for column in table.columns
-        if column.name not in NO_WORDS
+        if column.name not in NON_TEXT_COLUMNS
         and (_is_text(column) or isinstance(column.type, sa.JSON))
     ]
 
@@ -182,14 +182,14 @@ def _is_text(column) -> bool:
 
 def _mark(connection, table, row, word) -> None:
     changes = {}
-    for column in _texts(table):
+    for column in _text_columns(table):
         value = row[column.name]
         if column.name == "extra":
             value = {"remark": word} | (value or {})
         if value is None and _is_text(column):
             is_address = column.name.endswith(("website", "url"))
             value = "https://example.org" if is_address else "Filled in"
-        marked = _marked(value, word, is_text=_is_text(column))
+        marked = _with_marker(value, word, is_text=_is_text(column))
         if marked != row[column.name]:
             changes[column.name] = marked
     if changes:
@@ -197,12 +197,14 @@ def _mark(connection, table, row, word) -> None:
         connection.execute(sa.update(table).where(*key).values(changes))
 
 
-def _marked(value: Any, word: str, *, is_text: bool) -> Any:
+def _with_marker(value: Any, word: str, *, is_text: bool) -> Any:
     """Add the marker word to every text in a value; in JSON, only to prose."""
     if isinstance(value, dict):
-        return {key: _marked(item, word, is_text=False) for key, item in value.items()}
+        return {
+            key: _with_marker(item, word, is_text=False) for key, item in value.items()
+        }
     if isinstance(value, list):
-        return [_marked(item, word, is_text=False) for item in value]
+        return [_with_marker(item, word, is_text=False) for item in value]
     if not isinstance(value, str) or word in value:
         return value
     if value.startswith("http"):

@@ -12,10 +12,10 @@ from support.processes import wait_for
 def tick(convenor):
     """Run the bot's due jobs and wait for any that it started itself."""
     convenor.tick()
-    wait_for(lambda: not is_telling(convenor.deps, MessageState.CLAIMED))
+    wait_for(lambda: not has_due_messages(convenor.deps, MessageState.CLAIMED))
 
 
-def is_telling(deps, *states):
+def has_due_messages(deps, *states):
     """Return whether any message in these states is due."""
     with deps.db.read() as session:
         query = select(OutboxRow.id).where(

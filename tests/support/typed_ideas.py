@@ -7,7 +7,7 @@ a member of an Estonian cluster.
 from typing import NamedTuple
 
 
-class Typed(NamedTuple):
+class IdeaExample(NamedTuple):
     what: str
     where: str
     result: str
@@ -18,24 +18,24 @@ class Typed(NamedTuple):
 _LONG = "We visit people at home after a stroke and train with them. " * 50
 _STORY = "In the first year forty people went back to work, in the second sixty. " * 13
 
-TYPED = (
+IDEA_EXAMPLES = (
     # A cluster manager between two calls.
-    Typed(
+    IdeaExample(
         "we call every patient the day after they go home",
         "Estonia",
         "readmissions down 12%",
         "we call every patient the day after they go home",
     ),
-    Typed("digital prescriptions", "Tartu", "works", "digital prescriptions"),
+    IdeaExample("digital prescriptions", "Tartu", "works", "digital prescriptions"),
     # A German manager who writes full sentences.
-    Typed(
+    IdeaExample(
         "Wir messen den Blutdruck in der Apotheke statt beim Arzt.",
         "Deutschland",
         "300 Leute, 40 davon zum Arzt geschickt",
         "Wir messen den Blutdruck in der Apotheke statt beim Arzt",
         "DE",
     ),
-    Typed(
+    IdeaExample(
         "Sprechstunde per Video für Pflegeheime",
         "Bayern, Deutschland",
         "weniger Fahrten (ca. 1.200/Jahr)",
@@ -43,7 +43,7 @@ TYPED = (
         "DE",
     ),
     # A French manager on a phone, with line breaks.
-    Typed(
+    IdeaExample(
         "Une infirmière passe dans trois villages\n\nle mardi\nle jeudi",
         "Auvergne, France",
         "",
@@ -51,23 +51,23 @@ TYPED = (
         "FR",
     ),
     # A Dane who likes emoji.
-    Typed(
+    IdeaExample(
         "🏥 nurses on e-bikes 🚲🚲",
         "🇩🇰 Danmark",
         "👍",
         "🏥 nurses on e-bikes 🚲🚲",
         "DK",
     ),
-    Typed("👩‍⚕️📱", "DK", "👩‍👩‍👧‍👦 happy", "👩‍⚕️📱", "DK"),
+    IdeaExample("👩‍⚕️📱", "DK", "👩‍👩‍👧‍👦 happy", "👩‍⚕️📱", "DK"),
     # Greek and Ukrainian managers, each in their own script.
-    Typed(
+    IdeaExample(
         "Τηλεϊατρική στα νησιά",
         "Ελλάδα",
         "λιγότερα ταξίδια",
         "Τηλεϊατρική στα νησιά",
         "GR",
     ),
-    Typed(
+    IdeaExample(
         "Реабілітація ветеранів онлайн",
         "Львів, Україна",
         "120 людей щомісяця",
@@ -75,7 +75,7 @@ TYPED = (
         "UA",
     ),
     # A Dutch manager who only has a link.
-    Typed(
+    IdeaExample(
         "https://www.example.org/projects/2024/remote-rehab?lang=en&page=2",
         "NL",
         "see link",
@@ -83,7 +83,7 @@ TYPED = (
         "NL",
     ),
     # A whole report pasted in, with and without spaces.
-    Typed(
+    IdeaExample(
         _LONG.strip(),
         "Riga, Latvia",
         _STORY.strip(),
@@ -91,9 +91,9 @@ TYPED = (
         "at home after a stroke…",
         "LV",
     ),
-    Typed("x" * 3000, "Latvia", "y" * 3000, "x" * 99 + "…", "LV"),
+    IdeaExample("x" * 3000, "Latvia", "y" * 3000, "x" * 99 + "…", "LV"),
     # A Spaniard with Caps Lock on.
-    Typed(
+    IdeaExample(
         "TELEMONITORING FOR HEART FAILURE!!!",
         "SPAIN",
         "STILL RUNNING",
@@ -101,23 +101,25 @@ TYPED = (
         "ES",
     ),
     # Uncertain answers.
-    Typed(
+    IdeaExample(
         "idk yet, something with AI for radiology waiting lists",
         "",
         "too early to say",
         "idk yet, something with AI for radiology waiting lists",
     ),
-    Typed("  \n  App for diabetics   \n", " Latvia ", "\n", "App for diabetics", "LV"),
-    Typed("?", "?", "?", "?"),
+    IdeaExample(
+        "  \n  App for diabetics   \n", " Latvia ", "\n", "App for diabetics", "LV"
+    ),
+    IdeaExample("?", "?", "?", "?"),
     # A Pole and a Finn who name the town first.
-    Typed(
+    IdeaExample(
         "Karta pacjenta w telefonie",
         "Kraków, Polska",
         "18 000 pacjentów w 2025",
         "Karta pacjenta w telefonie",
         "PL",
     ),
-    Typed(
+    IdeaExample(
         "Etäkuntoutus kotona",
         "Oulu, Suomi",
         "jonot lyhenivät",
@@ -125,13 +127,13 @@ TYPED = (
         "FI",
     ),
     # A border location, and formatted text.
-    Typed(
+    IdeaExample(
         "shared ambulance across the border",
         "Estonia and Latvia",
         "2 minutes faster",
         "shared ambulance across the border",
     ),
-    Typed(
+    IdeaExample(
         "*Plan* & <b>tablet</b> @channel\n- a nurse\n- a cardiologist",
         "Vilnius, Lithuania",
         "- 412 checks\n- 37 sent to <#C1|hospital>",

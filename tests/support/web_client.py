@@ -15,7 +15,7 @@ import uvicorn
 from bot import web
 
 
-class Seen(NamedTuple):
+class PageResponse(NamedTuple):
     status: int
     source: str
     headers: dict
@@ -29,12 +29,12 @@ class Seen(NamedTuple):
         return dict(re.findall(r'type="hidden" name="(\w+)" value="(.*?)"', self.text))
 
 
-def listening():
+def open_listener():
     return socket.create_server(("127.0.0.1", 0))
 
 
 @contextmanager
-def served(convenor, listener):
+def serve_pages(convenor, listener):
     """Serve the pages of a bot that the caller starts and stops."""
     app = web.create(
         convenor,
@@ -63,7 +63,7 @@ def visit(address, /, **form):
     except HTTPError as error:
         response = error
     with response:
-        return Seen(response.status, response.read().decode(), response.headers)
+        return PageResponse(response.status, response.read().decode(), response.headers)
 
 
 def links_in(mail):

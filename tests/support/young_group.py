@@ -8,7 +8,12 @@ from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.credit import Contributor
 from bot.domain.whitepaper.outline import default_title
 
-from support.factories_paper import a_meeting, a_practice, a_recommendation, a_snapshot
+from support.factories_paper import (
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_snapshot,
+)
 
 NAME = "Digital Care Working Group"
 CLUSTERS = (
@@ -64,7 +69,7 @@ _PRACTICES = (
     ),
 )
 RECOMMENDATIONS = (
-    a_recommendation(
+    make_recommendation(
         1,
         title="Let innovation vouchers cross borders",
         statement="The Commission should allow regional innovation vouchers to be "
@@ -74,7 +79,7 @@ RECOMMENDATIONS = (
         addressees=("eu", "regional"),
         evidence=(2, 4),
     ),
-    a_recommendation(
+    make_recommendation(
         2,
         title="Talk to the market before tendering",
         statement="Hospitals should hold an open market dialogue before they procure "
@@ -99,12 +104,12 @@ def short_practice(number, **changes):
         "cluster_key": cluster.key,
         "themes": (),
     }
-    return a_practice(number, **values | changes)
+    return make_practice(number, **values | changes)
 
 
 def young_group(practices=5, **changes):
     """Return the group's snapshot, with the default outline and title."""
-    snapshot = a_snapshot(
+    snapshot = make_snapshot(
         group_name=NAME,
         objectives="We exchange what works in digital care and help small companies "
         "bring it to other European regions.",
@@ -113,7 +118,7 @@ def young_group(practices=5, **changes):
         clusters=CLUSTERS,
         practices=tuple(short_practice(n) for n in range(1, practices + 1)),
         recommendations=RECOMMENDATIONS if practices > 1 else (),
-        meetings=(a_meeting(),),
+        meetings=(make_meeting(),),
         contributors=(Contributor(person_id=1, role=Role.CHAIR, cluster="fjord"),),
     )
     return replace(snapshot, **changes)

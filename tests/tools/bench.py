@@ -51,8 +51,8 @@ QUERIES = {
     ),
 }
 ALL = "all of these in turn"
-OUTSIDE = "search: health, by an external member"
-ALIKE = "practices that a new one looks like"
+GUEST_SEARCH = "search: health, by an external member"
+DUPLICATES = "practices that a new one looks like"
 SLOW_ROUNDS = 20
 
 
@@ -66,13 +66,13 @@ def main() -> None:
             PARTS[part](Path(name), arguments.rounds)
 
 
-def searching(folder: Path, rounds: int) -> None:
+def bench_search(folder: Path, rounds: int) -> None:
     """Time keyword and similarity search over 10,000 practices."""
-    figures = {"SQLite": found_in(f"sqlite:///{folder}/search.db", rounds)}
+    figures = {"SQLite": search_times(f"sqlite:///{folder}/search.db", rounds)}
     with postgres.server() as server:
         if server:
             with postgres.new_database(server) as url:
-                figures["PostgreSQL"] = found_in(url, rounds)
+                figures["PostgreSQL"] = search_times(url, rounds)
     print(f"\n{'among 10,000 records, ms (p50 / p99)':<44}", end="")
     print("".join(f"{name:>18}" for name in figures))
     for label in figures["SQLite"]:
@@ -80,12 +80,12 @@ def searching(folder: Path, rounds: int) -> None:
         print(f"{label:<44}" + "".join(f"{cell:>18}" for cell in cells))
 
 
-def found_in(url: str, rounds: int) -> dict[str, Times]:
+def search_times(url: str, rounds: int) -> dict[str, Times]:
     migrate.upgrade(url)
     database = open_database(url)
     sig = exchange.import_file(database, system_clock, SAMPLE).sig
     generated = list(
-        more_practices(whitepaper.snapshot_for_operator(database, sig.id).practices)
+        generate_practices(whitepaper.snapshot_for_operator(database, sig.id).practices)
     )
     with database.begin() as session:
         entries = tuple(
@@ -99,10 +99,10 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
         session.connection().exec_driver_sql("ANALYZE")
     gc.collect()
     gc.freeze()  # a real bot would not hold these practices in memory
-    member, external = (a_reader(sig, role) for role in (Role.MEMBER, Role.EXTERNAL))
+    member, external = (make_caller(sig, role) for role in (Role.MEMBER, Role.EXTERNAL))
     given = {"db": database, "clock": system_clock, "caller": member}
-    practices.remember(database)  # as the bot does at startup
-    times = {label: [] for label in (*QUERIES, ALL, OUTSIDE, ALIKE)}
+    practices.warm_duplicate_cache(database)  # as the bot does at startup
+    times = {label: [] for label in (*QUERIES, ALL, GUEST_SEARCH, DUPLICATES)}
     for number in range(rounds):
         for label, query in QUERIES.items():
             seconds = timed(lambda query=query: search(**given, words=query))
@@ -110,27 +110,27 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
             times[ALL].append(seconds)
         other = given | {"caller": external}
         seconds = timed(lambda other=other: search(**other, words="health"))
-        times[OUTSIDE].append(seconds)
+        times[GUEST_SEARCH].append(seconds)
         content = replace(generated[number].content, summary="Quite another summary.")
         if number < SLOW_ROUNDS:
-            seconds = timed(lambda content=content: alike(given, content))
-            times[ALIKE].append(seconds)
+            seconds = timed(lambda content=content: find_duplicates(given, content))
+            times[DUPLICATES].append(seconds)
     database.close()
     return times
 
 
-def a_reader(sig, role: Role) -> Caller:
+def make_caller(sig, role: Role) -> Caller:
     actor = Actor(person_id=0, sig_id=sig.id, role=role)
     return Caller(sig=sig, person=Person(), actor=actor)
 
 
-def alike(given, content) -> None:
+def find_duplicates(given, content) -> None:
     with given["db"].read() as session:
         work = UserUnitOfWork.for_caller(given["caller"], session, given["clock"]())
         assert practices.possible_duplicates(work, content)
 
 
-def more_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
+def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
     """Generate practices from the sample's sentences, each with its own rare words."""
     rng = random.Random(7)  # noqa: S311 - the same practices each time
     names = [name for name in LIMITS if name != "submitter_role"]
@@ -154,22 +154,22 @@ def more_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
         yield replace(model, id=0, key=None, number=number, content=content)
 
 
-def home_tab(folder: Path, rounds: int) -> None:
+def bench_home_tab(folder: Path, rounds: int) -> None:
     """Time loading and rendering a very busy member's Home tab."""
-    figures = percentiles(bench_home.times(folder, rounds))
+    figures = percentiles(bench_home.home_times(folder, rounds))
     print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{figures:>18}\n")
 
 
 PARTS = {
-    "acknowledging": bench_answers.acknowledging,
-    "starting": bench_answers.starting,
-    "files": bench_files.reading,
-    "paper": bench_papers.formats,
-    "growth": bench_papers.growth,
-    "home": home_tab,
-    "search": searching,
-    "publications": bench_records.printing,
-    "erasing": bench_records.erasing,
+    "acknowledging": bench_answers.bench_acks,
+    "starting": bench_answers.bench_startup,
+    "files": bench_files.bench_file_parsing,
+    "paper": bench_papers.bench_formats,
+    "growth": bench_papers.bench_scaling,
+    "home": bench_home_tab,
+    "search": bench_search,
+    "publications": bench_records.bench_publications,
+    "erasing": bench_records.bench_erasure,
 }
 
 

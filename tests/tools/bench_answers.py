@@ -12,13 +12,13 @@ from functools import partial
 from bot.playground.server import Playground
 from storage import migrate
 
-from support.processes import ROOT, environment_of, process, resident
-from support.scenarios_forms import STEP_1, STEP_2, answer_welcome, ask_more
-from tools.bench_rows import head, median, percentile, row
+from support.processes import ROOT, environment_of, resident_megabytes, run_process
+from support.scenarios_forms import STEP_1, STEP_2, open_more_questions, submit_welcome
+from tools.bench_rows import median, percentile, print_header, print_row
 
 CHANNEL = "CSIG"
 PEOPLE = [f"U{number:03}" for number in range(50)]
-BARE, OURS = [str(ROOT / "tests/tools/bare_bolt.py")], ["-m", "bot", "run"]
+BARE, CONVENOR = [str(ROOT / "tests/tools/bare_bolt.py")], ["-m", "bot", "run"]
 # The libraries that a running bot has loaded.
 LIBRARIES = (
     *("slack_bolt", "sqlmodel", "alembic.command", "apscheduler.schedulers.background"),
@@ -27,62 +27,65 @@ LIBRARIES = (
     *("prometheus_client", "cryptography.fernet"),
 )
 # The fields used to detect similar practices.
-_IN_COMMON = ("title", "summary", "organisation")
-_DICE = random.Random(7)  # noqa: S311 - the same words each time
+_COMPARED_FIELDS = ("title", "summary", "organisation")
+_RNG = random.Random(7)  # noqa: S311 - the same words each time
 
 
-def acknowledging(folder, rounds):
+def bench_acks(folder, rounds):
     """Time commands and forms; both bots commit a form before acknowledging it."""
-    with running(folder, BARE) as (slack, _, _):
+    with running_bot(folder, BARE) as (slack, _, _):
         commands = command_times(slack, rounds)
         forms, concurrent = form_times(
             slack, rounds, lambda _, user: user.fill({"title": "x"})
         )
-    head("acknowledged after, ms", "bare Bolt")
-    with running(folder, OURS) as (slack, _, _):
+    print_header("acknowledged after, ms", "bare Bolt")
+    with running_bot(folder, CONVENOR) as (slack, _, _):
         for person in map(slack.person, PEOPLE):
-            opened(slack, person, "mine")
-            answer_welcome(person)
+            open_form(slack, person, "mine")
+            submit_welcome(person)
         compare("a command, p50", commands, command_times(slack, rounds), 1)
-        for name, fill in (("three answers", idea), ("a whole practice", practice)):
+        for name, fill in (
+            ("three answers", fill_idea),
+            ("a whole practice", fill_practice),
+        ):
             alone, together = form_times(slack, rounds, fill)
             compare(f"form of {name}, p50", forms, alone, 1.5)
             compare(f"  {len(PEOPLE)} people at once, p99", concurrent, together, 2, 99)
 
 
 def compare(label, baseline, ours, aim, rank=50):
-    row(label, percentile(baseline, rank), percentile(ours, rank), aim)
+    print_row(label, percentile(baseline, rank), percentile(ours, rank), aim)
 
 
-def starting(folder, _rounds):
+def bench_startup(folder, _rounds):
     """Time startup until Slack is connected, five times for each bot in turn."""
     migrate.upgrade(f"sqlite:///{folder}/bench.db")
     runs = [
-        (*_started(folder, [*BARE, *LIBRARIES]), *_started(folder, OURS))
+        (*_startup_cost(folder, [*BARE, *LIBRARIES]), *_startup_cost(folder, CONVENOR))
         for _ in range(5)
     ]
     bare, bare_memory, ours, memory = map(statistics.median, zip(*runs, strict=True))
-    head("with the same libraries", "bare")
-    row("start to ready, ms", bare, ours, 1.3)
-    row("idle memory, MB", bare_memory, memory, 1.25)
-    libraries = _python("-c", f"import {', '.join(LIBRARIES)}")
+    print_header("with the same libraries", "bare")
+    print_row("start to ready, ms", bare, ours, 1.3)
+    print_row("idle memory, MB", bare_memory, memory, 1.25)
+    libraries = _time_python("-c", f"import {', '.join(LIBRARIES)}")
     for args in (["--help"], ["backup", "--help"]):
-        elapsed = _python("-m", "bot", *args)
-        row(f"convenor {' '.join(args)}, ms", libraries, elapsed, 2)
+        elapsed = _time_python("-m", "bot", *args)
+        print_row(f"convenor {' '.join(args)}, ms", libraries, elapsed, 2)
 
 
-def _started(folder, script):
-    with running(folder, script) as (_, bot, seconds):
+def _startup_cost(folder, script):
+    with running_bot(folder, script) as (_, bot, seconds):
         time.sleep(1)
-        return seconds * 1000, resident(bot.pid)
+        return seconds * 1000, resident_megabytes(bot.pid)
 
 
-def _python(*args):
+def _time_python(*args):
     return median(partial(subprocess.check_output, [sys.executable, *args]), 5)
 
 
 @contextmanager
-def running(folder, script):
+def running_bot(folder, script):
     with Playground() as slack:
         for user in PEOPLE:
             slack.workspace.add_user(id=user)
@@ -91,33 +94,33 @@ def running(folder, script):
             slack, f"sqlite:///{folder}/bench.db", channel=CHANNEL
         )
         start = time.perf_counter()
-        with process(
+        with run_process(
             script, environment | {"LOG_LEVEL": "ERROR", "PORT": "0"}, folder
         ) as bot:
             slack.wait_for_bot()
             yield slack, bot, time.perf_counter() - start
 
 
-def idea(_, person):
+def fill_idea(_, person):
     person.fill({name: rare_words() for name in ("what", "where", "result")})
 
 
-def practice(slack, person):
-    ask_more(slack, person)
-    person.fill(STEP_1 | {name: rare_words() for name in _IN_COMMON})
-    submitted(person)
+def fill_practice(slack, person):
+    open_more_questions(slack, person)
+    person.fill(STEP_1 | {name: rare_words() for name in _COMPARED_FIELDS})
+    time_submit(person)
     person.fill(STEP_2)
 
 
 def rare_words():
     """Return rare words that keep practices from looking like duplicates."""
-    return " ".join(f"w{_DICE.randrange(10**9):x}" for _ in range(4))
+    return " ".join(f"w{_RNG.randrange(10**9):x}" for _ in range(4))
 
 
 def command_times(slack, rounds):
     person, times = slack.person(PEOPLE[0]), []
     for _ in range(rounds):
-        times.append(opened(slack, person))
+        times.append(open_form(slack, person))
         person.close_view()
     return times
 
@@ -125,26 +128,26 @@ def command_times(slack, rounds):
 def form_times(slack, rounds, fill):
     def ready(user):
         person = slack.person(user)
-        opened(slack, person)
+        open_form(slack, person)
         fill(slack, person)
         time.sleep(
             0.1
         )  # real users are too slow to overlap with their previous request
         return person
 
-    alone = [submitted(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]
+    alone = [time_submit(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]
     with ThreadPoolExecutor(len(PEOPLE)) as pool:
-        return alone, [*pool.map(submitted, [ready(user) for user in PEOPLE])]
+        return alone, [*pool.map(time_submit, [ready(user) for user in PEOPLE])]
 
 
-def submitted(person):
+def time_submit(person):
     outcome = person.submit()
     assert outcome.ok
     assert not outcome.errors, outcome.errors
     return outcome.seconds
 
 
-def opened(slack, person, text=""):
+def open_form(slack, person, text=""):
     if person.view is not None:
         person.close_view()
     outcome = person.command("/practice", text, channel=CHANNEL)

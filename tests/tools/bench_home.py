@@ -13,13 +13,13 @@ from storage.common.database import open_database
 from storage.group import sigs
 from templates.overview.home import page
 
-from support.groups import TEAM, a_caller, onboard
-from support.home_group import fill
+from support.groups import TEAM, add_caller, onboard
+from support.home_group import add_workload
 
 CHANNEL, CHAIR = "CSIG", "UCHAIR"
 
 
-def times(folder: Path, rounds: int) -> list[float]:
+def home_times(folder: Path, rounds: int) -> list[float]:
     """Return the render times for a chair with 500 actions and 200 practices."""
     url = f"sqlite:///{folder}/home.db"
     migrate.upgrade(url)
@@ -27,10 +27,10 @@ def times(folder: Path, rounds: int) -> list[float]:
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
         sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
-    chair = a_caller(database, sig, Role.CHAIR, CHAIR)
+    chair = add_caller(database, sig, Role.CHAIR, CHAIR)
     onboard(database, CHANNEL, CHAIR)
     with database.begin() as session:
-        fill(session, chair, actions=625, practices=200, polls=5)
+        add_workload(session, chair, actions=625, practices=200, polls=5)
     origin = Origin(team_id=TEAM, user_id=CHAIR)
     durations = []
     for _ in range(rounds):

@@ -17,10 +17,10 @@ from templates.whitepaper.documents import pages
 from templates.whitepaper.documents.export import export
 
 from support.factories_paper import AS_OF, corpus_snapshot
-from tools.bench_rows import head, median, row
+from tools.bench_rows import median, print_header, print_row
 
 # The other tools are timed as whole processes; ours runs in the started bot.
-OTHERS = (
+BASELINES = (
     (ExportFormat.HTML, "pandoc paper.md -s --toc -o theirs.html", 0.5),
     (ExportFormat.DOCX, "pandoc paper.md --toc -o theirs.docx", 1),
     (ExportFormat.PDF, "weasyprint paper.html theirs.pdf", 0.15),
@@ -36,42 +36,44 @@ def with_practices(size):
     )
 
 
-def formats(folder, _rounds):
+def bench_formats(folder, _rounds):
     """Build each format from the same Markdown; WeasyPrint gets our HTML."""
     snapshot = with_practices(200)
     draft = documents.build_draft(snapshot, as_of=AS_OF)
     (folder / "paper.md").write_text(draft.markdown, "utf-8")
     (folder / "paper.html").write_text(draft.html, "utf-8")
     gc.freeze()  # as the bot does
-    head("200 practices, ms", "the other")
-    row(
+    print_header("200 practices, ms", "the other")
+    print_row(
         "Markdown, beside the aim of 50 ms",
         50,
         median(partial(_markdown, snapshot), 9),
         1,
     )
-    for export_format, command, aim in OTHERS:
+    for export_format, command, aim in BASELINES:
         ours, args = (
-            median(partial(_anew, export, draft.edition, export_format), 3),
+            median(partial(_run_uncached, export, draft.edition, export_format), 3),
             command.split(),
         )
         if shutil.which(args[0]):
             run = partial(
                 subprocess.run, args, cwd=folder, check=True, capture_output=True
             )
-            row(f"{export_format.name}, beside {args[0]}", median(run, 3), ours, aim)
+            print_row(
+                f"{export_format.name}, beside {args[0]}", median(run, 3), ours, aim
+            )
         else:
             print(f"{export_format.name}: {ours:.0f} ms; install {args[0]} to compare")
 
 
-def growth(_folder, _rounds):
+def bench_scaling(_folder, _rounds):
     """Draft Markdown and HTML of 100 and of 10,000 practices."""
     (time, memory), (more_time, more_memory) = _cost(100, 5), _cost(10_000, 1)
-    head("draft of 10,000 practices, for each", "of 100")
-    row("ms", time, more_time, 1)
-    row("kB at the peak", memory, more_memory, 1)
-    head("PDF of 1,000 practices", "aim")
-    row("the typesetter's memory, MB", 1000, typesetter_megabytes(1000), 1)
+    print_header("draft of 10,000 practices, for each", "of 100")
+    print_row("ms", time, more_time, 1)
+    print_row("kB at the peak", memory, more_memory, 1)
+    print_header("PDF of 1,000 practices", "aim")
+    print_row("the typesetter's memory, MB", 1000, typesetter_megabytes(1000), 1)
 
 
 def typesetter_megabytes(size):
@@ -86,7 +88,7 @@ def typesetter_megabytes(size):
 
 def _cost(size, rounds):
     draft = partial(
-        _anew, partial(documents.build_draft, as_of=AS_OF), with_practices(size)
+        _run_uncached, partial(documents.build_draft, as_of=AS_OF), with_practices(size)
     )
     elapsed = median(draft, rounds)
     tracemalloc.start()
@@ -100,6 +102,6 @@ def _markdown(snapshot):
     documents.render_markdown(assemble(snapshot, as_of=AS_OF), BLANK)
 
 
-def _anew(function, *args):
+def _run_uncached(function, *args):
     pages._content.cache_clear()
     function(*args)

@@ -18,13 +18,13 @@ from templates.whitepaper.documents import publications
 
 from support.factories_paper import AS_OF
 from tools.bench_papers import with_practices
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import Scene, clock
 
 SIZES = (20, 200, 1000)
 
 
-def printing(_folder, _rounds):
+def bench_publications(_folder, _rounds):
     """Render each publication as a PDF in a new process."""
     print(
         f"{'as PDF: s, MB of bot + typesetter':<36}"
@@ -37,11 +37,11 @@ def printing(_folder, _rounds):
             PublicationKind.BOOKLET,
             PublicationKind.REPORT,
         ):
-            cells = pool.map(_printed, [kind] * len(SIZES), SIZES)
+            cells = pool.map(_measure_pdf, [kind] * len(SIZES), SIZES)
             print(f"{kind.word:<36}" + "".join(f"{cell:>20}" for cell in cells))
 
 
-def _printed(kind, size):
+def _measure_pdf(kind, size):
     snapshot = with_practices(size)
     start = time.perf_counter()
     draft = documents.build_draft(snapshot, as_of=AS_OF)
@@ -53,11 +53,11 @@ def _printed(kind, size):
     return f"{time.perf_counter() - start:.1f}, {memory}"
 
 
-def erasing(folder, _rounds):
+def bench_erasure(folder, _rounds):
     """Erase a person with 10,000 comments, mentions, log entries and messages."""
     url = f"sqlite:///{folder}/erasing.db"
     migrate.upgrade(url)
-    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    scene = seed_scene(Scene(open_database(url, clock=clock)), "Group")
     with scene.database.begin() as session:
         own, other = (
             UserUnitOfWork.for_caller(scene.callers[name], session, clock())
@@ -65,7 +65,9 @@ def erasing(folder, _rounds):
         )
         section = sections.list_sections(session, scene.sig.id)[1]
         for number in range(2500):
-            store_comment(own, section, content=("A comment.", ""), nonce=f"own{number}")
+            store_comment(
+                own, section, content=("A comment.", ""), nonce=f"own{number}"
+            )
             store_comment(
                 other, section, content=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
             )

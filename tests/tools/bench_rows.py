@@ -23,11 +23,11 @@ def percentiles(times):
     return f"{percentile(times, 50):.1f} / {percentile(times, 99):.1f}"
 
 
-def head(title, other):
+def print_header(title, other):
     print(f"\n{title:<46}{other:>12}{'Convenor':>10}{'ratio':>8}{'aim':>6}")
 
 
-def row(label, baseline, ours, aim):
+def print_row(label, baseline, ours, aim):
     ratio = ours / baseline
     missed = "  missed" if ratio > aim else ""
     print(f"{label:<46}{baseline:>12.1f}{ours:>10.1f}{ratio:>8.2f}{aim:>6}{missed}")

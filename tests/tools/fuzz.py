@@ -16,13 +16,13 @@ from tools.fuzz_targets import TARGETS, target
 FACTOR = 30
 NOISE = {cases.seconds: 0.25, cases.megabytes: 20}
 SLOW = 1  # seconds; tracing the memory of a slower case would exceed the time limit
-DAMAGED_PER_GROWN = 20
+CORRUPTIONS_PER_SEED = 20
 
 
-def growth(sandbox, name, seed, worst):
+def find_growth(sandbox, name, seed, worst):
     """Yield costs that grow faster than the input; record the highest in ``worst``."""
     size, cost = target(name).usual, 0
-    (usual, change), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
+    (usual, change), (large, _) = (cases.enlarge(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
         if measure is cases.megabytes and cost > SLOW:
             break
@@ -36,14 +36,16 @@ def growth(sandbox, name, seed, worst):
         if costs[1] > max(noise, FACTOR * costs[0]):
             yield f"{costs[0]:.2f} -> {costs[1]:.2f} {measure.__name__} with {change}"
             return
-    if finding := sandbox.run(cases.crash, name, large):
+    if finding := sandbox.run(cases.find_crash, name, large):
         yield finding
 
 
-def crashes(sandbox, name, seed):
-    for case_seed in range(seed * DAMAGED_PER_GROWN, (seed + 1) * DAMAGED_PER_GROWN):
+def find_crashes(sandbox, name, seed):
+    for case_seed in range(
+        seed * CORRUPTIONS_PER_SEED, (seed + 1) * CORRUPTIONS_PER_SEED
+    ):
         try:
-            finding = sandbox.run(cases.crash_of_seed, name, case_seed)
+            finding = sandbox.run(cases.find_crash_for_seed, name, case_seed)
         except LimitExceededError:
             finding = "over the sandbox's limit"
         if finding:
@@ -52,13 +54,13 @@ def crashes(sandbox, name, seed):
 
 def fuzz(sandbox, name, seeds):
     """Print each distinct finding and the costs; return the number of findings."""
-    sandbox.run(cases.crash, name, cases.encoded(target(name).sample))  # warm-up
+    sandbox.run(cases.find_crash, name, cases.encode(target(name).sample))  # warm-up
     seen, worst = set(), dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
     for seed in seeds:
         growth_findings = [
-            (problem, "grown") for problem in growth(sandbox, name, seed, worst)
+            (problem, "grown") for problem in find_growth(sandbox, name, seed, worst)
         ]
-        for finding, case in (*crashes(sandbox, name, seed), *growth_findings):
+        for finding, case in (*find_crashes(sandbox, name, seed), *growth_findings):
             if finding not in seen:
                 seen.add(finding)
                 print(f"  FOUND {name} seed {seed}, {case}: {finding}", flush=True)

@@ -46,40 +46,42 @@ PIECES = [
 ]
 
 
-def encoded(text):
+def encode(text):
     return text.encode(errors="replace")
 
 
-def piece(rng, text):
+def random_span(rng, text):
     spans = [[m.span() for m in pattern.finditer(text)] for pattern in PIECES]
     return rng.choice(rng.choice([*filter(None, spans), [(0, len(text))]]))
 
 
-def damaged(name, seed):
+def corrupt(name, seed):
     rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
     for _ in range(rng.choice((1, 1, 2, 4))):
-        start, end = piece(rng, text[:100_000])
-        other = text[slice(*piece(rng, text[:100_000]))]
+        start, end = random_span(rng, text[:100_000])
+        other = text[slice(*random_span(rng, text[:100_000]))]
         old, token, value = text[start:end], rng.choice(TOKENS), rng.choice(VALUES)
         new = rng.choice(("", value, value, token, old + token, old * 2, other))
         text = text[:start] + new + text[end:]
-    return encoded(text)
+    return encode(text)
 
 
-def grown(name, seed, size):
+def enlarge(name, seed, size):
     """Return the sample with one or two pieces repeated to about ``size`` in all."""
     rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
-    spans = sorted((piece(rng, text) for _ in range(rng.choice((1, 2)))), reverse=True)
+    spans = sorted(
+        (random_span(rng, text) for _ in range(rng.choice((1, 2)))), reverse=True
+    )
     units = []
     for start, end in spans:
         unit = rng.choice((text[start:end] or "a", rng.choice(TOKENS)))
         at = rng.choice((start, end))
         units.append(f"{unit[:60]!r} after {text[max(0, at - 20) : at]!r}")
         text = text[:at] + unit * (size // len(unit) // len(spans)) + text[at:]
-    return encoded(text), " and ".join(units)
+    return encode(text), " and ".join(units)
 
 
-def crash(name, data):
+def find_crash(name, data):
     """Return the error and its location if the parser raises a non-user-facing one."""
     try:
         with suppress(ConvenorError, RecursionError):  # the sandbox reports the latter
@@ -93,14 +95,14 @@ def crash(name, data):
     return None
 
 
-def crash_of_seed(name, seed):
-    return crash(name, damaged(name, seed))
+def find_crash_for_seed(name, seed):
+    return find_crash(name, corrupt(name, seed))
 
 
 def seconds(name, data):
     target(name)
     start = time.process_time()
-    crash(name, data)
+    find_crash(name, data)
     return time.process_time() - start
 
 
@@ -108,7 +110,7 @@ def megabytes(name, data):
     target(name)
     tracemalloc.start()
     try:
-        crash(name, data)
+        find_crash(name, data)
         return tracemalloc.get_traced_memory()[1] / 10**6
     finally:
         tracemalloc.stop()

@@ -39,7 +39,7 @@ from templates.whitepaper.documents.word_reimport import (
 )
 
 from support import filled_forms
-from support.exchange_small import the_small_group
+from support.exchange_small import small_group
 from support.printed_paper import paper
 
 TODAY = date(2027, 3, 10)
@@ -104,7 +104,7 @@ def as_text(parse):
     return lambda data: parse(data.decode(errors="replace"))
 
 
-def packed(original, part, parse):
+def zipped_target(original, part, parse):
     """Return a target that puts the corrupted part back into its zip file."""
     with ZipFile(BytesIO(original)) as file:
         parts = {name: file.read(name) for name in file.namelist()}
@@ -119,7 +119,7 @@ def packed(original, part, parse):
     return Target(parts[part].decode(), repack)
 
 
-def saved(document):
+def to_bytes(document):
     file = BytesIO()
     document.save(file)
     return file.getvalue()
@@ -137,7 +137,7 @@ def word_file():
     for style in [*document.styles]:  # parsing all of them would take most of the time
         if style.name not in {"Normal", "Heading 1", "List Bullet"}:
             style.delete()
-    return saved(document)
+    return to_bytes(document)
 
 
 def workbook():
@@ -145,7 +145,7 @@ def workbook():
     for row in (("Task", "Owner", "Due"), ("Send", "Ada", TODAY), ("Pay", "=B2", 5)):
         book.active.append(row)
     book.active.merge_cells("B2:B3")
-    return saved(book)
+    return to_bytes(book)
 
 
 def slides():
@@ -153,7 +153,7 @@ def slides():
     slide = deck.slides.add_slide(deck.slide_layouts[1])
     slide.shapes.title.text, slide.placeholders[1].text = "Results", "One\nTwo"
     slide.placeholders[1].text_frame.paragraphs[1].level = 1
-    return saved(deck)
+    return to_bytes(deck)
 
 
 def read_pdf(content):
@@ -171,7 +171,7 @@ def read_pdf(content):
 
 
 def read_tables(data):
-    return [detection.tables_in(sheet, {}) for sheet in workbooks.sheets(data)]
+    return [detection.detect_tables(sheet, {}) for sheet in workbooks.sheets(data)]
 
 
 def read_values(text):
@@ -196,10 +196,12 @@ def read_notes(data):
     return parse_notes(data.decode(errors="replace"), held_on=TODAY)
 
 
-def word_return():
+def word_import_target():
     markdown = paper("One *paragraph*.\n\n- An item\n\n| a | b |\n|---|---|\n| 1 | 2 |")
-    read = partial(apply_word_edits, markdown=markdown, original=parse_original(markdown))
-    return packed(render_docx(markdown).content, MAIN, read)
+    read = partial(
+        apply_word_edits, markdown=markdown, original=parse_original(markdown)
+    )
+    return zipped_target(render_docx(markdown).content, MAIN, read)
 
 
 def read_manuscript(data):
@@ -217,8 +219,8 @@ TARGETS = {
         "the Friday before 3 March 2027", as_text(read_values), 300
     ),
     "csv": lambda: Target(TABLE, read_tables),
-    "xlsx": lambda: packed(workbook(), "xl/worksheets/sheet1.xml", read_tables),
-    "word-table": lambda: packed(word_file(), MAIN, read_tables),
+    "xlsx": lambda: zipped_target(workbook(), "xl/worksheets/sheet1.xml", read_tables),
+    "word-table": lambda: zipped_target(word_file(), MAIN, read_tables),
     "form-md": lambda: Target(
         filled_forms.as_markdown(filled_forms.ANSWERS), read_form("a.md")
     ),
@@ -229,12 +231,12 @@ TARGETS = {
         ",".join(action_files.COLUMNS) + "\n,Send the draft,,Ada,,2027-04-15,open\n",
         lambda data: action_files.read(data, [], {"ada": "Ada"}, today=TODAY),
     ),
-    "exchange": lambda: Target(json.dumps(the_small_group(), indent=1), read_exchange),
-    "draft": lambda: Target(paper("One paragraph."), markers.read),
-    "word-return": word_return,
-    "manuscript": lambda: packed(word_file(), MAIN, read_manuscript),
-    "docx": lambda: packed(word_file(), MAIN, lambda data: read_text("a", data)),
-    "pptx": lambda: packed(
+    "exchange": lambda: Target(json.dumps(small_group(), indent=1), read_exchange),
+    "draft": lambda: Target(paper("One paragraph."), markers.parse_draft),
+    "word-return": word_import_target,
+    "manuscript": lambda: zipped_target(word_file(), MAIN, read_manuscript),
+    "docx": lambda: zipped_target(word_file(), MAIN, lambda data: read_text("a", data)),
+    "pptx": lambda: zipped_target(
         slides(), "ppt/slides/slide1.xml", lambda data: read_text("a", data)
     ),
     "pdf": lambda: Target(PAGE, read_pdf),

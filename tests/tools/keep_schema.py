@@ -20,15 +20,15 @@ from storage.whitepaper import editions
 
 from support.paths import DATA
 from who_may import walking
-from who_may.asking import Helper, Step
-from who_may.building import build
+from who_may.asking import InnerStep, PureHelper
+from who_may.building import seed_scene
 from who_may.scene import Scene, clock
 from who_may.table import TABLE
 
 FOLDER = DATA / "schemas"
 
 
-def empty(database):
+def empty_tables(database):
     names = {name for name, rows in walking.dump(database).items() if not rows}
     return names - {"practice_search"}  # only the previous release writes to it
 
@@ -38,18 +38,21 @@ def fill(scene, file):
     origin = Origin(team_id=scene.team, user_id=scene.account("chair"))
     home.record_opened(scene.database, clock, origin=origin)
     home.claim_message(scene.database, clock, key="first")
-    snapshot, missing = walking.Stage(scene, file), empty(scene.database)
+    snapshot, missing = walking.SceneSnapshot(scene, file), empty_tables(scene.database)
     for name, use_case in walking.use_cases().items():
         for role in ("chair", "member") if "privacy" not in name else ():
-            if not isinstance(TABLE[name][0].rule, Helper | Step):
+            if not isinstance(TABLE[name][0].rule, PureHelper | InnerStep):
                 walking.outcome(use_case, TABLE[name][0], snapshot.reset(), role)
-            if snapshot.is_dirty() and (remaining := empty(scene.database)) < missing:
-                snapshot, missing = walking.Stage(scene, file), remaining
-    fill_the_rest(snapshot.reset())
-    return empty(scene.database)
+            if (
+                snapshot.is_dirty()
+                and (remaining := empty_tables(scene.database)) < missing
+            ):
+                snapshot, missing = walking.SceneSnapshot(scene, file), remaining
+    fill_remaining(snapshot.reset())
+    return empty_tables(scene.database)
 
 
-def fill_the_rest(scene):
+def fill_remaining(scene):
     """Populate the tables that no single use case fills."""
     scene.do(
         form_drafts.save_draft,
@@ -65,7 +68,7 @@ def fill_the_rest(scene):
             Picture(name="a.png", alt="A", content=b"\x89PNG"),
         )
         survey, practice = (
-            surveys.calls(session, sig_id)[0],
+            surveys.list_surveys(session, sig_id)[0],
             practices.get(session, sig_id, 1),
         )
         survey_links.link_practice(session, sig_id, survey.id, practice.id)
@@ -79,7 +82,9 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         file, small = Path(folder, "group.db"), Path(folder, "small.db")
         migrate.upgrade(url := f"sqlite:///{file}")
-        missing = fill(build(Scene(open_database(url, clock=clock)), "Group"), file)
+        missing = fill(
+            seed_scene(Scene(open_database(url, clock=clock)), "Group"), file
+        )
         with closing(sqlite3.connect(file)) as connection:
             connection.execute("VACUUM INTO ?", [str(small)])
         (FOLDER / f"{migrate.head()}.db.xz").write_bytes(

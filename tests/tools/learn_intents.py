@@ -55,7 +55,7 @@ class Example(NamedTuple):
     after: str = ""
 
 
-def examples():
+def load_examples():
     for path in sorted(classifier.HERE.glob("*.txt")):
         for line in path.read_text("utf-8").splitlines():
             if line.startswith("# "):
@@ -79,7 +79,7 @@ def fillers(language, position):
     return re.split(r"[|\n]", VARIATIONS.get(language, {}).get(position, "").strip())
 
 
-def reworded(text, language, rng):
+def reword(text, language, rng):
     """Return the text with a few synonyms and typing mistakes."""
     words = text.split()
     for index, word in enumerate(words):
@@ -125,9 +125,9 @@ def variations(data, rng):
             yield Example(
                 intent,
                 language,
-                f"{opening} {reworded(before, language, rng)}",
+                f"{opening} {reword(before, language, rng)}",
                 sometimes(pools["topic", language], swap) or slot or "",
-                f"{reworded(after, language, rng)} {closing}",
+                f"{reword(after, language, rng)} {closing}",
             )
 
 
@@ -180,11 +180,11 @@ def train_classifier(data, intents, rng):
             squares[name] += size
             step = STEP * value**2 / length / math.sqrt(squares[name] + 0.1)
             weights[name] -= round(step * UNIT) * packed
-    rows = ((name, _rounded(unpack(weights[name]))) for name in sorted(weights))
+    rows = ((name, _quantise(unpack(weights[name]))) for name in sorted(weights))
     return {name: row for name, row in rows if row}
 
 
-def _rounded(row):
+def _quantise(row):
     return [
         (index, round(weight * classifier.PRECISION))
         for index, weight in enumerate(row)
@@ -237,7 +237,7 @@ def stock_phrases(data):
 
 
 def train():
-    data, rng = list(examples()), random.Random(1)  # noqa: S311 - must be repeatable
+    data, rng = list(load_examples()), random.Random(1)  # noqa: S311 - must be repeatable
     intents = sorted({example.intent for example in data})
     vocabulary, foreign, frame_words = set(), set(), set()
     for intent, _, before, slot, after in data:

@@ -12,7 +12,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("templates", "handlers", "bot", "storage")
 # Machine-readable text: Slack's wire format, old schemas and words matched in input.
-NOT_FOR_PEOPLE = re.compile(r"playground|migrations|vocabulary|country_names|compat")
+EXCLUDED = re.compile(r"playground|migrations|vocabulary|country_names|compat")
 PROSE = re.compile(r"[A-Za-z]{2} [A-Za-z{]|^[A-Z][a-z]+[.!?:]?$|\} [a-z]{2}")
 CODE = re.compile(r"\\[bdsw]|\(\?|</?w:|^\s*(SELECT|INSERT|UPDATE|CREATE|DELETE|DROP) ")
 
@@ -44,7 +44,7 @@ def main():
         path for name in PACKAGES for path in sorted((ROOT / name).rglob("*"))
     ):
         name = str(path.relative_to(ROOT))
-        if NOT_FOR_PEOPLE.search(name):
+        if EXCLUDED.search(name):
             continue
         if path.suffix == ".py":
             literals = texts(ast.parse(path.read_text()), with_docstrings=False)

@@ -14,7 +14,7 @@ import pypdfium2
 from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
-from support.processes import ROOT, process
+from support.processes import ROOT, run_process
 
 HOME = ROOT / "docs" / "home.png"
 PAPER = ROOT / "docs" / "paper.png"
@@ -25,7 +25,7 @@ GAP = 12
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 
-def address_of(demo) -> str:
+def read_url(demo) -> str:
     """Return the address that the demo prints when it is ready."""
     for line in demo.stdout:
         if match := re.search(r"http://127\.0\.0\.1:\d+/", line):
@@ -63,12 +63,14 @@ def main() -> None:
     browser = next(filter(None, map(shutil.which, BROWSERS)))
     with tempfile.TemporaryDirectory() as folder:
         with (
-            process(["-m", "bot", "demo", "--keep", folder], {}, Path(folder)) as demo,
+            run_process(
+                ["-m", "bot", "demo", "--keep", folder], {}, Path(folder)
+            ) as demo,
             sync_playwright() as playwright,
         ):
             window = playwright.chromium.launch(executable_path=browser)
             page = window.new_page(viewport=SIZE)
-            show_home(page, address_of(demo))
+            show_home(page, read_url(demo))
             page.screenshot(path=HOME)
             window.close()
         draw_paper(Path(folder))

@@ -36,35 +36,35 @@ from storage.tables import OutboxRow, PersonRow
 
 from support.clocks import Clock
 from support.groups import TEAM
-from support.refused_scenes import Direct, play
-from who_may.building import build
+from support.refused_scenes import InProcessTransport, run_scenario
+from who_may.building import seed_scene
 from who_may.scene import Scene
 from who_may.scene import clock as frozen_clock
 
 CHANNEL = "CSIG"
-UNHEARD = "an_error_that_nobody_has_heard_of"
+UNKNOWN_ERROR = "an_error_that_nobody_has_heard_of"
 # Everyday commands, each of which gets a private reply.
-TYPED = (
+COMMANDS = (
     *("/practice list", "/meeting list", "/action list", "/decision list"),
     *("/sig status", "/sig members", "/meeting", "/whitepaper sections"),
 )
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 # Internal details that users must never see.
-_INNARDS = ("Traceback", "SlackApiError", "slack_sdk", "NoneType", 'File "')
+_INTERNALS = ("Traceback", "SlackApiError", "slack_sdk", "NoneType", 'File "')
 
 
-def a_group(folder):
+def build_group(folder):
     """Build a group that has used every feature, and save it to a file."""
     path = Path(folder) / "group.db"
     upgrade(f"sqlite:///{path}")
     database = open_database(f"sqlite:///{path}", clock=frozen_clock)
     with closing(database):
-        scene = build(Scene(database), "Group")
+        scene = seed_scene(Scene(database), "Group")
     scene.database = None
     return path, scene
 
 
-def quietened(path, scene):
+def without_pending(path, scene):
     """Return a copy of the group with no pending messages."""
     quiet = Path(shutil.copy(path, path.with_name("quiet.db")))
     database = open_database(f"sqlite:///{quiet}")
@@ -76,7 +76,7 @@ def quietened(path, scene):
 
 
 @dataclass
-class Outcome:
+class DeliveryReport:
     """The delivery results of a group's messages."""
 
     calls: int
@@ -109,7 +109,7 @@ class Outcome:
 
 
 @dataclass
-class Life:
+class SimulatedBot:
     """A bot and its local Slack; time passes only when a test advances it."""
 
     slack: Playground
@@ -131,7 +131,9 @@ class Life:
     def pass_time(self, *, step=timedelta(hours=3), plans=True, **time):
         """Run the due work at each step; without ``plans``, schedule nothing new."""
         end = self.clock() + timedelta(**time)
-        run_due = self.convenor.tick if plans else self.convenor._slack_outbox.deliver_due
+        run_due = (
+            self.convenor.tick if plans else self.convenor._slack_outbox.deliver_due
+        )
         while self.clock() < end:
             self.clock.moment += step
             run_due()
@@ -188,7 +190,7 @@ class Life:
             (by_id[row.object_id].reason, row.first_tried_at) for row in notices
         ]
         now = self.clock()
-        return Outcome(
+        return DeliveryReport(
             calls=len(self.slack.calls),
             refused=sum(not call.ok for call in self.slack.calls),
             states=Counter(row.state.value for row in rows if row.due_at <= now),
@@ -215,7 +217,7 @@ class Life:
                 text
                 for item in self.slack.workspace.published
                 for text in texts(item.body)
-                if any(word in text for word in _INNARDS)
+                if any(word in text for word in _INTERNALS)
             ],
             notices=len(notices),
             typed=self.typed,
@@ -249,7 +251,7 @@ def _files(slack):
 
 
 @contextmanager
-def life(path, scene):
+def simulated_bot(path, scene):
     """Start a bot on a copy of the group, with its members in the local Slack."""
     clock = Clock()
     copy = shutil.copy(path, path.with_name("life.db"))
@@ -274,32 +276,36 @@ def life(path, scene):
         identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
         identity.bot_id = slack.workspace.bot_id
         convenor._is_identified = True
-        slack.courier._transport = Direct(convenor.slack)
+        slack.courier._transport = InProcessTransport(convenor.slack)
         try:
-            yield Life(slack, convenor, scene, clock)
+            yield SimulatedBot(slack, convenor, scene, clock)
         finally:
             convenor.close()
             for old in path.parent.glob("life.db*"):
                 old.unlink()
 
 
-def refused_scene(bot, scene, *, share, seed):
+def run_failing_scenario(bot, scene, *, share, seed):
     """Run a scenario while Slack fails, then let Slack recover.
 
     When all calls fail, each method returns one fixed error for several days.
     """
     rng = random.Random(seed)  # noqa: S311 - the same refusals each time
     fixed_errors = {
-        method: rng.choice([*errors_of(method), UNHEARD]) for method in METHODS
+        method: rng.choice([*errors_of(method), UNKNOWN_ERROR]) for method in METHODS
     }
 
     def errors(method):
         if method not in fixed_errors:
             return ()
-        return [fixed_errors[method]] if share == 1 else [*errors_of(method), UNHEARD]
+        return (
+            [fixed_errors[method]]
+            if share == 1
+            else [*errors_of(method), UNKNOWN_ERROR]
+        )
 
     bot.slack.faults.refuse_some(share, seed=seed, errors=errors)
-    play(bot, scene)
+    run_scenario(bot, scene)
     bot.pass_time(days=2, step=timedelta(hours=8), plans=False)
     bot.slack.faults.clear()
     bot.mark_channel_open()
@@ -308,19 +314,19 @@ def refused_scene(bot, scene, *, share, seed):
     return calls, bot.outcome()
 
 
-def refused_days(bot, *, days, share, seed):
+def run_failing_days(bot, *, days, share, seed):
     """Simulate days on which a share of calls fail, followed by fault-free days."""
     rng = random.Random(seed)  # noqa: S311 - the same days each time
     names = ("chair", "member", "secretariat", "author")
 
     def errors(method):
         documented = errors_of(method)
-        return [*documented, UNHEARD] if documented else ()
+        return [*documented, UNKNOWN_ERROR] if documented else ()
 
     bot.slack.faults.refuse_some(share, seed=seed, errors=errors)
     for day in range(days):
         bot.mark_channel_open()
-        bot.type(rng.choice(names), TYPED[day % len(TYPED)])
+        bot.type(rng.choice(names), COMMANDS[day % len(COMMANDS)])
         bot.open_home(rng.choice(names))
         bot.pass_time(days=1)
     bot.slack.faults.clear()
@@ -332,10 +338,10 @@ def refused_days(bot, *, days, share, seed):
 
 def main(seeds):
     with TemporaryDirectory() as folder:
-        path, scene = a_group(folder)
+        path, scene = build_group(folder)
         for seed in seeds:
-            with life(path, scene) as bot:
-                report = refused_days(bot, days=30, share=0.1, seed=seed)
+            with simulated_bot(path, scene) as bot:
+                report = run_failing_days(bot, days=30, share=0.1, seed=seed)
                 problems = bot.convenor.problems()
             print(f"\nA month, seed {seed}\n{report}\n/readyz: {problems or 'ready'}")
 

@@ -14,7 +14,7 @@ from storage import migrate
 from storage.common.database import open_database
 
 from support.factories import NOW
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 
 
 def misses(database, caller, path, prefix=""):
@@ -35,7 +35,7 @@ def main(path):
         url = f"sqlite:///{folder}/search.db"
         migrate.upgrade(url)
         database = open_database(url)
-        member = a_caller(database, the_sample_group(database), Role.MEMBER)
+        member = add_caller(database, import_sample_group(database), Role.MEMBER)
         for name, prefix in (("everything", ""), ("practices", "in:practices")):
             missed = misses(database, member, path, prefix)
             print(f"Searching {name}: {total - len(missed)} of {total}")

@@ -47,9 +47,9 @@ from storage.tables import OutboxRow
 
 from support import postgres
 from support.clocks import Clock
-from support.groups import TEAM, a_caller, a_cluster
+from support.groups import TEAM, add_caller, ensure_cluster
 from who_may.scene import Scene
-from who_may.series_doings import typed
+from who_may.series_doings import meeting_values
 
 COUNTRIES = ("EE", "DK", "PT", "BE", "AT")
 
@@ -79,9 +79,11 @@ class Process:
             sig = sigs.add(session, Sig(name=channel, team_id=TEAM, channel_id=channel))
         for country in COUNTRIES:
             user, role = f"U{number}{country}", Role.MEMBER if people else Role.CHAIR
-            cluster = a_cluster(self.db, sig.id, country)
-            people.append(a_caller(self.db, sig, role, user, cluster_id=cluster))
-        series = typed(Scene(None), "", days=7 + number % 21, repeats="weekday")
+            cluster = ensure_cluster(self.db, sig.id, country)
+            people.append(add_caller(self.db, sig, role, user, cluster_id=cluster))
+        series = meeting_values(
+            Scene(None), "", days=7 + number % 21, repeats="weekday"
+        )
         creation_service.schedule(*self.given, people[0], nonce=channel, values=series)
 
     def people(self, week):
@@ -105,7 +107,7 @@ class Process:
             draft = ActionDraft(title="Send the figures", owner=owner, due_on=due)
             saved = creation.record(*self.given, people[0], draft=draft, source=nonce)
             finish = partial(
-                action_commands.done,
+                action_commands.complete,
                 *self.given,
                 caller,
                 number=saved.view.action.number,
@@ -130,11 +132,11 @@ class Process:
     def answer(self, caller, practice_id):
         """Answer "I don't know" to every follow-up question."""
         target = {"practice_id": practice_id}
-        question = follow_ups.leave_open(
+        question = follow_ups.skip_question(
             *self.given, caller, field="resources", **target
         )
         while question.name:
-            question = follow_ups.leave_open(
+            question = follow_ups.skip_question(
                 *self.given, caller, field=question.name, **target
             )
 
@@ -160,7 +162,9 @@ class Simulation:
             self.slack.workspace.add_channel(id=f"C{number:06}")
             for country in COUNTRIES:
                 self.slack.workspace.add_user(id=f"U{number}{country}")
-            process.submit(Process.do, self.clock(), Process.create_group, number).result()
+            process.submit(
+                Process.do, self.clock(), Process.create_group, number
+            ).result()
 
     def week(self, number):
         end = self.clock() + timedelta(weeks=1)

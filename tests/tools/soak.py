@@ -17,16 +17,19 @@ from pathlib import Path
 from PIL import Image, ImageDraw
 
 from support import postgres
-from support.fault_injection import CHANNEL, READERS, a_site
-from support.processes import ROOT, get
+from support.fault_injection import CHANNEL, READERS, start_deployment
+from support.processes import ROOT, http_get
 from tools.bench_rows import percentiles
-from tools.refused import TYPED
+from tools.refused import COMMANDS
 
 RATE, SAMPLE_SECONDS = 20, 10
-SHOWN = {"Memory, MB": ("resident_memory_bytes", 2**20), "Open files": ("open_fds", 1)}
+METRICS = {
+    "Memory, MB": ("resident_memory_bytes", 2**20),
+    "Open files": ("open_fds", 1),
+}
 
 
-def type_commands(deployment, seconds):
+def send_commands(deployment, seconds):
     """Send commands at a fixed rate regardless of latency; return the latencies."""
 
     def send(user, line):
@@ -35,7 +38,7 @@ def type_commands(deployment, seconds):
         return outcome.seconds if outcome.ok else None
 
     start, futures = time.monotonic(), []
-    turns = itertools.cycle(itertools.product(READERS, TYPED))
+    turns = itertools.cycle(itertools.product(READERS, COMMANDS))
     with ThreadPoolExecutor(4 * RATE) as pool:
         for number in range(RATE * seconds):
             time.sleep(max(0, start + number / RATE - time.monotonic()))
@@ -43,7 +46,7 @@ def type_commands(deployment, seconds):
     return [future.result() for future in futures]
 
 
-def make_trouble(deployment, seconds):
+def inject_faults(deployment, seconds):
     for number in range(seconds // 120):
         time.sleep(100)
         if number % 3 == 2:
@@ -57,7 +60,7 @@ def make_trouble(deployment, seconds):
 
 def sample(deployment, bot):
     time.sleep(SAMPLE_SECONDS)
-    slack, (_, metrics) = deployment.slack, get(f"{bot.address}/metrics")
+    slack, (_, metrics) = deployment.slack, http_get(f"{bot.address}/metrics")
     with slack.workspace.look():  # otherwise the local Slack's own memory grows
         for records in (
             slack.calls,
@@ -68,7 +71,7 @@ def sample(deployment, bot):
             records.clear()
     return [
         float(re.search(rf"\nprocess_{name} (.+)", metrics)[1]) / unit
-        for name, unit in SHOWN.values()
+        for name, unit in METRICS.values()
     ]
 
 
@@ -76,7 +79,7 @@ def draw(samples, minutes, file):
     picture = Image.new("RGB", (800, 400), "white")
     pen = ImageDraw.Draw(picture)
     for baseline, title, values in zip(
-        (170, 370), SHOWN, zip(*samples, strict=True), strict=True
+        (170, 370), METRICS, zip(*samples, strict=True), strict=True
     ):
         top, step = max(values), 720 / (len(values) - 1)
         pen.line([(50, baseline - 130), (50, baseline), (770, baseline)], "grey")
@@ -108,7 +111,7 @@ def main():
         tempfile.TemporaryDirectory() as folder,
         postgres.server() as server,
         postgres.new_database(server) as url,
-        a_site(url, Path(folder)) as deployment,
+        start_deployment(url, Path(folder)) as deployment,
         ThreadPoolExecutor() as pool,
     ):
         bot, seconds = deployment.start(), minutes * 60
@@ -116,7 +119,7 @@ def main():
         with deployment.users_submitting(pause=20):
             commands, faults = (
                 pool.submit(task, deployment, seconds)
-                for task in (type_commands, make_trouble)
+                for task in (send_commands, inject_faults)
             )
             samples = [
                 sample(deployment, bot) for _ in range(seconds // SAMPLE_SECONDS)

@@ -7,22 +7,22 @@ from storage.group.directory import directory
 
 from support.factories import NOW
 
-STATES = {
+ACTION_STATES = {
     "action_open": {},
     "action_done": {"status": ActionStatus.DONE, "done_on": NOW.date()},
     "action_blocked": {"status": ActionStatus.BLOCKED, "reason": "No figures"},
 }
 
 
-def write(scene):
+def seed_actions(scene):
     """Store an action item in each state; changing these needs `MANAGE_ACTIONS`."""
-    for name, values in STATES.items():
+    for name, values in ACTION_STATES.items():
         action = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
         with scene.database.begin() as session:
             stored = action_rows.add(session, scene.sig.id, action)
         setattr(scene.ids, name, stored.number)
         setattr(scene.ids, f"{name}_id", stored.id)
-    _one_each(scene)
+    _assign_actions(scene)
     with scene.database.begin() as session:
         for number in (scene.ids.circulated_meeting, scene.ids.running):
             meeting = meetings.find(session, scene.sig.id, number)
@@ -30,7 +30,7 @@ def write(scene):
             action_rows.carry(session, meeting.id, left_open=left_open, read_out=())
 
 
-def _one_each(scene):
+def _assign_actions(scene):
     """Assign one action item to each member."""
     scene.ids.action_of = {}
     with scene.database.begin() as session:

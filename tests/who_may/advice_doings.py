@@ -8,7 +8,7 @@ from bot.services.recommendations import rounds
 from who_may.scene import TODAY
 
 
-def typed(scene):
+def recommendation_values(scene):
     return {
         "title": scene.say("Let vouchers cross borders"),
         "statement": scene.say("Regions should let them."),
@@ -18,15 +18,18 @@ def typed(scene):
     }
 
 
-def until(days=7):
+def round_values(days=7):
     return {"closes_on": (TODAY + timedelta(days=days)).isoformat()}
 
 
-def write(scene):
+def seed_recommendations(scene):
     """Propose two recommendations as the chair, and start a consultation on one."""
     proposals = [
         scene.do(
-            recommendations.propose, "chair", nonce=f"advice{index}", values=typed(scene)
+            recommendations.propose,
+            "chair",
+            nonce=f"advice{index}",
+            values=recommendation_values(scene),
         ).proposed
         for index in range(2)
     ]
@@ -35,5 +38,5 @@ def write(scene):
         proposal.recommendation.number for proposal in proposals
     )
     ids.recommendation_id, ids.consulted_id = (proposal.id for proposal in proposals)
-    arguments = {"number": ids.consulted, "version": 1, "typed": until()}
+    arguments = {"number": ids.consulted, "version": 1, "typed": round_values()}
     scene.do(rounds.open_round, "chair", **arguments)

@@ -20,7 +20,7 @@ from storage.meetings.rsvps import StoredRsvp
 from support.factories import NOW
 
 
-def write(scene):
+def seed_agenda(scene):
     """Schedule a meeting and have each member propose an item."""
     starts = NOW + timedelta(days=10)
     upcoming = Meeting(
@@ -41,12 +41,12 @@ def write(scene):
         meeting_notifications.announce(
             UnitOfWork(session=session, sig=scene.sig, now=NOW), meeting
         )
-        _answer(scene, session, meeting)
-        ids.agenda_item = _point(
+        _add_rsvps(scene, session, meeting)
+        ids.agenda_item = _add_agenda_item(
             scene, session, meeting, "Accepted", AgendaState.ACCEPTED
         )
         ids.agenda_item_of = {
-            caller.person.user_id: _point(
+            caller.person.user_id: _add_agenda_item(
                 scene,
                 session,
                 meeting,
@@ -58,7 +58,7 @@ def write(scene):
         }
 
 
-def _answer(scene, session, meeting):
+def _add_rsvps(scene, session, meeting):
     """Record a substitute for the member, and a guest as attending."""
     member = scene.callers["member"]
     reply = StoredRsvp(
@@ -72,7 +72,7 @@ def _answer(scene, session, meeting):
     meetings.change(session, scene.sig.id, updated)
 
 
-def _point(scene, session, meeting, title, state, **extra) -> int:
+def _add_agenda_item(scene, session, meeting, title, state, **extra) -> int:
     item = AgendaItem(
         position=1,
         kind="discussion",

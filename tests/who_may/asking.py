@@ -14,7 +14,7 @@ from who_may.scene import TODAY, Scene
 
 
 @dataclass(frozen=True)
-class Asks:
+class AccessRule:
     """The caller needs one of these permissions."""
 
     permissions: tuple[Permission, ...]
@@ -30,7 +30,7 @@ class Asks:
 
 
 @dataclass(frozen=True)
-class Theirs(Asks):
+class OwnData(AccessRule):
     """The use case acts on the caller's own data, which ``reason`` describes.
 
     Anyone with access to the group is allowed, subject to the permission if one is
@@ -45,7 +45,7 @@ class Theirs(Asks):
 
 
 @dataclass(frozen=True)
-class Everybody(Asks):
+class Unrestricted(AccessRule):
     """Everyone is allowed, even after their access expires; ``reason`` says why."""
 
     reason: str = ""
@@ -56,7 +56,7 @@ class Everybody(Asks):
 
 
 @dataclass(frozen=True)
-class Sifts(Asks):
+class Filtered(AccessRule):
     """Everyone with access gets a result, filtered to what they may read.
 
     ``restricted`` is text that must appear only for callers with one of the
@@ -73,11 +73,13 @@ class Sifts(Asks):
         is_shown, is_allowed = self.restricted in repr(result), super().allows(caller)
         if is_shown is is_allowed:
             return None
-        return f"shows {self.restricted!r}" if is_shown else f"hides {self.restricted!r}"
+        return (
+            f"shows {self.restricted!r}" if is_shown else f"hides {self.restricted!r}"
+        )
 
 
 @dataclass(frozen=True)
-class Answers(Asks):
+class Predicate(AccessRule):
     """The use case is a permission check that returns a boolean."""
 
     def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
@@ -88,7 +90,7 @@ class Answers(Asks):
 
 
 @dataclass(frozen=True)
-class Helper(Asks):
+class PureHelper(AccessRule):
     """A helper that only inspects loaded values; ``reason`` gives its purpose.
 
     It receives neither the database nor a transaction.
@@ -102,7 +104,7 @@ class Helper(Asks):
 
 
 @dataclass(frozen=True)
-class Step(Asks):
+class InnerStep(AccessRule):
     """A step within already authorised use cases, which ``reason`` names.
 
     It takes the use case's transaction, so it cannot be called on its own.
@@ -125,7 +127,7 @@ def has_access(caller: Caller) -> bool:
 Arguments = Callable[[Scene, Caller], Mapping[str, object]]
 
 
-def _none(_scene: Scene, _caller: Caller) -> Mapping[str, object]:
+def _no_arguments(_scene: Scene, _caller: Caller) -> Mapping[str, object]:
     return {}
 
 
@@ -137,16 +139,16 @@ class Case:
     group-specific arguments are not confidential, so another group may send them.
     """
 
-    rule: Asks
-    arguments: Arguments = _none
+    rule: AccessRule
+    arguments: Arguments = _no_arguments
     shared: str = ""
 
 
 Table = Mapping[str, tuple[Case, ...]]
 
 
-def asks(
-    *permissions: Permission, arguments: Arguments = _none, shared: str = ""
+def requires(
+    *permissions: Permission, arguments: Arguments = _no_arguments, shared: str = ""
 ) -> Case:
     """Return the usual case, in which any of these permissions grants access."""
-    return Case(Asks(permissions), arguments, shared)
+    return Case(AccessRule(permissions), arguments, shared)

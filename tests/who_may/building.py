@@ -23,10 +23,10 @@ from storage.group import themes as theme_rows
 from support.exchange_files import CORPUS
 from support.factories import NOW
 from who_may import doings
-from who_may.scene import EXPIRED, MUTE, TODAY, Scene, clock
+from who_may.scene import EXPIRED, NO_SUBMIT, TODAY, Scene, clock
 
 
-def build(scene: Scene, name: str) -> Scene:
+def seed_scene(scene: Scene, name: str) -> Scene:
     """Fill an empty scene."""
     with scene.database.begin() as session:
         sig = sigs.add(session, Sig(name=name))
@@ -37,13 +37,13 @@ def build(scene: Scene, name: str) -> Scene:
             session,
             replace(bound, name=name, quiet_from=bound.quiet_until),
         )
-        _registers(scene, session)
-        _people(scene, session)
-    doings.write(scene)
+        _seed_registers(scene, session)
+        _seed_members(scene, session)
+    doings._seed_records(scene)
     return scene
 
 
-def _registers(scene, session):
+def _seed_registers(scene, session):
     ids, sig_id = scene.ids, scene.sig.id
     for key in ("home", "other", "ends", "ends_too", "stays"):
         cluster = Cluster(
@@ -77,54 +77,56 @@ def _registers(scene, session):
         setattr(ids, f"theme_{slug}", theme_rows.add_theme(session, sig_id, theme).id)
 
 
-def _people(scene, session):
+def _seed_members(scene, session):
     ids = scene.ids
     for role in Role:
         is_external = role is Role.EXTERNAL
         membership = {"cluster_id": None if is_external else ids.home}
         if is_external:
-            membership |= _terms(scene)
-        scene.callers[role.value] = _seat(
+            membership |= _guest_terms(scene)
+        scene.callers[role.value] = _add_member(
             scene, session, role.value, role, **membership
         )
     for name, terms in (
         (EXPIRED, {"expires_on": TODAY - timedelta(days=1)}),
-        (MUTE, {"may_submit": False}),
+        (NO_SUBMIT, {"may_submit": False}),
     ):
-        membership = _terms(scene) | terms
-        scene.callers[name] = _seat(scene, session, name, Role.EXTERNAL, **membership)
+        membership = _guest_terms(scene) | terms
+        scene.callers[name] = _add_member(
+            scene, session, name, Role.EXTERNAL, **membership
+        )
     # A second chair is needed, or the chair could not leave.
-    _seat(scene, session, "second", Role.CHAIR)
+    _add_member(scene, session, "second", Role.CHAIR)
     for name in ("author", "partner"):
-        member = _seat(scene, session, name, Role.MEMBER, cluster_id=ids.other)
+        member = _add_member(scene, session, name, Role.MEMBER, cluster_id=ids.other)
         scene.callers[name] = member
-    guest = _seat(scene, session, "guest", Role.EXTERNAL, **_terms(scene))
+    guest = _add_member(scene, session, "guest", Role.EXTERNAL, **_guest_terms(scene))
     ids.guest = guest.person.id
     for person_id in (guest.person.id, scene.callers["external"].person.id):
         organisation = scene.say(f"Hospital {person_id}")
         external_rows.set_organisation(
             session, scene.sig.id, person_id, name=organisation
         )
-    ids.someone = _seat(
+    ids.someone = _add_member(
         scene, session, "someone", Role.MEMBER, cluster_id=ids.home
     ).person.id
-    ids.proposal = _proposal(scene, session, "newcomer")
-    ids.declined = _proposal(scene, session, "latecomer")
-    former = _seat(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
+    ids.proposal = _add_cluster_proposal(scene, session, "newcomer")
+    ids.declined = _add_cluster_proposal(scene, session, "latecomer")
+    former = _add_member(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
     ids.obsolete = former.person.id
     chair = scene.callers["chair"].person.id
     member_rows.end(session, scene.sig.id, ids.obsolete, by=chair, now=NOW)
 
 
-def _proposal(scene, session, name) -> int:
-    newcomer = _seat(scene, session, name, Role.MEMBER)
+def _add_cluster_proposal(scene, session, name) -> int:
+    newcomer = _add_member(scene, session, name, Role.MEMBER)
     proposed = ProposedCluster(name=scene.say(f"Cluster of a {name}"), country="LV")
     return proposal_rows.store(
         session, scene.sig.id, newcomer.person.id, proposed=proposed
     ).id
 
 
-def _terms(scene) -> dict:
+def _guest_terms(scene) -> dict:
     return {
         "sponsor_cluster_id": scene.ids.home,
         "purpose": scene.say("Advice"),
@@ -132,7 +134,7 @@ def _terms(scene) -> dict:
     }
 
 
-def _seat(scene, session, name, role, **membership) -> Caller:
+def _add_member(scene, session, name, role, **membership) -> Caller:
     person = member_rows.add_person(
         session,
         Person(

@@ -9,7 +9,7 @@ from who_may.scene import TODAY
 EMAIL = "guest@example.eu"
 
 
-def typed(scene, email=EMAIL):
+def guest_values(scene, email=EMAIL):
     return {
         "email": email,
         "name": scene.say("Guest by e-mail"),
@@ -21,7 +21,7 @@ def typed(scene, email=EMAIL):
     }
 
 
-def write(scene):
+def seed_email_guest(scene):
     """Invite the guest to the upcoming meeting."""
-    guest = scene.do(guests.invite, "chair", values=typed(scene))
+    guest = scene.do(guests.invite, "chair", values=guest_values(scene))
     scene.ids.mail_guest = guest.person_id

@@ -6,9 +6,9 @@ import pytest
 
 from storage.common.database import open_database
 
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import Scene, clock
-from who_may.walking import Stage
+from who_may.walking import SceneSnapshot
 
 
 @pytest.fixture(scope="session")
@@ -17,6 +17,6 @@ def snapshot(migrated_sqlite, tmp_path_factory):
     path = tmp_path_factory.mktemp("who_may") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
-    resettable = Stage(build(Scene(database), "Group"), path)
+    resettable = SceneSnapshot(seed_scene(Scene(database), "Group"), path)
     yield resettable
     resettable.close()

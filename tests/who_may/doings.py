@@ -30,84 +30,87 @@ from who_may import (
     poll_doings,
     series_doings,
 )
-from who_may.scene import TODAY, a_text
+from who_may.scene import TODAY, make_content
 
 
-def write(scene):
+def _seed_records(scene):
     """Create the records that the use cases act on."""
-    _practices(scene)
+    _seed_practices(scene)
     with scene.database.begin() as session:
-        _reviews(scene, session)
-        _offers(scene, session)
-    _history(scene)
-    meeting_doings.write(scene)
-    action_doings.write(scene)
-    agenda_doings.write(scene)
-    calendar_doings.write(scene)
-    poll_doings.write(scene)
-    call_doings.write(scene)
-    paper_doings.write(scene)
-    series_doings.write(scene)
-    draft_doings.write(scene)
-    advice_doings.write(scene)
+        _seed_reviews(scene, session)
+        _seed_offers(scene, session)
+    _seed_history(scene)
+    meeting_doings.seed_minutes(scene)
+    action_doings.seed_actions(scene)
+    agenda_doings.seed_agenda(scene)
+    calendar_doings.seed_email_guest(scene)
+    poll_doings.seed_polls(scene)
+    call_doings.seed_surveys(scene)
+    paper_doings.seed_sections(scene)
+    series_doings.seed_series(scene)
+    draft_doings.seed_paper_imports(scene)
+    advice_doings.seed_recommendations(scene)
 
 
-def _practices(scene):
+def _seed_practices(scene):
     """Submit a separate practice for each state that a step needs."""
     ids = scene.ids
     ids.number_of = {}
-    ids.waiting = _submitted(scene, "waiting", visibility=Visibility.SIG_ONLY)
-    ids.accepted = _submitted(scene, "accepted", visibility=Visibility.SIG_ONLY)
-    ids.newer = _submitted(scene, "newer")
+    ids.waiting = _submit_practice(scene, "waiting", visibility=Visibility.SIG_ONLY)
+    ids.accepted = _submit_practice(scene, "accepted", visibility=Visibility.SIG_ONLY)
+    ids.newer = _submit_practice(scene, "newer")
     for practice_id in (ids.accepted, ids.newer):
         scene.do(practices.accept, "chair", practice_id=practice_id)
-    ids.edited = _submitted(scene, "edited", visibility=Visibility.SIG_ONLY)
-    _rewrite(scene, ids.edited)
-    ids.sent_back = _submitted(scene, "sent back", visibility=Visibility.SIG_ONLY)
-    task = scene.do(reviews.take_up, "reviewer", practice_id=ids.sent_back)
+    ids.edited = _submit_practice(scene, "edited", visibility=Visibility.SIG_ONLY)
+    _edit_practice(scene, ids.edited)
+    ids.sent_back = _submit_practice(scene, "sent back", visibility=Visibility.SIG_ONLY)
+    task = scene.do(reviews.start_review, "reviewer", practice_id=ids.sent_back)
     scene.do(
-        reviews.give, "reviewer", review_id=task.review.id, change=lambda _: CHANGES
+        reviews.submit_review,
+        "reviewer",
+        review_id=task.review.id,
+        change=lambda _: CHANGES,
     )
-    ids.rejected = _submitted(scene, "rejected")
+    ids.rejected = _submit_practice(scene, "rejected")
     scene.do(
         practices.reject,
         "chair",
         practice_id=ids.rejected,
         reason=scene.say("Too early"),
     )
-    _states(scene)
+    _seed_other_states(scene)
     idea = ShortFormAnswers(what=scene.say("We call every patient"))
     ids.idea = scene.do(practices.share, "author", nonce="idea", idea=idea).id
     ids.practice_of, ids.draft_of, ids.idea_of = {}, {}, {}
     with scene.database.begin() as session:
         author = scene.callers["author"]
-        ids.imported = _stored(scene, session, author, "imported").id
+        ids.imported = _add_draft(scene, session, author, "imported").id
         for caller in scene.callers.values():
             user = caller.person.user_id
             ids.draft_of[user] = f"draft {user}"
-            _stored(scene, session, caller, ids.draft_of[user])
-            own = _stored(scene, session, caller, f"own {user}")
+            _add_draft(scene, session, caller, ids.draft_of[user])
+            own = _add_draft(scene, session, caller, f"own {user}")
             number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             own = practice_rows.submit(session, own.submit(number, NOW), f"own {user}")
             ids.practice_of[user] = own.id
-            shared = _stored(scene, session, caller, f"idea {user}")
+            shared = _add_draft(scene, session, caller, f"idea {user}")
             number = sigs.next_number(session, scene.sig.id, RecordKind.PRACTICE)
             shared = shared.share(number, NOW)
             shared = practice_rows.submit(session, shared, f"idea {user}")
             ids.idea_of[user] = shared.id
 
 
-def _states(scene):
+def _seed_other_states(scene):
     """Create practices in states that need no action but can be commented on."""
     ids = scene.ids
-    ids.is_consolidated = _submitted(scene, "taken up")
-    scene.do(reviews.take_up, "reviewer", practice_id=ids.is_consolidated)
-    ids.withdrawn = _submitted(scene, "withdrawn")
-    task = scene.do(reviews.take_up, "reviewer", practice_id=ids.withdrawn)
+    ids.is_consolidated = _submit_practice(scene, "taken up")
+    scene.do(reviews.start_review, "reviewer", practice_id=ids.is_consolidated)
+    ids.withdrawn = _submit_practice(scene, "withdrawn")
+    task = scene.do(reviews.start_review, "reviewer", practice_id=ids.withdrawn)
     ids.review_over = task.review.id
     scene.do(practices.withdraw, "author", practice_id=ids.withdrawn)
-    ids.replaced = _submitted(scene, "replaced")
-    ids.published = _submitted(scene, "published")
+    ids.replaced = _submit_practice(scene, "replaced")
+    ids.published = _submit_practice(scene, "published")
     for practice_id in (ids.replaced, ids.published):
         scene.do(practices.accept, "chair", practice_id=practice_id)
     newer = ids.number_of[ids.newer]
@@ -118,8 +121,8 @@ def _states(scene):
         )
 
 
-def _submitted(scene, nonce, **changes) -> int:
-    text = a_text(scene, f"About {nonce}", **changes)
+def _submit_practice(scene, nonce, **changes) -> int:
+    text = make_content(scene, f"About {nonce}", **changes)
     submitted = scene.do(
         practices.submit,
         "author",
@@ -132,7 +135,7 @@ def _submitted(scene, nonce, **changes) -> int:
     return submitted.id
 
 
-def _rewrite(scene, practice_id):
+def _edit_practice(scene, practice_id):
     scene.do(
         practices.edit,
         "author",
@@ -141,7 +144,7 @@ def _rewrite(scene, practice_id):
         change=lambda before: replace(before, summary=scene.say("Another summary")),
     )
     scene.do(
-        practices.keep_edit,
+        practices.save_edit,
         "editor",
         practice_id=practice_id,
         revision=2,
@@ -149,17 +152,17 @@ def _rewrite(scene, practice_id):
     )
 
 
-def _stored(scene, session, caller, nonce) -> Practice:
+def _add_draft(scene, session, caller, nonce) -> Practice:
     draft = Practice(
         sig_id=scene.sig.id,
         author_id=caller.person.id,
         cluster_id=caller.actor.cluster_id or scene.ids.home,
-        content=a_text(scene, f"Text {nonce}", visibility=Visibility.PUBLIC),
+        content=make_content(scene, f"Text {nonce}", visibility=Visibility.PUBLIC),
     )
     return practice_rows.add_draft(session, draft, nonce)
 
 
-def _reviews(scene, session):
+def _seed_reviews(scene, session):
     """Make everyone a reviewer of one practice, which real use would not allow."""
     ids = scene.ids
     ids.review_of = {}
@@ -179,19 +182,19 @@ def _reviews(scene, session):
         ids.review_of[caller.person.user_id] = review.id
 
 
-def _offers(scene, session):
+def _seed_offers(scene, session):
     ids = scene.ids
     ids.offer_of, ids.introduction_of = {}, {}
     need = OfferKind.NEED, ids.home, scene.callers["member"].person.id
-    ids.need_agreed = _offer(scene, session, *need, nonce="agreed")
+    ids.need_agreed = _add_offer(scene, session, *need, nonce="agreed")
     partner = scene.callers["partner"].person
     offer = OfferKind.OFFER, ids.other, partner.id
-    ids.offer = _offer(scene, session, *offer, nonce="theirs")
-    ids.offer_asked = _offer(scene, session, *offer, nonce="asked")
+    ids.offer = _add_offer(scene, session, *offer, nonce="theirs")
+    ids.offer_asked = _add_offer(scene, session, *offer, nonce="asked")
     for caller in scene.callers.values():
         user, person_id = caller.person.user_id, caller.person.id
         need = OfferKind.NEED, ids.home, person_id
-        ids.offer_of[user] = _offer(scene, session, *need, nonce=user)
+        ids.offer_of[user] = _add_offer(scene, session, *need, nonce=user)
         introduction, _ = offer_rows.propose(
             session,
             Introduction(
@@ -205,7 +208,7 @@ def _offers(scene, session):
         ids.introduction_of[user] = introduction.id
 
 
-def _offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
+def _add_offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
     offer = Offer(
         sig_id=scene.sig.id,
         nonce=nonce,
@@ -222,7 +225,7 @@ def _offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
     return offer_rows.add_offer(session, offer).id
 
 
-def _history(scene):
+def _seed_history(scene):
     """Create history that can be undone: one merger of each kind."""
     ids = scene.ids
     merger = SuccessionPlan(

@@ -16,16 +16,16 @@ from support.factories import NOW
 BODY = "The next edition follows."
 
 
-def write(scene):
+def seed_paper_imports(scene):
     """Write a section, create a draft and upload two edited versions."""
     ids = scene.ids
     with scene.database.begin() as session:
         ensure_paper(session, scene.sig)
-    _write(scene, scene.say(BODY))
+    _write_section(scene, scene.say(BODY))
     snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
     edition = documents.build_draft(snapshot, as_of=as_of).edition
     markdown = scene.do(whitepaper.save_edition, "chair", edition=edition).markdown
-    _write(scene, scene.say("It follows soon."))
+    _write_section(scene, scene.say("It follows soon."))
     edited = markdown.replace(BODY, "It follows late.").encode()
     preview = scene.do(
         whitepaper_imports.preview_import, "chair", file_name="draft.md", data=edited
@@ -37,12 +37,12 @@ def write(scene):
         whitepaper_imports.preview_import, "chair", file_name="again.md", data=edited
     )
     ids.previewed_import, ids.edited_draft = preview.import_id, edited
-    _comment(scene, preview.import_id)
-    ids.edition = _published(scene)
+    _add_import_comment(scene, preview.import_id)
+    ids.edition = _publish_edition(scene)
     ids.edition_id = ids.edition.id
 
 
-def _comment(scene, import_id):
+def _add_import_comment(scene, import_id):
     """Add a comment to an edited draft, as a Word file can."""
     edit = GeneratedEdit(
         line=0,
@@ -57,7 +57,7 @@ def _comment(scene, import_id):
         session.get_one(PaperImportRow, import_id).notes = [asdict(edit)]
 
 
-def _published(scene):
+def _publish_edition(scene):
     """Publish the paper first, because the conflict would block publishing."""
     snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
     paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
@@ -67,7 +67,7 @@ def _published(scene):
         return editions.add(session, scene.sig.id, edition)
 
 
-def _write(scene, body):
+def _write_section(scene, body):
     with scene.database.begin() as session:
         records = sections.list_sections(session, scene.sig.id)
         record = next(item for item in records if item.section.is_protected)

@@ -17,28 +17,28 @@ from storage.minutes import drafts
 
 from support.factories import NOW
 
-ROLES_THAT_NOTE = (
+NOTE_TAKERS = (
     *("chair", "vice_chair", "secretariat", "editor", "reviewer", "member"),
     "alternate",
 )
 
 
-def write(scene):
+def seed_minutes(scene):
     """Create running and past meetings; the scene's clock stays frozen."""
     ids = scene.ids
-    ids.circulated_meeting = _meeting(scene, "circulated", days=-20)
-    ids.running = _meeting(scene, "running", days=-1)
-    ids.to_start = _meeting(scene, "to start", days=0)
-    ids.approved_meeting = _meeting(scene, "to approve", days=-30)
+    ids.circulated_meeting = _add_meeting(scene, "circulated", days=-20)
+    ids.running = _add_meeting(scene, "running", days=-1)
+    ids.to_start = _add_meeting(scene, "to start", days=0)
+    ids.approved_meeting = _add_meeting(scene, "to approve", days=-30)
     _circulate(scene)
-    _settle(scene)
-    _run(scene)
-    _decide(scene)
-    ids.unattended = _meeting(scene, "unattended", days=-90)
-    _draft_notes(scene)
+    _circulate_unopposed(scene)
+    _start_meeting(scene)
+    _add_decisions(scene)
+    ids.unattended = _add_meeting(scene, "unattended", days=-90)
+    _add_notes_drafts(scene)
 
 
-def a_draft(scene):
+def make_notes_draft(scene):
     """Return notes with one action, as held in a preview."""
     item = NotesItem(kind=NotesItemKind.ACTION, text=scene.say("Drafted action"))
     return NotesDraft(
@@ -50,13 +50,15 @@ def a_draft(scene):
     )
 
 
-def _draft_notes(scene):
+def _add_notes_drafts(scene):
     with scene.database.begin() as session:
         for member in members.roster(session, scene.sig.id):
-            drafts.save(session, scene.sig.id, member.person.id, a_draft(scene))
+            drafts.save(
+                session, scene.sig.id, member.person.id, make_notes_draft(scene)
+            )
 
 
-def _meeting(scene, name, *, days):
+def _add_meeting(scene, name, *, days):
     starts = NOW + timedelta(days=days)
     meeting = Meeting(
         number=0,
@@ -80,7 +82,7 @@ def _meeting(scene, name, *, days):
     return stored.number
 
 
-def _set(scene, number, **changes):
+def _update_meeting(scene, number, **changes):
     with scene.database.begin() as session:
         meeting = meetings.find(session, scene.sig.id, number)
         meetings.change(session, scene.sig.id, replace(meeting, **changes))
@@ -88,7 +90,9 @@ def _set(scene, number, **changes):
 
 def _circulate(scene):
     ids, number = scene.ids, scene.ids.circulated_meeting
-    _set(scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=20))
+    _update_meeting(
+        scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=20)
+    )
     body = scene.say("# Minutes\n\nSomething was said.")
     for revision, text in enumerate((body, f"{body} Again.")):
         scene.do(
@@ -118,10 +122,12 @@ def _circulate(scene):
     ids.correction = correction.answer.id
 
 
-def _settle(scene):
+def _circulate_unopposed(scene):
     """Circulate minutes that receive no objections."""
     number = scene.ids.approved_meeting
-    _set(scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=30))
+    _update_meeting(
+        scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=30)
+    )
     scene.do(
         minutes.circulate,
         "chair",
@@ -132,14 +138,16 @@ def _settle(scene):
     )
 
 
-def _run(scene):
+def _start_meeting(scene):
     ids = scene.ids
     began_at = NOW - timedelta(days=1)
-    _set(scene, ids.running, status=MeetingStatus.IN_PROGRESS, began_at=began_at)
+    _update_meeting(
+        scene, ids.running, status=MeetingStatus.IN_PROGRESS, began_at=began_at
+    )
     ids.minutes_note_of = {}
-    for role in ROLES_THAT_NOTE:
+    for role in NOTE_TAKERS:
         saved = scene.do(
-            live.note,
+            live.add_note,
             role,
             text=scene.say(f"Note of {role}"),
             source=f"{scene.word}:{role}",
@@ -150,7 +158,7 @@ def _run(scene):
     ids.action = recorded.shown.action_id
 
 
-def _decide(scene):
+def _add_decisions(scene):
     ids = scene.ids
     for name, kind in (
         ("open", DecisionKind.VOTE),

@@ -9,7 +9,7 @@ from storage.whitepaper import sections as section_rows
 from support.factories import NOW
 
 
-def write(scene) -> None:
+def seed_sections(scene) -> None:
     """Give each member a section with two versions, and add comments to one."""
     ids = scene.ids
     scene.do(outline.outline, "chair")
@@ -17,16 +17,16 @@ def write(scene) -> None:
     with scene.database.begin() as session:
         for caller in scene.callers.values():
             user = caller.person.user_id
-            ids.section_of[user] = _section(scene, session, user, caller.person.id)
+            ids.section_of[user] = _add_section(scene, session, user, caller.person.id)
         for name in ("free", "gone", "stale"):
-            setattr(ids, f"section_{name}", _section(scene, session, name, None))
+            setattr(ids, f"section_{name}", _add_section(scene, session, name, None))
     for name, caller in scene.callers.items():
-        _texts(scene, name, ids.section_of[caller.person.user_id])
+        _add_unsaved_text(scene, name, ids.section_of[caller.person.user_id])
     scene.do(outline.remove, "chair", section_id=ids.section_gone)
-    _comments(scene)
+    _add_comments(scene)
 
 
-def _section(scene, session, name, owner) -> int:
+def _add_section(scene, session, name, owner) -> int:
     paper = papers.paper(session, scene.sig.id)
     key = f"own_{name.lower()}"
     section = Section(
@@ -51,17 +51,17 @@ def _section(scene, session, name, owner) -> int:
     return section_id
 
 
-def _texts(scene, name, section_id):
+def _add_unsaved_text(scene, name, section_id):
     """Store a pending text that could not be saved."""
     caller = scene.callers[name]
     with scene.database.begin() as session:
         unsaved = UnsavedText(body=scene.say("Mine"), base_revision=1)
-        section_rows.keep_unsaved(
+        section_rows.save_unsaved(
             session, section_id, caller.person.id, unsaved=unsaved
         )
 
 
-def _comments(scene):
+def _add_comments(scene):
     ids = scene.ids
     window = scene.do(
         comment_periods.open_period,
@@ -86,7 +86,7 @@ def _comments(scene):
         values={"text": scene.say("Another comment")},
     )
     scene.do(
-        comments.answer,
+        comments.save_reply,
         "chair",
         comment_id=answered.id,
         version=1,

@@ -2,7 +2,7 @@
 
 from bot.services import polls
 
-FORM = {
+POLL_VALUES = {
     "minutes": "60",
     "mode": "hybrid",
     "join_url": "https://example.org/room",
@@ -16,11 +16,11 @@ FORM = {
 }
 
 
-def write(scene) -> None:
+def seed_polls(scene) -> None:
     """Create three polls: one decided, one closed and one open."""
     ids, by_state = scene.ids, {}
     for name in ("decided", "closed", "open"):
-        by_state[name] = _asked(scene, name)
+        by_state[name] = _open_poll(scene, name)
         setattr(ids, f"poll_{name}", by_state[name].id)
         setattr(ids, f"slot_{name}", by_state[name].slots[0].id)
         scene.do(
@@ -35,11 +35,11 @@ def write(scene) -> None:
     scene.do(polls.decide, "chair", poll_id=ids.poll_decided, slot_id=ids.slot_decided)
 
 
-def _asked(scene, name):
+def _open_poll(scene, name):
     values = {"title": scene.say(f"Poll {name}"), "place": scene.say("Room 1")}
     return scene.do(
         polls.open_poll,
         "chair",
         nonce=f"{scene.prefix}{name}",
-        values=FORM | values,
+        values=POLL_VALUES | values,
     )

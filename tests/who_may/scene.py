@@ -17,7 +17,7 @@ from support.groups import TEAM
 
 TODAY = NOW.date()
 # Guests in the two states that restrict their access further.
-EXPIRED, MUTE = "external_expired", "external_who_may_not_submit"
+EXPIRED, NO_SUBMIT = "external_expired", "external_who_may_not_submit"
 
 
 def clock() -> datetime:
@@ -52,7 +52,7 @@ class Scene:
         return getattr(self.ids, f"{kind}_of")[caller.person.user_id]
 
 
-def a_text(scene, title="A practice", **changes) -> PracticeContent:
+def make_content(scene, title="A practice", **changes) -> PracticeContent:
     """Return complete practice content with the marker in every field."""
     values = {
         "title": title,

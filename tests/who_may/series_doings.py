@@ -8,10 +8,10 @@ from bot.services.scheduling import creation, series
 
 from support.factories import NOW
 
-WHY = {"reason": "Too few can come."}
+REASON_VALUES = {"reason": "Too few can come."}
 
 
-def typed(scene, name, *, days, repeats="once", **changes):
+def meeting_values(scene, name, *, days, repeats="once", **changes):
     """Return the form values for a meeting that many days from now."""
     values = {
         "title": scene.say(f"Meeting {name}"),
@@ -28,14 +28,14 @@ def typed(scene, name, *, days, repeats="once", **changes):
     return values | changes
 
 
-def write(scene):
+def seed_series(scene):
     """Schedule far in the future, so that the next meeting does not change."""
     ids = scene.ids
     ids.planned, ids.planned_id, _ = _schedule(scene, "planned", days=300)
     ids.moved, ids.moved_id, _ = _schedule(scene, "moved", days=301)
-    _move(scene, ids.moved, time="15:00")
+    _reschedule(scene, ids.moved, time="15:00")
     ids.changed, ids.changed_id, _ = _schedule(scene, "changed", days=302)
-    _move(scene, ids.changed, title=scene.say("Another title"))
+    _reschedule(scene, ids.changed, title=scene.say("Another title"))
     ids.off, ids.off_id, _ = _schedule(scene, "off", days=303)
     _cancel(scene, ids.off)
     ids.reopened, ids.reopened_id, _ = _schedule(scene, "reopened", days=304)
@@ -65,13 +65,13 @@ def _schedule(scene, name, *, days, repeats="once", **changes):
         creation.schedule,
         "chair",
         nonce=scene.say(name),
-        values=typed(scene, name, days=days, repeats=repeats, **changes),
+        values=meeting_values(scene, name, days=days, repeats=repeats, **changes),
     )
     first = scheduled.meetings[0]
     return first.number, first.id, scheduled.series.id if scheduled.series else None
 
 
-def _move(scene, number, **changes):
+def _reschedule(scene, number, **changes):
     meeting = scene.do(
         scheduling_commands.editable, "chair", text=f"M-{number}"
     ).meeting

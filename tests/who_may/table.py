@@ -1,12 +1,12 @@
 """The permission table: every use case needs an entry, or a test fails."""
 
 from who_may.asking import Table
-from who_may.table_action_reminders import ACTION_REMINDERS
+from who_may.table_action_reminders import DIGESTS
 from who_may.table_actions import ACTIONS
-from who_may.table_actions_recording import ACTIONS_RECORDING
+from who_may.table_actions_recording import RECORDING
 from who_may.table_agendas import AGENDAS
 from who_may.table_calendars import CALENDARS
-from who_may.table_calls import CALLS
+from who_may.table_calls import SURVEYS
 from who_may.table_coverage import COVERAGE
 from who_may.table_delivery import DELIVERY
 from who_may.table_editions import EDITIONS
@@ -35,13 +35,13 @@ TABLE: Table = (
     | MINUTES
     | AGENDAS
     | POLLS
-    | CALLS
+    | SURVEYS
     | PAPER_WRITING
     | CALENDARS
     | MEETINGS
     | ACTIONS
-    | ACTIONS_RECORDING
-    | ACTION_REMINDERS
+    | RECORDING
+    | DIGESTS
     | PAPER_IMPORTS
     | PAPER_EXPORTS
     | HOME

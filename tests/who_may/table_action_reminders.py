@@ -2,12 +2,12 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 
 READ = Permission.READ_ACTIONS
 
-ACTION_REMINDERS: Table = {
-    "overview.digests.setting": (asks(READ),),
-    "overview.digests.pause": (asks(READ),),
-    "overview.digests.resume": (asks(READ),),
+DIGESTS: Table = {
+    "overview.digests.setting": (requires(READ),),
+    "overview.digests.pause": (requires(READ),),
+    "overview.digests.resume": (requires(READ),),
 }

@@ -4,81 +4,83 @@ from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Rsvp
 from bot.domain.meetings.agendas import MoveDirection
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 from who_may.table_meetings import READ
 
 PROPOSE = Permission.PROPOSE_AGENDA
 ORDER, ANSWER = Permission.ORDER_AGENDA, Permission.ANSWER_MEETING
-PEOPLE, MARK = Permission.READ_RSVP, Permission.MARK_ATTENDANCE
-TYPED = {"title": "A point", "kind": "discussion", "minutes": "10"}
+READ_RSVP, MARK = Permission.READ_RSVP, Permission.MARK_ATTENDANCE
+ITEM_VALUES = {"title": "A point", "kind": "discussion", "minutes": "10"}
 
 
-def coming(scene, _):
+def upcoming_ref(scene, _):
     return {"text": f"M-{scene.ids.upcoming}"}
 
 
-def running(scene, _):
+def running_ref(scene, _):
     return {"text": f"M-{scene.ids.running}"}
 
 
-def invited(**extra):
+def upcoming_id(**extra):
     return lambda scene, _: {"meeting_id": scene.ids.coming_id} | extra
 
 
-def point(**extra):
+def accepted_item(**extra):
     return lambda scene, _: {"item_id": scene.ids.agenda_item, "version": 1} | extra
 
 
-def own(**extra):
+def own_item(**extra):
     return lambda scene, caller: {"item_id": scene.mine("agenda_item", caller)} | extra
 
 
-def waiting(scene, caller):
+def proposed_item(scene, caller):
     return {"item_id": scene.mine("agenda_item", caller), "version": 1}
 
 
-def suggested(scene, _):
+def choices_args(scene, _):
     return {"text": f"M-{scene.ids.upcoming}", "suggested": False}
 
 
 AGENDAS: Table = {
-    "scheduling.agendas.get_agenda": (asks(READ, arguments=coming),),
-    "scheduling.agendas.choices": (asks(PROPOSE, arguments=suggested),),
+    "scheduling.agendas.get_agenda": (requires(READ, arguments=upcoming_ref),),
+    "scheduling.agendas.choices": (requires(PROPOSE, arguments=choices_args),),
     "scheduling.agendas.propose": (
-        asks(
+        requires(
             PROPOSE,
             arguments=lambda scene, _: {
                 "number": scene.ids.upcoming,
                 "nonce": "new",
-                "typed": TYPED,
+                "typed": ITEM_VALUES,
             },
         ),
     ),
     "scheduling.agendas.editable": (
-        asks(PROPOSE, arguments=own()),
-        asks(ORDER, arguments=lambda scene, _: {"item_id": scene.ids.agenda_item}),
+        requires(PROPOSE, arguments=own_item()),
+        requires(ORDER, arguments=lambda scene, _: {"item_id": scene.ids.agenda_item}),
     ),
     "scheduling.agendas.edit": (
-        asks(PROPOSE, arguments=own(version=1, typed=TYPED)),
-        asks(ORDER, arguments=point(typed=TYPED)),
+        requires(PROPOSE, arguments=own_item(version=1, typed=ITEM_VALUES)),
+        requires(ORDER, arguments=accepted_item(typed=ITEM_VALUES)),
     ),
-    "scheduling.agendas.accept": (asks(ORDER, arguments=waiting),),
-    "scheduling.agendas.finish": (asks(ORDER, arguments=point()),),
-    "scheduling.agendas.move": (asks(ORDER, arguments=point(to=MoveDirection.UP)),),
-    "meetings.rsvps.answer": (asks(ANSWER, arguments=invited(said=Rsvp.YES)),),
-    "meetings.rsvps.answerable": (asks(ANSWER, arguments=invited()),),
+    "scheduling.agendas.accept": (requires(ORDER, arguments=proposed_item),),
+    "scheduling.agendas.finish": (requires(ORDER, arguments=accepted_item()),),
+    "scheduling.agendas.move": (
+        requires(ORDER, arguments=accepted_item(to=MoveDirection.UP)),
+    ),
+    "meetings.rsvps.answer": (requires(ANSWER, arguments=upcoming_id(said=Rsvp.YES)),),
+    "meetings.rsvps.answerable": (requires(ANSWER, arguments=upcoming_id()),),
     "meetings.rsvps.remind": (
-        asks(
+        requires(
             Permission.SCHEDULE_MEETINGS,
             arguments=lambda scene, _: {"text": f"M-{scene.ids.upcoming}"},
         ),
     ),
-    "meetings.rsvps.get_replies": (asks(ANSWER, arguments=coming),),
-    "meetings.rsvps.list_replies": (asks(PEOPLE, arguments=invited()),),
-    "meetings.attendance.get_sheet": (asks(PEOPLE, arguments=running),),
-    "meetings.attendance.editable_sheet": (asks(MARK, arguments=running),),
+    "meetings.rsvps.get_replies": (requires(ANSWER, arguments=upcoming_ref),),
+    "meetings.rsvps.list_replies": (requires(READ_RSVP, arguments=upcoming_id()),),
+    "meetings.attendance.get_sheet": (requires(READ_RSVP, arguments=running_ref),),
+    "meetings.attendance.editable_sheet": (requires(MARK, arguments=running_ref),),
     "meetings.attendance.record": (
-        asks(
+        requires(
             MARK,
             arguments=lambda scene, _: {
                 "number": scene.ids.running,

@@ -2,6 +2,8 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 
-DELIVERY: Table = {"overview.status.delivery_log": (asks(Permission.READ_DELIVERY),)}
+DELIVERY: Table = {
+    "overview.status.delivery_log": (requires(Permission.READ_DELIVERY),)
+}

@@ -3,32 +3,36 @@
 from bot.domain.common.permissions import Permission
 from bot.services.whitepaper.publishing import PublishRequest
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 from who_may.table_paper_writing import READ
 
 PUBLISH = Permission.PUBLISH_WHITEPAPER
 
 
-def published(scene, _):
+def publish_args(scene, _):
     """Return a request for the published edition; publishing again changes nothing."""
     return {"publication": PublishRequest(edition=scene.ids.edition, practices=())}
 
 
-def numbered(scene, _):
+def by_version(scene, _):
     return {"version": scene.ids.edition.version}
 
 
 EDITIONS: Table = {
-    "whitepaper.list_editions": (asks(READ),),
-    "whitepaper.compare": (asks(READ, arguments=lambda _scene, _caller: {"text": ""}),),
-    "whitepaper.publishing.status": (asks(READ),),
-    "whitepaper.publishing.prepare_publication": (asks(PUBLISH),),
-    "whitepaper.publishing.publish": (asks(PUBLISH, arguments=published),),
-    "whitepaper.publishing.get_withdrawable": (asks(PUBLISH, arguments=numbered),),
+    "whitepaper.list_editions": (requires(READ),),
+    "whitepaper.compare": (
+        requires(READ, arguments=lambda _scene, _caller: {"text": ""}),
+    ),
+    "whitepaper.publishing.status": (requires(READ),),
+    "whitepaper.publishing.prepare_publication": (requires(PUBLISH),),
+    "whitepaper.publishing.publish": (requires(PUBLISH, arguments=publish_args),),
+    "whitepaper.publishing.get_withdrawable": (
+        requires(PUBLISH, arguments=by_version),
+    ),
     "whitepaper.publishing.withdraw": (
-        asks(
+        requires(
             PUBLISH,
-            arguments=lambda scene, w: numbered(scene, w) | {"reason": "Wrong."},
+            arguments=lambda scene, w: by_version(scene, w) | {"reason": "Wrong."},
         ),
     ),
 }

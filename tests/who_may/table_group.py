@@ -9,7 +9,7 @@ from bot.services.group import networks, themes
 from bot.services.group.members import SlackAccount
 from storage.group import clusters as cluster_rows
 
-from who_may.asking import Case, Everybody, Table, Theirs, asks
+from who_may.asking import Case, OwnData, Table, Unrestricted, requires
 from who_may.scene import TODAY
 
 READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS
@@ -20,14 +20,14 @@ MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
 RECORD_CONTACT, MANAGE_THEMES = Permission.RECORD_CONTACT, Permission.MANAGE_THEMES
 MANAGE_SCHEMES = Permission.MANAGE_SCHEMES
 # Registers with the same read rules, each with one record from the scene.
-SHARED = {
+REGISTER_BY_RECORD = {
     "scheme": REGISTER,
     "network": networks.REGISTER,
     "theme_spare": themes.REGISTER,
 }
 
 
-def a_cluster(scene, key):
+def load_cluster(scene, key):
     with scene.database.read() as session:
         return cluster_rows.cluster(session, scene.sig.id, getattr(scene.ids, key))
 
@@ -36,7 +36,7 @@ def basics(**values):
     return {"name": "Another name", "country": "EE", "kind": "network"} | values
 
 
-def changes(key, **values):
+def cluster_edit(key, **values):
     """Return arguments for saving a cluster form."""
     return lambda scene, _: {
         "record_id": getattr(scene.ids, key),
@@ -71,44 +71,46 @@ def settings(scene, _):
     }
 
 
-def agreed(scene, _):
+def merger_args(scene, _):
     """Return a plan as previewed and confirmed by the chair."""
     preview = scene.do(mergers.preview, "chair", plan=scene.ids.plan)
     return {"plan": scene.ids.plan, "nonce": "new", "digest": preview.digest}
 
 
-def one(name, key=None, **extra):
+def by_id(name, key=None, **extra):
     """Return arguments that identify one of the scene's records by id."""
     return lambda scene, _: {name: getattr(scene.ids, key or name)} | extra
 
 
-def funding(**extra):
+def register_args(**extra):
     """Return arguments for a register, by default that of funding schemes."""
     return lambda _scene, _caller: {"register": REGISTER} | extra
 
 
 MEMBERS: Table = {
     "group.callers.require_permission": (
-        asks(READ_GROUP, arguments=lambda _scene, _caller: {"permission": READ_GROUP}),
+        requires(
+            READ_GROUP, arguments=lambda _scene, _caller: {"permission": READ_GROUP}
+        ),
     ),
     "group.callers.require_access": (
-        Case(Theirs(reason="whether their own access is over")),
+        Case(OwnData(reason="whether their own access is over")),
     ),
     "group.members.commands.role_form": (
-        asks(
+        requires(
             MANAGE_MEMBERS,
             arguments=lambda scene, _: {"user_id": scene.account("someone")},
             shared="any account of the workspace may be given a place",
         ),
     ),
     "group.members.commands.to_remove": (
-        asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
+        requires(MANAGE_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
     "group.members.commands.require_leavable": (
-        Case(Everybody(reason="nobody is kept in a group")),
+        Case(Unrestricted(reason="nobody is kept in a group")),
     ),
     "group.members.commands.change": (
-        asks(
+        requires(
             MANAGE_MEMBERS,
             arguments=lambda scene, _: {
                 "account": account(scene, "someone"),
@@ -119,40 +121,44 @@ MEMBERS: Table = {
         ),
     ),
     "group.members.commands.remove": (
-        asks(MANAGE_MEMBERS, arguments=one("person_id", "someone")),
+        requires(MANAGE_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
     "group.members.commands.leave": (
-        Case(Everybody(reason="nobody is kept in a group")),
+        Case(Unrestricted(reason="nobody is kept in a group")),
     ),
     "group.members.commands.restore": (
-        asks(MANAGE_MEMBERS, arguments=one("person_id", "gone")),
+        requires(MANAGE_MEMBERS, arguments=by_id("person_id", "gone")),
     ),
     "group.members.guests.invitation_form": (
-        asks(INVITE),
-        asks(INVITE, arguments=one("person_id", "guest")),
+        requires(INVITE),
+        requires(INVITE, arguments=by_id("person_id", "guest")),
     ),
-    "group.members.guests.invite": (asks(INVITE, arguments=invitation),),
+    "group.members.guests.invite": (requires(INVITE, arguments=invitation),),
     "group.members.guests.extend": (
-        asks(
+        requires(
             INVITE,
-            arguments=one("person_id", "guest", seen=TODAY + timedelta(days=90)),
+            arguments=by_id("person_id", "guest", seen=TODAY + timedelta(days=90)),
         ),
     ),
     "group.members.guests.let_end": (
-        asks(INVITE, arguments=one("person_id", "guest")),
+        requires(INVITE, arguments=by_id("person_id", "guest")),
     ),
     "group.cluster_proposals.accept_cluster": (
-        asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
+        requires(
+            MANAGE_CLUSTERS, arguments=by_id("proposal_id", "proposal", version=1)
+        ),
     ),
     "group.cluster_proposals.decline_cluster": (
-        asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
+        requires(
+            MANAGE_CLUSTERS, arguments=by_id("proposal_id", "proposal", version=1)
+        ),
     ),
-    "group.members.queries.list_members": (asks(READ_MEMBERS),),
+    "group.members.queries.list_members": (requires(READ_MEMBERS),),
     "group.members.queries.member_card": (
-        asks(READ_MEMBERS, arguments=one("person_id", "someone")),
+        requires(READ_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
     "group.members.queries.id_of": (
-        asks(
+        requires(
             READ_MEMBERS,
             arguments=lambda scene, _: {"user_id": scene.account("someone")},
         ),
@@ -160,54 +166,65 @@ MEMBERS: Table = {
 }
 
 REGISTERS: Table = {
-    "group.clusters.list_clusters": (asks(READ_GROUP),),
+    "group.clusters.list_clusters": (requires(READ_GROUP),),
     "group.clusters.find": (
-        asks(READ_GROUP, arguments=lambda _scene, _caller: {"name": "other"}),
+        requires(READ_GROUP, arguments=lambda _scene, _caller: {"name": "other"}),
     ),
-    "group.clusters.read": (asks(READ_GROUP, arguments=one("record_id", "other")),),
-    "group.clusters.own_cluster": (asks(READ_GROUP),),
-    "group.clusters.networks": (asks(READ_GROUP),),
+    "group.clusters.read": (
+        requires(READ_GROUP, arguments=by_id("record_id", "other")),
+    ),
+    "group.clusters.own_cluster": (requires(READ_GROUP),),
+    "group.clusters.networks": (requires(READ_GROUP),),
     "group.clusters.editable": (
-        asks(MANAGE_CLUSTERS, arguments=one("record_id", "other")),
-        asks(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=one("record_id", "home")),
+        requires(MANAGE_CLUSTERS, arguments=by_id("record_id", "other")),
+        requires(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=by_id("record_id", "home")),
     ),
     "group.clusters.add": (
-        asks(
+        requires(
             MANAGE_CLUSTERS,
             arguments=lambda _scene, _caller: {"nonce": "new", "typed": basics()},
         ),
     ),
     "group.clusters.edit_basics": (
-        asks(MANAGE_CLUSTERS, arguments=changes("other", **basics())),
-        asks(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=changes("home", **basics())),
+        requires(MANAGE_CLUSTERS, arguments=cluster_edit("other", **basics())),
+        requires(
+            MANAGE_CLUSTERS, OWN_CLUSTER, arguments=cluster_edit("home", **basics())
+        ),
     ),
     "group.clusters.edit_profile": (
-        asks(MANAGE_CLUSTERS, arguments=changes("other", members_total="82")),
-        asks(
-            MANAGE_CLUSTERS, OWN_CLUSTER, arguments=changes("home", members_total="82")
+        requires(MANAGE_CLUSTERS, arguments=cluster_edit("other", members_total="82")),
+        requires(
+            MANAGE_CLUSTERS,
+            OWN_CLUSTER,
+            arguments=cluster_edit("home", members_total="82"),
         ),
     ),
     "group.networks.log_contact": (
-        asks(
+        requires(
             RECORD_CONTACT,
-            arguments=one("record_id", "network", version=1, typed={"day": str(TODAY)}),
+            arguments=by_id(
+                "record_id", "network", version=1, typed={"day": str(TODAY)}
+            ),
         ),
     ),
     "group.registers.list_records": tuple(
-        asks(READ_GROUP, arguments=funding(register=register))
-        for register in SHARED.values()
+        requires(READ_GROUP, arguments=register_args(register=register))
+        for register in REGISTER_BY_RECORD.values()
     ),
     "group.registers.find": tuple(
-        asks(READ_GROUP, arguments=funding(register=register, name="spare"))
-        for register in SHARED.values()
+        requires(READ_GROUP, arguments=register_args(register=register, name="spare"))
+        for register in REGISTER_BY_RECORD.values()
     ),
     "group.registers.read": tuple(
-        asks(READ_GROUP, arguments=one("record_id", key, register=register))
-        for key, register in SHARED.items()
+        requires(READ_GROUP, arguments=by_id("record_id", key, register=register))
+        for key, register in REGISTER_BY_RECORD.items()
     ),
     "group.registers.add": (
-        asks(MANAGE_SCHEMES, arguments=funding(nonce="new", typed={"name": "New one"})),
-        asks(
+        requires(
+            MANAGE_SCHEMES,
+            arguments=register_args(nonce="new", typed={"name": "New one"}),
+        ),
+        requires(
             MANAGE_NETWORKS,
             arguments=lambda _scene, _caller: {
                 "register": networks.REGISTER,
@@ -217,9 +234,9 @@ REGISTERS: Table = {
         ),
     ),
     "group.registers.edit": (
-        asks(
+        requires(
             MANAGE_SCHEMES,
-            arguments=one(
+            arguments=by_id(
                 "record_id",
                 "scheme",
                 register=REGISTER,
@@ -229,11 +246,13 @@ REGISTERS: Table = {
         ),
     ),
     "group.registers.remove": (
-        asks(MANAGE_SCHEMES, arguments=one("record_id", "scheme", register=REGISTER)),
+        requires(
+            MANAGE_SCHEMES, arguments=by_id("record_id", "scheme", register=REGISTER)
+        ),
     ),
-    "group.themes.listed": (asks(READ_GROUP),),
+    "group.themes.listed": (requires(READ_GROUP),),
     "group.themes.add": (
-        asks(
+        requires(
             MANAGE_THEMES,
             arguments=lambda _scene, _caller: {
                 "nonce": "new",
@@ -242,37 +261,39 @@ REGISTERS: Table = {
         ),
     ),
     "group.themes.edit": (
-        asks(
+        requires(
             MANAGE_THEMES,
-            arguments=one(
+            arguments=by_id(
                 "record_id", "theme_spare", version=1, typed={"label": "Renamed"}
             ),
         ),
     ),
     "group.themes.merge": (
-        asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare", into="first")),
+        requires(
+            MANAGE_THEMES, arguments=by_id("record_id", "theme_spare", into="first")
+        ),
     ),
     "group.themes.undo_merge": (
-        asks(MANAGE_THEMES, arguments=one("record_id", "theme_second")),
+        requires(MANAGE_THEMES, arguments=by_id("record_id", "theme_second")),
     ),
     "group.themes.remove": (
-        asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare")),
+        requires(MANAGE_THEMES, arguments=by_id("record_id", "theme_spare")),
     ),
 }
 
 GROUP: Table = {
-    "overview.reports.read": (asks(READ_STATUS),),
-    "group.setup.settings.read": (asks(CHANGE_GROUP),),
-    "group.setup.settings.conflict": (asks(CHANGE_GROUP, arguments=settings),),
-    "group.setup.settings.save": (asks(CHANGE_GROUP, arguments=settings),),
-    "overview.status.read": (asks(READ_STATUS),),
-    "mergers.choices": (asks(MERGE),),
+    "overview.reports.read": (requires(READ_STATUS),),
+    "group.setup.settings.read": (requires(CHANGE_GROUP),),
+    "group.setup.settings.conflict": (requires(CHANGE_GROUP, arguments=settings),),
+    "group.setup.settings.save": (requires(CHANGE_GROUP, arguments=settings),),
+    "overview.status.read": (requires(READ_STATUS),),
+    "mergers.choices": (requires(MERGE),),
     "mergers.preview": (
-        asks(MERGE, arguments=lambda scene, _: {"plan": scene.ids.plan}),
+        requires(MERGE, arguments=lambda scene, _: {"plan": scene.ids.plan}),
     ),
-    "mergers.commit": (asks(MERGE, arguments=agreed),),
-    "mergers.undo": (asks(MERGE, arguments=one("succession_id", "succession")),),
+    "mergers.commit": (requires(MERGE, arguments=merger_args),),
+    "mergers.undo": (requires(MERGE, arguments=by_id("succession_id", "succession")),),
     "mergers.list_successions": (
-        asks(READ_GROUP, arguments=lambda _scene, _caller: {"limit": 5}),
+        requires(READ_GROUP, arguments=lambda _scene, _caller: {"limit": 5}),
     ),
 }

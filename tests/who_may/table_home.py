@@ -2,35 +2,42 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Case, Sifts, Table, Theirs, asks
-from who_may.table_practices import SHOWS
+from who_may.asking import Case, Filtered, OwnData, Table, requires
+from who_may.table_practices import READABLE
 
-_TYPED = Theirs(reason="what one types oneself into a form of the group")
-_INBOX = Sifts(
-    (Permission.ACCEPT_PRACTICE,), restricted="About waiting", reason="what one may decide"
+_FORM_DRAFT = OwnData(reason="what one types oneself into a form of the group")
+_INBOX = Filtered(
+    (Permission.ACCEPT_PRACTICE,),
+    restricted="About waiting",
+    reason="what one may decide",
 )
 
 HOME: Table = {
     "group.form_drafts.find": (
-        Case(_TYPED, lambda _scene, _caller: {"form": "form:"}),
+        Case(_FORM_DRAFT, lambda _scene, _caller: {"form": "form:"}),
     ),
     "group.form_drafts.save_draft": (
         Case(
-            _TYPED, lambda _scene, _caller: {"form": "form:", "view": "V", "typed": {}}
+            _FORM_DRAFT,
+            lambda _scene, _caller: {"form": "form:", "view": "V", "typed": {}},
         ),
     ),
-    "group.form_drafts.discard": (Case(_TYPED, lambda _scene, _caller: {"view": "V"}),),
-    "group.checklist.read": (asks(Permission.MANAGE_MEMBERS),),
+    "group.form_drafts.discard": (
+        Case(_FORM_DRAFT, lambda _scene, _caller: {"view": "V"}),
+    ),
+    "group.checklist.read": (requires(Permission.MANAGE_MEMBERS),),
     "group.checklist.invite": (
-        asks(Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}),
+        requires(
+            Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}
+        ),
     ),
     "overview.search.search": (
-        Case(SHOWS, lambda _scene, _caller: {"words": "accepted about"}),
+        Case(READABLE, lambda _scene, _caller: {"words": "accepted about"}),
     ),
     "inbox.read": (Case(_INBOX),),
     "overview.home.read": (
         Case(
-            Theirs(reason="one's own things of the group"),
+            OwnData(reason="one's own things of the group"),
             lambda _scene, _caller: {"places": {}},
         ),
     ),

@@ -5,9 +5,9 @@ from datetime import timedelta
 from bot.domain.common.permissions import Permission
 from bot.domain.matching import OfferFilter, OfferInput, OfferKind
 
-from who_may.asking import Case, Sifts, Table, asks
+from who_may.asking import Case, Filtered, Table, requires
 from who_may.scene import TODAY
-from who_may.table_group import one
+from who_may.table_group import by_id
 
 STATE, MATCH = Permission.STATE_OFFER, Permission.MATCH_OFFERS
 READ_GROUP, LEAD = Permission.READ_GROUP, Permission.MANAGE_CLUSTERS
@@ -23,7 +23,7 @@ def own(kind, **extra):
     return lambda scene, caller: {f"{kind}_id": scene.mine(kind, caller)} | extra
 
 
-def pair(scene, _):
+def pair_args(scene, _):
     return {
         "need_id": scene.ids.offer_of[scene.account("member")],
         "offer_id": scene.ids.offer,
@@ -31,37 +31,41 @@ def pair(scene, _):
 
 
 MATCHING: Table = {
-    "matching.introductions.matches": (asks(MATCH),),
-    "matching.introductions.propose": (asks(MATCH, arguments=pair),),
+    "matching.introductions.matches": (requires(MATCH),),
+    "matching.introductions.propose": (requires(MATCH, arguments=pair_args),),
     "matching.introductions.answer": (
-        asks(STATE, arguments=own("introduction", yes=True)),
+        requires(STATE, arguments=own("introduction", yes=True)),
     ),
-    "matching.offers.choices": (asks(STATE),),
+    "matching.offers.choices": (requires(STATE),),
     "matching.offers.practices_to_choose": (
-        asks(STATE, arguments=lambda _scene, _caller: {"typed": ""}),
+        requires(STATE, arguments=lambda _scene, _caller: {"typed": ""}),
     ),
     "matching.offers.state": (
-        asks(
+        requires(
             STATE,
             arguments=lambda _scene, _caller: {"nonce": "new", "statement": STATEMENT},
         ),
     ),
-    "matching.offers.editable": (asks(STATE, arguments=own("offer")),),
+    "matching.offers.editable": (requires(STATE, arguments=own("offer")),),
     "matching.offers.change": (
-        asks(STATE, arguments=own("offer", version=1, statement=STATEMENT)),
+        requires(STATE, arguments=own("offer", version=1, statement=STATEMENT)),
     ),
     "matching.offers.close": (
-        asks(STATE, arguments=own("offer")),
-        asks(LEAD, arguments=one("offer_id", "offer")),
+        requires(STATE, arguments=own("offer")),
+        requires(LEAD, arguments=by_id("offer_id", "offer")),
     ),
-    "matching.offers.reopen": (asks(STATE, arguments=own("offer")),),
+    "matching.offers.reopen": (requires(STATE, arguments=own("offer")),),
     "matching.offers.listed": (
-        asks(READ_GROUP, arguments=lambda _scene, _caller: {"shown": OfferFilter.ALL}),
+        requires(
+            READ_GROUP, arguments=lambda _scene, _caller: {"shown": OfferFilter.ALL}
+        ),
     ),
     "matching.offers.of_practice": (
         Case(
-            Sifts((READ_GROUP,), restricted="Test beds", reason="nothing for externals"),
-            one("practice_id", "accepted"),
+            Filtered(
+                (READ_GROUP,), restricted="Test beds", reason="nothing for externals"
+            ),
+            by_id("practice_id", "accepted"),
         ),
     ),
 }

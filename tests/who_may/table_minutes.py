@@ -9,8 +9,8 @@ from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
 from templates.minutes.document import compose
 
-from who_may.asking import Case, Table, Theirs, asks
-from who_may.meeting_doings import a_draft
+from who_may.asking import Case, OwnData, Table, requires
+from who_may.meeting_doings import make_notes_draft
 from who_may.scene import TODAY
 
 RUN, NOTE = Permission.RUN_MEETING, Permission.TAKE_NOTES
@@ -20,24 +20,24 @@ READ_DECISIONS, RECORD = Permission.READ_DECISIONS, Permission.RECORD_DECISION
 VOTE = Permission.VOTE
 
 
-def named(key, **extra):
+def by_number(key, **extra):
     """Return arguments that identify a record by its number in the group."""
     return lambda scene, _: {"number": getattr(scene.ids, key)} | extra
 
 
-def typed(key, **extra):
+def by_ref(key, **extra):
     """Return arguments that identify a meeting as a user would type it."""
     return lambda scene, _: {"text": f"M-{getattr(scene.ids, key)}"} | extra
 
 
-def a_note(scene, caller):
+def note_args(scene, caller):
     note_ids = scene.ids.minutes_note_of
     return {
         "note_id": note_ids.get(caller.person.user_id, note_ids[scene.account("chair")])
     }
 
 
-def a_proposal(kind):
+def proposal_args(kind):
     def arguments(scene, _):
         proposal = DecisionProposal(
             text="We go on.", kind=kind, ends_on=TODAY + timedelta(days=3)
@@ -53,51 +53,59 @@ def votes(scene, _):
     return {"number": scene.ids.decision_open, "typed": {VoteChoice.FOR: keys}}
 
 
-def texts(revision):
+def body_args(revision):
     return {"revision": revision, "body": "# Minutes", "takes_in": MinutesCoverage()}
 
 
 STEP = "part of the steps of a meeting, which ask before"
 
-HOLDING: Table = {
-    "minutes.live.get_record": (asks(READ, arguments=typed("circulated_meeting")),),
-    "minutes.live.start": (asks(RUN, arguments=typed("to_start")),),
-    "minutes.live.end": (asks(RUN, arguments=typed("running")),),
-    "minutes.live.note_form": (asks(NOTE),),
-    "minutes.live.note": (
-        asks(NOTE, arguments=lambda _scene, _caller: {"text": "Said", "source": "new"}),
+LIVE: Table = {
+    "minutes.live.get_record": (
+        requires(READ, arguments=by_ref("circulated_meeting")),
     ),
-    "minutes.live.note_to_change": (asks(NOTE, arguments=a_note),),
+    "minutes.live.start": (requires(RUN, arguments=by_ref("to_start")),),
+    "minutes.live.end": (requires(RUN, arguments=by_ref("running")),),
+    "minutes.live.note_form": (requires(NOTE),),
+    "minutes.live.note": (
+        requires(
+            NOTE, arguments=lambda _scene, _caller: {"text": "Said", "source": "new"}
+        ),
+    ),
+    "minutes.live.note_to_change": (requires(NOTE, arguments=note_args),),
     "minutes.live.change_note": (
-        asks(
+        requires(
             NOTE,
-            arguments=lambda scene, w: a_note(scene, w) | {"version": 1, "text": "No"},
+            arguments=lambda scene, w: (
+                note_args(scene, w) | {"version": 1, "text": "No"}
+            ),
         ),
     ),
 }
-DECIDING: Table = {
-    "decisions.form": (asks(RECORD),),
+DECISIONS: Table = {
+    "decisions.form": (requires(RECORD),),
     "decisions.record": (
-        asks(RECORD, arguments=a_proposal(DecisionKind.CONSENSUS)),
-        asks(RULE, arguments=a_proposal(DecisionKind.RULING)),
+        requires(RECORD, arguments=proposal_args(DecisionKind.CONSENSUS)),
+        requires(RULE, arguments=proposal_args(DecisionKind.RULING)),
     ),
-    "decisions.to_reword": (asks(RECORD, arguments=named("decision_first")),),
+    "decisions.to_reword": (requires(RECORD, arguments=by_number("decision_first")),),
     "decisions.reword": (
-        asks(
+        requires(
             RECORD,
-            arguments=named("decision_first", version=1, typed={"text": "Better said"}),
+            arguments=by_number(
+                "decision_first", version=1, typed={"text": "Better said"}
+            ),
         ),
     ),
     "decisions.vote": (
-        asks(VOTE, arguments=named("decision_open", choice=VoteChoice.FOR)),
+        requires(VOTE, arguments=by_number("decision_open", choice=VoteChoice.FOR)),
     ),
-    "decisions.votes_form": (asks(RECORD, arguments=named("decision_open")),),
-    "decisions.enter_votes": (asks(RECORD, arguments=votes),),
+    "decisions.votes_form": (requires(RECORD, arguments=by_number("decision_open")),),
+    "decisions.enter_votes": (requires(RECORD, arguments=votes),),
     # No one has voted yet, so only an already closed decision can be closed.
-    "decisions.close": (asks(RULE, arguments=named("decision_first")),),
-    "decisions.withdraw": (asks(RULE, arguments=named("decision_open")),),
+    "decisions.close": (requires(RULE, arguments=by_number("decision_first")),),
+    "decisions.withdraw": (requires(RULE, arguments=by_number("decision_open")),),
     "decisions.supersede": (
-        asks(
+        requires(
             RULE,
             arguments=lambda scene, _: {
                 "old": scene.ids.decision_first,
@@ -105,73 +113,85 @@ DECIDING: Table = {
             },
         ),
     ),
-    "decisions.listed": (asks(READ_DECISIONS),),
-    "decisions.get_decision": (asks(READ_DECISIONS, arguments=named("decision_open")),),
+    "decisions.listed": (requires(READ_DECISIONS),),
+    "decisions.get_decision": (
+        requires(READ_DECISIONS, arguments=by_number("decision_open")),
+    ),
 }
 WRITING_MINUTES: Table = {
-    "minutes.to_edit": (asks(WRITE, arguments=named("circulated_meeting")),),
-    "minutes.edit": (asks(WRITE, arguments=named("circulated_meeting", **texts(2))),),
+    "minutes.to_edit": (requires(WRITE, arguments=by_number("circulated_meeting")),),
+    "minutes.edit": (
+        requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
+    ),
     "minutes.restore": (
-        asks(WRITE, arguments=named("circulated_meeting", revision=1)),
+        requires(WRITE, arguments=by_number("circulated_meeting", revision=1)),
     ),
     "minutes.circulate": (
-        asks(WRITE, arguments=named("circulated_meeting", **texts(2))),
+        requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
-    "minutes.confirm": (asks(READ, arguments=named("circulated_meeting")),),
-    "minutes.to_correct": (asks(READ, arguments=named("circulated_meeting")),),
+    "minutes.confirm": (requires(READ, arguments=by_number("circulated_meeting")),),
+    "minutes.to_correct": (requires(READ, arguments=by_number("circulated_meeting")),),
     "minutes.suggest_correction": (
-        asks(READ, arguments=named("circulated_meeting", nonce="new", text="No")),
+        requires(
+            READ, arguments=by_number("circulated_meeting", nonce="new", text="No")
+        ),
     ),
     "minutes.resolve_correction": (
-        asks(WRITE, arguments=lambda scene, _: {"answer_id": scene.ids.correction}),
+        requires(WRITE, arguments=lambda scene, _: {"answer_id": scene.ids.correction}),
     ),
     "minutes.approve": (
-        asks(APPROVE, arguments=named("approved_meeting", revision=1)),
+        requires(APPROVE, arguments=by_number("approved_meeting", revision=1)),
     ),
 }
 
 
-def drafted(**extra):
+def draft_args(**extra):
     """Return arguments that identify the caller's draft notes."""
-    return lambda scene, _: {"token": a_draft(scene).token} | extra
+    return lambda scene, _: {"token": make_notes_draft(scene).token} | extra
 
 
 def other_meeting(scene, _):
-    return {"token": a_draft(scene).token, "typed": {"day": "2020-01-01"}}
+    return {"token": make_notes_draft(scene).token, "typed": {"day": "2020-01-01"}}
 
 
 NOTES: Table = {
-    "minutes.waive": (asks(WRITE, arguments=named("circulated_meeting")),),
+    "minutes.waive": (requires(WRITE, arguments=by_number("circulated_meeting")),),
     "minutes.notes.drafts.read": (
-        asks(READ, arguments=lambda _scene, _caller: {"text": "Notes", "names": {}}),
+        requires(
+            READ, arguments=lambda _scene, _caller: {"text": "Notes", "names": {}}
+        ),
     ),
     "minutes.notes.drafts.keep": (
-        asks(
+        requires(
             READ,
             arguments=lambda _scene, _caller: {
                 "draft": NotesDraft(token="new", held_on=TODAY)
             },
         ),
     ),
-    "minutes.notes.drafts.tick": (asks(WRITE, arguments=drafted(ticks={0: False})),),
+    "minutes.notes.drafts.tick": (
+        requires(WRITE, arguments=draft_args(ticks={0: False})),
+    ),
     "minutes.notes.drafts.choose_owner": (
-        asks(WRITE, arguments=drafted(index=0, key="x")),
+        requires(WRITE, arguments=draft_args(index=0, key="x")),
     ),
     "minutes.notes.drafts.correct": (
-        asks(WRITE, arguments=drafted(index=0, typed={"text": "Other"})),
+        requires(WRITE, arguments=draft_args(index=0, typed={"text": "Other"})),
     ),
-    "minutes.notes.drafts.change_meeting": (asks(WRITE, arguments=other_meeting),),
+    "minutes.notes.drafts.change_meeting": (requires(WRITE, arguments=other_meeting),),
     "minutes.notes.drafts.discard": (
-        asks(
-            READ, arguments=drafted(), shared="it deletes only the caller's own draft"
+        requires(
+            READ,
+            arguments=draft_args(),
+            shared="it deletes only the caller's own draft",
         ),
     ),
-    "minutes.notes.drafts.forward": (asks(READ, arguments=drafted()),),
+    "minutes.notes.drafts.forward": (requires(READ, arguments=draft_args()),),
     "minutes.notes.drafts.owner_choices": (
-        asks(WRITE, arguments=lambda _scene, _caller: {"names": {}}),
+        requires(WRITE, arguments=lambda _scene, _caller: {"names": {}}),
     ),
     "minutes.notes.offline.preview": (
-        asks(
+        requires(
             WRITE,
             arguments=lambda _scene, _caller: {
                 "text": "Decision: yes",
@@ -181,13 +201,15 @@ NOTES: Table = {
             },
         ),
     ),
-    "minutes.notes.commands.save": (asks(WRITE, arguments=drafted(compose=compose)),),
+    "minutes.notes.commands.save": (
+        requires(WRITE, arguments=draft_args(compose=compose)),
+    ),
     "minutes.notes.threads.of_meeting": (
-        asks(READ, arguments=named("circulated_meeting")),
+        requires(READ, arguments=by_number("circulated_meeting")),
     ),
     "minutes.notes.threads.save_replies": (
-        asks(WRITE, arguments=named("circulated_meeting", replies=())),
+        requires(WRITE, arguments=by_number("circulated_meeting", replies=())),
     ),
-    "group.owners.accounts": (Case(Theirs(reason="who is in their group")),),
+    "group.owners.accounts": (Case(OwnData(reason="who is in their group")),),
 }
-MINUTES: Table = HOLDING | DECIDING | WRITING_MINUTES | NOTES
+MINUTES: Table = LIVE | DECISIONS | WRITING_MINUTES | NOTES

@@ -4,18 +4,18 @@ Those that take an outbox message only render that message and notify no one els
 """
 
 OPERATOR = "the operator, on the command line of the machine the bot runs on"
-STARTER = "the bot itself, when it starts"
+STARTUP = "the bot itself, when it starts"
 SLACK = "an event that Slack has signed, about an account or a channel"
 NEWCOMER = "somebody who is not in the group yet; whether they may come in is asked"
 FOUNDER = "an admin of the workspace, as Slack describes the account"
-CLOCK = "the bot's own clock, for all groups"
+PERIODIC_JOB = "the bot's own clock, for all groups"
 WORKER = "the worker that delivers the outbox"
-KEEPER = "what publishes App Home, about what it has shown"
+HOME_PUBLISHER = "what publishes App Home, about what it has shown"
 OWN_HOME = "an account about its own Home; what is on it asks for the group"
 CHECKED = "a handler, about what a use case has shown to the caller"
 
-OTHERS = {
-    "actions.jobs.plan_all": CLOCK,
+NO_CALLER = {
+    "actions.jobs.plan_all": PERIODIC_JOB,
     "meetings.feeds.read": "a calendar program, with the secret address of a member",
     "meetings.calendars.group_of": "the handler of a button; it tells a group's number",
     "exchange.export": OPERATOR,
@@ -23,12 +23,12 @@ OTHERS = {
     "exchange.import_file": OPERATOR,
     "exchange.import_table": OPERATOR,
     "overview.home.select_group": OWN_HOME,
-    "overview.home.stale_tabs": CLOCK,
+    "overview.home.stale_tabs": PERIODIC_JOB,
     "group.callers.groups_in": NEWCOMER,
-    "minutes.live.close_past": CLOCK,
+    "minutes.live.close_past": PERIODIC_JOB,
     "overview.home.record_opened": SLACK,
-    "overview.home.record_published": KEEPER,
-    "overview.home.record_unchanged": KEEPER,
+    "overview.home.record_published": HOME_PUBLISHER,
+    "overview.home.record_unchanged": HOME_PUBLISHER,
     "overview.home.turn_page": OWN_HOME,
     "overview.home.claim_message": SLACK,
     "group.callers.groups_for": NEWCOMER,
@@ -39,8 +39,8 @@ OTHERS = {
     "group.members.onboarding.join": NEWCOMER,
     "group.members.onboarding.reactivate": NEWCOMER,
     "group.members.onboarding.search_clusters": NEWCOMER,
-    "meetings.reminders.plan_all": CLOCK,
-    "overview.delivery.expire_held_messages": CLOCK,
+    "meetings.reminders.plan_all": PERIODIC_JOB,
+    "overview.delivery.expire_held_messages": PERIODIC_JOB,
     "overview.delivery.overdue_since": (
         "whoever watches the machine; it is a time and no text"
     ),
@@ -49,8 +49,8 @@ OTHERS = {
     "practices.imports.is_first_sight": SLACK,
     "practices.imports.sponsor": OPERATOR,
     "practices.lists.referred": CHECKED,
-    "practices.follow_ups.ask_all": CLOCK,
-    "practices.queries.remember": STARTER,
+    "practices.follow_ups.ask_all": PERIODIC_JOB,
+    "practices.queries.remember": STARTUP,
     "meetings.queries.for_card": WORKER,
     "practices.imports.import_form_for": OPERATOR,
     "overview.reports.read_for": OPERATOR,
@@ -63,7 +63,7 @@ OTHERS = {
     "group.setup.channels.record_state": SLACK,
     "group.setup.channels.welcome": SLACK,
     "group.setup.settings.only": OPERATOR,
-    "group.setup.settings.set_up": STARTER,
+    "group.setup.settings.set_up": STARTUP,
     "group.setup.commands.group_in_channel": FOUNDER,
     "group.setup.commands.create_group": FOUNDER,
     "group.setup.commands.is_leaderless": FOUNDER,
@@ -71,34 +71,34 @@ OTHERS = {
     "group.setup.commands.movable_groups": FOUNDER,
     "group.setup.commands.require_free": FOUNDER,
     "group.setup.commands.take_over": FOUNDER,
-    "surveys.plan_all": CLOCK,
-    "recommendations.rounds.close_overdue_rounds": CLOCK,
-    "overview.backups.nightly": CLOCK,
+    "surveys.plan_all": PERIODIC_JOB,
+    "recommendations.rounds.close_overdue_rounds": PERIODIC_JOB,
+    "overview.backups.nightly": PERIODIC_JOB,
     "overview.backups.status": OPERATOR,
     "overview.backups.write": OPERATOR,
-    "email.notifications.plan_all": CLOCK,
+    "email.notifications.plan_all": PERIODIC_JOB,
     "email.subscriptions.verify_link": (
         "a browser, with a link that is signed for one person"
     ),
     "email.outlook.save_page": CHECKED,
-    "email.outlook.page_of": CLOCK,
-    "overview.heartbeat.beat": CLOCK,
+    "email.outlook.page_of": PERIODIC_JOB,
+    "overview.heartbeat.beat": PERIODIC_JOB,
     "practices.images.save_all": CHECKED,
     "practices.images.for_publication": CHECKED,
     "overview.privacy.subject": "an account about its own data, also without a place",
     "overview.privacy.erase_group": OPERATOR,
     "overview.privacy.count_expired": OPERATOR,
     "overview.privacy.row_counts": OPERATOR,
-    "overview.privacy.delete_expired": CLOCK,
+    "overview.privacy.delete_expired": PERIODIC_JOB,
     "imports.spreadsheets.for_operator": OPERATOR,
     "whitepaper.latest_published": OPERATOR,
-    "group.form_drafts.delete_expired": CLOCK,
+    "group.form_drafts.delete_expired": PERIODIC_JOB,
     "whitepaper.import_bases.recent_drafts": CHECKED,
     "whitepaper.import_bases.save_base": CHECKED,
     "whitepaper.import_bases.rebuild_data": CHECKED,
     "whitepaper.import_bases.exported_draft": CHECKED,
     "whitepaper.snapshot_for_operator": OPERATOR,
-    "whitepaper.imports.purge_expired_imports": CLOCK,
+    "whitepaper.imports.purge_expired_imports": PERIODIC_JOB,
     "whitepaper.imports.preview_import_as": OPERATOR,
     "whitepaper.imports.apply_import_as": OPERATOR,
 }

@@ -6,12 +6,12 @@ from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, Planne
 from bot.domain.practices import PracticeContent
 
 from support.sample_tables import tables_of
-from who_may.asking import Case, Everybody, Table, Theirs, asks
-from who_may.scene import a_text
+from who_may.asking import Case, OwnData, Table, Unrestricted, requires
+from who_may.scene import make_content
 
 MANAGE, DRAFT = Permission.MANAGE_MEMBERS, Permission.DRAFT_WHITEPAPER
-RIGHT = Everybody(reason="their own data is theirs after their last day too")
-ADDRESS = Theirs(reason="their own address")
+DATA_RIGHTS = Unrestricted(reason="their own data is theirs after their last day too")
+ADDRESS = OwnData(reason="their own address")
 
 
 def given(**arguments):
@@ -20,8 +20,8 @@ def given(**arguments):
 
 def own_or_other(shared=""):
     return (
-        Case(RIGHT, lambda _, caller: {"person_id": caller.person.id}, shared),
-        asks(
+        Case(DATA_RIGHTS, lambda _, caller: {"person_id": caller.person.id}, shared),
+        requires(
             MANAGE,
             arguments=lambda scene, _: {"person_id": scene.ids.someone},
             shared=shared,
@@ -29,14 +29,14 @@ def own_or_other(shared=""):
     )
 
 
-def picture(**extra):
+def image_cases(**extra):
     return (
-        asks(DRAFT, arguments=given(number=0, **extra)),
-        asks(Permission.ACCEPT_PRACTICE, arguments=given(number=1, **extra)),
+        requires(DRAFT, arguments=given(number=0, **extra)),
+        requires(Permission.ACCEPT_PRACTICE, arguments=given(number=1, **extra)),
     )
 
 
-def table(permission, kind, practice=None, **values):
+def import_case(permission, kind, practice=None, **values):
     def planned(_scene, _caller):
         row = PlannedRow(
             number=2, key="row", summary="", values=values, practice=practice
@@ -46,25 +46,29 @@ def table(permission, kind, practice=None, **values):
         )
         return {"plan": ImportPlan(tables=(planned_table,))}
 
-    return asks(permission, arguments=planned)
+    return requires(permission, arguments=planned)
 
 
 def for_cluster(scene, _):
-    return {"cluster_id": scene.ids.other, "nonce": "row", "content": a_text(scene)}
+    return {
+        "cluster_id": scene.ids.other,
+        "nonce": "row",
+        "content": make_content(scene),
+    }
 
 
 OWN: Table = {
-    "practices.images.current": picture(),
-    "practices.images.save": picture(alt="A ward", content=b"picture"),
-    "practices.images.remove": picture(),
-    "email.outlook.begin_page": (asks(Permission.CHANGE_GROUP),),
-    "email.outlook.own_page": (asks(Permission.CHANGE_GROUP),),
+    "practices.images.current": image_cases(),
+    "practices.images.save": image_cases(alt="A ward", content=b"picture"),
+    "practices.images.remove": image_cases(),
+    "email.outlook.begin_page": (requires(Permission.CHANGE_GROUP),),
+    "email.outlook.own_page": (requires(Permission.CHANGE_GROUP),),
     "group.setup.channels.free_channel": (
-        Case(Theirs(reason="the channel that they are in")),
+        Case(OwnData(reason="the channel that they are in")),
     ),
     "imports.table_plans.plan": (
         Case(
-            Theirs(
+            OwnData(
                 reason="it saves nothing, and refuses each row that they may not save"
             ),
             given(
@@ -75,20 +79,20 @@ OWN: Table = {
         ),
     ),
     "imports.spreadsheets.apply_plan": (
-        table(
+        import_case(
             Permission.SUBMIT_PRACTICE,
             TableKind.PRACTICES,
             PracticeContent(title="Ward"),
             cluster_id=None,
         ),
-        table(Permission.RECORD_ACTION, TableKind.ACTIONS, title="Write"),
-        table(
+        import_case(Permission.RECORD_ACTION, TableKind.ACTIONS, title="Write"),
+        import_case(
             Permission.MANAGE_CLUSTERS,
             TableKind.MEMBERS,
             name="Island Health",
             cluster={"name": "Island Health", "country": "MT"},
         ),
-        table(
+        import_case(
             Permission.SCHEDULE_MEETINGS,
             TableKind.DATES,
             title="Call",
@@ -99,29 +103,29 @@ OWN: Table = {
         ),
     ),
     "practices.imports.collect_for": (
-        asks(Permission.ACCEPT_PRACTICE, arguments=for_cluster),
+        requires(Permission.ACCEPT_PRACTICE, arguments=for_cluster),
     ),
-    "email.subscriptions.subscriptions": (Case(RIGHT),),
+    "email.subscriptions.subscriptions": (Case(DATA_RIGHTS),),
     "email.subscriptions.subscribe": (Case(ADDRESS, given(address="own@example.org")),),
     "email.subscriptions.agree": (Case(ADDRESS),),
-    "email.subscriptions.renew": (Case(RIGHT),),
+    "email.subscriptions.renew": (Case(DATA_RIGHTS),),
     "email.subscriptions.stop": own_or_other(
         "who has no address in this group has none to stop"
     ),
     "email.subscriptions.invite": (
-        asks(
+        requires(
             MANAGE,
             arguments=given(
                 typed={"name": "Office", "cluster": "home", "email": "o@example.org"}
             ),
         ),
     ),
-    "overview.privacy.copy": (Case(RIGHT),),
-    "overview.privacy.send_link": (Case(RIGHT),),
-    "overview.privacy.choices": (Case(RIGHT),),
-    "overview.privacy.choose": (Case(RIGHT, given(name="Office", said={})),),
-    "overview.privacy.set_reminders": (Case(RIGHT, given(enabled=True)),),
-    "overview.privacy.people": (asks(MANAGE),),
+    "overview.privacy.copy": (Case(DATA_RIGHTS),),
+    "overview.privacy.send_link": (Case(DATA_RIGHTS),),
+    "overview.privacy.choices": (Case(DATA_RIGHTS),),
+    "overview.privacy.choose": (Case(DATA_RIGHTS, given(name="Office", said={})),),
+    "overview.privacy.set_reminders": (Case(DATA_RIGHTS, given(enabled=True)),),
+    "overview.privacy.people": (requires(MANAGE),),
     "overview.privacy.preview": own_or_other(),
     "overview.privacy.erase": own_or_other(),
 }

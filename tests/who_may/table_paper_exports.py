@@ -2,11 +2,11 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 
 PAPER_EXPORTS: Table = {
     "whitepaper.edition": (
-        asks(
+        requires(
             Permission.READ_WHITEPAPER,
             arguments=lambda _, __: {"version": ""},
         ),

@@ -3,20 +3,20 @@
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 
-from who_may.asking import Table, asks
+from who_may.asking import Table, requires
 
-ACT = Permission.IMPORT_WHITEPAPER
+IMPORT = Permission.IMPORT_WHITEPAPER
 
 
-def looked(scene, _):
+def previewed_import(scene, _):
     return {"import_id": scene.ids.previewed_import}
 
 
-def conflict(scene, _):
+def conflict_args(scene, _):
     return {"conflict_id": scene.ids.conflict}
 
 
-def chosen(scene, _):
+def resolution_args(scene, _):
     pick = ConflictResolution(
         conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
     )
@@ -25,18 +25,22 @@ def chosen(scene, _):
 
 PAPER_IMPORTS: Table = {
     "whitepaper.imports.preview_import": (
-        asks(
-            ACT,
+        requires(
+            IMPORT,
             arguments=lambda scene, _: {
                 "file_name": "draft.md",
                 "data": scene.ids.edited_draft,
             },
         ),
     ),
-    "whitepaper.imports.apply_import": (asks(ACT, arguments=looked),),
-    "whitepaper.imports.discard": (asks(ACT, arguments=looked),),
-    "whitepaper.imports.keep_as_comments": (asks(ACT, arguments=looked),),
-    "whitepaper.imports.list_conflicts": (asks(ACT),),
-    "whitepaper.imports.get_conflict": (asks(ACT, arguments=conflict),),
-    "whitepaper.imports.resolve_conflict": (asks(ACT, arguments=chosen),),
+    "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.keep_as_comments": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.imports.list_conflicts": (requires(IMPORT),),
+    "whitepaper.imports.get_conflict": (requires(IMPORT, arguments=conflict_args),),
+    "whitepaper.imports.resolve_conflict": (
+        requires(IMPORT, arguments=resolution_args),
+    ),
 }

@@ -2,8 +2,8 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Table, asks
-from who_may.poll_doings import FORM
+from who_may.asking import Table, requires
+from who_may.poll_doings import POLL_VALUES
 
 ASK, ANSWER = Permission.POLL_DATES, Permission.ANSWER_POLL
 READ = Permission.READ_RSVP
@@ -15,16 +15,20 @@ def poll(name, **extra):
 
 
 def draft(_scene, _caller):
-    return {"values": FORM, "shown": 4}
+    return {"values": POLL_VALUES, "shown": 4}
 
 
 def form(_scene, _caller):
-    return {"nonce": "new", "values": FORM | {"title": "Kick-off"}}
+    return {"nonce": "new", "values": POLL_VALUES | {"title": "Kick-off"}}
 
 
 def answers(scene, _):
     by_slot = {scene.ids.slot_open: "no"}
-    return {"poll_id": scene.ids.poll_open, "zone": FORM["zone"], "answers": by_slot}
+    return {
+        "poll_id": scene.ids.poll_open,
+        "zone": POLL_VALUES["zone"],
+        "answers": by_slot,
+    }
 
 
 def choice(scene, _):
@@ -32,27 +36,29 @@ def choice(scene, _):
 
 
 POLLS: Table = {
-    "polls.form_defaults": (asks(ASK),),
-    "polls.add_slots": (asks(ASK, arguments=draft),),
-    "polls.suggest": (asks(ASK, arguments=draft),),
-    "polls.open_poll": (asks(ASK, arguments=form),),
-    "polls.voter_answers": (asks(ANSWER, arguments=poll("open")),),
-    "polls.answer": (asks(ANSWER, arguments=answers),),
-    "polls.listed": (asks(READ),),
+    "polls.form_defaults": (requires(ASK),),
+    "polls.add_slots": (requires(ASK, arguments=draft),),
+    "polls.suggest": (requires(ASK, arguments=draft),),
+    "polls.open_poll": (requires(ASK, arguments=form),),
+    "polls.voter_answers": (requires(ANSWER, arguments=poll("open")),),
+    "polls.answer": (requires(ANSWER, arguments=answers),),
+    "polls.listed": (requires(READ),),
     "polls.numbered": (
-        asks(
+        requires(
             READ,
             arguments=lambda _scene, _caller: {"text": "1"},
             shared="each group has a poll of this number",
         ),
     ),
-    "polls.get_poll": (asks(READ, arguments=poll("open")),),
-    "polls.to_change": (asks(ASK, arguments=poll("open")),),
-    "polls.close": (asks(ASK, arguments=poll("open")),),
-    "polls.cancel": (asks(ASK, arguments=poll("open")),),
-    "polls.extend": (asks(ASK, arguments=poll("open", version=1, values=LATER)),),
+    "polls.get_poll": (requires(READ, arguments=poll("open")),),
+    "polls.to_change": (requires(ASK, arguments=poll("open")),),
+    "polls.close": (requires(ASK, arguments=poll("open")),),
+    "polls.cancel": (requires(ASK, arguments=poll("open")),),
+    "polls.extend": (requires(ASK, arguments=poll("open", version=1, values=LATER)),),
     "polls.correct_zone": (
-        asks(ASK, arguments=poll("open", version=1, values={"zone": "Europe/Lisbon"})),
+        requires(
+            ASK, arguments=poll("open", version=1, values={"zone": "Europe/Lisbon"})
+        ),
     ),
-    "polls.decide": (asks(ASK, arguments=choice),),
+    "polls.decide": (requires(ASK, arguments=choice),),
 }

@@ -11,20 +11,30 @@ from bot.domain.whitepaper import Edition
 from storage import practices as practice_rows
 
 from support.review_board import CHANGES, DECLARED
-from who_may.asking import Answers, Case, Helper, Sifts, Table, Theirs, asks
-from who_may.scene import TODAY, a_text
+from who_may.asking import (
+    Case,
+    Filtered,
+    OwnData,
+    Predicate,
+    PureHelper,
+    Table,
+    requires,
+)
+from who_may.scene import TODAY, make_content
 
 SUBMIT, READ = Permission.SUBMIT_PRACTICE, Permission.READ_PRACTICES
 ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
 WITHDRAW, REVIEW = Permission.WITHDRAW_PRACTICE, Permission.REVIEW_PRACTICE
 SUPERSEDE, DRAFT = Permission.SUPERSEDE_PRACTICE, Permission.DRAFT_WHITEPAPER
 # A practice that only the group's members may read.
-SHOWS = Sifts((READ,), restricted="About accepted", reason="what the caller may read")
+READABLE = Filtered(
+    (READ,), restricted="About accepted", reason="what the caller may read"
+)
 OWN = "the caller's own practice"
-MINE = Theirs((Permission.SUBMIT_PRACTICE,), reason="the caller's own idea")
+OWN_IDEA = OwnData((Permission.SUBMIT_PRACTICE,), reason="the caller's own idea")
 
 
-def about(key, **extra):
+def by_id(key, **extra):
     """Return arguments that identify one of the author's practices."""
     return lambda scene, _: {"practice_id": getattr(scene.ids, key)} | extra
 
@@ -37,7 +47,7 @@ def own_idea(**extra):
     return lambda scene, caller: {"practice_id": scene.mine("idea", caller)} | extra
 
 
-def value(key, **extra):
+def loaded(key, **extra):
     """Return arguments that contain a loaded practice."""
 
     def arguments(scene, _):
@@ -49,21 +59,23 @@ def value(key, **extra):
     return arguments
 
 
-def shorter(content):
+def shorten(content):
     return replace(content, summary="Shorter.")
 
 
-def written(scene, _):
-    text = a_text(scene)
+def draft_args(scene, _):
+    text = make_content(scene)
     return {"nonce": "new", "change": lambda _: text}
 
 
-def read(scene):
-    return ParsedForm(digest="new", practices=[ParsedPractice(content=a_text(scene))])
+def parsed_form(scene):
+    return ParsedForm(
+        digest="new", practices=[ParsedPractice(content=make_content(scene))]
+    )
 
 
-def sent(scene, caller):
-    return written(scene, caller) | DECLARING | {"needed": 1}
+def submit_args(scene, caller):
+    return draft_args(scene, caller) | DECLARATION_ARGS | {"needed": 1}
 
 
 def idea(scene, _):
@@ -73,7 +85,7 @@ def idea(scene, _):
 def draft(scene, caller, practice_id):
     """Return arguments that save the caller's draft as a practice's new text."""
     nonce = scene.mine("draft", caller)
-    return {"nonce": nonce, "practice_id": practice_id} | DECLARING
+    return {"nonce": nonce, "practice_id": practice_id} | DECLARATION_ARGS
 
 
 def supersession(scene, _):
@@ -81,7 +93,7 @@ def supersession(scene, _):
     return {"practice_id": scene.ids.accepted, "newer": newer}
 
 
-def reviewed(**extra):
+def review_args(**extra):
     return lambda scene, caller: (
         {
             "review_id": scene.mine("review", caller),
@@ -99,153 +111,169 @@ EDITION = Edition(
     summary="An edition",
     markdown="# Paper",
 )
-DECLARING = {"declaration": DECLARED}
-WRITTEN_ON = {"revision": 2, "change": shorter}
+DECLARATION_ARGS = {"declaration": DECLARED}
+EDIT_ARGS = {"revision": 2, "change": shorten}
 
 READING: Table = {
     "exchange.practices_in": (
-        asks(READ, arguments=lambda _scene, _caller: {"data": b'{"practices": []}'}),
+        requires(
+            READ, arguments=lambda _scene, _caller: {"data": b'{"practices": []}'}
+        ),
     ),
-    "practices.queries.compare": (asks(READ, arguments=about("edited")),),
-    "practices.queries.version": (asks(READ, arguments=about("edited", number=1)),),
-    "practices.lists.export": (Case(SHOWS),),
-    "practices.lists.chosen": (Case(SHOWS, lambda _scene, _caller: {"filters": ""}),),
-    "practices.lists.suggested": (asks(READ),),
+    "practices.queries.compare": (requires(READ, arguments=by_id("edited")),),
+    "practices.queries.version": (requires(READ, arguments=by_id("edited", number=1)),),
+    "practices.lists.export": (Case(READABLE),),
+    "practices.lists.chosen": (
+        Case(READABLE, lambda _scene, _caller: {"filters": ""}),
+    ),
+    "practices.lists.suggested": (requires(READ),),
     "practices.queries.read": (
-        asks(READ, arguments=about("accepted")),
-        Case(Theirs(reason=OWN), own()),
+        requires(READ, arguments=by_id("accepted")),
+        Case(OwnData(reason=OWN), own()),
     ),
     "practices.queries.find": (
-        asks(
+        requires(
             READ,
             arguments=lambda scene, _: {
                 "number": scene.ids.number_of[scene.ids.accepted]
             },
         ),
     ),
-    "practices.queries.mine": (Case(Theirs(reason="what the caller wrote")),),
-    "practices.queries.listed": (Case(SHOWS),),
-    "practices.queries.may_read": (Case(Answers((READ,)), value("accepted")),),
-    "practices.queries.may_edit": (Case(Answers((ACCEPT,)), value("waiting")),),
-    "practices.queries.possible": (Case(Helper(reason="tells which buttons to show")),),
+    "practices.queries.mine": (Case(OwnData(reason="what the caller wrote")),),
+    "practices.queries.listed": (Case(READABLE),),
+    "practices.queries.may_read": (Case(Predicate((READ,)), loaded("accepted")),),
+    "practices.queries.may_edit": (Case(Predicate((ACCEPT,)), loaded("waiting")),),
+    "practices.queries.possible": (
+        Case(PureHelper(reason="tells which buttons to show")),
+    ),
     "practices.queries.require_own": (
-        Case(Helper(reason="lets pass whose draft it is")),
+        Case(PureHelper(reason="lets pass whose draft it is")),
     ),
     "practices.queries.of_group": (
-        Case(Helper(reason="lets pass what is of the group")),
+        Case(PureHelper(reason="lets pass what is of the group")),
     ),
     "practices.queries.reach_of": (
-        Case(Helper(reason="tells which states the caller reads")),
+        Case(PureHelper(reason="tells which states the caller reads")),
     ),
-    "practices.notifications.refresh": (asks(READ, arguments=value("accepted")),),
+    "practices.notifications.refresh": (requires(READ, arguments=loaded("accepted")),),
 }
 
 WRITING: Table = {
     "practices.short_form.draft_from_text": (
-        asks(
-            SUBMIT, arguments=lambda scene, _: {"text": "new", "content": a_text(scene)}
+        requires(
+            SUBMIT,
+            arguments=lambda scene, _: {"text": "new", "content": make_content(scene)},
         ),
     ),
     "practices.short_form.complete": (
         Case(
-            MINE,
+            OWN_IDEA,
             lambda scene, caller: (
                 own_idea(revision=1)(scene, caller) | idea(scene, caller)
             ),
         ),
     ),
-    "practices.follow_ups.remind_author": (asks(ACCEPT, arguments=about("idea")),),
+    "practices.follow_ups.remind_author": (requires(ACCEPT, arguments=by_id("idea")),),
     "practices.decisions.accept_all": (
-        asks(ACCEPT, arguments=lambda scene, _: {"revisions": {scene.ids.waiting: 1}}),
+        requires(
+            ACCEPT, arguments=lambda scene, _: {"revisions": {scene.ids.waiting: 1}}
+        ),
     ),
     "practices.reviews.has_reviewers": (
-        Case(Theirs(reason="a fact about one's own group")),
+        Case(OwnData(reason="a fact about one's own group")),
     ),
     "practices.imports.import_form": (
-        asks(SUBMIT, arguments=lambda scene, _: {"reading": read(scene)}),
+        requires(SUBMIT, arguments=lambda scene, _: {"reading": parsed_form(scene)}),
     ),
     "practices.decisions.if_stale": (
-        asks(REVIEW, arguments=about("accepted", event=PracticeEvent.TAKE_UP)),
+        requires(REVIEW, arguments=by_id("accepted", event=PracticeEvent.TAKE_UP)),
     ),
-    "practices.decisions.accept": (asks(ACCEPT, arguments=about("waiting")),),
+    "practices.decisions.accept": (requires(ACCEPT, arguments=by_id("waiting")),),
     "practices.decisions.reject": (
-        asks(REJECT, arguments=about("waiting", reason="Too early.")),
+        requires(REJECT, arguments=by_id("waiting", reason="Too early.")),
     ),
     "practices.decisions.withdraw": (
-        asks(WITHDRAW, arguments=about("accepted")),
-        Case(Theirs(reason=OWN), own()),
+        requires(WITHDRAW, arguments=by_id("accepted")),
+        Case(OwnData(reason=OWN), own()),
     ),
     "practices.decisions.discard": (
         Case(
-            Theirs(reason="the caller's own draft"),
+            OwnData(reason="the caller's own draft"),
             lambda scene, caller: {"nonce": scene.own_id("draft", caller)},
         ),
     ),
-    "practices.decisions.supersede": (asks(SUPERSEDE, arguments=supersession),),
+    "practices.decisions.supersede": (requires(SUPERSEDE, arguments=supersession),),
     "practices.edits.resume": (
-        asks(ACCEPT, arguments=about("edited")),
-        Case(Theirs((SUBMIT,), reason=OWN), own()),
+        requires(ACCEPT, arguments=by_id("edited")),
+        Case(OwnData((SUBMIT,), reason=OWN), own()),
     ),
     "practices.edits.keep_edit": (
-        asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
-        Case(Theirs((SUBMIT,), reason=OWN), own(revision=1, change=shorter)),
+        requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
+        Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
     "practices.edits.edit": (
-        asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
-        Case(Theirs((SUBMIT,), reason=OWN), own(revision=1, change=shorter)),
+        requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
+        Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
     "practices.drafts.become_version": (
-        asks(
+        requires(
             ACCEPT,
             arguments=lambda scene, caller: draft(scene, caller, scene.ids.waiting),
         ),
         Case(
-            Theirs((SUBMIT,), reason=OWN),
-            lambda scene, caller: draft(scene, caller, scene.own_id("practice", caller)),
+            OwnData((SUBMIT,), reason=OWN),
+            lambda scene, caller: draft(
+                scene, caller, scene.own_id("practice", caller)
+            ),
         ),
     ),
     "practices.drafts.submission_warnings": (
-        asks(
-            SUBMIT, arguments=lambda scene, caller: written(scene, caller) | DECLARING
+        requires(
+            SUBMIT,
+            arguments=lambda scene, caller: (
+                draft_args(scene, caller) | DECLARATION_ARGS
+            ),
         ),
     ),
     "practices.drafts.edit_warnings": (
-        asks(ACCEPT, arguments=about("waiting", change=shorter)),
-        Case(Theirs((SUBMIT,), reason=OWN), own(change=shorter)),
+        requires(ACCEPT, arguments=by_id("waiting", change=shorten)),
+        Case(OwnData((SUBMIT,), reason=OWN), own(change=shorten)),
     ),
-    "practices.drafts.idea_warnings": (asks(SUBMIT, arguments=idea),),
+    "practices.drafts.idea_warnings": (requires(SUBMIT, arguments=idea),),
     "practices.short_form.share": (
-        asks(
+        requires(
             SUBMIT,
             arguments=lambda scene, caller: idea(scene, caller) | {"nonce": "new"},
         ),
     ),
-    "practices.follow_ups.answer": (Case(MINE, own_idea(change=shorter)),),
-    "practices.follow_ups.leave_open": (Case(MINE, own_idea(field="problem")),),
-    "practices.follow_ups.next_of": (Case(MINE, own_idea()),),
-    "practices.follow_ups.confirm": (Case(MINE, own_idea(revision=1, needed=1)),),
+    "practices.follow_ups.answer": (Case(OWN_IDEA, own_idea(change=shorten)),),
+    "practices.follow_ups.leave_open": (Case(OWN_IDEA, own_idea(field="problem")),),
+    "practices.follow_ups.next_of": (Case(OWN_IDEA, own_idea()),),
+    "practices.follow_ups.confirm": (Case(OWN_IDEA, own_idea(revision=1, needed=1)),),
     "practices.queries.require_possible": (
-        asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
+        requires(REJECT, arguments=loaded("waiting", event=PracticeEvent.REJECT)),
     ),
     "practices.queries.require_event_permission": (
-        asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
-        asks(WITHDRAW, arguments=value("waiting", event=PracticeEvent.WITHDRAW)),
+        requires(REJECT, arguments=loaded("waiting", event=PracticeEvent.REJECT)),
+        requires(WITHDRAW, arguments=loaded("waiting", event=PracticeEvent.WITHDRAW)),
     ),
-    "practices.queries.require_editable": (asks(ACCEPT, arguments=value("waiting")),),
-    "practices.drafts.choices": (asks(SUBMIT),),
-    "practices.drafts.save_draft": (asks(SUBMIT, arguments=written),),
-    "practices.drafts.submit": (asks(SUBMIT, arguments=sent),),
+    "practices.queries.require_editable": (
+        requires(ACCEPT, arguments=loaded("waiting")),
+    ),
+    "practices.drafts.choices": (requires(SUBMIT),),
+    "practices.drafts.save_draft": (requires(SUBMIT, arguments=draft_args),),
+    "practices.drafts.submit": (requires(SUBMIT, arguments=submit_args),),
 }
 
 REVIEWING: Table = {
-    "practices.reviews.take_up": (asks(REVIEW, arguments=about("waiting")),),
-    "practices.reviews.keep": (asks(REVIEW, arguments=reviewed()),),
-    "practices.reviews.give": (asks(REVIEW, arguments=reviewed(needed=1)),),
-    "practices.reviews.queue": (asks(REVIEW),),
-    "practices.reviews.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
-    "practices.reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
-    "whitepaper.load_snapshot": (asks(DRAFT),),
+    "practices.reviews.take_up": (requires(REVIEW, arguments=by_id("waiting")),),
+    "practices.reviews.keep": (requires(REVIEW, arguments=review_args()),),
+    "practices.reviews.give": (requires(REVIEW, arguments=review_args(needed=1)),),
+    "practices.reviews.queue": (requires(REVIEW),),
+    "practices.reviews.of_practice": (requires(ACCEPT, arguments=by_id("waiting")),),
+    "practices.reviews.remarks": (requires(ACCEPT, arguments=loaded("sent_back")),),
+    "whitepaper.load_snapshot": (requires(DRAFT),),
     "whitepaper.save_edition": (
-        asks(DRAFT, arguments=lambda _scene, _caller: {"edition": EDITION}),
+        requires(DRAFT, arguments=lambda _scene, _caller: {"edition": EDITION}),
     ),
 }

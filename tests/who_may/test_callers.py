@@ -74,7 +74,7 @@ def test_deactivated_account_is_found_after_reactivation(scene):
             user_id=scene.account("editor"),
             is_deactivated=is_deactivated,
         )
-        members.account_changed(scene.database, clock, event)
+        members.apply_account_event(scene.database, clock, event)
 
         assert (find(scene, "editor") is None) is is_deactivated
 

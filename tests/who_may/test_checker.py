@@ -11,14 +11,22 @@ from bot.services.group.members import require_access, require_permission
 from storage.common import audit
 
 from who_may import walking
-from who_may.asking import Answers, Case, Helper, Sifts, Step, Theirs, asks
+from who_may.asking import (
+    Case,
+    Filtered,
+    InnerStep,
+    OwnData,
+    Predicate,
+    PureHelper,
+    requires,
+)
 from who_may.scene import EXPIRED
 
 MERGE = Permission.MERGE_CLUSTERS
 ROLES = (Role.CHAIR.value, Role.MEMBER.value)
 
 
-def note(db, clock, caller):
+def write_audit(db, clock, caller):
     with db.begin() as session:
         audit.record(
             session,
@@ -31,27 +39,27 @@ def note(db, clock, caller):
         )
 
 
-def silent(db, clock, *, caller):
+def unchecked(db, clock, *, caller):
     """Write without checking any permission."""
-    note(db, clock, caller)
+    write_audit(db, clock, caller)
 
 
-def asking(db, clock, *, caller):
+def checked(db, clock, *, caller):
     require_permission(clock, caller, MERGE)
-    note(db, clock, caller)
+    write_audit(db, clock, caller)
 
 
-def asking_too_late(db, clock, *, caller):
-    note(db, clock, caller)
+def checked_too_late(db, clock, *, caller):
+    write_audit(db, clock, caller)
     require_permission(clock, caller, MERGE)
 
 
-def asking_too_much(db, clock, *, caller):
+def too_strict(db, clock, *, caller):
     require_permission(clock, caller, MERGE)
     raise NotAllowedError("Only on Mondays.")
 
 
-def asking_in_passing(db, clock, *, caller):
+def wrong_error(db, clock, *, caller):
     """Refuse with a validation error instead of a permission error."""
     if caller.actor.role is not Role.CHAIR:
         raise InvalidInputError({"name": "This name is taken."})
@@ -61,30 +69,30 @@ def read_all(db, clock, *, caller):
     return ["A secret", "A public text"]
 
 
-def ask(clock, caller):
+def always_true(clock, caller):
     return True
 
 
 @pytest.mark.parametrize(
     ("function", "case", "expected"),
     [
-        pytest.param(asking, asks(MERGE), [], id="asking"),
-        pytest.param(silent, asks(MERGE), ["member got through"], id="silent"),
+        pytest.param(checked, requires(MERGE), [], id="asking"),
+        pytest.param(unchecked, requires(MERGE), ["member got through"], id="silent"),
         pytest.param(
-            asking_too_late,
-            asks(MERGE),
+            checked_too_late,
+            requires(MERGE),
             ["member was refused, and yet ['audit_event'] changed"],
             id="too late",
         ),
         pytest.param(
-            asking_too_much,
-            asks(MERGE),
+            too_strict,
+            requires(MERGE),
             ["chair is allowed and was refused: NotAllowedError('Only on Mondays.')"],
             id="too much",
         ),
         pytest.param(
-            asking_in_passing,
-            asks(MERGE),
+            wrong_error,
+            requires(MERGE),
             [
                 (
                     "member was refused for another reason: "
@@ -95,22 +103,25 @@ def ask(clock, caller):
         ),
         pytest.param(
             read_all,
-            Case(Sifts((MERGE,), reason="what one may read", restricted="secret")),
+            Case(Filtered((MERGE,), reason="what one may read", restricted="secret")),
             ["member: shows 'secret'"],
             id="not sifting",
         ),
         pytest.param(
-            ask, Case(Answers((MERGE,))), ["member: says True"], id="always yes"
+            always_true,
+            Case(Predicate((MERGE,))),
+            ["member: says True"],
+            id="always yes",
         ),
         pytest.param(
-            silent,
-            Case(Helper(reason="only looks at values")),
+            unchecked,
+            Case(PureHelper(reason="only looks at values")),
             ["is no helper: it is given the database"],
             id="no helper",
         ),
         pytest.param(
-            silent,
-            Case(Step(reason="a part of another one")),
+            unchecked,
+            Case(InnerStep(reason="a part of another one")),
             ["is no step: it does not take the transaction of a use case"],
             id="no step",
         ),
@@ -124,21 +135,23 @@ def test_own_data_rule_excludes_expired_guest(snapshot):
     def checks_access(clock, caller):
         require_access(clock, caller)
 
-    case, roles = Case(Theirs(reason="their own")), (Role.EXTERNAL.value, EXPIRED)
+    case, roles = Case(OwnData(reason="their own")), (Role.EXTERNAL.value, EXPIRED)
 
     assert walking.problems(checks_access, case, snapshot, roles) == []
-    assert walking.problems(silent, case, snapshot, roles) == [f"{EXPIRED} got through"]
+    assert walking.problems(unchecked, case, snapshot, roles) == [
+        f"{EXPIRED} got through"
+    ]
 
 
 def test_missing_stale_and_empty_entries_are_reported():
-    use_cases = {"new.one": silent, "old.one": asking, "third.one": ask}
+    use_cases = {"new.one": unchecked, "old.one": checked, "third.one": always_true}
     table = {
-        "old.one": (asks(),),
-        "third.one": (Case(Theirs(reason=" ")),),
-        "gone.one": (asks(MERGE),),
+        "old.one": (requires(),),
+        "third.one": (Case(OwnData(reason=" ")),),
+        "gone.one": (requires(MERGE),),
     }
 
-    assert walking.unnamed(use_cases, table) == [
+    assert walking.coverage_problems(use_cases, table) == [
         "gone.one does not exist any more",
         "new.one is not in the table",
         "old.one names neither a permission nor a reason",
@@ -159,7 +172,7 @@ def test_all_use_cases_are_discovered():
 
 
 def test_snapshot_reset_undoes_changes(snapshot):
-    silent(snapshot.reset().database, walking.clock, caller=_chair(snapshot))
+    unchecked(snapshot.reset().database, walking.clock, caller=_chair(snapshot))
     assert snapshot.changes() == ["audit_event"]
 
     snapshot.reset()

@@ -6,22 +6,22 @@ from bot.domain.common.permissions import Permission, Role
 from storage.common.database import open_database
 
 from who_may import walking
-from who_may.asking import Helper, Step
-from who_may.building import build
-from who_may.scene import EXPIRED, MUTE, Scene, clock
+from who_may.asking import InnerStep, PureHelper
+from who_may.building import seed_scene
+from who_may.scene import EXPIRED, NO_SUBMIT, Scene, clock
 from who_may.table import TABLE
-from who_may.table_others import OTHERS
+from who_may.table_others import NO_CALLER
 
 USE_CASES = walking.use_cases()
-CALLERS = (*(role.value for role in Role), EXPIRED, MUTE)
+CALLERS = (*(role.value for role in Role), EXPIRED, NO_SUBMIT)
 
 
 def test_table_covers_every_use_case():
-    assert walking.unnamed(USE_CASES, TABLE) == []
+    assert walking.coverage_problems(USE_CASES, TABLE) == []
 
 
 def test_functions_without_caller_are_listed():
-    assert walking.other_ways_in() == set(OTHERS)
+    assert walking.functions_without_caller() == set(NO_CALLER)
 
 
 def test_every_permission_is_used():
@@ -44,18 +44,18 @@ def test_use_case_enforces_its_rule(snapshot, name):
 def test_refusals_change_nothing_on_postgresql(postgresql_url):
     """The least privileged callers try every use case in one database."""
     database = open_database(postgresql_url, clock=clock)
-    scene = build(Scene(database), "Group")
+    scene = seed_scene(Scene(database), "Group")
     before = walking.dump(database)
     not_refused = [
         (name, role)
         for name, cases in TABLE.items()
         for case in cases
         for role in (EXPIRED, "observer")
-        if not isinstance(case.rule, Helper | Step)
+        if not isinstance(case.rule, PureHelper | InnerStep)
         and not case.rule.allows(scene.callers[role])
         and not walking.is_refused(USE_CASES[name], case, scene, role)
     ]
 
     assert not_refused == []
-    assert walking.changed(before, walking.dump(database)) == []
+    assert walking.changed_tables(before, walking.dump(database)) == []
     database.close()

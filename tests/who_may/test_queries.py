@@ -6,30 +6,32 @@ from pathlib import Path
 
 from support import queries
 from who_may import walking
-from who_may.asking import Helper, Step
+from who_may.asking import InnerStep, PureHelper
 from who_may.table import TABLE
 
-NOTED = Path(__file__).with_name("queries.json")
+COUNTS_FILE = Path(__file__).with_name("queries.json")
 
 
-def counted(snapshot, use_case, case):
+def count_statements(snapshot, use_case, case):
     scene = snapshot.reset()
-    caller = next(member for member in scene.callers.values() if case.asks.allows(member))
+    caller = next(
+        member for member in scene.callers.values() if case.asks.allows(member)
+    )
     arguments = case.arguments(scene, caller)
-    with queries.noted(scene.database) as statements:
+    with queries.record_statements(scene.database) as statements:
         walking.call(use_case, scene, caller, arguments)
     return len(statements)
 
 
 def test_statement_counts_do_not_exceed_recorded_counts(snapshot):
     counts = {
-        name: counted(snapshot, use_case, TABLE[name][0])
+        name: count_statements(snapshot, use_case, TABLE[name][0])
         for name, use_case in sorted(walking.use_cases().items())
-        if not isinstance(TABLE[name][0].rule, Helper | Step)
+        if not isinstance(TABLE[name][0].rule, PureHelper | InnerStep)
     }
     if os.environ.get("UPDATE_GOLDEN"):
-        NOTED.write_text(json.dumps(counts, indent=0) + "\n", "utf-8")
-    recorded = json.loads(NOTED.read_text("utf-8"))
+        COUNTS_FILE.write_text(json.dumps(counts, indent=0) + "\n", "utf-8")
+    recorded = json.loads(COUNTS_FILE.read_text("utf-8"))
 
     assert {
         name: count for name, count in counts.items() if count > recorded.get(name, -1)

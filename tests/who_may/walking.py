@@ -17,7 +17,7 @@ from bot.services.group.members import Caller
 from storage.common.database import Database
 from storage.tables import metadata
 
-from who_may.asking import Case, Helper, Step, Table
+from who_may.asking import Case, InnerStep, PureHelper, Table
 from who_may.scene import Scene, clock
 
 UseCase = Callable[..., object]
@@ -60,7 +60,7 @@ def use_cases() -> dict[str, UseCase]:
     }
 
 
-def other_ways_in() -> set[str]:
+def functions_without_caller() -> set[str]:
     """Return the functions that access the database without a caller.
 
     Message renderers are excluded, because their message was chosen earlier.
@@ -73,29 +73,29 @@ def other_ways_in() -> set[str]:
     return names
 
 
-def unnamed(names: Collection[str], table: Table) -> list[str]:
+def coverage_problems(names: Collection[str], table: Table) -> list[str]:
     """Return the functions that lack a table entry or an access rule."""
     missing = [f"{name} is not in the table" for name in names if name not in table]
     stale = [f"{name} does not exist any more" for name in table if name not in names]
     unexplained = [
         f"{name} names neither a permission nor a reason"
         for name, cases in table.items()
-        if not cases or any(_is_silent(case) for case in cases)
+        if not cases or any(_is_unexplained(case) for case in cases)
     ]
     return sorted(missing + stale + unexplained)
 
 
-def _is_silent(case: Case) -> bool:
+def _is_unexplained(case: Case) -> bool:
     reason = getattr(case.rule, "words", "")
     return not (case.rule.permissions or reason.strip())
 
 
-def misplaced(function: UseCase, case: Case) -> str | None:
+def signature_problem(function: UseCase, case: Case) -> str | None:
     """Return the problem, if any, with a function declared to need no access check."""
     parameters = set(inspect.signature(function).parameters) & {"db", "session"}
-    if isinstance(case.rule, Helper) and parameters:
+    if isinstance(case.rule, PureHelper) and parameters:
         return "is no helper: it is given the database"
-    if isinstance(case.rule, Step) and parameters != {"session"}:
+    if isinstance(case.rule, InnerStep) and parameters != {"session"}:
         return "is no step: it does not take the transaction of a use case"
     return None
 
@@ -117,13 +117,13 @@ def dump(database: Database) -> Dump:
         }
 
 
-def changed(before: Dump, after: Dump) -> list[str]:
+def changed_tables(before: Dump, after: Dump) -> list[str]:
     """Return the tables that have changed."""
     return [name for name in before if before[name] != after[name]]
 
 
 @dataclass
-class Stage:
+class SceneSnapshot:
     """A scene in a SQLite file that can be reset to its initial state.
 
     The file is overwritten page by page while the database stays open, so SQLAlchemy's
@@ -155,7 +155,7 @@ class Stage:
         """Return the tables that have changed."""
         if not self.is_dirty():
             return []
-        return changed(self.rows, dump(self.scene.database))
+        return changed_tables(self.rows, dump(self.scene.database))
 
     def close(self) -> None:
         self._file.close()
@@ -195,16 +195,18 @@ def is_refused(function: UseCase, case: Case, scene: Scene, name: str) -> bool:
 
 
 def problems(
-    function: UseCase, case: Case, snapshot: Stage, names: Iterable[str]
+    function: UseCase, case: Case, snapshot: SceneSnapshot, names: Iterable[str]
 ) -> list[str]:
     """Return a use case's violations: callers wrongly allowed or denied."""
-    results = [misplaced(function, case)]
-    if not isinstance(case.rule, Helper | Step):
+    results = [signature_problem(function, case)]
+    if not isinstance(case.rule, PureHelper | InnerStep):
         results += [_problem(function, case, snapshot, name) for name in names]
     return [result for result in results if result]
 
 
-def _problem(function: UseCase, case: Case, snapshot: Stage, name: str) -> str | None:
+def _problem(
+    function: UseCase, case: Case, snapshot: SceneSnapshot, name: str
+) -> str | None:
     scene = snapshot.reset()
     caller = scene.callers[name]
     is_allowed = case.rule.allows(caller)

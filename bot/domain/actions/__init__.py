@@ -40,7 +40,7 @@ FINISHED = frozenset({ActionStatus.DONE, ActionStatus.CANCELLED})
 # Placeholder owner, expanded to one action per cluster when saved.
 ALL_CLUSTERS = "*"
 # The fields that link an action item to another record by its number.
-NUMBERED = {
+LINK_FIELDS = {
     "meeting": RecordKind.MEETING,
     "decision": RecordKind.DECISION,
     "practice": RecordKind.PRACTICE,
@@ -103,7 +103,7 @@ class ActionItem:
         """The references of its linked records, by field name."""
         references = {
             name: label(kind, number)
-            for name, kind in NUMBERED.items()
+            for name, kind in LINK_FIELDS.items()
             if (number := getattr(self, name)) is not None
         }
         return references | {"section": self.section} if self.section else references

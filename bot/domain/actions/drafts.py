@@ -40,11 +40,13 @@ MAX_TITLE = 200
 MAX_DETAIL = 3000
 MAX_CO_OWNERS = 20
 _AND = r"(?:[\s,;+]|&amp;|and\b)*"
-_NEXT_ACCOUNT = re.compile(rf"{_AND}{MENTION.pattern}", re.IGNORECASE)
+_NEXT_MENTION = re.compile(rf"{_AND}{MENTION.pattern}", re.IGNORECASE)
 _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
 # Separators allowed between the owner and the task.
-_BETWEEN = re.compile(r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE)
+_SEPARATOR = re.compile(
+    r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE
+)
 _MYSELF = re.compile(
     r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to)) ",
     re.IGNORECASE,
@@ -56,10 +58,10 @@ VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show"
 LISTING_VERBS = ("list", "export")
 _ARTICLES = {"the", "a", "an", "our", "their", "his", "her"}
 _CLAUSES = {"who", "what", "which", "where", "how", "every", "any", "each"}
-NO_DAY = frozenset({"none", "no date", "no", "-", "open", "never"})
+NO_DATE_WORDS = frozenset({"none", "no date", "no", "-", "open", "never"})
 _EXAMPLES = "Try something like 3 December, next Friday, in two weeks or 2027-02-19."
 _UNKNOWN = "I don't recognise “{}” as a date."
-_LONGEST = 60
+_MAX_QUOTE_LENGTH = 60
 _LEADING = re.compile(r"\s*(?:<@[UW][A-Z0-9]+(?:\|[^<>]*)?>[\s,:;-]*)+")
 _NOT_IN_TOKEN = re.compile(r"[<>|\s]+")
 _NO_TEXT = "This message has no text to turn into an action item."
@@ -181,7 +183,7 @@ def mentioned_user_ids(line: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(line)))
 
 
-def read(
+def parse_line(
     line: str,
     *,
     clusters: Collection[Cluster] = (),
@@ -196,25 +198,25 @@ def read(
     line = normalise(line)
     if author and (myself := _MYSELF.match(line)):
         line = f"<@{author}> {line[myself.end() :]}"
-    user_ids, rest = _leading(line)
+    user_ids, rest = _split_mentions(line)
     if user_ids:
         first, *others = user_ids
         unmatched = _NAME.match(rest)
-        title = _text(rest[_end(_BETWEEN, rest) :], names)
+        title = _decode(rest[_match_end(_SEPARATOR, rest) :], names)
         return ParsedActionLine(
             title=title,
             owner=first,
             co_owners=tuple(others),
             unknown=unmatched[1] if unmatched else "",
         )
-    return _by_name(_text(line, names), OwnerIndex(members, clusters))
+    return _parse_named_owners(_decode(line, names), OwnerIndex(members, clusters))
 
 
-def _leading(line: str) -> tuple[tuple[str, ...], str]:
+def _split_mentions(line: str) -> tuple[tuple[str, ...], str]:
     """Return the distinct leading mentions and the rest of the line."""
     user_ids: dict[str, None] = {}
-    offset = _end(_FOR, line)
-    while match := _NEXT_ACCOUNT.match(line, offset):
+    offset = _match_end(_FOR, line)
+    while match := _NEXT_MENTION.match(line, offset):
         if not user_ids and not line[offset:].startswith("<@"):
             break
         user_ids[match[1]] = None
@@ -222,12 +224,12 @@ def _leading(line: str) -> tuple[tuple[str, ...], str]:
     return tuple(user_ids), line[offset:] if user_ids else line
 
 
-def _end(pattern: re.Pattern[str], text: str) -> int:
+def _match_end(pattern: re.Pattern[str], text: str) -> int:
     match = pattern.match(text)
     return match.end() if match else 0
 
 
-def _text(markup: str, names: Mapping[str, str]) -> str:
+def _decode(markup: str, names: Mapping[str, str]) -> str:
     """Decode Slack markup, replacing mentions with names."""
 
     def add_name(match: re.Match[str]) -> str:
@@ -237,16 +239,16 @@ def _text(markup: str, names: Mapping[str, str]) -> str:
     return normalise_line(decode_slack(MENTION.sub(add_name, markup)))
 
 
-def _by_name(text: str, index: OwnerIndex) -> ParsedActionLine:
+def _parse_named_owners(text: str, index: OwnerIndex) -> ParsedActionLine:
     """Parse any owners written by name at the start of the text."""
-    bare = text[_end(_FOR, text) :]
+    bare = text[_match_end(_FOR, text) :]
     matches, rest = index.split_line(bare)
     if not matches:
         mention = re.match(r"@(\S*[^\s:,;.])", bare)
         return ParsedActionLine(title=text, unknown=mention[1] if mention else "")
     first, *others = matches
-    title, owner = rest[_end(_BETWEEN, rest) :], first.owner
-    co_owners = tuple(account_of(match.owner) for match in others)
+    title, owner = rest[_match_end(_SEPARATOR, rest) :], first.owner
+    co_owners = tuple(user_id_of(match.owner) for match in others)
     if not all(
         co_owners
     ):  # only people can be co-owners, so keep the other names in the title
@@ -254,15 +256,15 @@ def _by_name(text: str, index: OwnerIndex) -> ParsedActionLine:
         title, co_owners = f"{title} (with {names})", ()
     return ParsedActionLine(
         title=title,
-        owner=account_of(owner),
+        owner=user_id_of(owner),
         co_owners=co_owners,
-        cluster=owner.cluster if owner and not account_of(owner) else None,
+        cluster=owner.cluster if owner and not user_id_of(owner) else None,
         is_for_all=first.is_all,
         ambiguous=first if first.is_ambiguous else None,
     )
 
 
-def account_of(owner: Owner | None) -> str:
+def user_id_of(owner: Owner | None) -> str:
     """Return an owner's Slack user id, or "" for a cluster or someone not in Slack."""
     return (owner.person.user_id or "") if owner and owner.person else ""
 
@@ -275,7 +277,7 @@ def parse_day(phrase: str, *, today: date, name: str) -> date | None:
     Raises:
         InvalidInputError: The phrase is not a date, is ambiguous or is in the past.
     """
-    if phrase.strip().lower() in NO_DAY:
+    if phrase.strip().lower() in NO_DATE_WORDS:
         return None
     now = dates.DateContext(day=today)
     reading = dates.read(phrase, now)
@@ -283,7 +285,7 @@ def parse_day(phrase: str, *, today: date, name: str) -> date | None:
         reading = dates.read(f"by {phrase}", now) or reading
     if isinstance(reading, dates.ExactDate):
         return reading.day
-    phrase = phrase.strip()[:_LONGEST]
+    phrase = phrase.strip()[:_MAX_QUOTE_LENGTH]
     reason = (
         dates.explain_reading(replace(reading, words=phrase))
         if reading
@@ -333,7 +335,7 @@ class MessageDraft:
     existing: ActionDetails | None = None
 
 
-def mentioned(message: Mapping[str, Any]) -> tuple[str, ...]:
+def message_mentions(message: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the Slack user ids mentioned in a message, in order."""
     return mentioned_user_ids(str(message.get("text") or ""))
 
@@ -350,7 +352,7 @@ def parse_message(
         InvalidInputError: The message has no text, for example only an image.
     """
     text = str(message.get("text") or "")
-    raw = clean(MENTION.sub(lambda match: _token(match, names), text))
+    raw = clean(MENTION.sub(lambda match: _named_mention(match, names), text))
     if not raw.strip():
         raise InvalidInputError({"message": _NO_TEXT})
     leading = _LEADING.match(raw)
@@ -360,7 +362,7 @@ def parse_message(
         line=f"{' '.join(front.split())} {first.strip()}".strip(),
         text=normalise(decode_slack(raw)),
         written_at=datetime.fromtimestamp(float(message["ts"]), UTC),
-        mentions=mentioned(message),
+        mentions=message_mentions(message),
         author=str(message["user"]) if message.get("user") else None,
         permalink=permalink,
     )
@@ -395,7 +397,7 @@ def find_due_date(
     return ParsedDueDate(match=from_today, original_day=was)
 
 
-def _token(match: re.Match[str], names: Callable[[str], str | None]) -> str:
+def _named_mention(match: re.Match[str], names: Callable[[str], str | None]) -> str:
     """Return a mention with its display name filled in."""
     name = _NOT_IN_TOKEN.sub(" ", names(match[1]) or match[2] or match[1]).strip()
     return f"<@{match[1]}|{name or match[1]}>"

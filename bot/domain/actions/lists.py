@@ -48,7 +48,7 @@ class ActionFilter:
         return " ".join(parts)
 
 
-def read_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
+def parse_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
     """Parse the arguments of `/action list`, in any order but with a cluster last.
 
     Raises:

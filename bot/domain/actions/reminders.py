@@ -29,8 +29,8 @@ _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
 # The digest goes out on Monday morning, or on Tuesday if Monday was missed.
 _DIGEST_DAYS = 2
-SHOWN = 10
-SHOWN_OTHERS = 5
+DIGEST_LIMIT = 10
+DIGEST_OTHERS_LIMIT = 5
 # Actions due later than this are only counted and do not trigger a digest.
 DIGEST_HORIZON = timedelta(days=28)
 # The digest asks for an RSVP once the meeting is this close.
@@ -107,7 +107,9 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     return is_active and sig.state is SigState.ACTIVE
 
 
-def reminders(task: ReminderTask, member: Member, sig: Sig) -> Iterator[PlannedMessage]:
+def plan_reminders(
+    task: ReminderTask, member: Member, sig: Sig
+) -> Iterator[PlannedMessage]:
     """Yield an owner's reminders for an action, earliest first.
 
     Each expires when quiet hours start on its day.
@@ -143,7 +145,7 @@ def _weekday(day: date, step: timedelta) -> date:
     return day
 
 
-def digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | None:
+def plan_digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | None:
     """Return a member's next weekly digest, which may be due now.
 
     The key contains the ISO 8601 week, so there is at most one a week in any time zone.
@@ -224,5 +226,5 @@ def digest_actions(
         or task.meeting_id == from_meeting
     ]
     near.sort(key=lambda task: (task.due_on or date.max, task.number))
-    visible = tuple(near[:SHOWN])
+    visible = tuple(near[:DIGEST_LIMIT])
     return visible, len(active) - len(visible)

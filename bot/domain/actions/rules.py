@@ -80,35 +80,35 @@ class ActionTransition(NamedTuple):
     participle: str
 
 
-_OPEN, _DOING = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
+_OPEN, _IN_PROGRESS = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
 _BLOCKED, _DONE = ActionStatus.BLOCKED, ActionStatus.DONE
 _CANCELLED = ActionStatus.CANCELLED
 TRANSITIONS: Mapping[ActionEvent, ActionTransition] = {
     ActionEvent.START: ActionTransition(
-        _DOING, {_OPEN}, ActionChange.STARTED, "started"
+        _IN_PROGRESS, {_OPEN}, ActionChange.STARTED, "started"
     ),
     ActionEvent.DONE: ActionTransition(
-        _DONE, {_OPEN, _DOING, _BLOCKED}, ActionChange.DONE, "done"
+        _DONE, {_OPEN, _IN_PROGRESS, _BLOCKED}, ActionChange.DONE, "done"
     ),
     ActionEvent.REOPEN: ActionTransition(
         _OPEN, FINISHED, ActionChange.REOPENED, "reopened"
     ),
     ActionEvent.BLOCK: ActionTransition(
-        _BLOCKED, {_OPEN, _DOING}, ActionChange.BLOCKED, "blocked"
+        _BLOCKED, {_OPEN, _IN_PROGRESS}, ActionChange.BLOCKED, "blocked"
     ),
     ActionEvent.UNBLOCK: ActionTransition(
         _OPEN, {_BLOCKED}, ActionChange.UNBLOCKED, "unblocked"
     ),
     ActionEvent.CANCEL: ActionTransition(
         _CANCELLED,
-        {_OPEN, _DOING, _BLOCKED, _DONE},
+        {_OPEN, _IN_PROGRESS, _BLOCKED, _DONE},
         ActionChange.CANCELLED,
         "cancelled",
     ),
 }
-_STATUS_ADVICE = {
+_STATUS_HINTS = {
     _OPEN: "It's open.",
-    _DOING: "It's in progress.",
+    _IN_PROGRESS: "It's in progress.",
     _BLOCKED: "It's blocked. To unblock it, use /action unblock {ref}.",
     _DONE: "It's already done. To reopen it, use /action reopen {ref}.",
     _CANCELLED: "It has been cancelled. To reopen it, use /action reopen {ref}.",
@@ -142,12 +142,14 @@ def apply_event(
     transition = TRANSITIONS[event]
     if action.status is transition.to:
         return action
-    _require(action, transition.participle, is_possible=action.status in transition.sources)
+    _require(
+        action, transition.participle, is_possible=action.status in transition.sources
+    )
     is_done, is_over = transition.to is _DONE, transition.to in FINISHED
     reason = None
     if transition.to in {_BLOCKED, _CANCELLED}:
-        reason = checked("reason", words, missing="Please give a short reason.")
-    evidence = checked("evidence", words) if is_done else None
+        reason = validate_text("reason", words, missing="Please give a short reason.")
+    evidence = validate_text("evidence", words) if is_done else None
     return replace(
         action,
         status=transition.to,
@@ -159,7 +161,7 @@ def apply_event(
     )
 
 
-def checked(name: str, raw_text: str, *, missing: str = "") -> str | None:
+def validate_text(name: str, raw_text: str, *, missing: str = "") -> str | None:
     """Validate and normalise a reason or a result.
 
     Raises:
@@ -171,7 +173,7 @@ def checked(name: str, raw_text: str, *, missing: str = "") -> str | None:
     return text
 
 
-def snoozed(
+def snooze(
     action: ActionItem, until: date | None, *, today: date, moves_due: bool = False
 ) -> ActionItem:
     """Snooze an action item's reminders until a date.
@@ -203,7 +205,7 @@ def snoozed(
     return replace(action, snoozed_until=until, due_on=until)
 
 
-def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
+def set_due_date(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
     """Set or clear an action item's due date.
 
     Raises:
@@ -219,7 +221,7 @@ def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
     return replace(action, due_on=on, snoozed_until=until)
 
 
-def assigned(
+def assign(
     action: ActionItem, owner: str | None, co_owners: tuple[str, ...] | None = None
 ) -> ActionItem:
     """Assign an action item, removing the new owner from its co-owners.
@@ -235,7 +237,7 @@ def assigned(
 
 def _require(action: ActionItem, participle: str, *, is_possible: bool) -> None:
     if not is_possible:
-        hint = _STATUS_ADVICE[action.status].format(ref=action.ref)
+        hint = _STATUS_HINTS[action.status].format(ref=action.ref)
         raise InvalidTransitionError(f"{action.ref} can't be {participle}. {hint}")
 
 
@@ -315,7 +317,7 @@ def verb_of(values: Mapping[str, Any]) -> ActionChange:
     return next((step.verb for step in steps), ActionChange.EDITED)
 
 
-def changed(
+def apply_changes(
     action: ActionItem, values: Mapping[str, Any], *, today: date, by: int | None = None
 ) -> ActionItem:
     """Apply new field values to an action item, through the usual rules.
@@ -332,12 +334,12 @@ def changed(
     if status not in FINISHED:
         action = _with_status(action, status, today=today, by=by, words=text)
     if "due_on" in remaining:
-        action = due(action, remaining.pop("due_on"), today=today)
+        action = set_due_date(action, remaining.pop("due_on"), today=today)
     if "snoozed_until" in remaining:
-        action = snoozed(action, remaining.pop("snoozed_until"), today=today)
+        action = snooze(action, remaining.pop("snoozed_until"), today=today)
     if {"owner", "co_owners"} & {*remaining}:
         owner = remaining.pop("owner", action.owner)
-        action = assigned(action, owner, remaining.pop("co_owners", None))
+        action = assign(action, owner, remaining.pop("co_owners", None))
     action = _with_status(action, status, today=today, by=by, words=text)
     return replace(action, **remaining)
 

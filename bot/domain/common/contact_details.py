@@ -20,9 +20,9 @@ _DATES = re.compile(
 _MONEY_BEFORE = re.compile(r"(?:[A-Z]{3}|[$\u20ac\u00a3])\s*$")
 _MONEY_AFTER = re.compile(r"\s*(?:[A-Z]{3}\b|[$\u20ac\u00a3])")
 _WEB_ADDRESS = re.compile(r"https?://\S+", re.IGNORECASE)
-_FEWEST_DIGITS = 8
-_FEWEST_ABROAD = 7
-_NEAR = 8
+_MIN_DIGITS = 8
+_MIN_DIGITS_ABROAD = 7
+_CURRENCY_DISTANCE = 8
 # Fingerprint length: enough to distinguish the matches within one form.
 _FINGERPRINT_LENGTH = 8
 
@@ -39,11 +39,13 @@ def contact_details(text: str) -> tuple[str, ...]:
         number = match[0].strip()
         digits = sum(character.isdigit() for character in number)
         is_abroad = number.lstrip("(").startswith(("+", "00"))
-        needed = _FEWEST_ABROAD if is_abroad else _FEWEST_DIGITS
+        needed = _MIN_DIGITS_ABROAD if is_abroad else _MIN_DIGITS
         is_other = (
             _DATES.fullmatch(number)
-            or _MONEY_BEFORE.search(text[max(match.start() - _NEAR, 0) : match.start()])
-            or _MONEY_AFTER.match(text[match.end() :][:_NEAR])
+            or _MONEY_BEFORE.search(
+                text[max(match.start() - _CURRENCY_DISTANCE, 0) : match.start()]
+            )
+            or _MONEY_AFTER.match(text[match.end() :][:_CURRENCY_DISTANCE])
         )
         if digits >= needed and not is_other:
             matches.append(number)

@@ -9,7 +9,7 @@ from bot.domain.common.errors import InvalidInputError
 # Brochures and slides with photographs are the largest files that people upload.
 MAX_BYTES = 25_000_000
 # Word counts above which a text is more than a search, a request or a long request.
-_DESCRIPTION, _PASTED, _LONG = 6, 18, 60
+_DESCRIPTION_WORDS, _PASTED_WORDS, _LONG_WORDS = 6, 18, 60
 _PASTED_LINES = 3
 LINK = re.compile(r"(?:https?://|www\.)\S+", re.IGNORECASE)
 _REQUEST = re.compile(
@@ -75,14 +75,14 @@ def require_size(size: int) -> None:
 
 def is_description(text: str) -> bool:
     """Whether the text after ``/practice`` describes one, rather than naming it."""
-    return len(text.split()) >= _DESCRIPTION or bool(LINK.search(text))
+    return len(text.split()) >= _DESCRIPTION_WORDS or bool(LINK.search(text))
 
 
 def is_content(text: str) -> bool:
     """Whether a message to the bot is material for the group, not a request."""
     words, lines = len(text.split()), len(text.strip().splitlines())
-    if words >= _LONG or (lines >= _PASTED_LINES and words >= _DESCRIPTION):
+    if words >= _LONG_WORDS or (lines >= _PASTED_LINES and words >= _DESCRIPTION_WORDS):
         return True
     if _REQUEST.search(text):
         return False
-    return words >= _PASTED or bool(LINK.fullmatch(text.strip()))
+    return words >= _PASTED_WORDS or bool(LINK.fullmatch(text.strip()))

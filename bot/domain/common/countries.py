@@ -282,7 +282,7 @@ COUNTRIES: dict[str, str] = {
 }
 _NUTS_PREFIXES = {"EL": "GR", "UK": "GB"}
 # Territories that have their own ISO code but no NUTS prefix.
-_WITHIN = {"AX": "FI", "SJ": "NO"} | dict.fromkeys(
+_TERRITORIES = {"AX": "FI", "SJ": "NO"} | dict.fromkeys(
     ("GF", "GP", "MF", "MQ", "RE", "YT"), "FR"
 )
 
@@ -296,4 +296,4 @@ def from_nuts_prefix(code: str) -> str:
 def to_nuts_prefix(country: str) -> str:
     """Return the first two letters of NUTS codes in a country (``EL`` for GR)."""
     prefixes = {iso: prefix for prefix, iso in _NUTS_PREFIXES.items()}
-    return prefixes.get(country) or _WITHIN.get(country, country)
+    return prefixes.get(country) or _TERRITORIES.get(country, country)

@@ -71,9 +71,9 @@ _LETTER = re.compile(r"[^\W\d_a-zA-Z]|\ufffd")
 _DAMAGED = re.compile(r"[^\s;,.\"]*\ufffd[^\s;,.\"]*")
 _MAX_WORDS = 2000
 # Punctuation that may touch a word: quotation marks, dashes, bullets.
-_AROUND = set("\u2018\u2019\u201a\u201c\u201d\u201e«»\u2039\u203a¿¡\u2013—…•°")
+_AROUND_WORDS = set("\u2018\u2019\u201a\u201c\u201d\u201e«»\u2039\u203a¿¡\u2013—…•°")
 _GREEK = "\u0370"  # the first non-Latin code point
-_WITHIN = {"\u2019", "\u2013"}
+_INSIDE_WORDS = {"\u2019", "\u2013"}
 # The factor by which the best candidate must beat the runner-up.
 _CONFIDENCE_MARGIN = 1.2
 # Most files come from Windows.
@@ -120,7 +120,7 @@ def decode(
         if data.startswith(signature):
             raise _file_error(f"Despite its name, this is {kind}. {hint}")
     try:
-        decoded = Decoded(text=data.decode(page or _unicode(data)))
+        decoded = Decoded(text=data.decode(page or _unicode_encoding(data)))
     except LookupError:
         supported = ", ".join(("utf-8", "utf-16", *CODE_PAGES))
         raise _file_error(
@@ -135,7 +135,11 @@ def decode(
     if len(_CONTROL.findall(sample)) > _MAX_CONTROL_RATIO * len(sample) + 4:
         raise _file_error(f"This isn't a text file. {hint}")
     text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
-    return Decoded(text=text.removeprefix("\ufeff"), code_page=decoded.code_page, candidates=decoded.candidates)
+    return Decoded(
+        text=text.removeprefix("\ufeff"),
+        code_page=decoded.code_page,
+        candidates=decoded.candidates,
+    )
 
 
 def decode_unambiguous(data: bytes, hint: str) -> str:
@@ -151,7 +155,7 @@ def decode_unambiguous(data: bytes, hint: str) -> str:
     return decoded.text
 
 
-def _unicode(data: bytes) -> str:
+def _unicode_encoding(data: bytes) -> str:
     """Return the file's encoding, assuming that it is Unicode."""
     for mark, encoding in _BYTE_ORDER_MARKS.items():
         if data.startswith(mark):
@@ -171,7 +175,7 @@ def _require_undamaged(data: bytes, hint: str) -> None:
     if damaged is None or letters < 3 * text.count("\ufffd"):
         return
     line = text.count("\n", 0, damaged.start()) + 1
-    word = _bare(damaged[0].replace("\ufffd", "?"))
+    word = _sample_word(damaged[0].replace("\ufffd", "?"))
     raise _file_error(
         f"A character on line {line} is corrupted: “{word}”. Please retype it. {hint}"
     )
@@ -203,7 +207,9 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
     as_western = sample.decode("cp1252", "replace")
     if not _count_oddities(as_western) and _LETTER.search(as_western) is None:
         text = data.decode("cp1252", "replace")
-        return Decoded(text=text, code_page=EncodingCandidate("cp1252", _bare(as_western)))
+        return Decoded(
+            text=text, code_page=EncodingCandidate("cp1252", _sample_word(as_western))
+        )
     if not candidates:
         raise _file_error(f"I can't read the characters in this file. {hint}")
     ranked = sorted((*score, decoded) for decoded, score in candidates.items())
@@ -220,7 +226,8 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
             )
             return Decoded(text=text, code_page=ambiguous[0], candidates=ambiguous)
     return Decoded(
-        text=text, code_page=EncodingCandidate(page, _bare(decoded.partition(" ")[0]))
+        text=text,
+        code_page=EncodingCandidate(page, _sample_word(decoded.partition(" ")[0])),
     )
 
 
@@ -245,21 +252,23 @@ def _count_oddities(text: str) -> int:
         if char.isalpha():
             is_mixed = char >= _GREEK and before.isascii() and before.isalpha()
             count += is_mixed or (before.islower() and char.isupper())
-        elif char not in _WITHIN:
-            is_beside = char in _AROUND and not before.isalpha()
+        elif char not in _INSIDE_WORDS:
+            is_beside = char in _AROUND_WORDS and not before.isalpha()
             count += not char.isprintable() or (after.isalpha() and not is_beside)
     return count
 
 
 def _difference(one: str, other: str) -> tuple[str, str]:
     """Return the longest word that differs between two decodings."""
-    pairs = zip(map(_bare, one.split()), map(_bare, other.split()), strict=False)
+    pairs = zip(
+        map(_sample_word, one.split()), map(_sample_word, other.split()), strict=False
+    )
     differing = [pair for pair in pairs if pair[0] != pair[1]]
-    fallback = _bare(one), _bare(other)
+    fallback = _sample_word(one), _sample_word(other)
     return max(differing, key=lambda pair: min(map(len, pair)), default=fallback)
 
 
-def _bare(word: str) -> str:
+def _sample_word(word: str) -> str:
     return normalise_line(word).strip("'()")[:_MAX_WORD_LENGTH]
 
 

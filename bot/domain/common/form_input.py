@@ -29,9 +29,9 @@ from bot.domain.common.text import length_error, normalise, normalise_line
 
 R = TypeVar("R")
 FormValues = Mapping[str, str | Sequence[str] | None]
-ADDRESS_LIMIT = 300
+URL_LIMIT = 300
 ENDS_BEFORE_START = "The end date can't be before the start date."
-_HIGHEST = 1_000_000
+_MAX_COUNT = 1_000_000
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
 _HTTPS = (
     "Please enter an address that starts with https://, for example "
@@ -99,7 +99,7 @@ class FormReader:
         text = normalise_line(self.raw(name))
         if not text:
             return None
-        if not (text.isascii() and text.isdecimal()) or int(text[:9]) > _HIGHEST:
+        if not (text.isascii() and text.isdecimal()) or int(text[:9]) > _MAX_COUNT:
             self.add_error(name, "Please enter a whole number, for example 82.")
             return None
         return int(text)
@@ -167,7 +167,7 @@ class FormReader:
             return text or None
         if not _SCHEME.match(text):
             text = f"https://{text}"
-        if not is_address(text):
+        if not is_https_url(text):
             self.add_error(name, _HTTPS)
         return text
 
@@ -233,7 +233,7 @@ def _read(form: FormReader, field: FieldSpec, current: Any) -> Any:
     return (form.title if field.is_required else read)(name, kind.limit)
 
 
-def is_address(url: str) -> bool:
+def is_https_url(url: str) -> bool:
     """Return whether this is a plain https URL with a host and no credentials."""
     try:
         parts = urlsplit(url)
@@ -241,11 +241,11 @@ def is_address(url: str) -> bool:
     except ValueError:
         return False
     is_plain = "@" not in parts.netloc and not re.search(r"[\s<>|\"]", url)
-    is_valid = len(url) <= ADDRESS_LIMIT and "." in host.strip(".")
+    is_valid = len(url) <= URL_LIMIT and "." in host.strip(".")
     return parts.scheme == "https" and is_plain and is_valid
 
 
-def tidy(name: str, text: str, limit: int, *, empty: str = "") -> str:
+def clean_field(name: str, text: str, limit: int, *, empty: str = "") -> str:
     """Validate and normalise a text field. ``empty`` is the error for no text.
 
     Raises:

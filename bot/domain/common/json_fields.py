@@ -209,7 +209,7 @@ def _lines(reader: ObjectReader, name: str, kind: TextList) -> tuple[str, ...]:
     return tuple(lines)
 
 
-def _address(reader: ObjectReader, name: str, _kind: UrlField) -> str:
+def _url(reader: ObjectReader, name: str, _kind: UrlField) -> str:
     form = FormReader({name: _text(reader, name, ShortText())})
     address = form.url(name, None) or ""
     reader.add_errors(form.problems)
@@ -239,7 +239,9 @@ def _choices(
 def _counts(reader: ObjectReader, name: str, kind: IntegerList) -> tuple[int, ...]:
     items = enumerate(reader.get(name, list) or ())
     numbers = (
-        _parsed(reader, f"{name}[{index}]", IntegerField(kind.low, kind.high), raw)
+        _parse_scalar(
+            reader, f"{name}[{index}]", IntegerField(kind.low, kind.high), raw
+        )
         for index, raw in items
     )
     return tuple(sorted({number for number in numbers if number is not None}))
@@ -300,7 +302,7 @@ def _day(raw: str, _kind: Day) -> date:
     raise ValueError("Enter a date such as 2021-03-15.")
 
 
-def _moment(raw: str, kind: Timestamp | WallTime) -> datetime:
+def _timestamp(raw: str, kind: Timestamp | WallTime) -> datetime:
     is_wall, moment = isinstance(kind, WallTime), None
     with suppress(ValueError):
         moment = datetime.fromisoformat(raw)
@@ -314,7 +316,7 @@ def _moment(raw: str, kind: Timestamp | WallTime) -> datetime:
     return moment
 
 
-def _clock(raw: str, kind: TimeOfDay) -> time | None:
+def _time_of_day(raw: str, kind: TimeOfDay) -> time | None:
     with suppress(ValueError):
         return time.fromisoformat(raw) if raw else None
     raise ValueError(kind.error)
@@ -330,13 +332,13 @@ _PARSERS: Mapping[type, tuple[Callable[[Any, Any], Any], tuple[type, ...]]] = {
     IntegerField: (_number, (int,)),
     Amount: (_number, (int, float)),
     Day: (_day, (str,)),
-    Timestamp: (_moment, (str,)),
-    WallTime: (_moment, (str,)),
-    TimeOfDay: (_clock, (str,)),
+    Timestamp: (_timestamp, (str,)),
+    WallTime: (_timestamp, (str,)),
+    TimeOfDay: (_time_of_day, (str,)),
 }
 
 
-def _parsed(reader: ObjectReader, path: str, kind: Any, raw: Any) -> Any:
+def _parse_scalar(reader: ObjectReader, path: str, kind: Any, raw: Any) -> Any:
     parse, types = _PARSERS[type(kind)]
     try:
         if type(raw) in types:
@@ -348,7 +350,7 @@ def _parsed(reader: ObjectReader, path: str, kind: Any, raw: Any) -> Any:
 
 
 def _scalar(reader: ObjectReader, name: str, kind: Any) -> Any:
-    return _parsed(reader, name, kind, reader.raw[name])
+    return _parse_scalar(reader, name, kind, reader.raw[name])
 
 
 # The reader for each kind of non-null field; it returns None for an unusable value.
@@ -357,7 +359,7 @@ READERS: Mapping[type, Callable[[ObjectReader, str, Any], Any]] = {
     LongText: _text,
     Verbatim: _verbatim,
     TextList: _lines,
-    UrlField: _address,
+    UrlField: _url,
     Country: _country,
     MultiChoiceField: _choices,
     IntegerList: _counts,

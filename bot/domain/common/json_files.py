@@ -32,7 +32,7 @@ def decode(data: bytes) -> dict[str, Any]:
         ImportRejectedError: The file is too large, not text, or not a JSON object.
     """
     if len(data) > MAX_BYTES:
-        raise _rejected(f"This file is larger than {MAX_BYTES // 2**20} MB.")
+        raise _rejection(f"This file is larger than {MAX_BYTES // 2**20} MB.")
     repeated: list[str] = []
     try:
         value = json.loads(
@@ -42,21 +42,21 @@ def decode(data: bytes) -> dict[str, Any]:
             parse_float=_finite,
         )
     except InvalidInputError as error:
-        raise _rejected(str(error)) from None
+        raise _rejection(str(error)) from None
     except json.JSONDecodeError as error:
         where = f"line {error.lineno}, column {error.colno}"
-        raise _rejected(f"The file isn't valid JSON: {error.msg} ({where}).") from None
+        raise _rejection(f"The file isn't valid JSON: {error.msg} ({where}).") from None
     except ValueError as error:
-        raise _rejected(f"The file isn't valid JSON: {error}.") from None
+        raise _rejection(f"The file isn't valid JSON: {error}.") from None
     except RecursionError:
-        raise _rejected(_TOO_DEEP) from None
+        raise _rejection(_TOO_DEEP) from None
     if repeated:
         names = ", ".join(repeated[:10])
-        raise _rejected(f"The file has duplicate keys: {names}.")
+        raise _rejection(f"The file has duplicate keys: {names}.")
     if not isinstance(value, dict):
-        raise _rejected("The file must contain a single JSON object: { ... }.")
-    if _is_deep(value):
-        raise _rejected(_TOO_DEEP)
+        raise _rejection("The file must contain a single JSON object: { ... }.")
+    if _is_too_deep(value):
+        raise _rejection(_TOO_DEEP)
     return value
 
 
@@ -82,7 +82,7 @@ def _finite(text: str) -> float:
     return number
 
 
-def _is_deep(value: Any) -> bool:
+def _is_too_deep(value: Any) -> bool:
     level = [value]
     for _ in range(_MAX_DEPTH):
         level = [item for parent in level for item in _children(parent)]
@@ -95,5 +95,5 @@ def _children(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def _rejected(summary: str) -> ImportRejectedError:
+def _rejection(summary: str) -> ImportRejectedError:
     return ImportRejectedError(summary, (summary,))

@@ -16,7 +16,7 @@ from bot.domain.common.text import normalise_line
 # Larger than any budget; JSON numbers lose precision above it (RFC 8259, section 6).
 MAX_AMOUNT = 10**13
 _FORMAT_ERROR = "Please enter a whole amount in figures only, for example {}."
-_USUAL = 1_200_000
+_EXAMPLE = 1_200_000
 _SMALL = 1000  # someone who writes 1.2 means millions
 _FIGURE = re.compile(r"\d(?:[\d .,'\u2019]*\d)?", re.ASCII)
 # Groups of three digits with one separator, then decimals after a different one.
@@ -25,9 +25,9 @@ _GROUPED = re.compile(
 )
 _PLAIN = re.compile(r"(\d+)(?:[.,](\d+))?")
 _CENTS = 2
-_BESIDE = re.compile(r"[^\W\d_]+\.?|[^\w\s.,:=/()\u2013\u2014-]")
+_WORD = re.compile(r"[^\W\d_]+\.?|[^\w\s.,:=/()\u2013\u2014-]")
 _MINUS = ("-", "\u2212", "\u2013")
-_BETWEEN = {"de", "di", "d", "of"}
+_FILLERS = {"de", "di", "d", "of"}
 # Words and abbreviations for large numbers in European languages.
 _MULTIPLIERS = {
     re.compile(r"mrd|mld|md|bn|mil\w*ard\w*"): 10**9,
@@ -132,13 +132,13 @@ def read(text: str, country: str | None = None) -> Money:
     )
     context = f"{before} {after}"
     if figure is None or before.rstrip().endswith(_MINUS) or re.search(r"\d", context):
-        raise ValueError(_FORMAT_ERROR.format(_format_amount(_USUAL)))
-    factors, words = _split_words(_BESIDE.findall(context))
+        raise ValueError(_FORMAT_ERROR.format(_format_amount(_EXAMPLE)))
+    factors, words = _split_words(_WORD.findall(context))
     values = _values(figure[0], is_large=factors != (1,))
     amounts = sorted({value * factor for value, factor in product(values, factors)})
     rounded = [int(amount.to_integral_value(ROUND_HALF_UP)) for amount in amounts]
     if not rounded or rounded[-1] > MAX_AMOUNT:
-        raise ValueError(_FORMAT_ERROR.format(_format_amount(_USUAL)))
+        raise ValueError(_FORMAT_ERROR.format(_format_amount(_EXAMPLE)))
     if len(rounded) > 1:
         options = " or ".join(map(_format_amount, rounded))
         raise ValueError(
@@ -148,7 +148,7 @@ def read(text: str, country: str | None = None) -> Money:
     if rounded != amounts or (words and not codes):
         is_small = rounded[0] < _SMALL or (words and not codes)
         raise ValueError(
-            _FORMAT_ERROR.format(_format_amount(_USUAL if is_small else rounded[0]))
+            _FORMAT_ERROR.format(_format_amount(_EXAMPLE if is_small else rounded[0]))
         )
     return Money(rounded[0], tuple(codes))
 
@@ -206,7 +206,7 @@ def _split_words(tokens: list[str]) -> tuple[tuple[int, ...], list[str]]:
                 None,
             )
             words += [key[1:]] if number else [word]
-        elif number is None and key not in _BETWEEN:
+        elif number is None and key not in _FILLERS:
             words.append(word)
         # "mil" is a thousand in Spanish but short for a million in Slovak.
         is_either = word.casefold() == "mil"

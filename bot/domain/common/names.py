@@ -52,13 +52,13 @@ LOOKALIKES: Mapping[str, str] = {
     for code in codes.split()
 }
 _LATIN = re.compile(r"[A-Za-z]")
-_BETWEEN = re.compile(r"[^a-z0-9]+")
+_SEPARATORS = re.compile(r"[^a-z0-9]+")
 _WORD = re.compile(r"\w+")
-_CLOSE = 0.6
+_SIMILARITY = 0.6
 # A name within a text has at most this many words, and is longer than a code.
-_LONGEST = 6
-_SHORT = 3
-_MOST_WORDS = 100
+_MAX_NAME_WORDS = 6
+_CODE_LENGTH = 3
+_MAX_TEXT_WORDS = 100
 Index = Mapping[str, tuple[str, ...]]
 
 
@@ -71,9 +71,9 @@ def keys(name: str) -> frozenset[str]:
     """
     bare = _without_accents(name.replace("&", " and "))
     words = _WORD.findall(bare)
-    converters = (_replace_lookalikes, _undisguised, str)
+    converters = (_replace_lookalikes, _fix_mixed_script, str)
     variants = {
-        _folded("".join(convert(word) for word in words)) for convert in converters
+        _fold("".join(convert(word) for word in words)) for convert in converters
     }
     return frozenset(variants - {""})
 
@@ -96,7 +96,7 @@ def matches(text: str, candidates: Collection[tuple[str, H]]) -> tuple[H, ...]:
     """
     text_keys = keys(text)
     hits: tuple[H, ...] = ()
-    for is_match in (_is_same, _begins, _contains):
+    for is_match in (_is_same, _starts_with, _contains):
         hits = tuple(
             dict.fromkeys(
                 value for name, value in candidates if is_match(keys(name), text_keys)
@@ -135,15 +135,15 @@ def find_in_text(
     exact = [code for key in _keys_of_any(text) for code in lookup.get(key, ())]
     if exact or is_whole:
         return tuple(dict.fromkeys(exact))
-    words, codes = text.split()[:_MOST_WORDS], dict[str, None]()
+    words, codes = text.split()[:_MAX_TEXT_WORDS], dict[str, None]()
     while words:
         # The longest name wins: Northern Ireland is not Ireland.
-        for end in range(min(len(words), _LONGEST), 0, -1):
+        for end in range(min(len(words), _MAX_NAME_WORDS), 0, -1):
             part = keys(" ".join(words[:end]))
             hits = [
                 code
                 for key in part
-                if len(key) > _SHORT
+                if len(key) > _CODE_LENGTH
                 for code in lookup.get(key, ())
             ]
             if hits:
@@ -157,12 +157,14 @@ def similar(text: str, candidates: Iterable[str]) -> list[str]:
     """Return up to three similar names, best first."""
     names = {min(keys(name), default=""): name for name in candidates}
     target = min(keys(text), default="")
-    return [names[key] for key in get_close_matches(target, names, n=3, cutoff=_CLOSE)]
+    return [
+        names[key] for key in get_close_matches(target, names, n=3, cutoff=_SIMILARITY)
+    ]
 
 
 def slug(text: str, limit: int, separator: str = "-") -> str:
     """Return a lower-case ASCII slug for a new record."""
-    words = _BETWEEN.sub(separator, anyascii(_without_accents(text)).lower())
+    words = _SEPARATORS.sub(separator, anyascii(_without_accents(text)).lower())
     return words[:limit].strip(separator)
 
 
@@ -192,20 +194,20 @@ def _replace_lookalikes(word: str) -> str:
     return "".join(LOOKALIKES.get(character, character) for character in word)
 
 
-def _undisguised(word: str) -> str:
+def _fix_mixed_script(word: str) -> str:
     # In a word with Latin letters, letters of other scripts are probably lookalikes.
     return _replace_lookalikes(word) if _LATIN.search(word) else word
 
 
-def _folded(text: str) -> str:
-    return _BETWEEN.sub("", anyascii(text).casefold())
+def _fold(text: str) -> str:
+    return _SEPARATORS.sub("", anyascii(text).casefold())
 
 
 def _is_same(names: frozenset[str], others: frozenset[str]) -> bool:
     return bool(names & others)
 
 
-def _begins(names: frozenset[str], parts: frozenset[str]) -> bool:
+def _starts_with(names: frozenset[str], parts: frozenset[str]) -> bool:
     return any(name.startswith(part) for name in names for part in parts)
 
 

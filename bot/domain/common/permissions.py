@@ -28,9 +28,9 @@ _REVIEWERS = EDITORS | {Role.REVIEWER}
 _CONTRIBUTORS = _REVIEWERS | {Role.MEMBER, Role.ALTERNATE}
 # Roles that can represent a cluster. Guests have a sponsor instead.
 REPRESENTATIVE_ROLES = _CONTRIBUTORS - {Role.SECRETARIAT}
-_INSIDE = _CONTRIBUTORS | {Role.OBSERVER}
+_INSIDERS = _CONTRIBUTORS | {Role.OBSERVER}
 # Includes guests, who see only the meetings they are invited to.
-_INVITED = _INSIDE | {Role.EXTERNAL}
+_INVITED = _INSIDERS | {Role.EXTERNAL}
 
 
 class Permission(StrEnum):
@@ -48,16 +48,16 @@ class Permission(StrEnum):
         return member
 
     SUBMIT_PRACTICE = "submit a practice", _CONTRIBUTORS | {Role.EXTERNAL}
-    READ_PRACTICES = "read this group's practices", _INSIDE
+    READ_PRACTICES = "read this group's practices", _INSIDERS
     ACCEPT_PRACTICE = "accept a practice", EDITORS
     WITHDRAW_PRACTICE = "withdraw someone else's practice", LEADERS
     REVIEW_PRACTICE = "review a practice", _REVIEWERS
     REJECT_PRACTICE = "reject a practice", LEADERS
     SUPERSEDE_PRACTICE = "replace a practice with a newer one", EDITORS
     DRAFT_WHITEPAPER = "create a draft of the white paper", EDITORS
-    READ_GROUP = "see this group's clusters, networks and themes", _INSIDE
-    READ_MEMBERS = "see who is in this group", _INSIDE
-    READ_STATUS = "see this group's status", _INSIDE
+    READ_GROUP = "see this group's clusters, networks and themes", _INSIDERS
+    READ_MEMBERS = "see who is in this group", _INSIDERS
+    READ_STATUS = "see this group's status", _INSIDERS
     READ_DELIVERY = "see the delivery log", LEADERS
     CHANGE_GROUP = "change this group's settings", LEADERS
     MANAGE_MEMBERS = "change people's roles and clusters", LEADERS
@@ -78,7 +78,7 @@ class Permission(StrEnum):
     ASK_CLUSTERS = "send a survey to all clusters", LEADERS
     ANSWER_CALL = "answer a survey for their cluster", REPRESENTATIVE_ROLES
     ANSWER_MEETING = "reply to an invitation", _INVITED
-    READ_RSVP = "see who is attending a meeting", _INSIDE
+    READ_RSVP = "see who is attending a meeting", _INSIDERS
     PROPOSE_AGENDA = "propose an agenda item", _INVITED
     ORDER_AGENDA = "organise the agenda", LEADERS
     MARK_ATTENDANCE = "record attendance", LEADERS
@@ -87,7 +87,7 @@ class Permission(StrEnum):
     READ_MINUTES = "read the minutes of a meeting", _INVITED
     WRITE_MINUTES = "write and correct minutes", EDITORS
     APPROVE_MINUTES = "approve minutes", LEADERS
-    READ_DECISIONS = "see this group's decisions", _INSIDE
+    READ_DECISIONS = "see this group's decisions", _INSIDERS
     RECORD_DECISION = "record a decision", EDITORS
     RULE = "make decisions for the group", LEADERS
     VOTE = "vote for their cluster", REPRESENTATIVE_ROLES
@@ -95,7 +95,7 @@ class Permission(StrEnum):
     READ_ACTIONS = "see action items", _INVITED
     WORK_ACTION = "update their action items", _INVITED
     MANAGE_ACTIONS = "change other people's action items", EDITORS
-    READ_WHITEPAPER = "read drafts of the white paper", _INSIDE
+    READ_WHITEPAPER = "read drafts of the white paper", _INSIDERS
     OUTLINE_WHITEPAPER = "change the outline of the white paper", LEADERS
     WRITE_SECTION = "write a section of the white paper", _CONTRIBUTORS
     COMMENT_WHITEPAPER = "comment on the white paper", REPRESENTATIVE_ROLES
@@ -109,7 +109,7 @@ class Permission(StrEnum):
 
 TABLE = {permission: permission.roles for permission in Permission}
 _ROLE_DESCRIPTIONS = {
-    _INSIDE: "members of the group",
+    _INSIDERS: "members of the group",
     _CONTRIBUTORS: "members of the group",
     _CONTRIBUTORS | {Role.EXTERNAL}: "members and invited guests",
     _INVITED: "members and invited guests",

@@ -14,7 +14,7 @@ from bot.domain.common import dates, tables
 from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
-from bot.domain.common.tables import cell, unguarded
+from bot.domain.common.tables import cell, remove_formula_guard
 from bot.domain.common.text import digest, normalise
 
 # The column that identifies which version of a record a row was exported from.
@@ -22,7 +22,7 @@ VERSION = "Version"
 # A record's cells as they would be exported now, by column name.
 Cells = Mapping[str, str]
 _SAVE_AS = "Please save the spreadsheet as CSV UTF-8 (.csv)."
-_BEGINNING = 4000
+_SAMPLE_SIZE = 4000
 _CELLS = re.compile(r"[\",;\t|]+")
 
 
@@ -75,7 +75,7 @@ class TableReimport:
 
 def is_table(data: bytes, columns: Sequence[str]) -> bool:
     """Whether a file starts with a header row of these columns, in any encoding."""
-    start = data[:_BEGINNING].replace(b"\0", b"").decode("ascii", "ignore")
+    start = data[:_SAMPLE_SIZE].replace(b"\0", b"").decode("ascii", "ignore")
     lines = ({*_CELLS.split(line)} for line in start.splitlines())
     return any(columns[0] in cells and cells & {*columns[1:]} for cells in lines)
 
@@ -120,7 +120,8 @@ def _rows(
     for at in range(table.label_column + 1, max(map(len, table.rows))):
         cells = {
             header: RawAnswer(
-                FilePosition(at + 1, table.cell(index, at)), unguarded(line[at])
+                FilePosition(at + 1, table.cell(index, at)),
+                remove_formula_guard(line[at]),
             )
             for index, (header, line) in enumerate(
                 zip(headers, table.rows, strict=True)
@@ -154,7 +155,9 @@ def _row(
             header: answer
             for header, answer in cells.items()
             if header not in {first, VERSION}
-            and not _is_same(answer.text, unguarded(cell(before.get(header, ""))))
+            and not _is_same(
+                answer.text, remove_formula_guard(cell(before.get(header, "")))
+            )
         },
         original=before,
         is_stale=bool(name and version) and version != before[VERSION],

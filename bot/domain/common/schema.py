@@ -194,7 +194,9 @@ def _records(reader: ObjectReader, name: str, kind: NestedRecords) -> tuple[Any,
 _READ: Mapping[type, Callable[[ObjectReader, str, Any], Any]] = {
     **READERS,
     Inline: lambda given, _, kind: read(kind.of, given),
-    Numbered: lambda given, _, of: given.context.known[of.kind].get(given.identifier, 0),
+    Numbered: lambda given, _, of: given.context.known[of.kind].get(
+        given.identifier, 0
+    ),
     NestedRecord: _record,
     NestedRecords: _records,
 }
@@ -219,15 +221,15 @@ def serialise(record: Any, keys: RecordIds) -> Json:
 def _writer(spec: FieldSpec, *, is_always: bool) -> Writer | None:
     kind = spec.kind
     if isinstance(kind, Numbered):
-        return partial(_numbers, kind=kind.kind, is_always=is_always)
+        return partial(_write_number, kind=kind.kind, is_always=is_always)
     if isinstance(kind, ReferenceField | ReferenceList) and isinstance(
         kind.to, RecordKind
     ):
-        return partial(_names, kind=kind.to)
+        return partial(_write_ids, kind=kind.to)
     return _TIMES.get(spec.name) or _WRITE.get(type(kind))
 
 
-def _numbers(
+def _write_number(
     number: int, keys: RecordIds, *, kind: RecordKind, is_always: bool
 ) -> Json:
     """Return the id, plus the number if it is required or the id does not end in it."""
@@ -236,7 +238,7 @@ def _numbers(
     return {"id": key} if is_implied else {"id": key, "number": number}
 
 
-def _names(numbers: Any, keys: RecordIds, *, kind: RecordKind) -> Any:
+def _write_ids(numbers: Any, keys: RecordIds, *, kind: RecordKind) -> Any:
     names = keys[kind]
     return (
         [names[number] for number in numbers]
@@ -245,14 +247,14 @@ def _names(numbers: Any, keys: RecordIds, *, kind: RecordKind) -> Any:
     )
 
 
-def _moment(timestamp: datetime, _keys: RecordIds) -> str:
+def _format_time(timestamp: datetime, _keys: RecordIds) -> str:
     """Format a timestamp, with seconds only if they are not zero."""
     timespec = "auto" if timestamp.second or timestamp.microsecond else "minutes"
     moment = timestamp.astimezone(UTC) if timestamp.tzinfo else timestamp
     return moment.isoformat(timespec=timespec).replace("+00:00", "Z")
 
 
-def _exact(moment: datetime, _keys: RecordIds) -> str:
+def _format_exact_time(moment: datetime, _keys: RecordIds) -> str:
     return moment.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
@@ -265,8 +267,8 @@ _WRITE: Mapping[type, Writer] = {
     IntegerList: lambda value, _: list(value),
     ReferenceList: lambda value, _: list(value),
     Day: lambda value, _: value.isoformat(),
-    Timestamp: _moment,
-    WallTime: _moment,
+    Timestamp: _format_time,
+    WallTime: _format_time,
     TimeOfDay: lambda value, _: value.isoformat("minutes"),
     NestedRecord: serialise,
     NestedRecords: lambda value, keys: [serialise(item, keys) for item in value],
@@ -274,14 +276,14 @@ _WRITE: Mapping[type, Writer] = {
 }
 # Timestamps with an established format of their own.
 _TIMES: Mapping[str, Writer] = {
-    "submitted_at": _exact,
-    "accepted_at": _exact,
+    "submitted_at": _format_exact_time,
+    "accepted_at": _format_exact_time,
     "settled_at": lambda value, _: value.isoformat(),
     "local_time": lambda value, _: value.isoformat(),
 }
 
 
-def _unknown(reader: ObjectReader, record: type[Any], *others: str) -> list[str]:
+def _unknown_keys(reader: ObjectReader, record: type[Any], *others: str) -> list[str]:
     """Return the keys of an object that its record type does not declare."""
     declared_names = {*json_keys(record), "number", *others}
     return [
@@ -293,7 +295,7 @@ def _unknown(reader: ObjectReader, record: type[Any], *others: str) -> list[str]
 
 def reject_unknown(reader: ObjectReader, record: type[Any]) -> None:
     """Record an error for each undeclared key."""
-    for name in _unknown(reader, record):
+    for name in _unknown_keys(reader, record):
         reader.add_error(name, "Unknown field.")
 
 
@@ -303,7 +305,7 @@ def warn_unknown(
     """Record a warning for each undeclared key, which may be a typo."""
     reader.context.warnings.extend(
         f"{subject}: unknown field {name}."
-        for name in _unknown(reader, record, *others)
+        for name in _unknown_keys(reader, record, *others)
     )
 
 

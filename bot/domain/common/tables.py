@@ -54,7 +54,7 @@ class DelimitedTable:
 
 def read(text: str, is_name: Callable[[str], bool]) -> DelimitedTable:
     """Parse a table with the separator that yields the most recognised labels."""
-    text, separators = _bare(text)
+    text, separators = _unwrap(text)
     candidates = (_table(text, separator, is_name) for separator in separators)
     return max(candidates, key=lambda table: table.label_count)
 
@@ -64,7 +64,7 @@ def candidate_parses(text: str) -> Iterator[Sequence[Sequence[str]]]:
 
     Unbalanced quotation marks are treated as text, as in cells pasted from Word.
     """
-    text, separators = _bare(text)
+    text, separators = _unwrap(text)
     for separator in separators:
         rows, broken = _split(text, separator)
         if broken is not None:
@@ -73,7 +73,7 @@ def candidate_parses(text: str) -> Iterator[Sequence[Sequence[str]]]:
         yield rows
 
 
-def _bare(text: str) -> tuple[str, str]:
+def _unwrap(text: str) -> tuple[str, str]:
     text = _FENCE.sub("", text).rstrip("\r\n")
     declared = _SEP_LINE.match(text)
     return (text[declared.end() :], declared[1]) if declared else (text, _SEPARATORS)
@@ -97,12 +97,17 @@ def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Delimit
     row, row_count = _most_labels(sample, is_name)
     if row_count > max(count, 1):
         return DelimitedTable(
-            rows=_transposed(rows), label_column=row, label_count=row_count, is_transposed=True
+            rows=_transpose(rows),
+            label_column=row,
+            label_count=row_count,
+            is_transposed=True,
         )
-    return DelimitedTable(rows=rows, label_column=column, label_count=count, broken_row=broken)
+    return DelimitedTable(
+        rows=rows, label_column=column, label_count=count, broken_row=broken
+    )
 
 
-def _transposed(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
+def _transpose(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
     """Transpose a table, dropping trailing empty rows and columns.
 
     Raises:
@@ -151,6 +156,6 @@ def cell(value: Any) -> str:
     return _FORMULA.sub(r"\1\2'", str(value))
 
 
-def unguarded(text: str) -> str:
+def remove_formula_guard(text: str) -> str:
     """Remove the formula guard that ``cell`` adds."""
     return _GUARDED.sub(r"\1\2", text)

@@ -84,7 +84,7 @@ def normalise_line(text: str) -> str:
     return " ".join(normalise(text).split())
 
 
-def shortened(text: str, limit: int) -> str:
+def shorten(text: str, limit: int) -> str:
     """Truncate text at a word boundary, adding an ellipsis if it is cut."""
     if len(text) <= limit:
         return text

@@ -194,7 +194,7 @@ def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
         )
         day = changed_at.astimezone(zone_of(zone))
         yield (
-            f"The clocks in {place_of(zone)} went {direction} {_length(change)} on "
+            f"The clocks in {place_of(zone)} went {direction} {_format_duration(change)} on "
             f"{day:%A %-d %B}. The meeting is still at {starts_local:%H:%M} local "
             "time."
         )
@@ -213,7 +213,7 @@ def _other_changes(
         if change:
             direction = "later" if change > timedelta() else "earlier"
             yield (
-                f"In {place_of(other)} it starts at {local:%H:%M}, {_length(change)} "
+                f"In {place_of(other)} it starts at {local:%H:%M}, {_format_duration(change)} "
                 f"{direction} than four weeks before."
             )
 
@@ -222,7 +222,7 @@ def _offset(moment: datetime, zone: str) -> timedelta:
     return moment.astimezone(zone_of(zone)).utcoffset() or timedelta()
 
 
-def _length(change: timedelta) -> str:
+def _format_duration(change: timedelta) -> str:
     seconds = abs(int(change.total_seconds()))
     if seconds == _HOUR:
         return "one hour"

@@ -28,7 +28,7 @@ class MailServer:
         return self.host in _LOCAL_HOSTS
 
 
-def read_server(url: str) -> MailServer:
+def parse_server_url(url: str) -> MailServer:
     """Parse a URL such as ``smtps://user:password@mail.example.eu``.
 
     Raises:

@@ -47,7 +47,7 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import REASON_LIMIT, Round, Stance
 from bot.domain.surveys import Survey, SurveyAnswer
 
-Said = TypeVar("Said", "PositionRecord", "SurveyAnswerRecord")
+ResponseT = TypeVar("ResponseT", "PositionRecord", "SurveyAnswerRecord")
 _REQUIRED_BY_CADENCE = {
     Cadence.WEEKDAY_OF_MONTH: ("weekday", "nth"),
     Cadence.DAY_OF_MONTH: ("month_day",),
@@ -115,7 +115,9 @@ def _validate_action(action: ActionRecord, reader: ObjectReader) -> ActionRecord
         reader.add_error("point", "An agenda item also requires a meeting.")
     elif action.point:
         check_agenda_position(
-            reader, action.point, reader.context.agenda_sizes.get(action.meeting or 0, 0)
+            reader,
+            action.point,
+            reader.context.agenda_sizes.get(action.meeting or 0, 0),
         )
     if len({carry.meeting for carry in action.carries}) < len(action.carries):
         reader.add_error("carried", "A meeting appears twice.")
@@ -247,7 +249,9 @@ def _merge_recommendation(
     return copy_fields(merged, old, "status", "decision", "dissent", "other", "reason")
 
 
-def _latest_per_cluster(new: Iterable[Said], old: Iterable[Said]) -> tuple[Said, ...]:
+def _latest_per_cluster(
+    new: Iterable[ResponseT], old: Iterable[ResponseT]
+) -> tuple[ResponseT, ...]:
     """Return each cluster's most recent response."""
     latest = {response.cluster: response for response in old}
     for response in new:
@@ -284,7 +288,9 @@ def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord
     if series.replaces and ("series", series.replaces) not in reader.context.seen:
         reader.add_errors({"replaces": "No earlier series in the file has this id."})
     reader.context.seen.add(("series", series.key))
-    required = () if "cadence" in reader.invalid else _REQUIRED_BY_CADENCE[series.cadence]
+    required = (
+        () if "cadence" in reader.invalid else _REQUIRED_BY_CADENCE[series.cadence]
+    )
     reader.add_errors(
         {name: "This is missing." for name in required if not reader.has(name)}
     )

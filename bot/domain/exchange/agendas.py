@@ -22,9 +22,9 @@ from bot.domain.meetings import AgendaItem, Decision
 # An item's 1-based position on its meeting's agenda.
 AGENDA_POSITION = IntegerField(1, 100_000)
 # Fields that older files do not have.
-_NEWER = ("state", "network")
+_NEWER_FIELDS = ("state", "network")
 # Fields of a stored item that an import never changes.
-_PRESERVED = (
+_PRESERVED_FIELDS = (
     "id",
     "version",
     "proposed_by",
@@ -71,7 +71,7 @@ def check_agenda_position(
 
 
 @validate_record.register
-def _from_point(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
+def _validate_item_ref(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
     if value.meeting:
         check_agenda_position(
             reader, value.point, reader.context.agenda_sizes.get(value.meeting, 0)
@@ -79,7 +79,7 @@ def _from_point(value: AgendaItemRef, reader: ObjectReader) -> AgendaItemRef:
     return value
 
 
-def filled_agenda(raw: Any, stored: Sequence[Json]) -> Any:
+def fill_agenda(raw: Any, stored: Sequence[Json]) -> Any:
     """Fill in fields missing from a file's agenda with those of the stored items."""
     if not isinstance(raw, list):
         return raw
@@ -88,18 +88,20 @@ def filled_agenda(raw: Any, stored: Sequence[Json]) -> Any:
         [_signature(item, position) for position, item in enumerate(stored, start=1)],
     )
     return [
-        item if index is None else item | _newer(stored[index], item)
+        item if index is None else item | _newer_fields(stored[index], item)
         for item, index in zip(raw, matches, strict=True)
     ]
 
 
-def _newer(stored: Json, item: Json) -> Json:
+def _newer_fields(stored: Json, item: Json) -> Json:
     return {
-        name: stored[name] for name in _NEWER if name in stored and name not in item
+        name: stored[name]
+        for name in _NEWER_FIELDS
+        if name in stored and name not in item
     }
 
 
-def completed_agenda(
+def merge_agenda(
     new: Sequence[AgendaItemRecord],
     stored: Sequence[AgendaItemRecord],
     decisions: Sequence[Decision],
@@ -114,7 +116,7 @@ def completed_agenda(
         [(item.title, item.position) for item in stored],
     )
     items = [
-        item if index is None else copy_fields(item, stored[index], *_PRESERVED)
+        item if index is None else copy_fields(item, stored[index], *_PRESERVED_FIELDS)
         for item, index in zip(new, matches, strict=True)
     ]
     decided_ids = {decision.agenda_item_id for decision in decisions}

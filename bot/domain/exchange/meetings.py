@@ -32,7 +32,7 @@ from bot.domain.exchange.agendas import (
     AGENDA_POSITION,
     AgendaItemRecord,
     check_agenda_position,
-    completed_agenda,
+    merge_agenda,
 )
 from bot.domain.exchange.rules import (
     SuccessorLookup,
@@ -61,9 +61,11 @@ from bot.domain.meetings.decisions import VoteChoice
 from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
 
 _RECORD_COUNT = IntegerField(0, 100_000)
-_PAST = len(MeetingStatus) - 2
-_STATUS = {status: min(rank, _PAST) for rank, status in enumerate(MeetingStatus)}
-_MINUTES = {status: rank for rank, status in enumerate(MinutesStatus)}
+_FINAL_RANK = len(MeetingStatus) - 2
+_STATUS_RANK = {
+    status: min(rank, _FINAL_RANK) for rank, status in enumerate(MeetingStatus)
+}
+_MINUTES_RANK = {status: rank for rank, status in enumerate(MinutesStatus)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,14 +176,16 @@ field_order(
 
 
 @validate_record.register
-def _decision(decision: DecisionRecord, reader: ObjectReader) -> DecisionRecord:
+def _validate_decision(
+    decision: DecisionRecord, reader: ObjectReader
+) -> DecisionRecord:
     if not reader.path:  # taken outside a meeting, so there is no agenda
         check_agenda_position(reader, decision.point, 0)
     return decision
 
 
 @validate_record.register
-def _attendance(attendance: Attendance, reader: ObjectReader) -> Attendance:
+def _validate_attendance(attendance: Attendance, reader: ObjectReader) -> Attendance:
     for first, second in combinations(("present", "apologies", "absent"), 2):
         for key in sorted(
             {*getattr(attendance, first)} & {*getattr(attendance, second)}
@@ -191,8 +195,8 @@ def _attendance(attendance: Attendance, reader: ObjectReader) -> Attendance:
 
 
 @validate_record.register
-def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
-    starts_at = _start(meeting, reader)
+def _validate_meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
+    starts_at = _utc_start(meeting, reader)
     reader.check_order(meeting, "began_at", "ended_at")
     item_count = len(meeting.agenda)
     for index, decision in enumerate(meeting.decisions):
@@ -224,7 +228,7 @@ def _meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRecord:
     )
 
 
-def _start(meeting: Meeting, reader: ObjectReader) -> datetime:
+def _utc_start(meeting: Meeting, reader: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
     local, zone = meeting.starts_local, meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
@@ -242,7 +246,7 @@ def _is_decided_here(new: Decision, old: Decision) -> bool:
 
 
 @merge_record.register
-def _completed_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
+def _merge_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
     ballots = merge_parts(new.ballots, old.ballots, "cluster")
     merged = replace(new, point=old.point, author=old.author, ballots=ballots)
     names = ("status", "votes", "quorum_met", "decided_on")
@@ -250,7 +254,7 @@ def _completed_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRec
 
 
 @merge_warnings.register
-def _kept_decision(
+def _decision_warnings(
     new: DecisionRecord, old: DecisionRecord, name: str
 ) -> Iterator[str]:
     if _is_decided_here(new, old):
@@ -266,8 +270,9 @@ def _is_behind(new: Meeting, old: Meeting) -> tuple[bool, bool]:
     """Whether the meeting, and its minutes, have advanced in Slack beyond the file."""
     is_from_slack = old.uid is not None or old.began_at is not None
     return (
-        is_from_slack and _STATUS[new.status] < _STATUS[old.status],
-        is_from_slack and _MINUTES[new.minutes_status] < _MINUTES[old.minutes_status],
+        is_from_slack and _STATUS_RANK[new.status] < _STATUS_RANK[old.status],
+        is_from_slack
+        and _MINUTES_RANK[new.minutes_status] < _MINUTES_RANK[old.minutes_status],
     )
 
 
@@ -281,7 +286,7 @@ def _minutes_agree(new: MeetingRecord, old: MeetingRecord) -> bool:
 
 
 @merge_record.register
-def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
+def _merge_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
     keeps_status, keeps_minutes = _is_behind(new, old)
     agree = _minutes_agree(new, old)
     minutes = (
@@ -295,7 +300,7 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         uid=old.uid or new.uid,
         sequence=max(new.sequence, old.sequence),
         occurs_on=old.occurs_on if old.series_id else new.occurs_on,
-        agenda=completed_agenda(new.agenda, old.agenda, old.decisions),
+        agenda=merge_agenda(new.agenda, old.agenda, old.decisions),
         notes=merge_parts(new.notes, old.notes, "position"),
         minutes=sorted_by(minutes, "revision"),
         answers=merge_parts(new.answers, old.answers, "name"),
@@ -305,7 +310,7 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
 
 
 @redirect_record.register
-def _followed_meeting(
+def _redirect_meeting(
     meeting: MeetingRecord, successor_of: SuccessorLookup
 ) -> MeetingRecord:
     if meeting.status in {MeetingStatus.HELD, MeetingStatus.CANCELLED}:
@@ -315,7 +320,9 @@ def _followed_meeting(
 
 
 @merge_warnings.register
-def _kept_meeting(new: MeetingRecord, old: MeetingRecord, name: str) -> Iterator[str]:
+def _meeting_warnings(
+    new: MeetingRecord, old: MeetingRecord, name: str
+) -> Iterator[str]:
     keeps_status, keeps_minutes = _is_behind(new, old)
     if keeps_status:
         yield status_kept_warning(name, old.status, new.status)

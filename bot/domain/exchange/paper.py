@@ -63,12 +63,12 @@ from bot.domain.whitepaper.sections import (
     CONTAINS_MARKER,
     REASON_LIMIT,
     TITLE_LIMIT,
-    first_state,
+    initial_state,
 )
 
 # Comments generated from an edited draft have the prefix "edit:". No other colon is
 # allowed: the keys of cluster positions contain database ids, which are not portable.
-_COMMENT = PatternText(rf"(edit:)?{KEY.pattern}", KEY.error)
+_COMMENT_KEY = PatternText(rf"(edit:)?{KEY.pattern}", KEY.error)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,7 +98,7 @@ class WindowRecord:
 class CommentRecord:
     """A comment, or a cluster's position, which has no ``key`` (one per period)."""
 
-    key: Annotated[str, _COMMENT, JsonKey("id"), DbColumn("nonce")] = ""
+    key: Annotated[str, _COMMENT_KEY, JsonKey("id"), DbColumn("nonce")] = ""
     section: Annotated[str, ReferenceField("section")]
     window: Annotated[str | None, ReferenceField("window")] = None
     kind: Annotated[CommentKind, EnumField(CommentKind)] = CommentKind.COMMENT
@@ -233,13 +233,13 @@ def _validate_section(section: SectionRecord, reader: ObjectReader) -> SectionRe
         elif is_newest and section.body is None:
             reader.add_error("body_md", "This is missing.")
     warn_unknown(reader, SectionRecord, section.title)
-    state = section.state if reader.has("state") else first_state(section.body)
+    state = section.state if reader.has("state") else initial_state(section.body)
     return replace(section, state=state, texts=sorted_by(section.texts, "revision"))
 
 
 @customise_export.register
 def _serialise_section(section: Section, data: Json) -> Json:
-    if section.state is first_state(section.body):
+    if section.state is initial_state(section.body):
         data.pop("state", None)
     return data
 
@@ -268,7 +268,7 @@ def _merge_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
     remaining = (section for section in old.sections if section.key not in imported)
     imported_comments = index_by(new.comments, "name")
     comments = [
-        _answered(imported_comments[key], comment)
+        _merge_comment(imported_comments[key], comment)
         if key in imported_comments
         else comment
         for key, comment in index_by(old.comments, "name").items()
@@ -285,7 +285,7 @@ def _merge_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
     )
 
 
-def _answered(new: CommentRecord, old: CommentRecord) -> CommentRecord:
+def _merge_comment(new: CommentRecord, old: CommentRecord) -> CommentRecord:
     if old.state is not CommentState.OPEN:
         return old
     return replace(old, state=new.state, answer=new.answer, answered_by=new.answered_by)
@@ -301,7 +301,7 @@ def _merge_section(new: SectionRecord, old: SectionRecord) -> SectionRecord:
     is_kept = _is_edited_since(new, old)
     body = old.body if new.body is None or is_kept else new.body
     state = new.state
-    if body == old.body and (is_kept or state is first_state(new.body)):
+    if body == old.body and (is_kept or state is initial_state(new.body)):
         state = old.state  # a file without a state leaves the stored one unchanged
     revision, texts = _merge_revisions(new, old, body)
     return replace(new, body=body, revision=revision, state=state, texts=texts)

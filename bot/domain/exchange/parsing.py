@@ -25,7 +25,7 @@ from bot.domain.common.schema import (
     json_keys,
     serialise,
 )
-from bot.domain.exchange.agendas import filled_agenda
+from bot.domain.exchange.agendas import fill_agenda
 from bot.domain.exchange.documents import (
     LISTS,
     NUMBERED,
@@ -43,7 +43,7 @@ from bot.domain.exchange.documents import (
 )
 from bot.domain.exchange.meetings import MeetingRecord
 from bot.domain.exchange.paper import PaperRecord
-from bot.domain.exchange.practices import MADE_HERE, PracticeRecord
+from bot.domain.exchange.practices import CREATED_IN_SLACK, PracticeRecord
 from bot.domain.exchange.registers import DUPLICATE, SUCCESSION
 from bot.domain.group.successions import Succession
 from bot.domain.practices import FORMATTABLE, PracticeContent
@@ -93,7 +93,7 @@ _REFERENCE_LISTS = {
     "person": PEOPLE,
     "cluster": ("clusters",),
 }
-_IN_PAPER = {
+_PAPER_REFERENCES = {
     "section": ("sections", "key"),
     "window": ("comment_windows", "id"),
     "comment": ("comments", "id"),
@@ -121,7 +121,7 @@ def read(
     elif not raw.keys() & PARTS.keys():
         top.add_error("", _NO_RECORDS)
     top.raw = _fill_omitted(_with_referenced_entries(_with_sources(top), group), group)
-    lists = {name: _records(top, name) for name in PARTS}
+    lists = {name: _record_readers(top, name) for name in PARTS}
     _index_identifiers(context, lists, group)
     entries = {
         name: tuple(
@@ -161,7 +161,10 @@ def _with_referenced_entries(raw: Json, group: ExchangeDocument) -> Json:
     for name in ("sources", "themes", "networks", "clusters"):
         entries, others = result.get(name) or [], referenced.get(name)
         if isinstance(entries, list) and isinstance(others, list):
-            existing = {*group.by_identity(name), *(_key(entry, "id") for entry in entries)}
+            existing = {
+                *group.by_identity(name),
+                *(_key(entry, "id") for entry in entries),
+            }
             new = [entry for entry in others if _key(entry, "id") not in existing]
             result |= {name: [*entries, *new]} if new else {}
     return result
@@ -179,7 +182,7 @@ def _with_sources(top: ObjectReader) -> Json:
     return top.raw | {"sources": [{"id": key, **reader.raw} for key, reader in readers]}
 
 
-def _records(top: ObjectReader, name: str) -> list[ObjectReader]:
+def _record_readers(top: ObjectReader, name: str) -> list[ObjectReader]:
     if name not in LISTS:
         return [*filter(None, [top.child(name)])]
     readers = []
@@ -232,7 +235,7 @@ def _fill_record(raw: Any, stored: Mapping[str, Any] | None, name: str) -> Any:
     if isinstance(raw.get(part), list):
         raw = raw | {part: _fill_records(raw[part], stored[part], part, by=by)}
     if name == _MEETINGS and "agenda" in raw:
-        raw = raw | {"agenda": filled_agenda(raw["agenda"], stored["agenda"])}
+        raw = raw | {"agenda": fill_agenda(raw["agenda"], stored["agenda"])}
     inherited = {
         field: value
         for field, value in stored.items()
@@ -250,7 +253,9 @@ def _index_identifiers(
     known = context.known
     for kind, name in NUMBERED.items():
         _assign_numbers(context, kind, lists[name], group)
-    context.agenda_sizes.update({m.number: len(m.agenda) for m in group.all(MeetingRecord)})
+    context.agenda_sizes.update(
+        {m.number: len(m.agenda) for m in group.all(MeetingRecord)}
+    )
     decisions = []
     for meeting in lists[_MEETINGS]:
         agenda = meeting.raw.get("agenda")
@@ -267,7 +272,9 @@ def _index_identifiers(
         for name in names:
             _report_duplicates(lists[name], seen)
             identifiers = filter(None, (reader.identifier for reader in lists[name]))
-            known[target] |= {key: key for key in (*group.by_identity(name), *identifiers)}
+            known[target] |= {
+                key: key for key in (*group.by_identity(name), *identifiers)
+            }
     known["party"] = known["person"] | known["cluster"]
     offers = duplicates(reader.identifier for reader in lists["offers"])
     context.seen.update((DUPLICATE, key) for key in offers)
@@ -278,7 +285,7 @@ def _index_identifiers(
             reader.add_error(
                 "id", "A person in this group already has this identifier."
             )
-    for target, (name, by) in _IN_PAPER.items():
+    for target, (name, by) in _PAPER_REFERENCES.items():
         keys = [
             item.raw.get(by) for paper in lists[PAPER] for item in paper.objects(name)
         ]
@@ -286,7 +293,7 @@ def _index_identifiers(
             keys += [s.key for s in getattr(stored_paper, f"{target}s") if s.key]
         known[target] = {key: key for key in keys if isinstance(key, str)}
     known[SUCCESSION] = {part.nonce: part for part in group.all(Succession)}
-    known[MADE_HERE] = {
+    known[CREATED_IN_SLACK] = {
         item.ref: item for item in group.all(PracticeRecord) if item.key is None
     }
 

@@ -47,12 +47,12 @@ _BY_PRIVACY = (
     Attribution.ANONYMOUS,
 )
 # A file that omits these fields does not clear them.
-_FILLED = (
+_KEPT_IF_OMITTED = (
     *("cluster_key", "author", "submitted_at", "accepted_at", "label", "is_ruling"),
     *("reason", "superseded_by", "unknown"),
 )
 # Practices created in Slack rather than imported have no identifier of their own.
-MADE_HERE = "made here"
+CREATED_IN_SLACK = "made here"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,7 +95,9 @@ field_order(
 
 
 @validate_record.register
-def _content(content: PracticeContent, reader: ObjectReader) -> PracticeContent:
+def _validate_content(
+    content: PracticeContent, reader: ObjectReader
+) -> PracticeContent:
     """Validate a practice's content by the same rules as the form."""
     content = tidy(content)
     is_lenient = reader.raw.get("status") in _MAY_BE_INCOMPLETE
@@ -107,13 +109,17 @@ def _content(content: PracticeContent, reader: ObjectReader) -> PracticeContent:
 
 
 @validate_record.register
-def _consent(consent: PublicationConsent, reader: ObjectReader) -> PublicationConsent:
+def _validate_consent(
+    consent: PublicationConsent, reader: ObjectReader
+) -> PublicationConsent:
     reject_unknown(reader, PublicationConsent)
     return consent
 
 
 @validate_record.register
-def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
+def _validate_practice(
+    practice: PracticeRecord, reader: ObjectReader
+) -> PracticeRecord:
     if practice.status is PracticeStatus.DRAFT:
         reader.add_errors({"status": "Drafts are private and cannot be imported."})
     licence = read_field(reader, "licence", ShortText(40), DEFAULT_LICENCE)
@@ -126,8 +132,8 @@ def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     warn_unknown(reader, PracticeRecord, name, "licence")
     if practice.accepted and (text := reader.child("accepted_text")):
         warn_unknown(text, PracticeContent, name)
-    stored = reader.context.known[MADE_HERE].get(reader.identifier)
-    if stored and _is_another(practice, stored):
+    stored = reader.context.known[CREATED_IN_SLACK].get(reader.identifier)
+    if stored and _is_different_practice(practice, stored):
         number = practice.number
         reason = (
             f"The number {number} is already used by another practice in this group."
@@ -136,14 +142,14 @@ def _practice(practice: PracticeRecord, reader: ObjectReader) -> PracticeRecord:
     return replace(practice, consent=consent, content=content)
 
 
-def _is_another(new: PracticeRecord, old: PracticeRecord) -> bool:
+def _is_different_practice(new: PracticeRecord, old: PracticeRecord) -> bool:
     if new.submitted_at != old.submitted_at:
         return True
     return None not in {new.author, old.author} and new.author != old.author
 
 
 @customise_export.register
-def _shown_practice(practice: Practice, json: Json) -> Json:
+def _serialise_practice(practice: Practice, json: Json) -> Json:
     consent = practice.consent
     # If omitted, the attribution defaults to that of the consent.
     expected = consent.attribution if consent else Attribution.ORGANISATION
@@ -158,7 +164,7 @@ def _keeps_status(new: PracticeRecord, old: PracticeRecord) -> bool:
 
 
 @merge_warnings.register
-def _kept_practice(
+def _practice_warnings(
     new: PracticeRecord, old: PracticeRecord, name: str
 ) -> Iterator[str]:
     if _keeps_status(new, old):
@@ -166,7 +172,7 @@ def _kept_practice(
 
 
 @merge_record.register
-def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
+def _merge_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
     is_kept = _keeps_status(new, old)
     status = old.status if is_kept else new.status
     accepted = old.accepted if is_kept else new.accepted
@@ -174,10 +180,14 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
         accepted = accepted or old.accepted
     # The later consent wins; on the same day, the more restrictive one does.
     consents = filter(None, (new.consent, old.consent))
-    consent = max(consents, key=lambda c: (_day(c), _restrictiveness(c)), default=None)
+    consent = max(
+        consents, key=lambda c: (_last_changed_on(c), _restrictiveness(c)), default=None
+    )
     merged = replace(new, status=status, consent=consent, accepted=accepted)
-    merged = fill_empty(merged, old, *_FILLED)
-    is_newer = consent and (not old.consent or _day(consent) > _day(old.consent))
+    merged = fill_empty(merged, old, *_KEPT_IF_OMITTED)
+    is_newer = consent and (
+        not old.consent or _last_changed_on(consent) > _last_changed_on(old.consent)
+    )
     return merged if is_newer else _keep_attribution(merged, old)
 
 
@@ -197,7 +207,7 @@ def _keep_attribution(record: PracticeRecord, old: PracticeRecord) -> PracticeRe
     return replace(record, content=content, accepted=accepted)
 
 
-def _day(consent: PublicationConsent) -> date:
+def _last_changed_on(consent: PublicationConsent) -> date:
     return max(consent.given_on, consent.withdrawn_on or consent.given_on)
 
 

@@ -30,13 +30,13 @@ from bot.domain.group.clusters import Cluster, Network, OrganisationStatus, Them
 from bot.domain.group.successions import Lineage, Succession, shape_problem
 from bot.domain.matching import Offer, OfferInput, OfferState, check_offer_input
 
-_PROFILE = (
+_PROFILE_FIELDS = (
     *("acronym", "city", "website", "members_as_of", "membership_criteria"),
     *("strategy_period", "strategy_url", "established", "members_research"),
     *("members_care", "members_public", "excellence_label", "staff_fte", "hubs"),
 )
 SUCCESSION, DUPLICATE = "succession", "twice"
-_DETAILS = ("acronym", "website", "next_step", "scope", "ended_on")
+_NETWORK_FIELDS = ("acronym", "website", "next_step", "scope", "ended_on")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,15 +117,17 @@ def _theme_warnings(new: Theme, old: Theme, _name: str) -> Iterator[str]:
 @validate_record.register
 def _validate_network(network: NetworkRecord, reader: ObjectReader) -> NetworkRecord:
     contact = network.last_contact_on
-    form = FormReader(_as_form_input(network, _DETAILS) | {"day": str(contact or "")})
+    form = FormReader(
+        _as_form_input(network, _NETWORK_FIELDS) | {"day": str(contact or "")}
+    )
     # Clear the website, because the form skips validation of unchanged values.
     parsed = read_form(form, replace(network, website=None))
     if contact:
         networks.read_contact(form, network, today=reader.context.today)
     if problem := form.problems.get("day"):
         reader.add_errors({"last_contact_on": problem})
-    reader.add_errors(_errors_for(form, _DETAILS))
-    return copy_fields(network, parsed, *_DETAILS)
+    reader.add_errors(_errors_for(form, _NETWORK_FIELDS))
+    return copy_fields(network, parsed, *_NETWORK_FIELDS)
 
 
 @merge_record.register
@@ -138,7 +140,9 @@ def _merge_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
 @validate_record.register
 def _validate_cluster(cluster: Cluster, reader: ObjectReader) -> Cluster:
     hubs = (f"{hub.city},{hub.nuts}" if hub.nuts else hub.city for hub in cluster.hubs)
-    form = FormReader(_as_form_input(cluster, _PROFILE) | {"hubs": "\n".join(hubs)})
+    form = FormReader(
+        _as_form_input(cluster, _PROFILE_FIELDS) | {"hubs": "\n".join(hubs)}
+    )
     base = replace(cluster, website=None, strategy_url=None)
     parsed = cluster_profiles.read_profile(
         form,
@@ -146,13 +150,13 @@ def _validate_cluster(cluster: Cluster, reader: ObjectReader) -> Cluster:
         networks=(),
         today=reader.context.today,
     )
-    reader.add_errors(_errors_for(form, _PROFILE))
+    reader.add_errors(_errors_for(form, _PROFILE_FIELDS))
     edition = cluster.nuts_version if cluster.nuts else None
     if edition and cluster.nuts:
         problem = cluster_profiles.check_nuts(cluster.nuts, cluster.country, edition)
         reader.add_errors({"nuts_version": problem} if problem else {})
     return copy_fields(
-        replace(cluster, nuts_version=edition or None), parsed, *_PROFILE
+        replace(cluster, nuts_version=edition or None), parsed, *_PROFILE_FIELDS
     )
 
 

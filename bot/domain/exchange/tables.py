@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from bot.domain.common.schema import Json
-from bot.domain.common.tables import cell, unguarded
+from bot.domain.common.tables import cell, remove_formula_guard
 from bot.domain.common.text import normalise_line
 from bot.domain.exchange.documents import LISTS, PAPER, as_part, records_in
 
@@ -29,7 +29,9 @@ _SEPARATORS = ",;\t"
 _ID_FIELDS = ("id", "key")
 # Numeric references, because not every Markdown parser accepts a backslash before each
 # of these.
-_SPECIAL = {ord(char): f"&#{ord(char)};" for char in "\\`*_{}[]<>()#+-=|~^$!:&@%"}
+_MARKDOWN_ESCAPES = {
+    ord(char): f"&#{ord(char)};" for char in "\\`*_{}[]<>()#+-=|~^$!:&@%"
+}
 
 
 def csv_files(file: Json) -> dict[str, str]:
@@ -50,7 +52,7 @@ def csv_files(file: Json) -> dict[str, str]:
     # Old section revisions are of no use in a spreadsheet.
     hidden["sections"] = frozenset({"revisions"})
     return {
-        f"{name}.csv": _csv(records, without=hidden.get(name, ()))
+        f"{name}.csv": _write_csv(records, without=hidden.get(name, ()))
         for name, records in sorted(tables.items())
     }
 
@@ -70,7 +72,7 @@ def _nested_records(owner: Json, part: str) -> list[Json]:
     return [{"who": key, "state": state} for state, keys in lists for key in keys]
 
 
-def _csv(records: list[Json], *, without: Collection[str]) -> str:
+def _write_csv(records: list[Json], *, without: Collection[str]) -> str:
     columns = dict.fromkeys(
         name for record in records for name in record if name not in without
     )
@@ -87,7 +89,7 @@ def table_name(file_name: str, text: str) -> str | None:
     """Identify an exported table by its file name and first column."""
     # Browsers name a second download "practices (1).csv".
     name = file_name.lower().removesuffix(".csv").partition(" ")[0]
-    first = next(iter(_rows(text)), [""])[0]
+    first = next(iter(_read_csv(text)), [""])[0]
     return (
         name
         if name in {*LISTS, *_NESTED_TABLES} and first == _first_column(name)
@@ -95,27 +97,27 @@ def table_name(file_name: str, text: str) -> str | None:
     )
 
 
-def read_sheet(name: str, text: str, stored: Json) -> Json:
+def read_table(name: str, text: str, stored: Json) -> Json:
     """Convert an edited table to a partial document; ``stored`` is the group's export.
 
     Unchanged cells keep their stored value, so the round trip is lossless. A changed
     cell is parsed as the same type as the rest of its column.
     """
-    header, *cells = _rows(text)
+    header, *cells = _read_csv(text)
     if name == "attendance":
-        return _attendance(stored, cells)
+        return _read_attendance(stored, cells)
     rows = [
         dict(zip(header, [*row, *[""] * len(header)], strict=False)) for row in cells
     ]
     if name in _NESTED_TABLES:
-        return _parts(name, stored, rows)
+        return _read_nested_table(name, stored, rows)
     existing = records_in(stored, name)
     by_id = {record["id"]: record for record in existing}
-    records = [_record(row, by_id.get(row["id"]), existing) for row in rows]
+    records = [_apply_row(row, by_id.get(row["id"]), existing) for row in rows]
     return {name: as_part(name, records)}
 
 
-def _rows(text: str) -> list[list[str]]:
+def _read_csv(text: str) -> list[list[str]]:
     first = text.partition("\n")[0].partition("\r")[0]
     separator = max(_SEPARATORS, key=first.count)
     rows = csv.reader(
@@ -124,7 +126,9 @@ def _rows(text: str) -> list[list[str]]:
     return [row for row in rows if any(text.strip() for text in row)]
 
 
-def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) -> Json:
+def _apply_row(
+    row: Mapping[str, str], old: Json | None, others: Sequence[Json]
+) -> Json:
     """Return a record with a row's changes applied."""
     record: Json = dict(old or {})
     for name, text in row.items():
@@ -132,15 +136,15 @@ def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) ->
         if name in _ID_FIELDS and text.strip():
             record[name] = text.strip()
         elif text.replace("\r\n", "\n") != cell(before):
-            record[name] = _value(
+            record[name] = _parse_cell(
                 text, [before, *(other.get(name) for other in others)]
             )
     return record
 
 
-def _value(text: str, column: Sequence[Any]) -> Any:
+def _parse_cell(text: str, column: Sequence[Any]) -> Any:
     """Parse a cell as the type of the other values in its column."""
-    text = unguarded(text)
+    text = remove_formula_guard(text)
     sample = next((item for item in column if item is not None), "")
     if not text.strip():
         return [] if isinstance(sample, list) else None
@@ -154,7 +158,7 @@ def _value(text: str, column: Sequence[Any]) -> Any:
         return text  # validation will report the expected type
 
 
-def _parts(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
+def _read_nested_table(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
     """Return the parents of a table's rows, each with its complete nested list."""
     (parent, part), owner = _NESTED_TABLES[table], _first_column(table)
     parents = records_in(stored, parent)
@@ -174,7 +178,7 @@ def _parts(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
     return {parent: as_part(parent, changed)} if changed else {}
 
 
-def _attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
+def _read_attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
     """Return updated attendance; meetings without rows are unchanged."""
     changed = []
     for meeting in stored.get("meetings") or ():
@@ -210,45 +214,45 @@ def _apply_rows(
             old = stored[index]
         if old is not None:
             remaining.remove(old)
-        yield _record(cells, old, others)
+        yield _apply_row(cells, old, others)
     yield from remaining
 
 
 def markdown(file: Json) -> str:
     """Return a Markdown list of practices, meetings, actions and recommendations."""
     parts = {
-        "Practices": _listed(file, "practices", "organisation", "country"),
-        "Meetings and decisions": _meetings(file),
-        "Action items": _listed(file, "action_items", "owner", "due"),
-        "Recommendations": _listed(file, "recommendations", "horizon"),
+        "Practices": _record_lines(file, "practices", "organisation", "country"),
+        "Meetings and decisions": _meeting_lines(file),
+        "Action items": _record_lines(file, "action_items", "owner", "due"),
+        "Recommendations": _record_lines(file, "recommendations", "horizon"),
     }
-    lines = [f"# {_plain((file.get('sig') or {}).get('name') or 'Group')}"]
+    lines = [f"# {_escape((file.get('sig') or {}).get('name') or 'Group')}"]
     for title, items in parts.items():
         lines += ["", f"## {title}", "", *([*items] or ["None yet."])]
     return "\n".join([*lines, ""])
 
 
-def _listed(file: Json, name: str, *fields: str) -> Iterator[str]:
+def _record_lines(file: Json, name: str, *fields: str) -> Iterator[str]:
     for record in records_in(file, name):
         facts = [record[field] for field in fields if record.get(field)]
         facts.append(str(record.get("status")).replace("_", " "))
-        title = _plain(str(record.get("title")))
-        yield f"- **{_plain(record['id'])}** {title}. {_plain(', '.join(facts))}"
+        title = _escape(str(record.get("title")))
+        yield f"- **{_escape(record['id'])}** {title}. {_escape(', '.join(facts))}"
 
 
-def _meetings(file: Json) -> Iterator[str]:
+def _meeting_lines(file: Json) -> Iterator[str]:
     for meeting in records_in(file, "meetings"):
-        when = _plain(f"{meeting['starts_local'].replace('T', ' ')} {meeting['tz']}")
-        title = _plain(meeting["title"])
-        yield f"- **{_plain(meeting['id'])}** {title}. {when}, {meeting['status']}"
-        yield from (f"    {_decision(d)}" for d in meeting["decisions"])
-    yield from map(_decision, records_in(file, "decisions"))
+        when = _escape(f"{meeting['starts_local'].replace('T', ' ')} {meeting['tz']}")
+        title = _escape(meeting["title"])
+        yield f"- **{_escape(meeting['id'])}** {title}. {when}, {meeting['status']}"
+        yield from (f"    {_decision_line(d)}" for d in meeting["decisions"])
+    yield from map(_decision_line, records_in(file, "decisions"))
 
 
-def _decision(decision: Json) -> str:
-    text, name = _plain(decision["text"]), _plain(decision["id"])
-    return f"- **{name}** {text} {_plain(decision['status'])}"
+def _decision_line(decision: Json) -> str:
+    text, name = _escape(decision["text"]), _escape(decision["id"])
+    return f"- **{name}** {text} {_escape(decision['status'])}"
 
 
-def _plain(text: str) -> str:
-    return normalise_line(text).translate(_SPECIAL)
+def _escape(text: str) -> str:
+    return normalise_line(text).translate(_MARKDOWN_ESCAPES)

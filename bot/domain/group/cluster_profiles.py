@@ -33,7 +33,7 @@ _INVALID_NUTS = (
     "This isn't a valid NUTS code. Please enter one such as DK03, or the region's name."
 )
 _UNKNOWN_NUTS = "NUTS code {} isn't in the {} edition."
-_CLOSE = 0.8
+_SIMILARITY_CUTOFF = 0.8
 
 
 def check_country(code: str | None) -> str | None:
@@ -48,7 +48,7 @@ def check_nuts(code: str, country: str | None, edition: str | None) -> str | Non
 
     If ``edition`` is None, any edition is accepted.
     """
-    if problem := _check_form(code, country):
+    if problem := _check_nuts_format(code, country):
         return problem
     if edition is not None and edition not in nuts.EDITIONS:
         return f"The supported NUTS editions are {' and '.join(nuts.EDITIONS)}."
@@ -61,7 +61,7 @@ def check_nuts(code: str, country: str | None, edition: str | None) -> str | Non
     return f"{_UNKNOWN_NUTS.format(code, edition)} It's in the {editions[0]} edition."
 
 
-def _check_form(code: str, country: str | None) -> str | None:
+def _check_nuts_format(code: str, country: str | None) -> str | None:
     if not nuts.FORM.fullmatch(code):
         return _INVALID_NUTS
     if country not in COUNTRIES:
@@ -80,23 +80,25 @@ def check_zone(name: str) -> str | None:
     """Return the error message for an invalid IANA time zone, or None."""
     if name in _zones():
         return None
-    similar = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
+    similar = get_close_matches(
+        _zone_key(name), _zones_by_key(), n=1, cutoff=_SIMILARITY_CUTOFF
+    )
     example = "Please enter one such as Europe/Brussels."
-    hint = f"Did you mean {_names()[similar[0]]}?" if similar else example
+    hint = f"Did you mean {_zones_by_key()[similar[0]]}?" if similar else example
     return f"I don't recognise this time zone. {hint}"
 
 
 def find_zone(text: str) -> str | None:
     """Return the time zone for a zone or city name, ignoring case."""
-    return _names().get(_folded(text))
+    return _zones_by_key().get(_zone_key(text))
 
 
-def _folded(text: str) -> str:
+def _zone_key(text: str) -> str:
     return "_".join(text.split()).casefold()
 
 
 @cache
-def _names() -> dict[str, str]:
+def _zones_by_key() -> dict[str, str]:
     cities = {zone.rpartition("/")[2].casefold(): zone for zone in sorted(_zones())}
     return cities | {zone.casefold(): zone for zone in _zones()}
 
@@ -109,30 +111,35 @@ def _zones() -> frozenset[str]:
     return frozenset(places | {"UTC"})
 
 
-COUNTS = ("members_companies", "members_research", "members_care", "members_public")
+COUNT_FIELDS = (
+    "members_companies",
+    "members_research",
+    "members_care",
+    "members_public",
+)
 # The fields in each step of the form.
-BASICS = (
+BASIC_FIELDS = (
     *("name", "name_original", "language", "acronym", "kind", "country", "nuts"),
     *("nuts_version", "city", "zone", "website", "scope"),
 )
-PROFILE = (
-    *("members_total", *COUNTS, "members_as_of", "staff_fte", "established"),
+PROFILE_FIELDS = (
+    *("members_total", *COUNT_FIELDS, "members_as_of", "staff_fte", "established"),
     *("networks", "s3_priorities", "membership_criteria", "strategy_period"),
     *("strategy_url", "excellence_label", "hubs"),
 )
 BLANK = Cluster(key="", name="", country="")
-_REGION_NAME = 100
-_PRIORITY = 150
+_REGION_LIMIT = 100
+_PRIORITY_LIMIT = 150
 _PERIOD_LIMIT = 30
-_HUB = 100
+_HUB_LIMIT = 100
 _PERIOD = re.compile(r"(\d{4})(?: ?[-–—] ?(\d{4}))?")  # noqa: RUF001 - dashes are typed
 _UNKNOWN_HUB_CODE = (
     "Line {}: there is no NUTS code {}. Please correct it, or enter the region's name."
 )
 # The European Cluster Collaboration Platform's criteria for registering a profile.
-_LEAST_STAFF = 0.5
-_LEAST_MEMBERS = 15
-_LEAST_KINDS = 2
+_MIN_STAFF = 0.5
+_MIN_MEMBERS = 15
+_MIN_MEMBER_TYPES = 2
 _STALE_YEARS = 2
 
 
@@ -157,12 +164,12 @@ class ClusterCard(RecordCard[Cluster]):
 
 def read_basics(form: FormReader, cluster: Cluster) -> Cluster:
     """Return the cluster updated from step 1 of the form."""
-    plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
+    plain = {*BASIC_FIELDS} - {"nuts", "nuts_version", "zone"}
     updated = read_form(form, cluster, *plain)
     if problem := check_country(form.raw("country")):
         form.add_error("country", problem)
-    updated = replace(updated, zone=_zone(form, cluster.zone))
-    return _with_region(form, updated, cluster)
+    updated = replace(updated, zone=_read_zone(form, cluster.zone))
+    return _read_region(form, updated, cluster)
 
 
 def read_profile(
@@ -173,38 +180,40 @@ def read_profile(
         "established": form.year("established", today=today),
         "members_as_of": form.partial_date("members_as_of", today=today),
         "s3_priorities": form.lines(
-            "s3_priorities", max_lines=MAX_PRIORITIES, limit=_PRIORITY
+            "s3_priorities", max_lines=MAX_PRIORITIES, limit=_PRIORITY_LIMIT
         ),
-        "strategy_period": _period(form),
-        "hubs": _hubs(form),
+        "strategy_period": _read_period(form),
+        "hubs": _read_hubs(form),
         "networks": form.choices("networks", {*networks, *cluster.networks}),
     }
-    updated = read_form(form, cluster, *({*PROFILE} - custom.keys()))
+    updated = read_form(form, cluster, *({*PROFILE_FIELDS} - custom.keys()))
     return replace(updated, **custom)
 
 
-def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
+def profile_tips(cluster: Cluster, today: date) -> tuple[str, ...]:
     """Return tips based on the cluster platform's criteria and the data entered."""
-    counts = [count for name in COUNTS if (count := getattr(cluster, name)) is not None]
+    counts = [
+        count for name in COUNT_FIELDS if (count := getattr(cluster, name)) is not None
+    ]
     total, staff = cluster.members_total, cluster.staff_fte
     checks = (
         (
-            staff is not None and staff < _LEAST_STAFF,
+            staff is not None and staff < _MIN_STAFF,
             (
                 "The European Cluster Collaboration Platform expects at least 0.5 "
                 "full-time staff."
             ),
         ),
         (
-            total is not None and total < _LEAST_MEMBERS,
+            total is not None and total < _MIN_MEMBERS,
             (
                 "The European Cluster Collaboration Platform expects at least "
-                f"{_LEAST_MEMBERS} committed members."
+                f"{_MIN_MEMBERS} committed members."
             ),
         ),
         (
-            len(counts) >= _LEAST_KINDS
-            and sum(count > 0 for count in counts) < _LEAST_KINDS,
+            len(counts) >= _MIN_MEMBER_TYPES
+            and sum(count > 0 for count in counts) < _MIN_MEMBER_TYPES,
             (
                 "The European Cluster Collaboration Platform expects at least two "
                 "types of member, such as companies and research organisations."
@@ -247,7 +256,7 @@ def size_note(count: int, minimum: int, maximum: int) -> str | None:
     return f"This group expects {minimum} to {maximum} clusters; {there}."
 
 
-def ordered(clusters: Collection[Cluster]) -> tuple[Cluster, ...]:
+def sort_clusters(clusters: Collection[Cluster]) -> tuple[Cluster, ...]:
     """Sort clusters by name, former ones last."""
     return tuple(sorted(clusters, key=lambda c: (is_former(c), c.name.casefold())))
 
@@ -257,8 +266,8 @@ def is_former(cluster: Cluster) -> bool:
     return cluster.status is not OrganisationStatus.ACTIVE
 
 
-def _zone(form: FormReader, current: str | None) -> str | None:
-    text = form.line("zone", _HUB)
+def _read_zone(form: FormReader, current: str | None) -> str | None:
+    text = form.line("zone", _HUB_LIMIT)
     if not text or text == current:
         return text
     zone = find_zone(text)
@@ -267,14 +276,14 @@ def _zone(form: FormReader, current: str | None) -> str | None:
     return zone
 
 
-def _with_region(form: FormReader, cluster: Cluster, stored: Cluster) -> Cluster:
+def _read_region(form: FormReader, cluster: Cluster, stored: Cluster) -> Cluster:
     """Read a region: its name, its NUTS code, or both ("DK03 Syddanmark")."""
-    text = form.line("nuts", _REGION_NAME + 10) or ""
+    text = form.line("nuts", _REGION_LIMIT + 10) or ""
     code, _, name = text.partition(" ")
     edition = form.choice("nuts_version", nuts.EDITIONS)
     code, name = (code.upper(), name) if _starts_with_code(text) else ("", text)
-    if len(name) > _REGION_NAME:
-        message = f"The region's name can have up to {_REGION_NAME} characters."
+    if len(name) > _REGION_LIMIT:
+        message = f"The region's name can have up to {_REGION_LIMIT} characters."
         form.add_error("nuts", message)
     if not code:
         return replace(cluster, nuts=None, nuts_name=name or None, nuts_version=None)
@@ -294,7 +303,7 @@ def _starts_with_code(region: str) -> bool:
     return nuts.is_code(first) and not (rest and first.isalpha() and first.istitle())
 
 
-def _period(form: FormReader) -> str | None:
+def _read_period(form: FormReader) -> str | None:
     text = form.line("strategy_period", _PERIOD_LIMIT)
     if not text:
         return None
@@ -305,9 +314,11 @@ def _period(form: FormReader) -> str | None:
     return f"{match[1]}-{match[2]}" if match[2] else match[1]
 
 
-def _hubs(form: FormReader) -> tuple[Hub, ...]:
+def _read_hubs(form: FormReader) -> tuple[Hub, ...]:
     hubs = []
-    for number, line in enumerate(form.lines("hubs", max_lines=MAX_HUBS, limit=_HUB), 1):
+    for number, line in enumerate(
+        form.lines("hubs", max_lines=MAX_HUBS, limit=_HUB_LIMIT), 1
+    ):
         city, _, region = (part.strip() for part in line.rpartition(","))
         if not (city and nuts.is_code(region)):
             # There is no table of region names, so a name stays part of the place.

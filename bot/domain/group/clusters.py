@@ -106,18 +106,20 @@ class Relation(LabelledEnum):
 
 MAX_PRIORITIES = 10
 MAX_HUBS = 30
-_STEP = "What happens next, and who is responsible. Leave blank if nothing is planned."
-_ENDED = "For a project that has finished. It will stay in the list."
-_REGION = "The region's name or NUTS code, for example South Denmark or DK03."
-_EDITION = "Leave blank to use the latest edition that includes the code."
-_ZONE = "For example Europe/Tallinn, or just Tallinn."
-_AS_OF = "A year, month or day: 2026, 2026-03 or 2026-03-15."
-_NETWORKS = "The networks it belongs to. You can add more with /sig networks."
-_HUBS = (
+_STEP_HINT = (
+    "What happens next, and who is responsible. Leave blank if nothing is planned."
+)
+_ENDED_HINT = "For a project that has finished. It will stay in the list."
+_REGION_HINT = "The region's name or NUTS code, for example South Denmark or DK03."
+_EDITION_HINT = "Leave blank to use the latest edition that includes the code."
+_ZONE_HINT = "For example Europe/Tallinn, or just Tallinn."
+_AS_OF_HINT = "A year, month or day: 2026, 2026-03 or 2026-03-15."
+_NETWORKS_HINT = "The networks it belongs to. You can add more with /sig networks."
+_HUBS_HINT = (
     f"One city per line, up to {MAX_HUBS}. You can add the region's name or NUTS "
     "code: Odense, South Denmark"
 )
-_THEME_STAYS = "If you rename a theme, its practices stay with it."
+_THEME_NAME_HINT = "If you rename a theme, its practices stay with it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -157,7 +159,7 @@ class Theme:
 
     id: int = 0
     slug: Annotated[str, KEY, JsonKey("id")]
-    label: Annotated[str, ShortText(75), FieldLabel("Name", _THEME_STAYS)]
+    label: Annotated[str, ShortText(75), FieldLabel("Name", _THEME_NAME_HINT)]
     position: int
     description: Annotated[str, LongText(500), FieldLabel("What does it cover?")] = ""
     merged_into: Annotated[str | None, ReferenceField("theme")] = None
@@ -185,13 +187,13 @@ class Network(RegisterRecord):
         str | None, EnumField(NetworkScope), FieldLabel("Geographic scope")
     ] = None
     website: Annotated[str | None, UrlField(), FieldLabel("Website")] = None
-    next_step: Annotated[str | None, ShortText(200), FieldLabel("Next step", _STEP)] = (
-        None
-    )
+    next_step: Annotated[
+        str | None, ShortText(200), FieldLabel("Next step", _STEP_HINT)
+    ] = None
     last_contact_on: Annotated[
         date | None, Day(), FieldLabel("Last contact", shown=True)
     ] = None
-    ended_on: Annotated[date | None, Day(), FieldLabel("End date", _ENDED)] = None
+    ended_on: Annotated[date | None, Day(), FieldLabel("End date", _ENDED_HINT)] = None
     source: Annotated[str | None, ReferenceField("source")] = None
     liaison_person_id: int | None = None
 
@@ -226,11 +228,11 @@ class Cluster:
     ] = "cluster_organisation"
     country: Annotated[str, Country(), FieldLabel("Country")]
     nuts: Annotated[
-        str | None, NUTS, FieldLabel("Region", _REGION), FormOptions(first=True)
+        str | None, NUTS, FieldLabel("Region", _REGION_HINT), FormOptions(first=True)
     ] = None
     nuts_name: Annotated[str | None, ShortText(100)] = None
     nuts_version: Annotated[
-        str | None, ShortText(), FieldLabel("NUTS edition", _EDITION)
+        str | None, ShortText(), FieldLabel("NUTS edition", _EDITION_HINT)
     ] = None
     scope: Annotated[
         str | None, SLUG, FieldLabel("Geographic scope", offers=ClusterScope)
@@ -248,7 +250,7 @@ class Cluster:
         FormOptions(first=True),
     ] = None
     zone: Annotated[
-        str | None, Zone(), JsonKey("tz"), FieldLabel("Time zone", _ZONE)
+        str | None, Zone(), JsonKey("tz"), FieldLabel("Time zone", _ZONE_HINT)
     ] = None
     s3_priorities: Annotated[
         tuple[str, ...],
@@ -261,7 +263,7 @@ class Cluster:
     networks: Annotated[
         tuple[str, ...],
         ReferenceList("network"),
-        FieldLabel("Networks", _NETWORKS),
+        FieldLabel("Networks", _NETWORKS_HINT),
         FormOptions(first=True),
     ] = ()
     status: Annotated[OrganisationStatus, EnumField(OrganisationStatus)] = (
@@ -289,7 +291,7 @@ class Cluster:
         int | None, IntegerField(), FieldLabel("Members: public bodies")
     ] = None
     members_as_of: Annotated[
-        str | None, ShortText(when=True), FieldLabel("Member counts as of", _AS_OF)
+        str | None, ShortText(when=True), FieldLabel("Member counts as of", _AS_OF_HINT)
     ] = None
     staff_fte: Annotated[
         float | None,
@@ -315,7 +317,7 @@ class Cluster:
     hubs: Annotated[
         tuple[Hub, ...],
         NestedRecords(Hub),
-        FieldLabel("Hub locations", _HUBS),
+        FieldLabel("Hub locations", _HUBS_HINT),
     ] = ()
     version: int = 1
 

@@ -21,7 +21,7 @@ PURPOSE_LIMIT = 200
 ORGANISATION_LIMIT = 150
 DEFAULT_DURATION = relativedelta(months=6)
 MAX_DURATION = relativedelta(months=24)
-WARNED_BEFORE = timedelta(days=7)
+WARNING_PERIOD = timedelta(days=7)
 _MORNING = time(9)
 MEETINGS_LIMIT = 200
 _NO_SPONSOR = "Please select the inviting cluster."
@@ -57,7 +57,7 @@ def latest_end(today: date) -> date:
     return today + MAX_DURATION
 
 
-def extended(expires_on: date, today: date) -> date:
+def extended_end(expires_on: date, today: date) -> date:
     """Return the end date extended by six months, capped at the maximum."""
     return min(max(expires_on, today) + DEFAULT_DURATION, latest_end(today))
 
@@ -103,7 +103,7 @@ def read_terms(
         purpose=purpose or "",
         expires_on=last_day,
         may_submit=form.raw("may_submit") == "yes",
-        meetings=_meetings(form),
+        meetings=_read_meetings(form),
     )
 
 
@@ -151,11 +151,11 @@ def expiry_recipients(
 def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     """Return when to warn, in UTC: the reader's morning, a week before expiry."""
     zone = person.zone or sig.zone
-    morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
+    morning = datetime.combine(expires_on - WARNING_PERIOD, _MORNING, ZoneInfo(zone))
     return sig.after_quiet_hours(morning, zone)
 
 
-def _meetings(form: FormReader) -> tuple[int, ...] | None:
+def _read_meetings(form: FormReader) -> tuple[int, ...] | None:
     """Parse meeting numbers such as "M-4, 7"; blank means all meetings."""
     text = form.line("meetings", MEETINGS_LIMIT)
     if not text:

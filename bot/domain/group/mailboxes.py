@@ -12,10 +12,10 @@ from bot.domain.group.members import Member
 
 # A link outlives its deadline so that its page can explain that the deadline has
 # passed.
-GRACE = timedelta(days=14)
+GRACE_PERIOD = timedelta(days=14)
 # People keep emails, so the unsubscribe link must work in old ones too.
 _UNSUBSCRIBE_LIFETIME = timedelta(days=180)
-_SIGNATURE = 32
+_SIGNATURE_LENGTH = 32
 
 
 class LinkPurpose(StrEnum):
@@ -50,7 +50,7 @@ class SignedLink(NamedTuple):
         """Return the signed URL token (HMAC-SHA-256, RFC 2104)."""
         payload = "-".join(map(str, self))
         signature = hmac.digest(secret.encode(), payload.encode(), "sha256").hex()
-        return f"{payload}-{signature[:_SIGNATURE]}"
+        return f"{payload}-{signature[:_SIGNATURE_LENGTH]}"
 
 
 def parse_token(token: str) -> SignedLink | None:
@@ -84,7 +84,7 @@ class Mailbox:
     def link(self, request: EmailRequest) -> str:
         """Return the signed token for responding to a request."""
         membership, expires = self.member.membership, request.until
-        expires += timedelta() if request.purpose is LinkPurpose.DATA else GRACE
+        expires += timedelta() if request.purpose is LinkPurpose.DATA else GRACE_PERIOD
         payload = (
             membership.sig_id,
             membership.person_id,

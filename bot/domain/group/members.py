@@ -19,7 +19,7 @@ LAST_CHAIR = (
     "A group needs at least one chair. Please appoint another one first with `/sig "
     "members change`."
 )
-_EXTERNALS_ARE_INVITED = "To add a guest, invite them with `/sig members invite`."
+_USE_INVITE = "To add a guest, invite them with `/sig members invite`."
 _NO_CLUSTER = "Please select the cluster that this person is an alternate for."
 
 
@@ -141,7 +141,7 @@ def can_represent_cluster(role: Role) -> bool:
     return role in REPRESENTATIVE_ROLES
 
 
-def is_asked_for_cluster(membership: Membership | None) -> bool:
+def needs_cluster(membership: Membership | None) -> bool:
     """Return whether someone joining must be asked for their cluster."""
     if membership is None:
         return True
@@ -158,7 +158,11 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
     candidates: dict[int, list[Member]] = {}
     for member in members:
         cluster = member.membership.cluster_id
-        if cluster and member.is_active and can_represent_cluster(member.membership.role):
+        if (
+            cluster
+            and member.is_active
+            and can_represent_cluster(member.membership.role)
+        ):
             candidates.setdefault(cluster, []).append(member)
     return {
         key: min(people, key=_precedence).person.id
@@ -208,12 +212,13 @@ def first_by_role(
     """Return the reachable people in the first set of roles that has any."""
     reachable = [m for m in members if m.is_in_slack]
     tiers = (
-        [m.person for m in reachable if m.membership.role in roles] for roles in role_sets
+        [m.person for m in reachable if m.membership.role in roles]
+        for roles in role_sets
     )
     return next(filter(None, tiers), [])
 
 
-def require_chair_left(members: Iterable[Member], person_id: int) -> None:
+def require_another_chair(members: Iterable[Member], person_id: int) -> None:
     """Check that the group would still have a chair without this person.
 
     Raises:
@@ -234,7 +239,7 @@ def with_role(
         InvalidInputError: With a message per invalid field.
     """
     if role is Role.EXTERNAL:
-        raise InvalidInputError({"role": _EXTERNALS_ARE_INVITED})
+        raise InvalidInputError({"role": _USE_INVITE})
     if is_outside:
         message = "People from other workspaces can only take part as guests."
         raise InvalidInputError({"role": message})
@@ -247,7 +252,7 @@ def with_role(
     return replace(base, cluster_id=cluster_id, version=membership.version)
 
 
-def read_proposed(form: FormReader) -> ProposedCluster:
+def read_proposed_cluster(form: FormReader) -> ProposedCluster:
     """Read a newcomer's cluster, recording any validation errors in ``form``."""
     name = form.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     country = form.choice("country", COUNTRIES, missing="Please select a country.")
@@ -256,25 +261,25 @@ def read_proposed(form: FormReader) -> ProposedCluster:
     )
 
 
-def same_cluster(name: str, clusters: Iterable[Cluster]) -> Cluster | None:
+def find_cluster(name: str, clusters: Iterable[Cluster]) -> Cluster | None:
     """Return the cluster with this name, ignoring case, accents and script."""
     by_name = [(alias, cluster) for cluster in clusters for alias in cluster.names]
     return names.same_as(name, by_name)
 
 
-def matching(clusters: Collection[Cluster], text: str) -> tuple[Cluster, ...]:
+def search_clusters(clusters: Collection[Cluster], text: str) -> tuple[Cluster, ...]:
     """Return the clusters whose name, acronym or country matches every word."""
     words = [key for word in text.split() if (key := names.keys(word))]
-    return tuple(c for c in clusters if all(_fits(c, key) for key in words))
+    return tuple(c for c in clusters if all(_matches_word(c, key) for key in words))
 
 
-def account_in(text: str) -> str | None:
+def mentioned_user(text: str) -> str | None:
     """Return the Slack user id of the first mention in a text."""
     match = MENTION.search(text)
     return match[1] if match else None
 
 
-def _fits(cluster: Cluster, word: frozenset[str]) -> bool:
+def _matches_word(cluster: Cluster, word: frozenset[str]) -> bool:
     labels = (*cluster.names, COUNTRIES.get(cluster.country, ""))
     keys = [key for name in labels for key in names.keys(name)]
     return any(part in key for part in word for key in keys)

@@ -31,26 +31,26 @@ DEFAULT_NAME = "Special interest group"
 QUIET_FROM = time(20)
 QUIET_UNTIL = time(7)
 QUORUM_PERCENT = 50
-_QUIET = TimeOfDay("Please select a time, for example 20:00.")
+_QUIET_TIME = TimeOfDay("Please select a time, for example 20:00.")
 SLACK_ID = PatternText(r"[A-Z0-9]{2,20}")
 # The size recommended for special interest groups; other sizes only trigger a note.
 USUAL_CLUSTERS = _LOW, _HIGH = 5, 10
-_NAME = "As it should appear in the white paper, for example Digitalisation SIG."
-_OBJECTIVES = (
+_NAME_HINT = "As it should appear in the white paper, for example Digitalisation SIG."
+_OBJECTIVES_HINT = (
     "A few sentences, used at the start of the white paper. Earlier versions are kept."
 )
-_LICENCE = "Authors agree to it when they share a practice."
-_ZONE = "Meetings keep the same local time in this zone, summer and winter."
-_USUAL = f"Most groups have {_LOW} to {_HIGH}, but any number is fine."
-_HOLIDAYS = (
+_LICENCE_HINT = "Authors agree to it when they share a practice."
+_ZONE_HINT = "Meetings keep the same local time in this zone, summer and winter."
+_SIZE_HINT = f"Most groups have {_LOW} to {_HIGH}, but any number is fine."
+_HOLIDAYS_HINT = (
     "Select your members' countries. I'll avoid their public holidays when scheduling "
     "meetings."
 )
-_MORNING = (
+_QUIET_HINT = (
     "In each person's time zone. Reminders are held until this time. To turn quiet "
     "hours off, set both times the same."
 )
-_QUORUM = (
+_QUORUM_HINT = (
     "The share of clusters that must attend for a decision to be valid. Each cluster "
     "has one vote, however many of its people attend."
 )
@@ -108,22 +108,24 @@ class Sig:
     """
 
     id: int = 0
-    name: Annotated[str, ShortText(150), FieldLabel("Group name", _NAME)] = DEFAULT_NAME
+    name: Annotated[str, ShortText(150), FieldLabel("Group name", _NAME_HINT)] = (
+        DEFAULT_NAME
+    )
     objectives: Annotated[
-        str, LongText(3000), FieldLabel("Objectives", _OBJECTIVES)
+        str, LongText(3000), FieldLabel("Objectives", _OBJECTIVES_HINT)
     ] = ""
     licence: Annotated[
-        str, ShortText(40), FieldLabel("White paper licence", _LICENCE)
+        str, ShortText(40), FieldLabel("White paper licence", _LICENCE_HINT)
     ] = DEFAULT_LICENCE
     zone: Annotated[
-        str, Zone(), JsonKey("tz"), FieldLabel("Group time zone", _ZONE)
+        str, Zone(), JsonKey("tz"), FieldLabel("Group time zone", _ZONE_HINT)
     ] = DEFAULT_ZONE
     language: Annotated[str, LANGUAGE, FieldLabel("White paper language")] = "en"
     min_clusters: Annotated[
         int, IntegerField(1, 1000), FieldLabel("Minimum number of clusters")
     ] = 5
     max_clusters: Annotated[
-        int, IntegerField(1, 1000), FieldLabel("Maximum number of clusters", _USUAL)
+        int, IntegerField(1, 1000), FieldLabel("Maximum number of clusters", _SIZE_HINT)
     ] = 10
     team_id: Annotated[str | None, SLACK_ID, JsonKey("slack_team_id")] = None
     channel_id: Annotated[str | None, SLACK_ID, JsonKey("slack_channel_id")] = None
@@ -131,14 +133,18 @@ class Sig:
     state: SigState = SigState.ACTIVE
     is_shared: bool = False
     holiday_countries: Annotated[
-        tuple[str, ...], TextList(), FieldLabel("Public holidays to avoid", _HOLIDAYS)
+        tuple[str, ...],
+        TextList(),
+        FieldLabel("Public holidays to avoid", _HOLIDAYS_HINT),
     ] = ()
-    quiet_from: Annotated[time, _QUIET, FieldLabel("Quiet hours start")] = QUIET_FROM
-    quiet_until: Annotated[time, _QUIET, FieldLabel("Quiet hours end", _MORNING)] = (
-        QUIET_UNTIL
+    quiet_from: Annotated[time, _QUIET_TIME, FieldLabel("Quiet hours start")] = (
+        QUIET_FROM
     )
+    quiet_until: Annotated[
+        time, _QUIET_TIME, FieldLabel("Quiet hours end", _QUIET_HINT)
+    ] = QUIET_UNTIL
     quorum_percent: Annotated[
-        int, IntegerField(1, 100), FieldLabel("Quorum (% of clusters)", _QUORUM)
+        int, IntegerField(1, 100), FieldLabel("Quorum (% of clusters)", _QUORUM_HINT)
     ] = QUORUM_PERCENT
     version: int = 1
 

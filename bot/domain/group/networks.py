@@ -10,7 +10,9 @@ from bot.domain.group.registers import RecordCard
 
 BLANK = Network(slug="", name="", kind="network", relation="liaison")
 CONTACT_INTERVAL = timedelta(days=90)
-_FUTURE = "That date is in the future. Please log the contact once it has happened."
+_FUTURE_CONTACT = (
+    "That date is in the future. Please log the contact once it has happened."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,7 +41,7 @@ def read_contact(form: FormReader, network: Network, *, today: date) -> Network:
     if day is None:
         return network
     if day > today:
-        form.add_error("day", _FUTURE)
+        form.add_error("day", _FUTURE_CONTACT)
     latest = max(day, network.last_contact_on or day)
     return replace(read_form(form, network, "next_step"), last_contact_on=latest)
 
@@ -57,7 +59,7 @@ def needs_contact(network: Network, today: date) -> bool:
     return last is None or today - last >= CONTACT_INTERVAL
 
 
-def ordered(networks: Collection[Network], today: date) -> tuple[Network, ...]:
+def sort_networks(networks: Collection[Network], today: date) -> tuple[Network, ...]:
     """Sort networks by how overdue a contact is, ended ones last."""
 
     def urgency(network: Network) -> tuple[bool, bool, date, str]:

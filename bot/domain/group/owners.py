@@ -52,8 +52,8 @@ _AFTER_OWNER = re.compile(
     re.IGNORECASE,
 )
 _UMLAUT = re.compile(r"(?<=[aou])e(?=.)")
-_MOST_WORDS = 12
-_MOST_OWNERS = 30
+_MAX_WORDS = 12
+_MAX_OWNERS = 30
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,7 +140,7 @@ class OwnerIndex:
         whole = self.resolve(text)
         if whole.is_known:
             return (whole,)
-        return tuple(self.resolve(name) for name in split_owners(text)[:_MOST_OWNERS])
+        return tuple(self.resolve(name) for name in split_owners(text)[:_MAX_OWNERS])
 
     def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
         """Resolve an attendee, falling back on their cluster if they are unknown."""
@@ -165,7 +165,7 @@ class OwnerIndex:
         head = line[:MAX_NAME]
         cuts = [match.span() for match in _AFTER_OWNER.finditer(head)]
         if line.startswith("@"):
-            words = list(re.finditer(r"\S+", head))[:_MOST_WORDS]
+            words = list(re.finditer(r"\S+", head))[:_MAX_WORDS]
             cuts += [(word.end(), word.end()) for word in words]
         splits = [
             (matches, line[start:].lstrip(" ,:"))
@@ -223,7 +223,10 @@ class OwnerIndex:
         self, members: Iterable[Member], clusters: Iterable[Cluster] = ()
     ) -> list[Owner]:
         people = [
-            Owner(person=m.person, cluster=self._clusters.get(m.membership.cluster_id or 0))
+            Owner(
+                person=m.person,
+                cluster=self._clusters.get(m.membership.cluster_id or 0),
+            )
             for m in members
         ]
         return people + [Owner(cluster=cluster) for cluster in clusters]

@@ -8,7 +8,7 @@ from bot.domain.common import names
 from bot.domain.common.errors import NotFoundError
 
 T = TypeVar("T")
-_MOST = 5
+_MAX_MATCHES_SHOWN = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,7 +60,7 @@ def find(kind: str, text: str, candidates: Collection[tuple[str, str, T]]) -> T:
         return records[matches[0]]
     see_list = f"See the full list with /sig {kind}s."
     if matches:
-        options = "; ".join(titles[key] for key in matches[:_MOST])
+        options = "; ".join(titles[key] for key in matches[:_MAX_MATCHES_SHOWN])
         raise NotFoundError(
             f"“{text}” matches several {kind}s: {options}. Please enter more of the "
             "name."

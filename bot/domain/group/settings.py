@@ -39,20 +39,20 @@ DECLARED = {field.attribute: field for field in declared_fields(Sig)}
 OBJECTIVES_LIMIT: int = DECLARED["objectives"].kind.limit
 LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has text for
 MAX_HOLIDAY_COUNTRIES = 30
-_SHOWN = 40
+_MAX_QUOTED = 40
 _NUMBER = re.compile(r"\d{1,6}", re.ASCII)
 _PRIVATE_CHANNEL = re.compile(r"[CG][A-Z0-9]{1,30}", re.ASCII)
 # Placeholder zones used by computers that have no location configured.
-_NO_PLACES = {"Factory", "localtime"}
+_PLACEHOLDER_ZONES = {"Factory", "localtime"}
 _REGIONS = ("Europe", "Atlantic", "Africa", "Asia", "America", "Australia", "Pacific")
 
 
 def form_values(sig: Sig) -> dict[str, str | tuple[str, ...]]:
     """Return a group's settings as form values."""
-    return {name: _typed(getattr(sig, name)) for name in FIELDS}
+    return {name: _form_value(getattr(sig, name)) for name in FIELDS}
 
 
-def _typed(value: Any) -> str | tuple[str, ...]:
+def _form_value(value: Any) -> str | tuple[str, ...]:
     if isinstance(value, time):
         return f"{value:%H:%M}"
     return value if isinstance(value, tuple) else "" if value is None else str(value)
@@ -70,7 +70,7 @@ def apply_settings(
     """
     form, current = FormReader(submitted), form_values(to)
     edited = [name for name in names if submitted.get(name, "") != current[name]]
-    values = {name: _read(form, name) for name in edited}
+    values = {name: _read_field(form, name) for name in edited}
     form.raise_errors()
     updated = replace(to, **values)
     if updated.min_clusters > updated.max_clusters and "max_clusters" in names:
@@ -88,7 +88,7 @@ def is_usual_size(minimum: int, maximum: int) -> bool:
 @cache
 def zones() -> frozenset[str]:
     """Return all IANA time zone names available on this system."""
-    return frozenset(available_timezones() - _NO_PLACES)
+    return frozenset(available_timezones() - _PLACEHOLDER_ZONES)
 
 
 def find_zones(text: str, *, limit: int = 100) -> tuple[str, ...]:
@@ -111,7 +111,7 @@ def _precedence(zone: str) -> tuple[int, str]:
     return (_REGIONS.index(region) if is_listed else len(_REGIONS)), zone
 
 
-def _read(form: FormReader, name: str) -> Any:
+def _read_field(form: FormReader, name: str) -> Any:
     """Read one field, recording any validation error in the form."""
     match DECLARED[name].kind if name in DECLARED else None:
         case ShortText(limit=limit) if name == "name":
@@ -119,11 +119,11 @@ def _read(form: FormReader, name: str) -> Any:
         case LongText(limit=limit):
             return form.text(name, limit) or ""
         case IntegerField(high=high):
-            return _number(form, name, high)
+            return _read_number(form, name, high)
         case TimeOfDay(says=message):
             return form.time_of_day(name, message)
         case TextList():
-            return _countries(form, name)
+            return _read_countries(form, name)
     if problem := _menu_error(name, form.raw(name)):
         form.add_error(name, problem)
     return form.raw(name) or None
@@ -137,7 +137,7 @@ def _menu_error(name: str, value: str) -> str:
         return "I don't recognise this language. Please choose one from the list."
     if name == "zone" and value not in zones():
         return (
-            f"I don't recognise the time zone {_cut(value)}. Type the name of a major "
+            f"I don't recognise the time zone {_truncate(value)}. Type the name of a major "
             "city in your country and choose it from the list, for example "
             "Europe/Brussels."
         )
@@ -146,7 +146,7 @@ def _menu_error(name: str, value: str) -> str:
     return ""
 
 
-def _number(form: FormReader, name: str, high: int) -> int:
+def _read_number(form: FormReader, name: str, high: int) -> int:
     unit = "%" if name == "quorum_percent" else ""
     text = form.raw(name).strip().removesuffix(unit).strip()
     number = int(text) if _NUMBER.fullmatch(text) else 0
@@ -155,7 +155,7 @@ def _number(form: FormReader, name: str, high: int) -> int:
     return number
 
 
-def _countries(form: FormReader, name: str) -> tuple[str, ...]:
+def _read_countries(form: FormReader, name: str) -> tuple[str, ...]:
     codes = tuple(dict.fromkeys(form.values.get(name) or ()))
     for code in codes:
         if code not in COUNTRIES:
@@ -173,14 +173,12 @@ def _unknown_country(code: str) -> str:
             f"Please use the ISO 3166 code {iso_code} for {COUNTRIES[iso_code]}, not "
             f"{code}."
         )
-    return (
-        f"I don't recognise the country {_cut(code)}. Please choose one from the list."
-    )
+    return f"I don't recognise the country {_truncate(code)}. Please choose one from the list."
 
 
-def _cut(value: str) -> str:
+def _truncate(value: str) -> str:
     text = normalise_line(value)
-    return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"
+    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED]}…"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,11 +23,11 @@ from bot.domain.group.clusters import Cluster, OrganisationStatus
 
 T = TypeVar("T")
 
-IMPORTED = (
+CANNOT_UNDO_IMPORTED = (
     "This change was imported from a file, so I don't know what it affected and can't "
     "undo it."
 )
-_SHOWN = 5
+_MAX_NAMES_SHOWN = 5
 
 
 class SuccessionKind(StrEnum):
@@ -174,7 +174,7 @@ class Lineage:
         remarks = [
             _REMARKS[step.kind].format(
                 year=step.effective_on.year,
-                names=_series([self.name(other) for other in step.successors]),
+                names=_join_names([self.name(other) for other in step.successors]),
             )
             for step in self._steps(key)
         ]
@@ -243,7 +243,7 @@ def transitive_closure(
     return visited
 
 
-def _series(names: list[str]) -> str:
+def _join_names(names: list[str]) -> str:
     *rest, last = names
     return f"{', '.join(rest)} and {last}" if rest else last
 
@@ -265,10 +265,10 @@ def shape_problem(
         return "A split must have several successors, and any other change exactly one."
     if kind is not SuccessionKind.MERGER and len(pairs) > 1:
         return "Only a merger can end several clusters."
-    return _circle_problem(frozenset(pairs), successors, lineage)
+    return _cycle_problem(frozenset(pairs), successors, lineage)
 
 
-def _circle_problem(
+def _cycle_problem(
     predecessors: frozenset[str], successors: frozenset[str], lineage: Lineage
 ) -> str:
     if same := predecessors & successors:
@@ -327,8 +327,8 @@ class Dependent:
         text = f"{self.count} {one if self.count == 1 else many}"
         if not self.names:
             return text
-        rest = ", …" if len(self.names) > _SHOWN else ""
-        return f"{text} ({', '.join(self.names[:_SHOWN])}{rest})"
+        rest = ", …" if len(self.names) > _MAX_NAMES_SHOWN else ""
+        return f"{text} ({', '.join(self.names[:_MAX_NAMES_SHOWN])}{rest})"
 
 
 def undo_obstacle(dependents: Sequence[Dependent]) -> str:

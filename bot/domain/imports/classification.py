@@ -7,7 +7,7 @@ from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.validation import LIMITS
 
 # Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
-NOTES, _MAYBE_NOTES = 0.5, 0.3
+NOTES_THRESHOLD, _MAYBE_NOTES_THRESHOLD = 0.5, 0.3
 
 
 _HEAD, _SAMPLE = 300, 3000
@@ -28,16 +28,16 @@ _PROJECT = re.compile(
 )
 
 
-def kind_of_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
+def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
     """Classify prose, or return None if its kind is unclear.
 
     ``notes`` scores its resemblance to meeting notes, from 0 to 1.
     """
-    if notes >= NOTES:
+    if notes >= NOTES_THRESHOLD:
         return ContentKind.NOTES
     if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
         return ContentKind.PAPER
-    if notes >= _MAYBE_NOTES or len(text) > LIMITS["description"]:
+    if notes >= _MAYBE_NOTES_THRESHOLD or len(text) > LIMITS["description"]:
         return None
     if LINK.fullmatch(text.strip()) or _PROJECT.search(text[:_SAMPLE]):
         return ContentKind.PRACTICE

@@ -5,7 +5,7 @@ from datetime import date, datetime, time, tzinfo
 
 from bot.domain.common.dates import cells, times, timezones
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.imports.spreadsheets.headings import folded
+from bot.domain.imports.spreadsheets.headings import fold
 from bot.domain.imports.spreadsheets.markup import label_and_link
 from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.domain.meetings.planning import MeetingFormat
@@ -14,17 +14,17 @@ _ONLINE = re.compile(
     r"\b(on ?line|en ligne|en linea|teams|zoom|webex|google meet|remote|hybrid\w*"
     r"|(visio|video|virtu)\w*)\b"
 )
-_NO_PLACE = re.compile(
+_NON_PLACE_WORDS = re.compile(
     r"\b(microsoft|ms|cisco|meeting|besprechung|reunion|call|conference|via|on|only"
     r"|link|to follow|join|click|here|to|the)\b"
 )
-_CALL = re.compile(
+_JOIN_URL = re.compile(
     r"https://[\w.-]{0,60}(teams\.(microsoft|live)\.com/(l/meetup-join|meet)/"
     r"|zoom\.us/[jw]/|meet\.google\.com/|webex\.com/)[^\s<>\"]+"
 )
 _URL = re.compile(r"\(?(https?://[^\s<>]*[^\s<>).,;])\)?")
-_ABOUT_TIMES = re.compile(r"\b(times?|timezone|\w*zeit\w*|heures?|horaires?)\b")
-_DAY, _DAWN = 24 * 60, 6
+_TIME_WORDS = re.compile(r"\b(times?|timezone|\w*zeit\w*|heures?|horaires?)\b")
+_MINUTES_PER_DAY, _DAWN_HOUR = 24 * 60, 6
 
 
 def read(row: RowReader, *, zone: str) -> dict[str, str]:
@@ -40,7 +40,7 @@ def read(row: RowReader, *, zone: str) -> dict[str, str]:
     end = times.read_times(row["end_time"] or row["end_day"]).hours or start.hours[1:]
     if not start.hours or (start.hours[0] == time() and end in {(), (time(),)}):
         raise InvalidInputError({"time": "Add a start time, such as 14:00."})
-    is_night = start.hours[0].hour < _DAWN and not (
+    is_night = start.hours[0].hour < _DAWN_HOUR and not (
         start.zone or "m" in row[source].lower()
     )
     if is_night or (source == "time" and start.rest):
@@ -82,7 +82,7 @@ def _zone(row: RowReader, source: str) -> tzinfo | None:
         )
     if row["zone"]:
         return zone
-    lines = (line for line in row.table.context if _ABOUT_TIMES.search(folded(line)))
+    lines = (line for line in row.table.context if _TIME_WORDS.search(fold(line)))
     texts = (row.table.heading(source), *lines)
     return next(filter(None, (timezones.zone_in(text[:200]) for text in texts)), None)
 
@@ -93,7 +93,9 @@ def _minutes(
     length = _duration(row)
     until = datetime.combine(last, end or start.time())
     total = int((until - start).total_seconds()) // 60
-    if end and last > start.date() and total < _DAY:  # it ends after midnight
+    if (
+        end and last > start.date() and total < _MINUTES_PER_DAY
+    ):  # it ends after midnight
         return length or total
     if last > start.date():
         row.warnings.append(
@@ -101,7 +103,9 @@ def _minutes(
         )
     between = times.minutes_between((start.time(), end)) if end else None
     if (end or row["end_time"]) and not between:
-        row.warnings.append("the end time isn't after the start time and will be ignored")
+        row.warnings.append(
+            "the end time isn't after the start time and will be ignored"
+        )
     if length and between and length != between:
         row.warn(
             "duration", "doesn't match the end time, so the end time will be ignored"
@@ -111,7 +115,7 @@ def _minutes(
 
 def _duration(row: RowReader) -> int | None:
     text = row["duration"]
-    if text.isdecimal() and "min" in folded(row.table.heading("duration")):
+    if text.isdecimal() and "min" in fold(row.table.heading("duration")):
         text += " min"
     length = times.parse_minutes(text)
     if text and not length:
@@ -122,11 +126,11 @@ def _duration(row: RowReader) -> int | None:
 def _venue(row: RowReader) -> dict[str, str]:
     """Return the format, location and join link, or nothing if the row has none."""
     place, link = row["place"], row.url("link")
-    if folded(place) in {"tbc", "tbd", "tba"}:
+    if fold(place) in {"tbc", "tbd", "tba"}:
         row.warn("place", "isn't a confirmed location")
         place = ""
     label, target = label_and_link(place)
-    if target and not (_ONLINE.search(folded(label)) or _CALL.match(target)):
+    if target and not (_ONLINE.search(fold(label)) or _JOIN_URL.match(target)):
         place = label if _is_physical(label) else place  # a map, not a call
         row.warnings += [f"the link on “{label}” will be ignored"] * (place == label)
     if (url_match := _URL.search(place)) and not link:
@@ -134,24 +138,26 @@ def _venue(row: RowReader) -> dict[str, str]:
     elif not link and (link := row.url("place")):
         place = ""
     if row["link"] and not row.url("link"):
-        is_hint = not place and _ONLINE.search(folded(row["link"]))
+        is_hint = not place and _ONLINE.search(fold(row["link"]))
         place = row["link"] if is_hint else place
         row.warn("link", "isn't a valid link")
     # Calendars export the join link inside the description.
-    matches = (_CALL.search(cell) for _, cell in row.row.others)
+    matches = (_JOIN_URL.search(cell) for _, cell in row.row.others)
     link = link or next((match[0] for match in matches if match), "")
     if not (place or link or row["link"]):
         return {}
     mode = (
         MeetingFormat.HYBRID
-        if link or _ONLINE.search(folded(place))
+        if link or _ONLINE.search(fold(place))
         else MeetingFormat.PLACE
     )
     mode = mode if _is_physical(place) else MeetingFormat.ONLINE
-    place = "" if folded(place) == "online" else place
+    place = "" if fold(place) == "online" else place
     return {"mode": mode.value, "place": place, "join_url": link}
 
 
 def _is_physical(place: str) -> bool:
-    words = folded(place)
-    return "hybrid" in words or bool(_NO_PLACE.sub("", _ONLINE.sub("", words)).strip())
+    words = fold(place)
+    return "hybrid" in words or bool(
+        _NON_PLACE_WORDS.sub("", _ONLINE.sub("", words)).strip()
+    )

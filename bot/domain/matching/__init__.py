@@ -33,7 +33,7 @@ from bot.domain.common.text import normalise
 
 MAX_TEXT = 300
 DEFAULT_MONTHS = 6
-MOST_MONTHS = 24
+MAX_MONTHS = 24
 
 
 class OfferKind(StrEnum):
@@ -135,7 +135,7 @@ def default_until(day: date) -> date:
 
 def latest_until(day: date) -> date:
     """Return the latest allowed expiry date."""
-    return day + relativedelta(months=MOST_MONTHS)
+    return day + relativedelta(months=MAX_MONTHS)
 
 
 def check_offer_input(
@@ -163,7 +163,7 @@ def check_offer_input(
         problems["until"] = "This date has passed. Please select today or a later date."
     elif until > latest_until(day):
         problems["until"] = (
-            f"The latest date is {latest_until(day):%d.%m.%Y}, {MOST_MONTHS} months "
+            f"The latest date is {latest_until(day):%d.%m.%Y}, {MAX_MONTHS} months "
             "from now. You can extend it later."
         )
     return problems

@@ -44,7 +44,7 @@ class OfferPair:
     score: int
 
 
-def holders(
+def current_successors(
     statuses: Mapping[int, OrganisationStatus], parts: Iterable[tuple[int, int]]
 ) -> ClusterSuccessors:
     """Return the current successors of each cluster.
@@ -71,7 +71,7 @@ def holders(
     }
 
 
-def held_by(cluster_id: int, successors: ClusterSuccessors) -> frozenset[int]:
+def successors_of(cluster_id: int, successors: ClusterSuccessors) -> frozenset[int]:
     """Return the clusters that currently represent this one."""
     return successors.get(cluster_id, frozenset({cluster_id}))
 
@@ -83,7 +83,8 @@ def is_same_party(first: Offer, second: Offer, successors: ClusterSuccessors) ->
     if first.person_id is not None and first.person_id == second.person_id:
         return True
     return bool(
-        held_by(first.cluster_id, successors) & held_by(second.cluster_id, successors)
+        successors_of(first.cluster_id, successors)
+        & successors_of(second.cluster_id, successors)
     )
 
 
@@ -94,7 +95,7 @@ def match_pair(
     if {first.kind, second.kind} != {OfferKind.NEED, OfferKind.OFFER}:
         return None
     need, offer = (first, second) if first.kind is OfferKind.NEED else (second, first)
-    if not all(_is_alive(offer, day, successors) for offer in (need, offer)):
+    if not all(_is_active(offer, day, successors) for offer in (need, offer)):
         return None
     if is_same_party(need, offer, successors):
         return None
@@ -105,11 +106,11 @@ def match_pair(
     return OfferPair(need=need, offer=offer, is_same_theme=is_same_theme, score=score)
 
 
-def pairs(
+def find_pairs(
     candidates: Iterable[Offer], *, day: date, successors: ClusterSuccessors
 ) -> tuple[OfferPair, ...]:
     """Return all matches: same theme first, then by similarity, then newest."""
-    active = [offer for offer in candidates if _is_alive(offer, day, successors)]
+    active = [offer for offer in candidates if _is_active(offer, day, successors)]
     needs = [offer for offer in active if offer.kind is OfferKind.NEED]
     offers = [offer for offer in active if offer.kind is OfferKind.OFFER]
     matches = (
@@ -128,17 +129,17 @@ def text_similarity(first: str, second: str) -> int:
     """
     from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
 
-    return round(fuzz.token_set_ratio(_words(first), _words(second)))
+    return round(fuzz.token_set_ratio(_keywords(first), _keywords(second)))
 
 
 @lru_cache(maxsize=2000)
-def _words(text: str) -> str:
+def _keywords(text: str) -> str:
     words = set(_WORD.findall(anyascii(text).casefold())) - _STOP_WORDS
     return " ".join(sorted(words))
 
 
-def _is_alive(offer: Offer, day: date, successors: ClusterSuccessors) -> bool:
-    return offer.is_open(day) and bool(held_by(offer.cluster_id, successors))
+def _is_active(offer: Offer, day: date, successors: ClusterSuccessors) -> bool:
+    return offer.is_open(day) and bool(successors_of(offer.cluster_id, successors))
 
 
 def _rank(pair: OfferPair) -> tuple[bool, int, int, int, int]:

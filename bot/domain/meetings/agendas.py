@@ -79,10 +79,10 @@ _TRANSITIONS: Mapping[AgendaState, set[AgendaState]] = {
     AgendaState.DEFERRED: {AgendaState.DONE, AgendaState.WITHDRAWN},
     AgendaState.WITHDRAWN: {AgendaState.ACCEPTED},
 }
-STATE_WORDS = {state: state.word for state in AgendaState}
+STATE_LABELS = {state: state.word for state in AgendaState}
 
 
-def split(text: str) -> tuple[str, str]:
+def split_reference(text: str) -> tuple[str, str]:
     """Split a command's arguments into a meeting reference and the rest.
 
     ``M-5 Licence of the paper`` names a meeting; ``5 minutes for news`` does not.
@@ -107,7 +107,7 @@ def presentation(practice: Practice, cluster: str | None) -> AgendaItem:
     )
 
 
-def read(form: FormReader, item: AgendaItem) -> AgendaItem:
+def parse_form(form: FormReader, item: AgendaItem) -> AgendaItem:
     """Apply a form's input to an agenda item, except for fields that need a lookup.
 
     Problems are recorded on the form.
@@ -192,7 +192,7 @@ def require_space(meeting: Meeting) -> None:
         raise InvalidInputError({"title": _FULL})
 
 
-def carried_over(item: AgendaItem, position: int) -> AgendaItem:
+def carry_over(item: AgendaItem, position: int) -> AgendaItem:
     """Return the copy of an item that continues in another meeting.
 
     An item that the chair deferred counts as accepted.
@@ -240,14 +240,14 @@ def position_of(items: Iterable[AgendaItem], item_id: int) -> int:
     return ids.index(item_id) + 1 if item_id in ids else 0
 
 
-def moved(
+def move_item(
     items: Sequence[AgendaItem], item_id: int, move: MoveDirection
 ) -> tuple[AgendaItem, ...]:
     """Move one item up or down by one place, stopping at either end."""
-    return placed(items, item_id, position_of(items, item_id) + move)
+    return move_to(items, item_id, position_of(items, item_id) + move)
 
 
-def placed(
+def move_to(
     items: Sequence[AgendaItem], item_id: int, place: int
 ) -> tuple[AgendaItem, ...]:
     """Move one item to a 1-based position and renumber all items without gaps."""

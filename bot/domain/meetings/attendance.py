@@ -17,7 +17,7 @@ from bot.domain.meetings.quorum import AttendanceForecast, QuorumCount
 
 MAX_GUESTS = 20
 GUEST_LIMIT = 120
-_BOTH = (
+_LISTED_TWICE = (
     "{} is listed both as present and under apologies. Please remove it from one list."
 )
 
@@ -57,12 +57,12 @@ class AttendanceSheet:
         return self.stored != AttendanceRecord()
 
 
-def of_meeting(meeting: Meeting) -> AttendanceRecord:
+def from_meeting(meeting: Meeting) -> AttendanceRecord:
     """Return a meeting's stored attendance."""
     return AttendanceRecord(attendance=meeting.attendance, guests=meeting.guests)
 
 
-def suggested(
+def suggest(
     expected: AttendanceForecast,
     *,
     clusters: Collection[str],
@@ -80,7 +80,7 @@ def suggested(
     return AttendanceRecord(attendance=attendance)
 
 
-def read(
+def parse_form(
     form: FormReader, *, clusters: Mapping[str, str], externals: Mapping[str, str]
 ) -> AttendanceRecord:
     """Parse the modal. Clusters in neither list are absent."""
@@ -88,7 +88,7 @@ def read(
     apologies = form.choices("apologies", clusters)
     for key in apologies:
         if key in present:
-            form.add_error("apologies", _BOTH.format(clusters.get(key, key)))
+            form.add_error("apologies", _LISTED_TWICE.format(clusters.get(key, key)))
     absent = [key for key in clusters if key not in {*present, *apologies}]
     return AttendanceRecord(
         attendance=Attendance(

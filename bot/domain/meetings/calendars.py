@@ -17,9 +17,9 @@ from bot.domain.meetings import AgendaState, Meeting
 # For meetings without a UID, from an import or an older release.
 _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")
 # A reserved domain, so no one can receive mail sent to it (RFC 6761, 6.4).
-_NOWHERE = "convenor.invalid"
+_RESERVED_DOMAIN = "convenor.invalid"
 # Sequence numbers count seconds from here, which fits in 32 bits until 2088.
-_FIRST_CHANGE = datetime(2020, 1, 1, tzinfo=UTC)
+_SEQUENCE_EPOCH = datetime(2020, 1, 1, tzinfo=UTC)
 _ADDRESS = re.compile(
     r"[A-Za-z0-9.!#$%&'*+/=?^_{|}~-]{1,64}@"
     r"(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
@@ -77,7 +77,7 @@ class Invitation:
         items = [item for item in meeting.agenda if item.state != AgendaState.PROPOSED]
         if meeting.version == 1 and not meeting.sequence and not items:
             return 0
-        seconds = int((self.changed_at - _FIRST_CHANGE).total_seconds())
+        seconds = int((self.changed_at - _SEQUENCE_EPOCH).total_seconds())
         return max(seconds, 0) + meeting.sequence + sum(item.version for item in items)
 
     @property
@@ -163,7 +163,7 @@ def organiser_of(sig: Sig, mail_from: str | None) -> str:
     A calendar address must be a URI (RFC 5545, 3.3.3) and mail clients only accept
     ``mailto:``, so the fallback uses a reserved domain.
     """
-    return mail_from or f"group-{sig.id}@{_NOWHERE}"
+    return mail_from or f"group-{sig.id}@{_RESERVED_DOMAIN}"
 
 
 def parse_email_address(text: str) -> str:

@@ -22,15 +22,15 @@ from bot.domain.meetings.quorum import QuorumCount
 
 MAX_TEXT = 2000
 MAX_VOTING_PERIOD = timedelta(days=92)
-_HOW = (
+_METHOD_HINT = (
     "A consensus or a chair's decision takes effect at once. A vote stays open until "
     "it's closed."
 )
-_LAST = (
+_DEADLINE_HINT = (
     "Only for a written procedure. Voting closes automatically at the end of that day."
 )
-_OLDER = "The number of an earlier decision, such as D-5."
-_DISSENT = "Anything that those who disagree want on record, in their own words."
+_SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
+_DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
 _NO_TEXT = "Enter the decision as a full sentence."
 
 
@@ -129,16 +129,22 @@ class DecisionProposal:
 
     text: Annotated[str, LongText(MAX_TEXT), FieldLabel("Decision")]
     kind: Annotated[
-        DecisionKind, records.EnumField(DecisionKind), FieldLabel("Method", _HOW)
+        DecisionKind,
+        records.EnumField(DecisionKind),
+        FieldLabel("Method", _METHOD_HINT),
     ]
-    ends_on: Annotated[date | None, Day(), FieldLabel("Voting deadline", _LAST)] = None
+    ends_on: Annotated[
+        date | None, Day(), FieldLabel("Voting deadline", _DEADLINE_HINT)
+    ] = None
     agenda_item_id: int | None = None
     supersedes: Annotated[
         int | None,
         ReferenceField(RecordKind.DECISION),
-        FieldLabel("Supersedes", _OLDER),
+        FieldLabel("Supersedes", _SUPERSEDES_HINT),
     ] = None
-    dissent: Annotated[str, LongText(MAX_TEXT), FieldLabel("Dissent", _DISSENT)] = ""
+    dissent: Annotated[
+        str, LongText(MAX_TEXT), FieldLabel("Dissent", _DISSENT_HINT)
+    ] = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -195,7 +201,7 @@ def tally(
     return VoteTally(in_favour=in_favour, against=against, abstain=abstain)
 
 
-def quorum_words(count: QuorumCount) -> str:
+def describe_quorum(count: QuorumCount) -> str:
     """Describe how many clusters count towards the quorum and how many are needed."""
     present = len(count.present)
     verb = "counts" if present == 1 else "count"
@@ -205,7 +211,7 @@ def quorum_words(count: QuorumCount) -> str:
     )
 
 
-def read_choices(
+def parse_votes(
     clusters_by_choice: Mapping[VoteChoice, Collection[str]],
 ) -> dict[str, VoteChoice]:
     """Return each cluster's vote from the modal for entering all votes.
@@ -243,7 +249,7 @@ def parse_superseded(text: str) -> int | None:
     raise InvalidInputError({"supersedes": message})
 
 
-def checked(
+def validate_proposal(
     proposal: DecisionProposal, *, now: datetime, zone: str
 ) -> DecisionProposal:
     """Validate a proposal and normalise its texts.
@@ -252,7 +258,7 @@ def checked(
         InvalidInputError: With one message per invalid field.
     """
     form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
-    text, dissent = _wording(form)
+    text, dissent = _parse_texts(form)
     last, today = proposal.ends_on, now.astimezone(ZoneInfo(zone)).date()
     if proposal.kind is not DecisionKind.WRITTEN:
         last = None  # only written procedures have a deadline
@@ -266,7 +272,7 @@ def checked(
     return replace(proposal, text=text, dissent=dissent, ends_on=last)
 
 
-def _wording(form: FormReader) -> tuple[str, str]:
+def _parse_texts(form: FormReader) -> tuple[str, str]:
     text = form.text("text", MAX_TEXT, missing=_NO_TEXT)
     return text or "", form.text("dissent", MAX_TEXT) or ""
 
@@ -322,7 +328,7 @@ def reword(decision: Decision, values: FormValues) -> Decision:
         InvalidInputError: The text is empty or too long.
     """
     form = FormReader(values)
-    text, dissent = _wording(form)
+    text, dissent = _parse_texts(form)
     form.raise_errors()
     return replace(decision, text=text, dissent=dissent)
 

@@ -28,7 +28,7 @@ CH061:LU CH062:UR CH063:SZ CH064:OW CH065:NW CH066:ZG CH07:TI
 UKC:ENG UKD:ENG UKE:ENG UKF:ENG UKG:ENG UKH:ENG UKI:ENG UKJ:ENG UKK:ENG UKL:WLS UKM:SCT
 UKN:NIR
 """
-_PARTS = {
+_SUBDIVISIONS = {
     nuts: f"{from_nuts_prefix(nuts)}-{part}"
     for nuts, _, part in (entry.partition(":") for entry in _NUTS.split())
 }
@@ -66,7 +66,7 @@ def places(
 ) -> tuple[str, ...]:
     """Return the countries and their subdivisions that contain the NUTS ``regions``."""
     codes = tuple(country_codes)
-    parts = {_part_of(region) for region in regions if region}
+    parts = {_subdivision_of(region) for region in regions if region}
     return (*codes, *sorted(part for part in parts if part and part[:2] in codes))
 
 
@@ -80,8 +80,8 @@ def on(day: date, place_codes: Collection[str]) -> tuple[Holiday, ...]:
         country, _, part = place.partition("-")
         if country not in countries() or country in holidays:
             continue
-        if name := _year(place, day.year).get(day):
-            region = _name(country, part) if part else ""
+        if name := _holidays_in_year(place, day.year).get(day):
+            region = _subdivision_name(country, part) if part else ""
             holidays[place] = Holiday(
                 day=day, country=country, name=name, region=region
             )
@@ -101,9 +101,9 @@ def next_working_day(day: date, place_codes: Collection[str]) -> date:
     return after
 
 
-def _part_of(nuts: str) -> str | None:
+def _subdivision_of(nuts: str) -> str | None:
     codes = (nuts[:length].upper() for length in range(len(nuts), 2, -1))
-    return next((_PARTS[code] for code in codes if code in _PARTS), None)
+    return next((_SUBDIVISIONS[code] for code in codes if code in _SUBDIVISIONS), None)
 
 
 def _library() -> ModuleType:
@@ -113,14 +113,14 @@ def _library() -> ModuleType:
 
 
 @lru_cache(maxsize=2048)
-def _year(place: str, year: int) -> Mapping[date, str]:
+def _holidays_in_year(place: str, year: int) -> Mapping[date, str]:
     country, _, part = place.partition("-")
     options = {"subdiv": part or None, "years": year, "language": "en_US"}
     return dict(_library().country_holidays(country, **options))
 
 
 @cache
-def _name(country: str, part: str) -> str:
+def _subdivision_name(country: str, part: str) -> str:
     """Return the longest of a subdivision's names."""
     names = _library().country_holidays(country).subdivisions_aliases.items()
     return max((name for name, code in names if code == part), key=len, default=part)

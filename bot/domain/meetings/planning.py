@@ -22,21 +22,21 @@ from bot.domain.meetings.recurrence import (
 )
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES, ReminderMeeting
 
-W = TypeVar("W", bound=LabelledEnum)
+EnumT = TypeVar("EnumT", bound=LabelledEnum)
 FormValues = dict[str, str | tuple[str, ...]]
 TITLE_LIMIT = 150
 PLACE_LIMIT = 200
 REASON_LIMIT = 300
 MAX_COUNTRIES = 30
 # Bounds for a meeting's duration in minutes, and for meetings created in advance.
-DURATION, AHEAD = (5, 24 * 60), (1, 12)
+DURATION_RANGE, AHEAD_RANGE = (5, 24 * 60), (1, 12)
 # The reminder lead times on offer, in minutes.
 _HOUR, _A_DAY = 60, 24 * 60
-REMINDERS = (
+LEAD_TIME_OPTIONS = (
     *(_A_DAY * days for days in (28, 21, 14, 10, 7, 5, 3, 2, 1)),
     *(3 * _HOUR, _HOUR, 30, 15, 5),
 )
-_FARTHEST = timedelta(days=365 * 10)
+_MAX_ADVANCE = timedelta(days=365 * 10)
 _NO_TIME = "Please select a time, such as 14:00."
 
 
@@ -157,8 +157,8 @@ def read_meeting(
     details = start_fields(moment) | {
         "title": title or "",
         "zone": zone,
-        "duration_minutes": _number(form, "duration", DURATION, message),
-        "mode": _chosen(form, "mode", MeetingFormat.ONLINE).value,
+        "duration_minutes": _number(form, "duration", DURATION_RANGE, message),
+        "mode": _enum_choice(form, "mode", MeetingFormat.ONLINE).value,
         "join_url": form.url("join_url", existing.join_url if existing else None) or "",
         "place": form.line("place", PLACE_LIMIT) or "",
     }
@@ -175,7 +175,7 @@ def read_meeting(
 def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
     """Parse a meeting and its recurrence, recording problems on ``form``."""
     schedule = read_meeting(form, now=now)
-    repeats = _chosen(form, "repeats", Repeats.ONCE)
+    repeats = _enum_choice(form, "repeats", Repeats.ONCE)
     if repeats is Repeats.ONCE:
         meeting = replace(schedule.meeting, note=read_reason(form) or None)
         return replace(schedule, meeting=meeting)
@@ -195,9 +195,9 @@ def read_schedule(form: FormReader, *, now: datetime) -> Schedule:
         local_time=form.time_of_day("time", _NO_TIME) or time(),
         skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
-        on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),
+        on_holiday=_enum_choice(form, "on_holiday", OnHoliday.SKIP),
         ahead=_number(
-            form, "ahead", AHEAD, "Enter a number from", default=DEFAULT_AHEAD
+            form, "ahead", AHEAD_RANGE, "Enter a number from", default=DEFAULT_AHEAD
         ),
         reminder_minutes=_reminders(form),
     )
@@ -241,7 +241,7 @@ def recurrence_form_values(series: Series) -> FormValues:
     }
 
 
-def _chosen(form: FormReader, name: str, default: W) -> W:
+def _enum_choice(form: FormReader, name: str, default: EnumT) -> EnumT:
     options = [*type(default)]
     value = form.choice(name, options)
     return next((option for option in options if option == value), default)
@@ -279,7 +279,7 @@ def _check_future(form: FormReader, moment: ZonedTime, *, now: datetime) -> None
             "later time."
         )
         form.add_error("day", message)
-    elif moment.starts_at > now + _FARTHEST:
+    elif moment.starts_at > now + _MAX_ADVANCE:
         message = f"Is {local.year} right? That's more than ten years away."
         form.add_error("day", message)
 
@@ -310,6 +310,6 @@ def _countries(form: FormReader) -> tuple[str, ...]:
 
 def _reminders(form: FormReader) -> tuple[int, ...] | None:
     """Parse the reminder lead times, returning None for the defaults."""
-    minutes = _numbers(form, "reminders", REMINDERS)
+    minutes = _numbers(form, "reminders", LEAD_TIME_OPTIONS)
     is_default = form.values.get("reminders") is None or minutes == DEFAULT_LEAD_TIMES
     return None if is_default else minutes

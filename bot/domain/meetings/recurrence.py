@@ -35,7 +35,7 @@ _DAYS_OF_WEEK = 7
 # How many meetings of a series are created in advance by default.
 DEFAULT_AHEAD = 3
 # The earliest reminder is four weeks before a meeting, in minutes.
-_LONGEST = 28 * 24 * 60
+_MAX_LEAD_TIME = 28 * 24 * 60
 
 
 class Cadence(StrEnum):
@@ -109,7 +109,7 @@ class Series:
     ahead: Annotated[int, IntegerField(1, 12)] = DEFAULT_AHEAD
     reminder_minutes: Annotated[
         tuple[int, ...] | None,
-        IntegerList(0, _LONGEST),
+        IntegerList(0, _MAX_LEAD_TIME),
         FormOptions("reminders", again=True),
     ] = None
     replaces_id: int | None = None

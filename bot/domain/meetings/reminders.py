@@ -22,7 +22,7 @@ DEFAULT_LEAD_TIMES = (14 * _DAY, 5 * _DAY, _DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
 # How long the Home tab flags missing minutes.
-ASKED_FOR = timedelta(days=60)
+MINUTES_FLAGGED_FOR = timedelta(days=60)
 # Delays of the two reminders after the request for notes, and of the final expiry.
 _NOTES_REMINDERS = (timedelta(days=3), timedelta(days=8))
 _NOTES_EXPIRE = timedelta(days=14)
@@ -119,7 +119,7 @@ def reminder_stage(minutes: int) -> ReminderStage:
     return ReminderStage.SOON if minutes >= _TWO_HOURS else ReminderStage.NOW
 
 
-def reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
+def plan_reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
     """Yield a meeting's reminders, earliest first.
 
     Each expires when the next is due, and the last when the meeting starts.

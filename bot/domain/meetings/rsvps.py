@@ -9,9 +9,9 @@ from bot.domain.meetings import Meeting, MeetingStatus, Rsvp
 from bot.domain.meetings.quorum import AttendanceForecast
 
 REPRESENTED_LIMIT = 120
-_WHO = "Select your substitute above, or enter their name."
-_ONE = "Select a person or enter a name, not both."
-_YOU = "That's you. If you're going yourself, select Attending instead."
+_NO_SUBSTITUTE = "Select your substitute above, or enter their name."
+_PERSON_AND_NAME = "Select a person or enter a name, not both."
+_SELF_AS_SUBSTITUTE = "That's you. If you're going yourself, select Attending instead."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,18 +85,20 @@ def parse_substitute(text: str, *, person: str | None, own_user_id: str | None) 
     """
     name = normalise_line(text)
     if person and name:
-        raise InvalidInputError({"represented_by": _ONE})
-    user_id = person or account_of(name)
+        raise InvalidInputError({"represented_by": _PERSON_AND_NAME})
+    user_id = person or substitute_user_id(name)
     if user_id is not None and user_id == own_user_id:
-        raise InvalidInputError({"person" if person else "represented_by": _YOU})
+        raise InvalidInputError(
+            {"person" if person else "represented_by": _SELF_AS_SUBSTITUTE}
+        )
     if user_id is not None:
         return f"<@{user_id}>"
-    if problem := length_error(name, REPRESENTED_LIMIT) if name else _WHO:
+    if problem := length_error(name, REPRESENTED_LIMIT) if name else _NO_SUBSTITUTE:
         raise InvalidInputError({"represented_by": problem})
     return name
 
 
-def account_of(represented_by: str) -> str | None:
+def substitute_user_id(represented_by: str) -> str | None:
     """Return the substitute's Slack user id, if a user was selected."""
     match = MENTION.fullmatch(represented_by)
     return match[1] if match else None

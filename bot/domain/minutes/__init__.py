@@ -9,7 +9,7 @@ from datetime import date, datetime
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.errors import InvalidTransitionError
-from bot.domain.common.form_input import tidy
+from bot.domain.common.form_input import clean_field
 from bot.domain.common.text import normalise
 from bot.domain.meetings import STARTED, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
@@ -233,7 +233,7 @@ def tidy_note(text: str) -> str:
     Raises:
         InvalidInputError: It is empty or too long.
     """
-    return tidy("text", text, MAX_NOTE, empty="Please enter a note.")
+    return clean_field("text", text, MAX_NOTE, empty="Please enter a note.")
 
 
 def tidy_body(body: str) -> str:
@@ -242,10 +242,12 @@ def tidy_body(body: str) -> str:
     Raises:
         InvalidInputError: It is empty or too long.
     """
-    return tidy("file", spaced(body), MAX_BODY, empty="The minutes can't be empty.")
+    return clean_field(
+        "file", normalise_spacing(body), MAX_BODY, empty="The minutes can't be empty."
+    )
 
 
-def spaced(body: str) -> str:
+def normalise_spacing(body: str) -> str:
     """Normalise a text of any length to one blank line between paragraphs."""
     return _BLANKS.sub(_PARAGRAPH, normalise(body))
 
@@ -323,7 +325,7 @@ def require_held(meeting: Meeting) -> None:
         )
 
 
-def drafted(meeting: Meeting) -> MinutesStatus:
+def status_after_edit(meeting: Meeting) -> MinutesStatus:
     """Return the status of the minutes after an edit.
 
     Raises:
@@ -334,7 +336,7 @@ def drafted(meeting: Meeting) -> MinutesStatus:
     return MinutesStatus.DRAFT if is_first else meeting.minutes_status
 
 
-def circulated(meeting: Meeting) -> MinutesStatus:
+def status_after_circulation(meeting: Meeting) -> MinutesStatus:
     """Return the status of the minutes after circulating them.
 
     Raises:
@@ -345,7 +347,7 @@ def circulated(meeting: Meeting) -> MinutesStatus:
     return MinutesStatus.CIRCULATED
 
 
-def approved(meeting: Meeting) -> MinutesStatus:
+def status_after_approval(meeting: Meeting) -> MinutesStatus:
     """Return the status of the minutes after approval.
 
     Raises:

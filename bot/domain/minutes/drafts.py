@@ -15,7 +15,7 @@ from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 MAX_NOTES = 450_000
 MAX_DECISION = 2000
 # Notes are often dated the day they were written up.
-_NEAR = timedelta(days=3)
+_DATE_TOLERANCE = timedelta(days=3)
 
 
 class NotesItemKind(StrEnum):
@@ -134,7 +134,7 @@ class ImportedNotes:
     is_attendance_only: bool = False
 
 
-def meeting_for(
+def match_meeting(
     parsed: ParsedNotes, past: Sequence[Meeting], *, today: date
 ) -> Meeting | None:
     """Return the meeting that notes belong to; None if there was none on their date.
@@ -146,7 +146,7 @@ def meeting_for(
     day = parsed.held_on
     if day is None or day > today:
         return next(iter(past), None)
-    near = [m for m in past if abs(m.starts_local.date() - day) <= _NEAR]
+    near = [m for m in past if abs(m.starts_local.date() - day) <= _DATE_TOLERANCE]
     return min(near, key=lambda m: abs(m.starts_local.date() - day), default=None)
 
 
@@ -196,14 +196,14 @@ def link_actions(
                 )
             ]
             unlinked = [index for index in indexes if not linked[index].numbers]
-            groups = _grouped(candidates, cluster_of, meeting) if unlinked else {}
+            groups = _group_copies(candidates, cluster_of, meeting) if unlinked else {}
             matches = match_existing([items[index].text for index in unlinked], groups)
             for index, numbers in zip(unlinked, matches, strict=True):
                 linked[index] = replace(items[index], numbers=numbers or ())
     return linked
 
 
-def reviewed(
+def apply_review(
     items: Iterable[NotesItem], stored: Iterable[ActionItem]
 ) -> Iterator[NotesItem]:
     """Yield linked actions as the preview offers them.
@@ -223,7 +223,7 @@ def reviewed(
             yield item
 
 
-def dropped(
+def propose_cancellations(
     items: Iterable[NotesItem], stored: Iterable[ActionItem]
 ) -> Iterator[NotesItem]:
     """Yield an unticked offer to cancel each open action that the notes leave out."""
@@ -255,7 +255,7 @@ def _is_owned(
     )
 
 
-def _grouped(
+def _group_copies(
     actions: Iterable[ActionItem], cluster_of: Mapping[str, str], meeting: int | None
 ) -> dict[tuple[int, ...], str]:
     """Map action numbers to titles, treating per-cluster copies as one action.

@@ -22,7 +22,7 @@ from bot.domain.whitepaper import SectionState
 
 T = TypeVar("T")
 # How long before a meeting Home warns of a missing quorum, while there is time to act.
-QUORUM_WATCHED = timedelta(days=7)
+QUORUM_WARNING = timedelta(days=7)
 
 
 class HomeList(StrEnum):
@@ -39,7 +39,7 @@ class HomeList(StrEnum):
 
 # Home may have at most 100 blocks in all, and an action takes two
 # (https://docs.slack.dev/surfaces/app-home).
-SIZES: Mapping[HomeList, int] = {
+PAGE_SIZES: Mapping[HomeList, int] = {
     HomeList.ACTIONS: 10,
     HomeList.PRACTICES: 10,
     HomeList.REVIEWS: 5,
@@ -61,7 +61,7 @@ class HomePage(Generic[T]):
 
     @property
     def size(self) -> int:
-        return SIZES[self.part]
+        return PAGE_SIZES[self.part]
 
     @property
     def previous_offset(self) -> int | None:
@@ -77,7 +77,7 @@ class HomePage(Generic[T]):
 
 def page_start(part: HomeList, offset: int, total: int) -> int:
     """Return the start of the page at ``offset``, or of the last if it is too high."""
-    size = SIZES[part]
+    size = PAGE_SIZES[part]
     last = max(0, total - 1) // size * size
     return min(max(0, offset) // size * size, last)
 
@@ -142,7 +142,7 @@ class NextMeeting:
             or self.meeting.starts_at <= now
         ):
             return False
-        is_near = self.meeting.starts_at - now <= QUORUM_WATCHED
+        is_near = self.meeting.starts_at - now <= QUORUM_WARNING
         is_missing = is_near and not self.forecast.is_met
         return is_missing or not self.forecast.is_possible
 

@@ -125,7 +125,7 @@ class ReportData:
     heirs: Mapping[int, Collection[int]]
 
 
-def read_year(text: str, today: date) -> int:
+def parse_year(text: str, today: date) -> int:
     """Parse a year, defaulting to the current one.
 
     Raises:
@@ -149,7 +149,7 @@ def read_year(text: str, today: date) -> int:
     return year
 
 
-def count_year(records: ReportData, year: int, *, today: date) -> YearReport:
+def build_report(records: ReportData, year: int, *, today: date) -> YearReport:
     """Compute a year's figures per cluster, for others, and in total."""
     zone = ZoneInfo(records.zone)
     held = {

@@ -16,11 +16,11 @@ from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.practices.models import IN_REVIEW, REMOVED, PracticeStatus
 from bot.domain.whitepaper import Gap
 
-QUIET_AFTER = timedelta(days=90)
+CONTACT_INTERVAL = timedelta(days=90)
 DELIVERY_WINDOW = timedelta(days=30)
 _ENDS_SOON = relativedelta(months=1)
 _NO_CONTRIBUTION = {PracticeStatus.DRAFT, *REMOVED}
-_COMING = {*UPCOMING, MeetingStatus.IN_PROGRESS}
+_NOT_OVER = {*UPCOMING, MeetingStatus.IN_PROGRESS}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -156,11 +156,11 @@ _ORDER = (
 
 def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
     """Return the meeting in progress, or else the next one."""
-    upcoming = (m for m in meetings if m.status in _COMING and m.ends_at > now)
+    upcoming = (m for m in meetings if m.status in _NOT_OVER and m.ends_at > now)
     return min(upcoming, key=lambda m: (m.starts_at, m.number), default=None)
 
 
-def active(clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+def active_clusters(clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
     """Return the active clusters, sorted by name."""
     current = (c for c in clusters if c.status is OrganisationStatus.ACTIVE)
     return tuple(sorted(current, key=lambda c: (c.name.casefold(), c.id)))
@@ -180,7 +180,7 @@ def without_contributions(
     contributed = (p for p in practices if p.status not in _NO_CONTRIBUTION)
     contributors = {p.cluster_id for p in contributed if p.cluster_id is not None}
     credited = transitive_closure(contributors, lambda key: heirs.get(key, ()))
-    return tuple(c for c in active(clusters) if c.id not in credited)
+    return tuple(c for c in active_clusters(clusters) if c.id not in credited)
 
 
 def active_networks(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
@@ -193,7 +193,7 @@ def due_for_contact(networks: Iterable[Network], today: date) -> tuple[Network, 
     overdue = (
         network
         for network in active_networks(networks, today)
-        if (network.last_contact_on or date.min) < today - QUIET_AFTER
+        if (network.last_contact_on or date.min) < today - CONTACT_INTERVAL
     )
     return tuple(sorted(overdue, key=lambda n: n.last_contact_on or date.min))
 

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.form_input import ADDRESS_LIMIT, FormReader, FormValues
+from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
 from bot.domain.common.zones import place_of
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings.holidays import next_working_day
@@ -21,17 +21,19 @@ TITLE_LIMIT = 120
 DURATIONS = (15, 30, 45, 60, 75, 90, 120, 150, 180, 240, 300, 360, 420, 480)
 MIN_SLOTS = 2
 MAX_SLOTS = 10
-_FURTHEST = timedelta(days=366)
+_MAX_ADVANCE = timedelta(days=366)
 _CHOOSE = "Please select an option."
 _PAST = "That time has passed. Select a later one."
-_HALF = "Select both a date and a time, or leave both empty."
-_FEW = "A poll needs at least two times. Add another here, or select Suggest times."
+_INCOMPLETE_SLOT = "Select both a date and a time, or leave both empty."
+_TOO_FEW_SLOTS = (
+    "A poll needs at least two times. Add another here, or select Suggest times."
+)
 _AFTER_SLOTS = "The deadline must be before the first proposed time ({})."
 DEFAULT_MINUTES = 60
-_SHOWN = 4
-_MORE = 3
+_INITIAL_SLOTS = 4
+_ADDED_SLOTS = 3
 _DAYS_TO_ANSWER = 7
-_CLOSES = "17:00"
+_DEFAULT_DEADLINE_TIME = "17:00"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,7 +45,7 @@ class PollDraft:
     """
 
     values: FormValues
-    slot_count: int = _SHOWN
+    slot_count: int = _INITIAL_SLOTS
     generation: int = 0
     zones: Mapping[str, int] = field(default_factory=dict)
 
@@ -62,7 +64,9 @@ class PollDraft:
     def empty_slots(self) -> list[int]:
         """The numbers of the slots that are still empty."""
         filled = _filled_slots(FormReader(self.values))
-        return [number for number in range(1, self.slot_count + 1) if number not in filled]
+        return [
+            number for number in range(1, self.slot_count + 1) if number not in filled
+        ]
 
     def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
         """Return the local and UTC time of a date and a time field, if both are set."""
@@ -75,7 +79,7 @@ class PollDraft:
         return filter(None, (self.moment(f"day_{n}", f"time_{n}") for n in numbers))
 
 
-def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> PollDraft:
+def new_draft(zone: str, *, zones: Mapping[str, int], now: datetime) -> PollDraft:
     """Return a new draft: one hour, online, with a week to vote."""
     today = now.astimezone(ZoneInfo(zone)).date()
     day = next_working_day(today + timedelta(days=_DAYS_TO_ANSWER - 1), ())
@@ -84,7 +88,7 @@ def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> PollDraft:
         "mode": "online",
         "zone": zone,
         "deadline_day": day.isoformat(),
-        "deadline_time": _CLOSES,
+        "deadline_time": _DEFAULT_DEADLINE_TIME,
     }
     return PollDraft(values=values, zones=zones)
 
@@ -101,9 +105,9 @@ def form_values(poll: Poll) -> dict[str, str]:
     }
 
 
-def with_more(draft: PollDraft) -> PollDraft:
+def with_more_slots(draft: PollDraft) -> PollDraft:
     """Add fields for more slots, up to the maximum."""
-    count = draft.slot_count + _MORE if draft.slot_count else _SHOWN
+    count = draft.slot_count + _ADDED_SLOTS if draft.slot_count else _INITIAL_SLOTS
     return replace(draft, slot_count=min(count, MAX_SLOTS))
 
 
@@ -114,7 +118,7 @@ def with_suggestions(
 
     Suggestions start the day after the deadline. ``zone`` is the fallback time zone.
     """
-    draft = draft if draft.empty_slots else with_more(draft)
+    draft = draft if draft.empty_slots else with_more_slots(draft)
     empty, entered = draft.empty_slots, dict(draft.times())
     poll_zone = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
@@ -148,7 +152,7 @@ def read_poll(values: FormValues, *, now: datetime) -> Poll:
     )
     mode = form.choice("mode", [*MeetingFormat], missing=_CHOOSE)
     link = form.url("join_url", None)
-    place = form.line("place", ADDRESS_LIMIT)
+    place = form.line("place", URL_LIMIT)
     zone = _zone(form)
     slots = _slots(form, zone, now) if zone else ()
     deadline = _deadline(form, zone, now, slots=slots) if zone else None
@@ -260,13 +264,13 @@ def _slots(form: FormReader, zone: str, now: datetime) -> tuple[Slot, ...]:
         local, moment = parsed
         if moment <= now:
             form.add_error(day, _PAST)
-        elif moment > now + _FURTHEST:
+        elif moment > now + _MAX_ADVANCE:
             form.add_error(day, "That's more than a year away.")
         elif local in seen:
             form.add_error(day, "This time is already in the list.")
         seen[local] = moment
     if len(filled) < MIN_SLOTS:
-        form.add_error(f"day_{min({1, MIN_SLOTS} - {*filled})}", _FEW)
+        form.add_error(f"day_{min({1, MIN_SLOTS} - {*filled})}", _TOO_FEW_SLOTS)
     return tuple(
         Slot(position=position, starts_local=local, starts_at=seen[local])
         for position, local in enumerate(sorted(seen), start=1)
@@ -286,7 +290,7 @@ def _wall_time(
     day, hour = form.day(day_field), form.raw(time_field)
     if day is None or not hour:
         if day is not None or hour:
-            form.add_error(time_field if day else day_field, _HALF)
+            form.add_error(time_field if day else day_field, _INCOMPLETE_SLOT)
         return None
     clock = form.time_of_day(time_field, "Enter a time, such as 14:00.")
     if clock is None:

@@ -42,7 +42,7 @@ def outside_hours(
     early, late = [], []
     for zone in sorted(zones):
         begins, ends = _local_span(starts_at, minutes, zone)
-        before, after = _outside(begins, ends)
+        before, after = _minutes_outside(begins, ends)
         if before and before >= after:
             early.append((zone, begins))
         elif after:
@@ -70,20 +70,20 @@ def suggest_times(
     days = islice((day for day in upcoming if is_working_day(day, countries)), count)
     weights = dict(zones) or {zone: 1}
     starts = (
-        _best_of(day, zone, minutes=minutes, zones=weights, part=number % 2)
+        _best_start(day, zone, minutes=minutes, zones=weights, part=number % 2)
         for number, day in enumerate(days)
     )
     return tuple(filter(None, starts))
 
 
-def _best_of(
+def _best_start(
     day: date, zone: str, *, minutes: int, zones: Mapping[str, int], part: int
 ) -> datetime | None:
     """Return the best start in the earlier or later part of a day."""
     starts = (datetime.combine(day, time()) + _HALF_HOUR * n for n in range(48))
     costs = {
         local: sum(
-            people * sum(_outside(*_local_span(moment, minutes, their_zone)))
+            people * sum(_minutes_outside(*_local_span(moment, minutes, their_zone)))
             for their_zone, people in zones.items()
         )
         for local in starts
@@ -106,7 +106,7 @@ def _local_span(
     return begins.replace(tzinfo=None), ends.replace(tzinfo=None)
 
 
-def _outside(begins: datetime, ends: datetime) -> tuple[int, int]:
+def _minutes_outside(begins: datetime, ends: datetime) -> tuple[int, int]:
     """Return the minutes before and after working hours.
 
     Both are measured from the start date, so an end after midnight counts as late.

@@ -40,7 +40,7 @@ from bot.domain.practices.choices import (
 )
 
 FORMATTABLE = ("problem", "description", "evidence", "transfer")
-HIGHEST_TRL = 9
+MAX_TRL = 9
 _MONEY = IntegerField(0, 2**53)
 _CURRENCY = PatternText(r"[A-Z]{3}", "Enter a currency code such as EUR (ISO 4217).")
 
@@ -244,7 +244,7 @@ class PracticeContent:
     ] = None
     trl: Annotated[
         int | None,
-        IntegerField(1, HIGHEST_TRL),
+        IntegerField(1, MAX_TRL),
         FieldLabel("Technology readiness level"),
     ] = None
     twinning_role: Annotated[
@@ -339,23 +339,26 @@ _NOT_IN_STEPS = (
 )
 # Any other labelled field is appended automatically: to step 2 if it is required or has
 # ``FormOptions(first=True)``, otherwise to the details.
-_OTHERS = {
+_EXTRA_FIELDS = {
     name: options.first or bool(FIELDS[name].label.needed)
     for name, options in form_options(PracticeContent).items()
     if name not in STEP_1_FIELDS + _STEP_2 + _DETAILS + _NOT_IN_STEPS
 }
-STEP_2_FIELDS = (*_STEP_2, *(name for name in _OTHERS if _OTHERS[name]))
-DETAIL_FIELDS = (*_DETAILS, *(name for name in _OTHERS if not _OTHERS[name]))
+STEP_2_FIELDS = (*_STEP_2, *(name for name in _EXTRA_FIELDS if _EXTRA_FIELDS[name]))
+DETAIL_FIELDS = (
+    *_DETAILS,
+    *(name for name in _EXTRA_FIELDS if not _EXTRA_FIELDS[name]),
+)
 # The follow-up questions about a short practice, the most useful first.
 FOLLOW_UP_FIELDS = (
     *("evidence", "resources", "transfer", "problem", "summary", "themes"),
     *("country", "organisation", "description", "title"),
-    *(name for name in _OTHERS if FIELDS[name].label.needed),
+    *(name for name in _EXTRA_FIELDS if FIELDS[name].label.needed),
 )
 # The sections shown below the summary, and the rating fields that qualify two of them.
 SECTION_FIELDS = (
     *("problem", "description", "stakeholders", "target_groups", "resources"),
     *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),
-    *("looking_for", "interest_disclosure", *_OTHERS),
+    *("looking_for", "interest_disclosure", *_EXTRA_FIELDS),
 )
 LEVELS = {"evidence": "evidence_level", "transfer": "transfer_readiness"}

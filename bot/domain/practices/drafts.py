@@ -80,33 +80,33 @@ def with_defaults(
 Json = Mapping[str, Any]
 # Subtypes of messages with user content; the others are channel events
 # (https://docs.slack.dev/reference/events/message).
-_WRITTEN = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
-_MOST_NAMES = 20
+_USER_SUBTYPES = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
+_MAX_MENTIONS = 20
 # Drafts made from a text continue in the short form, all others in the long one.
-_FROM_TEXT = "text-"
+_TEXT_NONCE_PREFIX = "text-"
 _NO_TEXT = "This message has no text that I could save as a practice."
 
 
 def nonce_of_text(text: str, *, person_id: int) -> str:
     """Return a nonce that maps the same text from the same person to one draft."""
-    return _FROM_TEXT + _hashed(text, str(person_id))[len(_FROM_TEXT) :]
+    return _TEXT_NONCE_PREFIX + _hash(text, str(person_id))[len(_TEXT_NONCE_PREFIX) :]
 
 
 def is_from_text(draft: Practice) -> bool:
     """Whether a draft was made from a text, a document or a message."""
-    return (draft.nonce or "").startswith(_FROM_TEXT)
+    return (draft.nonce or "").startswith(_TEXT_NONCE_PREFIX)
 
 
 def nonce_of_file(content: str, *, person_id: int, position: int) -> str:
     """Return a nonce that maps the same file from the same person to one draft."""
-    return _hashed("file", content, str(person_id), str(position))
+    return _hash("file", content, str(person_id), str(position))
 
 
-def mentioned(message: Json) -> tuple[str, ...]:
+def mentioned_users(message: Json) -> tuple[str, ...]:
     """Return the ids of the users mentioned in a message."""
     user_ids = [match[1] for match in MENTION.finditer(str(message.get("text") or ""))]
-    user_ids += _users(message.get("blocks") or ())
-    return tuple(dict.fromkeys(user_ids))[:_MOST_NAMES]
+    user_ids += _user_ids(message.get("blocks") or ())
+    return tuple(dict.fromkeys(user_ids))[:_MAX_MENTIONS]
 
 
 def document_of_message(
@@ -118,12 +118,14 @@ def document_of_message(
         InvalidInputError: The message has no text.
     """
     document = _document(message, names)
-    if not document or message.get("subtype") not in _WRITTEN:
+    if not document or message.get("subtype") not in _USER_SUBTYPES:
         raise InvalidInputError({"message": _NO_TEXT})
     return document
 
 
-def practice_from(document: RichDocument, permalink: str = "") -> PracticeContent:
+def practice_from_document(
+    document: RichDocument, permalink: str = ""
+) -> PracticeContent:
     """Extract a practice from a formatted text, with a link to its message.
 
     The description keeps its formatting, unless headings divide it among the fields.
@@ -137,18 +139,18 @@ def practice_from(document: RichDocument, permalink: str = "") -> PracticeConten
     return content
 
 
-def _hashed(*parts: str) -> str:
+def _hash(*parts: str) -> str:
     return digest("\n".join(parts))[:40]
 
 
-def _users(value: Any) -> Iterator[str]:
+def _user_ids(value: Any) -> Iterator[str]:
     if isinstance(value, Mapping):
         if value.get("type") == "user" and value.get("user_id"):
             yield str(value["user_id"])
-        yield from _users(list(value.values()))
+        yield from _user_ids(list(value.values()))
     elif isinstance(value, list | tuple):
         for item in value:
-            yield from _users(item)
+            yield from _user_ids(item)
 
 
 def _document(message: Json, names: NameLookup) -> RichDocument:

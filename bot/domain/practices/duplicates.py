@@ -17,11 +17,13 @@ _TITLE, _SUMMARY, _ORGANISATION, _COUNTRY = 0.55, 0.30, 0.10, 0.05
 # a different title (63), or a different summary, organisation and country (70).
 THRESHOLD = 60.0
 # The most that organisation and country can add to the score.
-_REST = 100 * (_ORGANISATION + _COUNTRY)
+_MAX_BONUS = 100 * (_ORGANISATION + _COUNTRY)
 _ROUNDING = 1e-6
 # If titles score below _TITLE_CUTOFF, summaries must exceed _SUMMARY_CUTOFF to match.
-_HALF = 52.0
-_OTHER_HALF = (THRESHOLD - _REST - _TITLE * _HALF) / _SUMMARY - _ROUNDING
+_TITLE_CUTOFF = 52.0
+_SUMMARY_CUTOFF = (
+    THRESHOLD - _MAX_BONUS - _TITLE * _TITLE_CUTOFF
+) / _SUMMARY - _ROUNDING
 
 
 class Gist(NamedTuple):
@@ -59,7 +61,7 @@ def gist_of(
     )
 
 
-def folded(gist: Gist) -> Gist:
+def fold_gist(gist: Gist) -> Gist:
     """Return a copy with each text's words folded and sorted.
 
     This is the expensive part of a comparison, and the result can be cached.
@@ -80,8 +82,8 @@ def most_similar(
     if not candidates:
         return ()
     _, _, main_titles, original, summaries, *_ = zip(*candidates, strict=True)
-    title_scores = _alike_titles(target, (main_titles, original))
-    summary_scores = _alike(target.summary, summaries, _OTHER_HALF)
+    title_scores = _title_scores(target, (main_titles, original))
+    summary_scores = _scores(target.summary, summaries, _SUMMARY_CUTOFF)
     scored = (
         Similarity(
             *candidates[index][:2],
@@ -100,17 +102,17 @@ def most_similar(
     )
 
 
-def _alike_titles(target: Gist, columns: Iterable[Sequence[str]]) -> dict[int, float]:
+def _title_scores(target: Gist, columns: Iterable[Sequence[str]]) -> dict[int, float]:
     """Compare every title with every other, in both languages."""
     scores: dict[int, float] = {}
     for title in (target.title, target.title_original):
         for column in columns:
-            for index, ratio in _alike(title, column, _HALF).items():
+            for index, ratio in _scores(title, column, _TITLE_CUTOFF).items():
                 scores[index] = max(ratio, scores.get(index, 0.0))
     return scores
 
 
-def _alike(text: str, column: Sequence[str], cutoff: float) -> dict[int, float]:
+def _scores(text: str, column: Sequence[str], cutoff: float) -> dict[int, float]:
     """Return the scores of at least ``cutoff``, by index.
 
     The loop over thousands of texts runs inside rapidfuzz.
@@ -137,7 +139,7 @@ def _score(
     ``title`` and ``summary`` are scores that have already been computed.
     """
     score = _TITLE * (_title_ratio(first, second) if title is None else title)
-    needed = (THRESHOLD - _REST - score) / _SUMMARY - _ROUNDING
+    needed = (THRESHOLD - _MAX_BONUS - score) / _SUMMARY - _ROUNDING
     if summary is None:
         summary = _ratio(first.summary, second.summary, needed)
     if summary < needed:

@@ -21,10 +21,10 @@ from bot.domain.practices.models import DECIDED, Practice, PracticeStatus
 
 MINE = "mine"
 _EXAMPLE = "/practice list theme:ai country:EE status:accepted"
-_MOST = 20
-_LONGEST = 2000
-_SHOWN = 60
-_LISTED = 15
+_MAX_FILTERS = 20
+_MAX_LENGTH = 2000
+_QUOTE_LIMIT = 60
+_MAX_OPTIONS = 15
 _PLURALS = {"themes": "theme", "clusters": "cluster", "countries": "country"}
 # The filter names; each is followed by a colon.
 _NAMES = ("theme", "country", "cluster", "status")
@@ -96,16 +96,16 @@ def parse(text: str, options: FilterOptions) -> PracticeFilters:
         InvalidInputError: A filter or value is unknown; the message lists valid ones.
     """
     line = normalise_line(text)
-    if len(line) > _LONGEST:
+    if len(line) > _MAX_LENGTH:
         raise _filter_error(f"That filter is too long. Try, for example, {_EXAMPLE}.")
     matches = list(_FILTER.finditer(line))
-    if len(matches) > _MOST:
-        raise _filter_error(f"You can use up to {_MOST} filters at once.")
+    if len(matches) > _MAX_FILTERS:
+        raise _filter_error(f"You can use up to {_MAX_FILTERS} filters at once.")
     starts = [match.start() for match in matches] + [len(line)]
     values: dict[str, list[str]] = {name: [] for name in _NAMES}
     head = line[: starts[0]].split()
     if other := next((word for word in head if word.casefold() != MINE), None):
-        message = f"I don't recognise the filter “{other[:_SHOWN]}”. {_AVAILABLE}"
+        message = f"I don't recognise the filter “{other[:_QUOTE_LIMIT]}”. {_AVAILABLE}"
         raise _filter_error(f"{message} For example: {_EXAMPLE}.")
     is_mine = bool(head)
     for match, end in zip(matches, starts[1:], strict=True):
@@ -115,7 +115,7 @@ def parse(text: str, options: FilterOptions) -> PracticeFilters:
             is_mine, value = True, value[: -len(MINE)].strip()
         name = _PLURALS.get(match[1].casefold(), match[1].casefold())
         if name not in values:
-            message = f"I don't recognise the filter “{match[1][:_SHOWN]}:”."
+            message = f"I don't recognise the filter “{match[1][:_QUOTE_LIMIT]}:”."
             raise _filter_error(f"{message} {_AVAILABLE}")
         values[name].append(value.strip(_QUOTES).strip())
     themes = [_theme(value, options.themes) for value in values["theme"]]
@@ -195,29 +195,31 @@ def _find(
     if matches:
         candidates = [str(aliases[key][0]) for key in matches]
         raise _filter_error(
-            f"“{value[:_SHOWN]}” matches more than one {name}: {_listed(candidates)}."
+            f"“{value[:_QUOTE_LIMIT]}” matches more than one {name}: {_join_options(candidates)}."
         )
     problem = (
-        f"recognise the {name} “{value[:_SHOWN]}”"
+        f"recognise the {name} “{value[:_QUOTE_LIMIT]}”"
         if value
         else f"know which {name} you mean"
     )
     prefix = "Try, for example," if is_country else "Choose from:"
-    hint = f"{prefix} {_listed(options)}." if options else "This group has none yet."
+    hint = (
+        f"{prefix} {_join_options(options)}." if options else "This group has none yet."
+    )
     raise _filter_error(f"I don't {problem}. {hint}")
 
 
-def _listed(values: Sequence[str]) -> str:
+def _join_options(values: Sequence[str]) -> str:
     unique = list(dict.fromkeys(values))
-    more = len(unique) - _LISTED
-    return ", ".join(unique[:_LISTED]) + (f" and {more} more" if more > 0 else "")
+    more = len(unique) - _MAX_OPTIONS
+    return ", ".join(unique[:_MAX_OPTIONS]) + (f" and {more} more" if more > 0 else "")
 
 
 def _filter_error(message: str) -> InvalidInputError:
     return InvalidInputError({"filters": message})
 
 
-_ALWAYS = datetime.min.replace(tzinfo=UTC)
+_EARLIEST = datetime.min.replace(tzinfo=UTC)
 
 
 def not_yet_presented(
@@ -234,6 +236,6 @@ def not_yet_presented(
         if practice.status in DECIDED and practice.id not in presented
     ]
     candidates.sort(
-        key=lambda practice: (practice.accepted_at or _ALWAYS, practice.number or 0)
+        key=lambda practice: (practice.accepted_at or _EARLIEST, practice.number or 0)
     )
     return tuple(candidates)

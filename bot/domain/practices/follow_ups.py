@@ -10,7 +10,7 @@ from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import readable_text
 
 # An author who has ignored this many questions in a row gets no more.
-MOST_UNANSWERED = 2
+MAX_UNANSWERED = 2
 # Wait a few days after the form; after half a year there is no point in asking.
 EARLIEST = timedelta(days=3)
 LATEST = timedelta(weeks=26)
@@ -57,7 +57,7 @@ def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
     )
 
 
-def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
+def next_question_time(now: datetime, zone: ZoneInfo) -> datetime:
     """Return when to ask next: always a Tuesday, so at most once a week."""
     today = now.astimezone(zone).date()
     days_ahead = (_TUESDAY - today.weekday()) % 7
@@ -65,12 +65,12 @@ def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
     return moment if moment > now else moment + timedelta(weeks=1)
 
 
-def is_time(shared_at: datetime, moment: datetime) -> bool:
+def is_question_age(shared_at: datetime, moment: datetime) -> bool:
     """Return whether a practice is the right age for a question at that moment."""
     return EARLIEST <= moment - shared_at <= LATEST
 
 
-def key_of(person_id: int, moment: datetime, zone: ZoneInfo) -> str:
+def question_key(person_id: int, moment: datetime, zone: ZoneInfo) -> str:
     """Return the outbox key that limits a person to one question a week overall."""
     year, week, _ = moment.astimezone(zone).isocalendar()
     return f"practice:question:{person_id}:{year}-W{week:02}"

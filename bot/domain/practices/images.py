@@ -31,7 +31,7 @@ class Picture:
         return self.name.endswith(".jpg")
 
 
-def name_of(number: int) -> str:
+def image_name(number: int) -> str:
     """Return the file name of a practice's image, or of the logo for number 0."""
     return f"p-{number}.jpg" if number else LOGO
 

@@ -22,7 +22,7 @@ MAX_REMARK = 300
 MAX_COMMENT = 1000
 REMINDER_DAYS = (7, 21)
 # The fields that a reviewer can request changes to, in the form's order.
-REMARKABLE = tuple(
+COMMENTABLE_FIELDS = tuple(
     name
     for name in (*STEP_1_FIELDS, *STEP_2_FIELDS)
     if name not in {"cluster", "valid_as_of"}
@@ -216,7 +216,7 @@ def require_independent(
         raise NotAllowedError(message)
 
 
-def outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
+def review_outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
     """Return the outcome of the verdicts on one revision.
 
     A request for changes takes effect at once. If reviewers disagree, the referee
@@ -252,7 +252,7 @@ def remarks_of(reviews: Iterable[Review]) -> dict[str, tuple[str, ...]]:
     """Return the requested changes by field, in the form's order."""
     remarks: dict[str, tuple[str, ...]] = {}
     requests = [review for review in reviews if review.verdict is Verdict.CHANGES]
-    for name in REMARKABLE:
+    for name in COMMENTABLE_FIELDS:
         comments = [review.opinion.remarks.get(name) for review in requests]
         if texts := tuple(text for text in comments if text):
             remarks[name] = texts
@@ -265,7 +265,7 @@ def tidy_opinion(opinion: Opinion) -> Opinion:
     remarks = {
         name: normalise(text)
         for name, text in opinion.remarks.items()
-        if is_changes and name in REMARKABLE
+        if is_changes and name in COMMENTABLE_FIELDS
     }
     label = opinion.label if opinion.verdict is Verdict.ACCEPT else None
     comment = normalise(opinion.comment)

@@ -35,13 +35,16 @@ class ReadableStates:
 
 
 # Of two fields that match equally well, results show the earlier one.
-_FIRST = (
+_RANKED_FIELDS = (
     *("title", "title_original", "summary", "problem", "description", "evidence"),
     *("transfer", "difficulties", "resources", "stakeholders", "looking_for"),
     *("organisation", "nuts_name"),
 )
-_OF_THE_AUTHOR = ("interest_disclosure", "submitter_role")
-_TEXTS = (*_FIRST, *(name for name in LIMITS if name not in _FIRST + _OF_THE_AUTHOR))
+_AUTHOR_FIELDS = ("interest_disclosure", "submitter_role")
+_TEXTS = (
+    *_RANKED_FIELDS,
+    *(name for name in LIMITS if name not in _RANKED_FIELDS + _AUTHOR_FIELDS),
+)
 
 
 def passages(practice: Practice, labels: PracticeLabels) -> Iterator[tuple[str, str]]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from bot.domain.common import country_names
 from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.rich_text import RichDocument, to_plain_text
-from bot.domain.common.text import normalise, normalise_line, shortened
+from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.practices.content import FIELDS, PracticeContent
 from bot.domain.practices.texts import (
     document_of,
@@ -99,7 +99,7 @@ class ShortFormAnswers:
         return problems
 
 
-def with_stated_facts(
+def with_extracted_facts(
     content: PracticeContent, extracted: PracticeContent
 ) -> PracticeContent:
     """Fill in missing dates, funding and links from those extracted from the text."""
@@ -145,7 +145,7 @@ def place_of(content: PracticeContent) -> str:
 
 def _provisional_title(description: str) -> str:
     line = normalise_line(normalise(description).partition("\n")[0])
-    return shortened(line.removesuffix(".") or line, LIMITS["title"])
+    return shorten(line.removesuffix(".") or line, LIMITS["title"])
 
 
 def _first_sentences(text: str, limit: int) -> str:
@@ -153,7 +153,7 @@ def _first_sentences(text: str, limit: int) -> str:
     if len(text) <= limit:
         return text
     sentences = _SENTENCES.match(text[: limit + 1])
-    return sentences[0] if sentences else shortened(text, limit)
+    return sentences[0] if sentences else shorten(text, limit)
 
 
 def _with_place(content: PracticeContent, where: str) -> PracticeContent:
@@ -167,5 +167,5 @@ def _with_place(content: PracticeContent, where: str) -> PracticeContent:
     place, _, last = where.rpartition(",")
     if not country_names.is_country(last.strip()):
         place = where
-    name = shortened(place.strip(), FIELDS["nuts_name"].kind.limit)
+    name = shorten(place.strip(), FIELDS["nuts_name"].kind.limit)
     return replace(with_region(content, None), country=country, nuts_name=name or None)

@@ -102,7 +102,7 @@ def _text(document: RichDocument) -> str:
 _WORD = re.compile(r"\S+\s*|\s+")
 _SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
 # Limit on pairs of equal words: one word repeated many times would take minutes.
-_PAIRS = 100_000
+_MAX_PAIRS = 100_000
 
 
 class DiffKind(StrEnum):
@@ -121,7 +121,7 @@ class DiffPiece:
     text: str
 
 
-def differences(before: str, after: str) -> tuple[DiffPiece, ...]:
+def word_diff(before: str, after: str) -> tuple[DiffPiece, ...]:
     """Return the diff in reading order, with removals before additions.
 
     The unchanged and removed pieces make up ``before``; the unchanged and added ones
@@ -144,6 +144,6 @@ def _tokenise(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
     for pattern in (_WORD, _SENTENCE):
         old, new = pattern.findall(before), pattern.findall(after)
         counts = Counter(new)
-        if sum(counts[part] for part in old) <= _PAIRS:
+        if sum(counts[part] for part in old) <= _MAX_PAIRS:
             return old, new
     return [before], [after]

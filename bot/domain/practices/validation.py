@@ -20,7 +20,7 @@ from bot.domain.practices.choices import Attribution, Visibility
 from bot.domain.practices.content import (
     FIELDS,
     FORMATTABLE,
-    HIGHEST_TRL,
+    MAX_TRL,
     Funding,
     PracticeContent,
 )
@@ -39,14 +39,14 @@ LIMITS: Mapping[str, int] = {
     and name not in _PLACE
 }
 # Recommended lengths; longer texts are accepted up to the limit.
-ADVISED: Mapping[str, int] = {"description": 1500}
+RECOMMENDED_LENGTHS: Mapping[str, int] = {"description": 1500}
 REQUIRED = tuple(name for name, spec in FIELDS.items() if spec.label.needed)
 DATES = tuple(name for name, spec in FIELDS.items() if spec.is_date)
 MAX_THEMES = 5
 MAX_LINKS = 5
 MAX_LINK_LENGTH = 500
-_SHOWN = 60
-_NAMED_LINK = re.compile(r"\[[^\[\]\n]*\]\((\S{1,1000}?)\)(?=[\s,;.]|$)")
+_QUOTE_LIMIT = 60
+_MARKDOWN_LINK = re.compile(r"\[[^\[\]\n]*\]\((\S{1,1000}?)\)(?=[\s,;.]|$)")
 _BETWEEN_LINKS = re.compile(r"[,;]?\s+|[,;](?=https?://|www\.)", re.IGNORECASE)
 _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
 
@@ -151,7 +151,9 @@ def _check_links(content: PracticeContent) -> dict[str, str]:
         return {"links": f"You can add up to {MAX_LINKS} links, one per line."}
     for link in content.links:
         if not is_web_link(link):
-            excerpt = link if len(link) <= _SHOWN else link[: _SHOWN - 1] + "…"
+            excerpt = (
+                link if len(link) <= _QUOTE_LIMIT else link[: _QUOTE_LIMIT - 1] + "…"
+            )
             if "." not in link or "@" in link:
                 return {"links": f"“{excerpt}” isn't a web address."}
             return {
@@ -162,7 +164,7 @@ def _check_links(content: PracticeContent) -> dict[str, str]:
 
 def read_links(text: str) -> tuple[str, ...]:
     """Parse a list of URLs with any common separator."""
-    plain = _NAMED_LINK.sub(r"\1", text)
+    plain = _MARKDOWN_LINK.sub(r"\1", text)
     links = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
     return tuple(
         f"https://{link}" if link.lower().startswith("www.") else link
@@ -211,7 +213,7 @@ def check_declaration(
 ) -> dict[str, str]:
     """Validate the author's declarations; return errors by field."""
     problems = {}
-    if missing := " ".join(_missing(content, declaration)):
+    if missing := " ".join(_missing_declarations(content, declaration)):
         problems["consent"] = missing
     is_named = content.attribution is Attribution.NAME_AND_ORGANISATION
     if is_named and not normalise_line(declaration.printed_name):
@@ -219,7 +221,9 @@ def check_declaration(
     return problems
 
 
-def _missing(content: PracticeContent, declaration: Declaration) -> Iterator[str]:
+def _missing_declarations(
+    content: PracticeContent, declaration: Declaration
+) -> Iterator[str]:
     if not declaration.has_rights:
         yield "Please confirm that you have permission to share this text."
     elif content.visibility is Visibility.PUBLIC and not declaration.may_publish:
@@ -310,8 +314,8 @@ def check_details(content: PracticeContent) -> dict[str, str]:
     if content.nuts is not None:
         error = check_nuts(content.nuts, content.country, content.nuts_version)
         problems |= {"nuts": error} if error else {}
-    if content.trl is not None and not 1 <= content.trl <= HIGHEST_TRL:
-        problems["trl"] = f"Enter a level from 1 to {HIGHEST_TRL}."
+    if content.trl is not None and not 1 <= content.trl <= MAX_TRL:
+        problems["trl"] = f"Enter a level from 1 to {MAX_TRL}."
     return problems
 
 

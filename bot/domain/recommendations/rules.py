@@ -22,7 +22,7 @@ from datetime import datetime, timedelta
 from operator import attrgetter
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.common.text import normalise, normalise_line, shortened
+from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.recommendations import (
     BLANK,
     FIELDS,
@@ -36,7 +36,7 @@ from bot.domain.recommendations.rounds import (
     RoundTally,
 )
 
-SHORTEST, LONGEST = timedelta(days=1), timedelta(days=60)
+MIN_ROUND, MAX_ROUND = timedelta(days=1), timedelta(days=60)
 _INVALID_DEADLINE = "Choose a date between tomorrow and 60 days from now."
 _ALLOWED_FROM = {
     RecommendationStatus.PROPOSED: {RecommendationStatus.REJECTED},
@@ -46,7 +46,7 @@ _ALLOWED_FROM = {
     RecommendationStatus.MERGED: OPEN,
     RecommendationStatus.SUPERSEDED: {RecommendationStatus.ADOPTED},
 }
-_SUBJECT = 150
+_MAX_SUBJECT = 150
 _SHOULD = re.compile(r"\b(?:should|must|needs? to|ought to)\b")
 _ADDRESSEE_PATTERNS = {
     slug: re.compile(rf"\b(?:{words})\b", re.IGNORECASE)
@@ -68,7 +68,7 @@ NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 
 def from_sentence(sentence: str) -> Recommendation:
     """Prefill a recommendation from a sentence, inferring its addressees."""
-    subject = _SHOULD.split(sentence[:_SUBJECT], maxsplit=1)
+    subject = _SHOULD.split(sentence[:_MAX_SUBJECT], maxsplit=1)
     slugs = (
         slug for slug, words in _ADDRESSEE_PATTERNS.items() if words.search(subject[0])
     )
@@ -79,7 +79,7 @@ def from_sentence(sentence: str) -> Recommendation:
 def title_from(statement: str) -> str:
     """Derive a default title from a statement."""
     first = normalise_line(statement).removesuffix(".")
-    return shortened(first, FIELDS["title"].kind.limit)
+    return shorten(first, FIELDS["title"].kind.limit)
 
 
 def is_reworded(before: Recommendation, after: Recommendation) -> bool:
@@ -114,7 +114,7 @@ def open_round(
     _require_undecided(record)
     if record.has_open_round:
         raise InvalidTransitionError(f"A consultation on {record.ref} is already open.")
-    if not now < closes_at <= now + LONGEST + SHORTEST:
+    if not now < closes_at <= now + MAX_ROUND + MIN_ROUND:
         raise InvalidInputError({"closes_on": _INVALID_DEADLINE})
     number = record.round.number + 1 if record.round else 1
     return replace(
@@ -172,7 +172,7 @@ def apply_decision(
     Raises:
         InvalidTransitionError: The current status does not allow this decision.
     """
-    _require_step(record, status)
+    _require_transition(record, status)
     if other == record.recommendation.number:
         raise InvalidTransitionError(f"{record.ref} can't replace itself.")
     ended = record.round
@@ -185,7 +185,9 @@ def apply_decision(
     )
 
 
-def _require_step(record: RecommendationRecord, status: RecommendationStatus) -> None:
+def _require_transition(
+    record: RecommendationRecord, status: RecommendationStatus
+) -> None:
     if record.status is status and status is not RecommendationStatus.DISCUSSED:
         raise InvalidTransitionError(f"{record.ref} has already been {status}.")
     if record.status not in _ALLOWED_FROM[status]:

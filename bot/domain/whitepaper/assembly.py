@@ -42,13 +42,13 @@ from bot.domain.whitepaper.selection import (
 )
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
-_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
+_ANNEX_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
 _NO_ADDRESSEE = ""
 
 
 def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return the paper's content as of the date printed on it."""
-    snapshot, paper = _until(snapshot, as_of), snapshot.paper
+    snapshot, paper = _as_of(snapshot, as_of), snapshot.paper
     printed = printable(snapshot.practices, paper.licence)
     attributed = [*as_printed(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
@@ -93,7 +93,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     return replace(document, missing=find_gaps(document, snapshot.adopted))
 
 
-def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
+def _as_of(snapshot: Snapshot, as_of: date) -> Snapshot:
     """Omit meetings and decisions that took place after the paper's date."""
     return replace(
         snapshot,
@@ -381,7 +381,7 @@ def with_annex(
     letters = [
         match[1].upper()
         for section in sections
-        if (match := _LETTER.match(section.title))
+        if (match := _ANNEX_LETTER.match(section.title))
     ]
     name = f"Annex {chr(ord(max(letters)) + 1)}" if letters else "Annex"
     position = max((section.position for section in sections), default=0) + 1

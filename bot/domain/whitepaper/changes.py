@@ -10,14 +10,14 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from html import unescape
 
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split
+from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
 # These contain the edition number and date, so they always differ.
 _STAMPED = {"title-page", "sec-colophon"}
 # Adding or removing a reference renumbers all later ones.
-_CITED = re.compile(r"\[\d+\]\(#ref-\d+\)")
+_CITATION = re.compile(r"\[\d+\]\(#ref-\d+\)")
 # Report a new recommendation once, not again for each practice that it cites.
 _RELATED_RECOMMENDATIONS = re.compile(
     r"^\*\*(?:Related recommendations?|Recommendations that rest on it):\*\* .*\n*",
@@ -35,7 +35,7 @@ _FORMER_LABELS = {
     "Facts as of": "Information as of",
     ", in meeting M-": ", at meeting M-",
 }
-_NAMED = 6
+_MAX_NAMES = 6
 
 
 class PartKind(StrEnum):
@@ -120,7 +120,9 @@ class EditionDiff:
             "Text removed": [change for change in handwritten if change.is_removed],
         }
         sentences = [
-            f"{word}: {_listed(changes)}." for word, changes in lists.items() if changes
+            f"{word}: {_join_names(changes)}."
+            for word, changes in lists.items()
+            if changes
         ]
         if sentences:
             return " ".join(sentences)
@@ -147,14 +149,14 @@ def compare_editions(
 def _comparable(text: str) -> str:
     for former, label in _FORMER_LABELS.items():
         text = text.replace(former, label)
-    return _RELATED_RECOMMENDATIONS.sub("", _CITED.sub("[cited]", text)).strip()
+    return _RELATED_RECOMMENDATIONS.sub("", _CITATION.sub("[cited]", text)).strip()
 
 
 def parts(markdown: str) -> dict[str, EditionPart]:
     """Return an edition's parts by id, in document order."""
     by_id: dict[str, EditionPart] = {}
     section = above = EditionPart(id="top", title="", text="")
-    for piece in split(FRONT_MATTER.sub("", markdown, count=1)):
+    for piece in split_regions(FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
             # Default text derives from the records, whose changes are listed anyway.
@@ -162,7 +164,7 @@ def parts(markdown: str) -> dict[str, EditionPart]:
             title = above.title if piece.key.startswith(THEME_PREFIX) else section.title
             by_id[key] = EditionPart(id=key, title=title, text=text)
             continue
-        for part in _below_headings(piece, above):
+        for part in _split_at_headings(piece, above):
             existing = by_id.get(part.id)
             text = (
                 f"{existing.text}\n\n{part.text}"
@@ -176,7 +178,7 @@ def parts(markdown: str) -> dict[str, EditionPart]:
     return by_id
 
 
-def _below_headings(text: str, above: EditionPart) -> Iterator[EditionPart]:
+def _split_at_headings(text: str, above: EditionPart) -> Iterator[EditionPart]:
     """Yield the text under each heading, starting with the rest of ``above``."""
     heading, lines = above, list[str]()
     for line in text.split("\n"):
@@ -202,8 +204,8 @@ def _in_order(
     return [after.get(key) or before[key] for key in order]
 
 
-def _listed(changes: Sequence[PartChange]) -> str:
-    names = [change.part.name for change in changes[:_NAMED]]
+def _join_names(changes: Sequence[PartChange]) -> str:
+    names = [change.part.name for change in changes[:_MAX_NAMES]]
     if more := len(changes) - len(names):
         names.append(f"{more} more")
     return ", ".join(names)

@@ -20,8 +20,8 @@ from bot.domain.whitepaper.outline import INTERNAL
 
 # About two printed pages.
 LONG_DESCRIPTION = 6000
-_WORDS_OF_A_NAME = 8
-_TEXTS = ("summary", *FORMATTABLE, "difficulties")
+_MAX_NAME_WORDS = 8
+_TEXT_FIELDS = ("summary", *FORMATTABLE, "difficulties")
 _REFERENCE = re.compile(r"\b[PR]-\d{1,9}\b")
 _NOTE_TO_SELF = re.compile(
     r"\b(?:TODO|TBD|TBC|XXX+|[Ll]orem ipsum|[Tt]o be written)\b|\?\?\?"
@@ -96,7 +96,7 @@ def _check_practice(box: CaseBox, language: str) -> Iterator[EditorFinding]:
         yield EditorFinding(PaperProblem.TITLE_IS_LINK, box)
     elif _is_truncated(content.title, content.description):
         yield EditorFinding(PaperProblem.TITLE_CUT_OFF, box)
-    texts = {name: readable_text(content, name) for name in _TEXTS}
+    texts = {name: readable_text(content, name) for name in _TEXT_FIELDS}
     for name, text in (*texts.items(), ("title", content.title)):
         if prose.is_foreign(text, language):
             yield EditorFinding(PaperProblem.OTHER_LANGUAGE, box, name)
@@ -113,7 +113,7 @@ def _is_truncated(title: str, description: str) -> bool:
     after = description[len(title) : len(title) + 2]
     # The title is the start of the description, cut mid-word or mid-sentence.
     continues = description.startswith(title) and after.strip()[:1].islower()
-    is_name = title.count(" ") < _WORDS_OF_A_NAME
+    is_name = title.count(" ") < _MAX_NAME_WORDS
     return is_full or (continues and not is_name) or prose.is_cut_off(title)
 
 

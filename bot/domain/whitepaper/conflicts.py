@@ -172,7 +172,7 @@ def plan_hash(plan: PaperImportPlan) -> str:
 # records.
 MAX_IMPORTED_COMMENTS = 50
 _RECORD = re.compile(r"[PRDM]-\d+")
-_CUT = "\n… (see the file for the full text)"
+_TRUNCATION_NOTE = "\n… (see the file for the full text)"
 
 
 def comment_for_edit(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
@@ -193,7 +193,7 @@ def comment_for_edit(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
     return _truncate(f"{head}\n{edit.before}"), _truncate(edit.after)
 
 
-def nonce(edit: GeneratedEdit, *, version: str) -> str:
+def comment_nonce(edit: GeneratedEdit, *, version: str) -> str:
     """Return the idempotency key of the comment for an edit to an edition."""
     parts = [version, edit.section, edit.anchor, edit.before, edit.after]
     parts += filter(None, [edit.by, edit.said])
@@ -204,4 +204,4 @@ def _truncate(text: str) -> str:
     text = normalise(text)
     if len(text) <= COMMENT_LIMIT:
         return text
-    return text[: COMMENT_LIMIT - len(_CUT)] + _CUT
+    return text[: COMMENT_LIMIT - len(_TRUNCATION_NOTE)] + _TRUNCATION_NOTE

@@ -19,7 +19,7 @@ from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 from bot.domain.whitepaper.selection import distinct
 
-_TO_WRITE = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
+_UNWRITTEN_KINDS = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,7 +53,7 @@ class Readiness:
         return tuple(
             gap
             for gap in self.gaps
-            if gap.kind in _TO_WRITE and gap.subject in required
+            if gap.kind in _UNWRITTEN_KINDS and gap.subject in required
         )
 
     @property
@@ -87,7 +87,7 @@ MIN_COUNTRIES = 2
 # A practice's information counts as outdated after this many years.
 MAX_AGE_YEARS = 2
 # The sections without which practices or recommendations would not be printed.
-_NEEDED = ("practices", "recommendations")
+_REQUIRED_SECTIONS = ("practices", "recommendations")
 
 
 def find_gaps(paper: Document, adopted: Sequence[Recommendation]) -> tuple[Gap, ...]:
@@ -131,7 +131,7 @@ def _combined_gap(
 
 def _section_gaps(sections: tuple[Section, ...], counts: PaperCounts) -> Iterator[Gap]:
     keys = {section.key for section in sections}
-    for key in _NEEDED:
+    for key in _REQUIRED_SECTIONS:
         if key not in keys:
             yield Gap(kind=GapKind.NO_PLACE, subject=key)
     for section in sections:
@@ -185,31 +185,31 @@ _UNDERLINE = re.compile(r" {0,3}(?:=+|-+)\s*")
 _PICTURE = re.compile(r"!\[(?P<words>[^\]\n]*)\](?:\(<?(?P<source>[^\s)>]+))?")
 _ONES = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
 _TENS = ("twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety")
-_WORDS = (
+_NUMBER_WORDS = (
     *(*_ONES, "ten", "eleven", "twelve", "thirteen", "fourteen", "fifteen"),
     *("sixteen", "seventeen", "eighteen", "nineteen"),
 )
-_NUMBERS = {word: number for number, word in enumerate(_WORDS, start=1)}
+_NUMBERS = {word: number for number, word in enumerate(_NUMBER_WORDS, start=1)}
 _NUMBERS |= {word: 10 * number for number, word in enumerate(_TENS, start=2)}
 _NUMBERS |= {
     f"{ten}-{one}": _NUMBERS[ten] + _NUMBERS[one] for ten in _TENS for one in _ONES
 }
 _SPELLED = "|".join(sorted(_NUMBERS, key=len, reverse=True)).replace("-", "[- ]")
 # Words allowed between the number and the noun, as in "eleven online meetings".
-_BETWEEN = (
+_ADJECTIVES = (
     *("member", "good", "adopted", "accepted", "printed", "collected", "different"),
     *("online", "regular", "national", "plenary", "policy", "European"),
 )
-_CLAIM = (
+_CLAIMED_COUNT = (
     # Not the second half of 2021-10, 3.10 or 1 000.
     rf"(?<![\w.,\u2013-])(?<!\d[ \u00a0])(?P<number>\d{{1,4}}|{_SPELLED})\W{{1,4}}"
-    rf"(?:(?:{'|'.join(_BETWEEN)})\W+){{0,2}}"
+    rf"(?:(?:{'|'.join(_ADJECTIVES)})\W+){{0,2}}"
     r"(?P<noun>times|meetings|clusters|practices|recommendations|countries|themes)\b"
     # "three times more" is not about meetings.
     r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)"
 )
 # "one practice a year" or "two clusters merged" rarely refer to the whole paper.
-_SMALLEST_CLAIM = 3
+_MIN_CLAIMED_COUNT = 3
 
 
 def structure_warnings(section: Section) -> Iterator[Gap]:
@@ -267,11 +267,11 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
         "countries": counts.cluster_countries,
         "practices": counts.practices_accepted,
     }
-    for match in re.finditer(_CLAIM, body, re.IGNORECASE):
+    for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
         word, noun = match["number"].lower().replace(" ", "-"), match["noun"].lower()
         number = _NUMBERS.get(word) or int(word)
         expected = actual[noun]
-        if number >= _SMALLEST_CLAIM and number not in {
+        if number >= _MIN_CLAIMED_COUNT and number not in {
             expected,
             alternatives.get(noun),
         }:

@@ -16,9 +16,9 @@ from typing import NamedTuple
 Items = Sequence[Hashable]
 # This many pairs are compared in well under a second. Longer runs with no unique item
 # are reported as one change.
-_PAIRS = 100_000
+_MAX_PAIRS = 100_000
 _MIN_SIMILARITY = 50  # per cent; less means a different paragraph
-_MOST_COMPARED = 10_000
+_MAX_COMPARISONS = 10_000
 
 
 class DiffRange(NamedTuple):
@@ -72,7 +72,7 @@ def _match_by_similarity(
 
     at = span.new_start
     for index in range(span.start, span.end):
-        last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
+        last = min(span.new_end, at + _MAX_COMPARISONS // (span.end - span.start) + 1)
         scores = {
             new_index: ratio(old[index], new[new_index])
             for new_index in range(at, last)
@@ -105,7 +105,7 @@ def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
             DiffRange(end, last, new_end, new_last),
         ]
         span = DiffRange(start, end, new_start, new_end)
-        if (end - start) * (new_end - new_start) > _PAIRS:
+        if (end - start) * (new_end - new_start) > _MAX_PAIRS:
             pending += _split_at_anchors(old, new, span)
         elif not span.is_empty:
             matches += _difflib_matches(old, new, span)
@@ -121,7 +121,7 @@ def _difflib_matches(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRa
 
 def _split_at_anchors(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:
     """Split a range at the items that occur exactly once in both lists."""
-    anchors = _longest_increasing(_pairs(old, new, span))
+    anchors = _longest_increasing(_unique_pairs(old, new, span))
     ends = [*anchors[1:], (span.end, span.new_end)]
     if anchors:
         yield DiffRange(span.start, anchors[0][0], span.new_start, anchors[0][1])
@@ -129,7 +129,7 @@ def _split_at_anchors(old: Items, new: Items, span: DiffRange) -> Iterator[DiffR
         yield DiffRange(at, end, new_at, new_end)
 
 
-def _pairs(old: Items, new: Items, span: DiffRange) -> list[tuple[int, int]]:
+def _unique_pairs(old: Items, new: Items, span: DiffRange) -> list[tuple[int, int]]:
     """Return the index pairs of items unique to both ranges, in old-list order."""
     counts = Counter(old[span.start : span.end])
     new_counts = Counter(new[span.new_start : span.new_end])
@@ -194,7 +194,7 @@ def _lines(text: str) -> list[str]:
 
 WORD = re.compile(r"\s+|\w+|[^\w\s]")
 # Longer texts are compared by line, since a word diff would take minutes.
-_MOST_WORDS = 6000
+_MAX_WORDS = 6000
 
 
 class DiffKind(StrEnum):
@@ -219,7 +219,7 @@ def diff_texts(before: str, after: str) -> tuple[DiffSegment, ...]:
     reproduce ``after``, byte for byte.
     """
     old, new = WORD.findall(before), WORD.findall(after)
-    if len(old) + len(new) > _MOST_WORDS:
+    if len(old) + len(new) > _MAX_WORDS:
         old, new = before.splitlines(keepends=True), after.splitlines(keepends=True)
     return diff_tokens(old, new)
 

@@ -17,7 +17,7 @@ CHART_FILES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
 
 
 SNAPSHOT_DIGITS = 16
-_LONGEST_VERSION = 20
+_MAX_VERSION_LENGTH = 20
 _NUMBERED = re.compile(r"(\d+)\.(\d+)", re.ASCII)
 
 
@@ -120,7 +120,7 @@ def parse_export_request(text: str) -> tuple[ExportFormat, str]:
         for word in words
         if word.removeprefix(".") not in _FORMATS
     ]
-    if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _LONGEST_VERSION:
+    if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _MAX_VERSION_LENGTH:
         message = (
             f"Please choose one format ({', '.join(ExportFormat)}), and add the "
             "edition if you don't want the latest. For example: /whitepaper export "
@@ -159,7 +159,7 @@ def require_withdrawable(edition: Edition) -> None:
 
 # More practices would make a position paper too long.
 MAX_LISTED = 36
-_MESSAGES = ("executive_summary", "key_issues")
+_KEY_MESSAGE_SECTIONS = ("executive_summary", "key_issues")
 _PRACTICE = re.compile(r"\bp-?0*(\d{1,9})\b", re.IGNORECASE)
 
 
@@ -196,7 +196,7 @@ def key_message_sections(paper: Document) -> Sequence[Section]:
     return [
         section
         for section in paper.sections
-        if section.key in _MESSAGES and section.has_words
+        if section.key in _KEY_MESSAGE_SECTIONS and section.has_words
     ]
 
 

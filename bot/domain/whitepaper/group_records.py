@@ -28,7 +28,7 @@ from bot.domain.whitepaper.selection import cluster_of
 PrintedNumbers = Mapping[str, Collection[int]]
 _EXTERNAL = "external stakeholders"  # the space rules out a cluster key
 # Matches P-7, p 07, practice 7, and variants with non-breaking hyphens.
-_NAMED = re.compile(
+_RECORD_REFERENCE = re.compile(
     r"\b(P|R)(?:ractice|ecommendation)?[-\u2010-\u2013\s]?(?:\d{4}-)?0*([1-9]\d*)\b",
     re.IGNORECASE,
 )
@@ -43,7 +43,7 @@ def cluster_profiles(
     """
     names = {network.slug: network.name for network in snapshot.networks}
     numbers = defaultdict[str | None, list[int]](list)
-    for key, practices in _by_cluster(snapshot, printed).items():
+    for key, practices in _practices_by_cluster(snapshot, printed).items():
         numbers[snapshot.lineage.vote_holder(key)] += practices
     return tuple(
         ClusterProfile(
@@ -70,7 +70,7 @@ def former_clusters(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[FormerCluster, ...]:
     """Return the former clusters by name, noting what happened to each."""
-    lineage, numbers = snapshot.lineage, _by_cluster(snapshot, printed)
+    lineage, numbers = snapshot.lineage, _practices_by_cluster(snapshot, printed)
     ended = [cluster for cluster in snapshot.clusters if lineage.has_ended(cluster.key)]
     return tuple(
         FormerCluster(
@@ -82,7 +82,7 @@ def former_clusters(
     )
 
 
-def _by_cluster(
+def _practices_by_cluster(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> dict[str, list[int]]:
     """Return the numbers of the practices that may be attributed to each cluster."""
@@ -169,7 +169,7 @@ def _mentions_unprinted(text: str, numbers: PrintedNumbers) -> bool:
     """Whether the text names a practice or recommendation that is not printed."""
     return any(
         int(number) not in numbers[kind.upper()]
-        for kind, number in _NAMED.findall(text)
+        for kind, number in _RECORD_REFERENCE.findall(text)
     )
 
 
@@ -182,7 +182,8 @@ def contributions(
     profiles, so they are not counted.
     """
     present = (
-        snapshot.lineage.vote_holders(meeting.attendance.present) for meeting in snapshot.held
+        snapshot.lineage.vote_holders(meeting.attendance.present)
+        for meeting in snapshot.held
     )
     attended = Counter(key for keys in present for key in keys)
     evidence = [frozenset(item.evidence) for item in snapshot.adopted]
@@ -220,7 +221,9 @@ def credit_entries(
             roles[profile.cluster.key] |= PRACTICE_AUTHOR_ROLES
     for contributor in snapshot.contributors:
         organisation = (
-            snapshot.lineage.vote_holder(contributor.cluster) if contributor.cluster else None
+            snapshot.lineage.vote_holder(contributor.cluster)
+            if contributor.cluster
+            else None
         )
         if contributor.role is Role.EXTERNAL:
             organisation = _EXTERNAL

@@ -10,8 +10,8 @@ from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.document import CaseBox
 
-LONGEST_QUOTE = 260
-_FEWEST_WORDS = 4
+MAX_QUOTE_LENGTH = 260
+_MIN_WORDS = 4
 # A number in digits or words, but not a year or part of a name such as COVID-19 or M3.
 _FIGURE = re.compile(
     r"(?<![\w.,/-])(?!(?:19|20)\d\d\b)\d"
@@ -20,7 +20,7 @@ _FIGURE = re.compile(
     r"|a (?:third|quarter|fifth))\b",
     re.IGNORECASE,
 )
-_DAY = re.compile(
+_DATE = re.compile(
     r"\b\d{1,2} (?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)|\d{4}-\d\d"
     r"|\b\d{1,2}[./]\d{1,2}[./]\d{2,4}"
 )
@@ -50,7 +50,7 @@ _TOPICS = {
         "language": r"language",
     }.items()
 }
-_RECURRING = 2
+_MIN_MENTIONS = 2
 
 
 class QuotedResult(NamedTuple):
@@ -66,7 +66,7 @@ def ranked_results(boxes: Sequence[CaseBox]) -> list[QuotedResult]:
     return sorted(results, key=_strength, reverse=True)
 
 
-def strongest(
+def top_results(
     ranked: Sequence[QuotedResult], *, language: str, limit: int
 ) -> list[QuotedResult]:
     """Return the top results in the paper's language, spread across countries."""
@@ -88,7 +88,7 @@ def _quote(box: CaseBox) -> str:
     if box.content.evidence_level is EvidenceLevel.NONE:
         return ""
     text = " ".join(readable_text(box.content, "evidence").split())
-    if len(text) <= LONGEST_QUOTE:
+    if len(text) <= MAX_QUOTE_LENGTH:
         return text if _is_quotable(text) else ""
     quotable = filter(_is_quotable, prose.sentences(text))
     return max(
@@ -100,9 +100,9 @@ def _quote(box: CaseBox) -> str:
 
 def _is_quotable(text: str) -> bool:
     return (
-        len(text) <= LONGEST_QUOTE
-        and text.count(" ") >= _FEWEST_WORDS - 1
-        and bool(_FIGURE.search(_DAY.sub("", text)))
+        len(text) <= MAX_QUOTE_LENGTH
+        and text.count(" ") >= _MIN_WORDS - 1
+        and bool(_FIGURE.search(_DATE.sub("", text)))
         and not _NOT_A_RESULT.search(text)
         and not prose.is_cut_off(text)
     )
@@ -126,7 +126,7 @@ def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
         (topic, sum(bool(pattern.search(text)) for text in texts))
         for topic, pattern in _TOPICS.items()
     ]
-    recurring = (pair for pair in counts if pair[1] >= _RECURRING)
+    recurring = (pair for pair in counts if pair[1] >= _MIN_MENTIONS)
     return sorted(recurring, key=lambda pair: -pair[1])
 
 
@@ -134,7 +134,7 @@ def lead_sentence(box: CaseBox) -> str:
     """Return a practice's summary, or else the first sentence of its description."""
     if box.content.summary:
         return box.content.summary
-    text = readable_text(box.content, "description")[: 4 * LONGEST_QUOTE]
+    text = readable_text(box.content, "description")[: 4 * MAX_QUOTE_LENGTH]
     first = next(iter(prose.sentences(text)), "")
     is_new = not prose.repeats(first, box.content.title)
-    return first if is_new and len(first) <= 2 * LONGEST_QUOTE else ""
+    return first if is_new and len(first) <= 2 * MAX_QUOTE_LENGTH else ""

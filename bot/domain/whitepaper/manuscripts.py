@@ -20,12 +20,12 @@ from bot.domain.whitepaper.reimport import (
 )
 from bot.domain.whitepaper.sections import TITLE_LIMIT
 
-_STORED = '{"chapters": '
+_JSON_PREFIX = '{"chapters": '
 _ANNEX = re.compile(
     r"(?:annex|appendix)\s+\w{1,4}\b[\s:.\u2013-]*(?=\w)", re.IGNORECASE
 )
-_DEFINED = re.compile(r"^ {0,3}\[([^\[\]\n]+)\]:", re.MULTILINE)
-_SAME_PHRASES = 0.3  # share of the shorter text's word pairs
+_DEFINITION = re.compile(r"^ {0,3}\[([^\[\]\n]+)\]:", re.MULTILINE)
+_MAX_OVERLAP = 0.3  # share of the shorter text's word pairs
 # Common alternative titles of the standard sections, by key.
 _SYNONYMS = {
     "foreword": "Preface, Vorwort, Avant-propos, Préface, Prefazione, Prólogo",
@@ -72,7 +72,7 @@ class Manuscript:
     @classmethod
     def from_json(cls, data: bytes) -> Self | None:
         """Deserialise a manuscript, or return None if the data is an edited draft."""
-        if not data.startswith(_STORED.encode()):
+        if not data.startswith(_JSON_PREFIX.encode()):
             return None
         fields = json.loads(data)
         chapters = tuple(Chapter(**values) for values in fields.pop("chapters"))
@@ -103,14 +103,15 @@ def plan_chapters(
     by_key = {section.key: section for section in paper.sections}
     present = [section for section in paper.sections if not section.is_removed]
     chapters = [_rename_if_locked(chapter, present) for chapter in manuscript.chapters]
-    targets = _matches(chapters, present)
+    targets = _match_sections(chapters, present)
     for at, chapter in enumerate(chapters):
         if at not in targets:
             targets[at] = _new_section(
                 chapter, by_key, [section.key for section in targets.values()]
             )
     edits = [
-        _edit(chapter, targets[at], present) for at, chapter in enumerate(chapters)
+        _chapter_edit(chapter, targets[at], present)
+        for at, chapter in enumerate(chapters)
     ]
     bodies = tuple(
         edit
@@ -128,7 +129,7 @@ def plan_chapters(
     return PaperImportPlan(
         version="",
         bodies=bodies,
-        generated=tuple(_placed_note(note, chapters, targets) for note in notes),
+        generated=tuple(_locate_note(note, chapters, targets) for note in notes),
         unplaced="" if manuscript.preamble in unplaced_text else manuscript.preamble,
         losses=tuple(Loss(LossKind.TITLE, text) for text in unused if text),
         title=title,
@@ -141,7 +142,7 @@ def plan_chapters(
             for section in targets.values()
             if section.key in {edit.key for edit in bodies} and not section.locked
         ),
-        order=_order(
+        order=_section_order(
             [section.key for section in present], [edit.key for edit in edits], filled
         ),
     )
@@ -154,7 +155,7 @@ def _ends_with_chapter(text: str, chapter: str) -> bool:
 
 def _rename_if_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
     """Rename a chapter whose section is locked, so that it gets a new section."""
-    section = _matches([chapter], sections).get(0)
+    section = _match_sections([chapter], sections).get(0)
     if (
         section is None
         or not section.locked
@@ -164,7 +165,7 @@ def _rename_if_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
     return replace(chapter, title=f"{chapter.title} (imported)"[:TITLE_LIMIT])
 
 
-def _matches(
+def _match_sections(
     chapters: Sequence[Chapter], sections: Sequence[Section]
 ) -> dict[int, Section]:
     """Match chapters to existing sections, preferring identical titles."""
@@ -229,7 +230,9 @@ def _new_section(
     return replace(new, revision=old.revision) if old else new
 
 
-def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> BodyEdit:
+def _chapter_edit(
+    chapter: Chapter, section: Section, present: Sequence[Section]
+) -> BodyEdit:
     """Append a chapter to its section, or flag a conflict if it is another version."""
     current = section.body or ""
     outcome = (
@@ -258,13 +261,13 @@ def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> Bod
 def _can_append(text: str, chapter: str) -> bool:
     """Whether two texts are distinct and share no footnote or link label."""
     old, new = ({*pairwise(body.casefold().split())} for body in (text, chapter))
-    is_version = len(old & new) > _SAME_PHRASES * min(len(old), len(new))
-    return not is_version and not {*_DEFINED.findall(text)} & {
-        *_DEFINED.findall(chapter)
+    is_version = len(old & new) > _MAX_OVERLAP * min(len(old), len(new))
+    return not is_version and not {*_DEFINITION.findall(text)} & {
+        *_DEFINITION.findall(chapter)
     }
 
 
-def _order(
+def _section_order(
     outline: Sequence[str], chapters: Sequence[str], filled: set[str]
 ) -> tuple[str, ...]:
     """Return the outline with the filled and new sections in the file's order."""
@@ -280,7 +283,7 @@ def _order(
     return () if order == [*outline] else tuple(order)
 
 
-def _placed_note(
+def _locate_note(
     note: GeneratedEdit, chapters: Sequence[Chapter], targets: Mapping[int, Section]
 ) -> GeneratedEdit:
     above = [at for at, chapter in enumerate(chapters) if chapter.line <= note.line]

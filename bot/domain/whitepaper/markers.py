@@ -22,7 +22,7 @@ from bot.domain.common.errors import ImportRejectedError, InvalidInputError
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.models import Section
 
-_SHOWN_DIGITS = 8
+_SHA_DIGITS = 8
 KEY = r"[A-Za-z0-9][A-Za-z0-9_.-]*"
 FRONT_MATTER = re.compile(r"\A---\n(?P<yaml>.*?)\n---\n", re.DOTALL)
 _REGION = re.compile(
@@ -61,14 +61,16 @@ class Region:
 
 def short_sha(body: str) -> str:
     """Return the SHA-256 prefix of a body, as used in its marker."""
-    return digest(body)[:_SHOWN_DIGITS]
+    return digest(body)[:_SHA_DIGITS]
 
 
 def with_section_markers(section: Section) -> str:
     """Return the section's body between its markers."""
     body = section.body or ""
     key, revision = section.key, section.revision
-    return Region(key=key, revision=revision, sha=short_sha(body), body=body).with_markers
+    return Region(
+        key=key, revision=revision, sha=short_sha(body), body=body
+    ).with_markers
 
 
 def contains_marker(body: str) -> bool:
@@ -92,7 +94,7 @@ def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
     return _REGION.sub(region, markdown)
 
 
-def split(markdown: str) -> tuple[str | Region, ...]:
+def split_regions(markdown: str) -> tuple[str | Region, ...]:
     """Return the file as generated text and protected regions, in order."""
     parts, end = list[str | Region](), 0
     for match in _REGION.finditer(markdown):
@@ -111,16 +113,16 @@ def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
 
 # The sample paper of 21 practices is 70 kB, so about 2,000 practices fit.
 MAX_BYTES = 8_000_000
-_REFUSED = "I can't import this file into the paper. Nothing was changed."
-_MOST_PROBLEMS = 20
+_REJECTED = "I can't import this file into the paper. Nothing was changed."
+_MAX_PROBLEMS = 20
 # An editor may wrap a marker over two or three lines; anything longer is not a marker.
 _ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<content>.{0,300}?)-->", re.DOTALL)
-_OPENED = re.compile(r"<!--\s*sig\s*:")
+_MARKER_START = re.compile(r"<!--\s*sig\s*:")
 _BEGIN = re.compile(
     rf"begin\s+(?P<key>{KEY})\s+rev=(?P<revision>\d{{1,9}})\s+sha=(?P<sha>[0-9a-f]{{8}})"
 )
 _END = re.compile(rf"end\s+(?P<key>{KEY})")
-_FRONT = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
+_METADATA_LINE = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
 
 
 class OutsideText(NamedTuple):
@@ -184,10 +186,10 @@ def require_size(size: int) -> None:
 
 def import_error(*problems: str) -> ImportRejectedError:
     """Return the error that rejects a whole file, with the reasons."""
-    reasons = problems[:_MOST_PROBLEMS]
+    reasons = problems[:_MAX_PROBLEMS]
     if more := len(problems) - len(reasons):
         reasons = (*reasons, f"and {more} more")
-    return ImportRejectedError(_REFUSED, reasons)
+    return ImportRejectedError(_REJECTED, reasons)
 
 
 def looks_like_a_draft(data: bytes) -> bool:
@@ -195,7 +197,7 @@ def looks_like_a_draft(data: bytes) -> bool:
     return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
 
 
-def read(data: bytes) -> EditedDraft:
+def parse_draft(data: bytes) -> EditedDraft:
     """Parse an edited draft.
 
     Raises:
@@ -204,9 +206,9 @@ def read(data: bytes) -> EditedDraft:
     """
     text = decode_draft(data)
     front = FRONT_MATTER.match(text.lstrip("\n"))
-    metadata = dict(_FRONT.findall(front["yaml"])) if front else {}
+    metadata = dict(_METADATA_LINE.findall(front["yaml"])) if front else {}
     texts, bodies, at, line = [], [], 0, 1
-    for begin, match, end in _pairs(_markers(text)):
+    for begin, match, end in _pair_markers(_find_markers(text)):
         texts.append(OutsideText(line, text[at : begin.start]))
         # Exclude the line breaks next to the markers.
         stop = max(begin.after, text.rfind("\n", begin.after, end.start))
@@ -220,10 +222,10 @@ def read(data: bytes) -> EditedDraft:
     )
 
 
-def _markers(text: str) -> list[_SectionMarker]:
+def _find_markers(text: str) -> list[_SectionMarker]:
     complete = {match.start(): match for match in _ANY_MARKER.finditer(text)}
     problems, markers, line, seen = [], [], 1, 0
-    for opening in _OPENED.finditer(text):
+    for opening in _MARKER_START.finditer(text):
         start = opening.start()
         line, seen = line + text.count("\n", seen, start), start
         match = complete.get(start)
@@ -242,7 +244,7 @@ def _markers(text: str) -> list[_SectionMarker]:
     return markers
 
 
-def _pairs(
+def _pair_markers(
     markers: Sequence[_SectionMarker],
 ) -> list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]:
     """Pair each begin marker with its end marker, or report all errors."""

@@ -125,7 +125,7 @@ _OUTLINES = (*TEMPLATES.values(), FORMER_SECTIONS)
 STANDARD_SECTIONS: Mapping[str, Section] = {
     section.key: section for outline in reversed(_OUTLINES) for section in outline
 }
-_GIVEN_TITLES = {
+_STANDARD_TITLES = {
     (section.key, section.title) for outline in _OUTLINES for section in outline
 }
 
@@ -208,7 +208,7 @@ def _text_only(extra: Section, template: OutlineTemplate) -> Section:
 def _merge_section(standard: Section, existing: Section | None) -> Section:
     if existing is None:
         return standard
-    has_standard_title = (existing.key, existing.title) in _GIVEN_TITLES
+    has_standard_title = (existing.key, existing.title) in _STANDARD_TITLES
     mode = standard.mode
     if mode is SectionMode.GENERATED and existing.has_words:
         mode = SectionMode.MIXED
@@ -223,7 +223,7 @@ def new_key(title: str, taken: Sequence[str]) -> str:
     )
 
 
-def moved(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
+def move_section(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
     """Return the order with one section moved up (-1) or down (1), if possible."""
     index = order.index(section_id)
     new_index = min(max(0, index + step), len(order) - 1)

@@ -12,11 +12,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 _TAB = 4
-_CODE = 4  # indent that makes a line code, outside a list
-_DEEPER = 2  # extra indent that nests a list item
-_DEEPEST_QUOTE = 20
+_CODE_INDENT = 4  # indent that makes a line code, outside a list
+_NESTING_INDENT = 2  # extra indent that nests a list item
+_MAX_QUOTE_DEPTH = 20
 # A longer line may have been hard-wrapped.
-_LONG = 60
+_LONG_LINE = 60
 
 _SPACE = r"[ \t\u00a0]"
 _RULE = re.compile(r"(?:\*[ \t]*){3,}|(?:-[ \t]*){3,}|(?:_[ \t]*){3,}|=+[ \t]*")
@@ -88,7 +88,7 @@ class _PasteConverter:
             return at + 1
         if _FENCE.match(text):
             return self._add_fence(at, column)
-        if text[0] == ">" and self.depth < _DEEPEST_QUOTE:
+        if text[0] == ">" and self.depth < _MAX_QUOTE_DEPTH:
             return self._add_quote(at, column)
         rows, end = _table_at(self.source, at)
         if rows:
@@ -96,7 +96,7 @@ class _PasteConverter:
             return end
         if self._try_add_item(at, text, column):
             return at + 1
-        if _RULE.fullmatch(text) and column < _CODE:
+        if _RULE.fullmatch(text) and column < _CODE_INDENT:
             if text[0] != "=":
                 self.items.clear()
             self.output.append(line)
@@ -118,11 +118,17 @@ class _PasteConverter:
                 return False
         is_pasted = bool(match["foreign"] or match.groupdict().get("letter"))
         if not self.items and not is_pasted:
-            is_code = column >= _CODE and self.source[at][0] != "\t"
-            is_wrapped = match["number"] and match["number"] != "1" and self._follows_text()
+            is_code = column >= _CODE_INDENT and self.source[at][0] != "\t"
+            is_wrapped = (
+                match["number"] and match["number"] != "1" and self._follows_text()
+            )
             if is_code or (is_wrapped and not self._has_sibling(at, match)):
                 return False
-        if match["number"] not in {None, "1"} and self._follows_text() and not self.items:
+        if (
+            match["number"] not in {None, "1"}
+            and self._follows_text()
+            and not self.items
+        ):
             self.output.append("")  # or it would continue the paragraph above
         words = text[match.end() :]
         start = column + len(text) - len(words)
@@ -151,7 +157,7 @@ class _PasteConverter:
     ) -> _OpenListItem | None:
         """Close the items that end here, and return the previous sibling."""
         last: _OpenListItem | None = None
-        while self.items and column < self.items[-1].column + _DEEPER:
+        while self.items and column < self.items[-1].column + _NESTING_INDENT:
             above = self.items[-1]
             # Word nests by bullet alone: •, then o, then ▪.
             is_other = above.sign != sign and (is_pasted or above.is_pasted)
@@ -163,12 +169,14 @@ class _PasteConverter:
         return last
 
     def _is_open(self, sign: str, column: int) -> bool:
-        siblings = (item for item in self.items if abs(item.column - column) < _DEEPER)
+        siblings = (
+            item for item in self.items if abs(item.column - column) < _NESTING_INDENT
+        )
         return any(item.sign == sign for item in siblings)
 
     def _close(self, column: int) -> None:
         """Close the items that a block in this column does not belong to."""
-        while self.items and column < self.items[-1].column + _DEEPER:
+        while self.items and column < self.items[-1].column + _NESTING_INDENT:
             self.items.pop()
 
     def _has_sibling(self, at: int, match: re.Match[str]) -> bool:
@@ -184,7 +192,11 @@ class _PasteConverter:
 
     def _add_text(self, at: int, text: str, column: int) -> None:
         """Add a paragraph line at the right indent."""
-        if self._follows_text() and self.output[-1].lstrip()[:1] == "|" and "|" not in text:
+        if (
+            self._follows_text()
+            and self.output[-1].lstrip()[:1] == "|"
+            and "|" not in text
+        ):
             self.output.append("")  # or it would become a table row
         is_new = not self._follows_text() or _BLOCK.match(text)
         if self.items and not is_new and self._ends_list(text, column):
@@ -197,9 +209,11 @@ class _PasteConverter:
         margin = 0
         if self.items:
             last = self.items[-1]
-            margin = last.output_indent + (max(0, column - last.text_column) if is_new else 0)
+            margin = last.output_indent + (
+                max(0, column - last.text_column) if is_new else 0
+            )
         elif is_new:
-            margin = min(column, _CODE - 1)
+            margin = min(column, _CODE_INDENT - 1)
         # Two trailing spaces are a hard line break.
         end = "  " if self.source[at].endswith("  ") else ""
         self.output.append(" " * margin + text + end)
@@ -207,7 +221,7 @@ class _PasteConverter:
     def _ends_list(self, text: str, column: int) -> bool:
         """Whether a line starts a new paragraph, as in word processors."""
         last, before = self.items[-1], self.output[-1].strip()
-        is_next = not text[0].islower() and len(before) < _LONG
+        is_next = not text[0].islower() and len(before) < _LONG_LINE
         return last.is_pasted and is_next and column <= self.items[0].column
 
     def _is_labelled(self, at: int) -> bool:
@@ -228,10 +242,12 @@ class _PasteConverter:
 
     def _is_code(self, line: str, column: int) -> bool:
         """Whether an indented line is code rather than prose, as in a quoted email."""
-        if self.items or column < _CODE:
+        if self.items or column < _CODE_INDENT:
             return False
         before = self.output[-1] if self.output else ""
-        return (not before.strip() and not _is_prose(line)) or before[:_CODE].isspace()
+        return (not before.strip() and not _is_prose(line)) or before[
+            :_CODE_INDENT
+        ].isspace()
 
     # --- Multi-line blocks ---
 
@@ -300,7 +316,10 @@ def _is_text(text: str) -> bool:
 
 def _table_at(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Return the rows of a table starting at a line, and the next line's index."""
-    candidates = (read(lines, at) for read in (_grid, _simple, _piped, _tabbed))
+    candidates = (
+        read(lines, at)
+        for read in (_grid_table, _simple_table, _pipe_table, _tab_table)
+    )
     return next((table for table in candidates if table[0]), ([], at))
 
 
@@ -312,7 +331,7 @@ def _skip_while(
     return at
 
 
-def _tabbed(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
+def _tab_table(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     def is_row(line: str) -> bool:
         return "\t" in line.strip(" ").lstrip("\t") and not _is_text(line.strip())
 
@@ -325,7 +344,7 @@ def _tabbed(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     return (rows, end) if is_table else ([], at)
 
 
-def _piped(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
+def _pipe_table(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Parse pipe-separated rows that lack the delimiter row."""
 
     def is_row(line: str) -> bool:
@@ -341,7 +360,7 @@ def _piped(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     return (rows, end) if is_table else ([], at)
 
 
-def _grid(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
+def _grid_table(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Parse a grid table drawn with + and -; cells may span several lines."""
     if not _GRID.fullmatch(lines[at].strip()):
         return [], at
@@ -362,7 +381,7 @@ def _grid(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     return rows, end
 
 
-def _simple(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
+def _simple_table(lines: Sequence[str], at: int) -> tuple[TableRows, int]:
     """Parse a table whose columns are aligned with spaces."""
     ruler = lines[at + 1] if at + 1 < len(lines) else ""
     if not _COLUMNS.fullmatch(ruler) or not lines[at].strip():

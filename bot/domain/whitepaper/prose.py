@@ -17,11 +17,11 @@ _NON_ANSWERS = re.compile(
 _FILLERS = re.compile(
     r"\b(?:i|we|have|yet|sorry|really|still|currently|unfortunately|so far|for now)\b"
 )
-_LONGEST_NON_ANSWER = 40
+_MAX_NON_ANSWER_LENGTH = 40
 _WORD = re.compile(r"[^\W\d_]+")
-_SIGNS = re.compile(r"[\W_]+")
+_PUNCTUATION = re.compile(r"[\W_]+")
 _APOSTROPHES = str.maketrans("", "", "'\u2019")
-_END = re.compile(r"[.!?][\u201d\u2019\")]? (?=[\w\u201c\"(])")
+_SENTENCE_END = re.compile(r"[.!?][\u201d\u2019\")]? (?=[\w\u201c\"(])")
 _ABBREVIATION = re.compile(
     r"(?:\b(?:approx|appr|ca|cf|dr|prof|mr|mrs|ms|st|no|nr|vs|incl|excl|fig|art|etc|"
     r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d])|(?:^| )\d{1,2})\Z",
@@ -87,17 +87,17 @@ _LANGUAGES_OF: dict[str, list[str]] = {}
 for _code, _words in _FREQUENT.items():
     for _word in _words.split():
         _LANGUAGES_OF.setdefault(_word, []).append(_code)
-_SAMPLE = 600
-_FEWEST_HITS = 2
-_FEWEST_WORDS = 4
+_SAMPLE_LENGTH = 600
+_MIN_HITS = 2
+_MIN_WORDS = 4
 _LAST_LATIN = "\u024f"
 
 
 def is_answer(text: str) -> bool:
     """Whether a field has real content, unlike "n/a", "no idea" or "?"."""
-    if len(text) > _LONGEST_NON_ANSWER:
+    if len(text) > _MAX_NON_ANSWER_LENGTH:
         return True
-    words = _SIGNS.sub(" ", text.translate(_APOSTROPHES)).casefold()
+    words = _PUNCTUATION.sub(" ", text.translate(_APOSTROPHES)).casefold()
     return not _NON_ANSWERS.fullmatch(" ".join(_FILLERS.sub("", words).split()))
 
 
@@ -118,7 +118,7 @@ def is_covered(text: str, *others: str) -> bool:
 def sentences(text: str) -> list[str]:
     """Split a text into sentences, keeping doubtful cases together."""
     text, result, start = " ".join(text.split()), [], 0
-    for end in _END.finditer(text):
+    for end in _SENTENCE_END.finditer(text):
         before = text[max(start, end.start() - 12) : end.start()]
         is_short_form = end[0][0] == "." and _ABBREVIATION.search(before)
         if not is_short_form and not text[end.end()].islower():
@@ -142,7 +142,7 @@ def is_link(title: str) -> bool:
 def is_foreign(text: str, language: str) -> bool:
     """Whether a text is clearly in another language; False if unsure."""
     language = language.partition("-")[0].lower()
-    words = _WORD.findall(text[:_SAMPLE])
+    words = _WORD.findall(text[:_SAMPLE_LENGTH])
     if language not in _FREQUENT or not words:
         return False
     if sum(word[0] > _LAST_LATIN for word in words) > len(words) / 2:
@@ -152,9 +152,9 @@ def is_foreign(text: str, language: str) -> bool:
     hits = Counter(code for word in common for code in _LANGUAGES_OF.get(word, ()))
     own_hits = hits.pop(language, 0)
     other_hits = max(hits.values(), default=0)
-    if other_hits >= _FEWEST_HITS and other_hits > 2 * own_hits:
+    if other_hits >= _MIN_HITS and other_hits > 2 * own_hits:
         return True
     # Finnish, Estonian or Hungarian have few short words, but many accents.
     accented = sum(not word.isascii() for word in common)
-    is_english = language == "en" and len(words) >= _FEWEST_WORDS
-    return is_english and not own_hits and accented + other_hits >= _FEWEST_HITS
+    is_english = language == "en" and len(words) >= _MIN_WORDS
+    return is_english and not own_hits and accented + other_hits >= _MIN_HITS

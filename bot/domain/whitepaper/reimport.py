@@ -18,7 +18,7 @@ from bot.domain.whitepaper.markers import (
     OutsideText,
     Region,
     import_error,
-    split,
+    split_regions,
 )
 from bot.domain.whitepaper.models import TITLE_PAGE, Edition, Section
 
@@ -177,7 +177,7 @@ def plan_import(
     Raises:
         ImportRejectedError: The file's regions do not match the edition's.
     """
-    parts = split(edition.markdown)
+    parts = split_regions(edition.markdown)
     regions = [part for part in parts if isinstance(part, Region)]
     texts = [part for part in parts if isinstance(part, str)]
     _require_same_regions(incoming, regions)
@@ -186,7 +186,9 @@ def plan_import(
     by_key = {section.key: section for section in sections}
     pairs = zip(incoming.bodies, regions, strict=True)
     edits = [
-        _body_edit(region, quirks.restore_spaces(region.body, body.body), by_key.get(body.key))
+        _body_edit(
+            region, quirks.restore_spaces(region.body, body.body), by_key.get(body.key)
+        )
         for body, region in pairs
         if not quirks.are_equal(region.body, body.body)
     ]

@@ -44,7 +44,7 @@ _GENERATED = (
     "is filled in automatically from the group's records. Edit the records, or {} the "
     "section's settings in /whitepaper outline to add your own text."
 )
-_NEXT = {
+_TRANSITIONS = {
     SectionState.EMPTY: (),
     SectionState.DRAFT: (SectionState.IN_REVIEW, SectionState.AGREED),
     SectionState.IN_REVIEW: (SectionState.AGREED, SectionState.DRAFT),
@@ -135,7 +135,7 @@ def state_after(state: SectionState, body: str) -> SectionState:
     return SectionState.IN_REVIEW if state is SectionState.AGREED else state
 
 
-def first_state(body: str | None) -> SectionState:
+def initial_state(body: str | None) -> SectionState:
     """Return a section's initial state, given only its text."""
     return state_after(SectionState.EMPTY, body or "")
 
@@ -148,7 +148,7 @@ def next_states(section: StoredSection) -> tuple[SectionState, ...]:
     state = section.section.state
     if state is SectionState.EMPTY and not section.section.is_protected:
         return (SectionState.AGREED,)
-    return _NEXT[state]
+    return _TRANSITIONS[state]
 
 
 def require_transition(section: StoredSection, state: SectionState) -> None:
@@ -188,11 +188,15 @@ def require_writable(section: Section, *, is_leader: bool = False) -> None:
         )
     elif section.locked:
         hint = (
-            "You can unlock it" if is_leader else "The chair or secretariat can unlock it"
+            "You can unlock it"
+            if is_leader
+            else "The chair or secretariat can unlock it"
         )
         problem = _LOCKED.format(hint)
     elif section.mode is SectionMode.GENERATED:
-        problem = _GENERATED.format("change" if is_leader else "ask the chair to change")
+        problem = _GENERATED.format(
+            "change" if is_leader else "ask the chair to change"
+        )
     if problem is not None:
         raise InvalidTransitionError(f"{section.title} {problem}")
 
@@ -233,21 +237,21 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     ]
     matches = names.matches(query, candidates)
     if len(matches) > 1:
-        message = f"That matches several sections: {_listed(matches)}."
+        message = f"That matches several sections: {_join_titles(matches)}."
         raise InvalidInputError({"section": message})
     if matches:
         return matches[0]
     by_name = dict(candidates)
     close = [*dict.fromkeys(by_name[name] for name in names.similar(query, by_name))]
     hint = (
-        f"Did you mean {_listed(close)}?"
+        f"Did you mean {_join_titles(close)}?"
         if close
         else "See /whitepaper outline for the full list."
     )
     raise NotFoundError(f"There's no section called “{query}”. {hint}")
 
 
-def _listed(sections: Sequence[StoredSection]) -> str:
+def _join_titles(sections: Sequence[StoredSection]) -> str:
     first = sections[:5]
     return ", ".join(
         f"{stored.section.title} ({stored.section.key})" for stored in first

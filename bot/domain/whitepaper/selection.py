@@ -84,7 +84,7 @@ def attribution(practice: Practice) -> Attribution:
     return Attribution.ORGANISATION
 
 
-def person_named(practice: Practice) -> str:
+def credited_person(practice: Practice) -> str:
     """Return the author's name or role, if they have agreed to be named."""
     if attribution(practice) is not Attribution.NAME_AND_ORGANISATION:
         return ""
@@ -95,7 +95,7 @@ def submitted_by(practice: Practice) -> tuple[str, ...]:
     """Return the names to credit, or none for an anonymous practice."""
     if attribution(practice) is Attribution.ANONYMOUS:
         return ()
-    names = (person_named(practice), practice.content.organisation)
+    names = (credited_person(practice), practice.content.organisation)
     return tuple(name for name in names if name)
 
 
@@ -111,7 +111,7 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
             countries=distinct(
                 practice.content.country for practice in by_organisation[name]
             ),
-            names=distinct(map(person_named, by_organisation[name])),
+            names=distinct(map(credited_person, by_organisation[name])),
             practices=tuple(practice.number or 0 for practice in by_organisation[name]),
         )
         for name in sorted(by_organisation, key=lambda name: (name.casefold(), name))

@@ -5,13 +5,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.whitepaper.diff import pair_paragraphs
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split
+from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split_regions
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 # Markup that differs between programs for the same text.
 _MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[\W_]")
-_SENTENCE = 20  # letters
-_HEADINGS_KEPT, _ASSEMBLED_KEPT = 0.5, 0.25
+_MIN_SENTENCE_LENGTH = 20  # letters
+_MIN_HEADING_SHARE, _MIN_GENERATED_SHARE = 0.5, 0.25
 
 
 def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
@@ -24,20 +24,20 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     for draft in drafts:
         generated = [
             block
-            for part in split(draft)
+            for part in split_regions(draft)
             if isinstance(part, str)
             for block in _blocks(part)
         ]
         headings = {_key(block) for block in generated if block.startswith("## ")}
         assembled = {
-            key for key in map(_key, generated) if len(key) >= _SENTENCE
+            key for key in map(_key, generated) if len(key) >= _MIN_SENTENCE_LENGTH
         } - headings
-        draft_keys = {_key(block) for _, block in _blocks_by_part(split(draft))}
+        draft_keys = {_key(block) for _, block in _blocks_by_part(split_regions(draft))}
         similarity = len(draft_keys & text_keys) / max(len(draft_keys | text_keys), 1)
         if (
             similarity > highest
-            and len(headings & text_keys) >= _HEADINGS_KEPT * len(headings)
-            and len(assembled & text_keys) > _ASSEMBLED_KEPT * len(assembled)
+            and len(headings & text_keys) >= _MIN_HEADING_SHARE * len(headings)
+            and len(assembled & text_keys) > _MIN_GENERATED_SHARE * len(assembled)
         ):
             best, highest = draft, similarity
     return best
@@ -45,7 +45,7 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
 
 def restore_markers(text: str, draft: str) -> str:
     """Restore the markers of ``draft`` in an edited copy that has lost them."""
-    parts, new = split(draft), _blocks(text)
+    parts, new = split_regions(draft), _blocks(text)
     old = [*_blocks_by_part(parts)]
     keys = [_key(block) for _, block in old], [*map(_key, new)]
     blocks_by_part, at, new_at = [list[str]() for _ in parts], 0, 0

@@ -7,7 +7,7 @@ from bot.playground.models import Channel, Json, SlackMessage
 from bot.playground.workspace import direct_id
 
 _RESPONSE_FIELDS = ("text", "blocks", "attachments", "markdown_text")
-_STRUCTURES = {
+_JSON_FIELD_ERRORS = {
     "blocks": "invalid_blocks_format",
     "attachments": "invalid_attachments",
     "metadata": "invalid_metadata_format",
@@ -16,11 +16,11 @@ _STRUCTURES = {
 
 def post_message(sim: SimulatorContext, args: Args) -> Json:
     """Post to a channel, or to a user's direct message by user id."""
-    channel = _writable(sim, args.text("channel"))
-    content = _content(args)
+    channel = _resolve_target(sim, args.text("channel"))
+    content = _parse_content(args)
     message = sim.workspace.post(
         channel,
-        thread_ts=_thread(channel, args),
+        thread_ts=_thread_ts(channel, args),
         client_msg_id=args.get("client_msg_id"),
         **content,
     )
@@ -36,7 +36,7 @@ def post_ephemeral(sim: SimulatorContext, args: Args) -> Json:
     require_membership(sim, channel)
     if user not in sim.workspace.users or user not in channel.members:
         raise SlackError("user_not_in_channel")
-    content = _content(args)
+    content = _parse_content(args)
     thread_ts = args.get("thread_ts")
     if thread_ts and all(m.thread_ts != thread_ts for m in channel.messages.values()):
         # In a thread with no replies, Slack reports success but shows nothing.
@@ -50,12 +50,12 @@ def post_ephemeral(sim: SimulatorContext, args: Args) -> Json:
 def update(sim: SimulatorContext, args: Args) -> Json:
     """Update one of the bot's own messages."""
     channel = find_channel(sim, args.text("channel"))
-    message = _message(channel, args.text("ts"))
+    message = _find_message(channel, args.text("ts"))
     if message.user != sim.workspace.bot.id:
         raise SlackError("cant_update_message")
     if channel.archived:
         raise SlackError("is_inactive")
-    content = _content(args, is_change=True)
+    content = _parse_content(args, is_change=True)
     # Omitted fields are kept; only an empty list removes blocks.
     sim.workspace.edit(message, **content)
     return _message_response(message) | {"text": message.text}
@@ -64,7 +64,7 @@ def update(sim: SimulatorContext, args: Args) -> Json:
 def delete(sim: SimulatorContext, args: Args) -> Json:
     """Delete one of the bot's own messages."""
     channel = find_channel(sim, args.text("channel"))
-    message = _message(channel, args.text("ts"))
+    message = _find_message(channel, args.text("ts"))
     if message.user != sim.workspace.bot.id:
         raise SlackError("cant_delete_message")
     sim.workspace.remove(message)
@@ -74,7 +74,7 @@ def delete(sim: SimulatorContext, args: Args) -> Json:
 def get_permalink(sim: SimulatorContext, args: Args) -> Json:
     """Return a message's permalink."""
     channel = find_channel(sim, args.text("channel"))
-    ts = _message(channel, args.text("message_ts")).ts
+    ts = _find_message(channel, args.text("message_ts")).ts
     link = f"{sim.workspace.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
     return {"channel": channel.id, "permalink": link}
 
@@ -98,7 +98,7 @@ def require_membership(sim: SimulatorContext, channel: Channel) -> None:
         raise SlackError("not_in_channel")
 
 
-def _writable(sim: SimulatorContext, target: str) -> Channel:
+def _resolve_target(sim: SimulatorContext, target: str) -> Channel:
     """Resolve a channel id, #name or user id to a channel that the bot can post in."""
     if target.startswith(("U", "W")):
         if not _is_reachable(sim, target):
@@ -115,10 +115,10 @@ def _writable(sim: SimulatorContext, target: str) -> Channel:
     return channel
 
 
-def _content(args: Args, *, is_change: bool = False) -> Json:
+def _parse_content(args: Args, *, is_change: bool = False) -> Json:
     """Validate and return a message's text, blocks, attachments and metadata."""
     content: Json = {n: args.text(n) for n in ("text", "markdown_text") if n in args}
-    for name, error in _STRUCTURES.items():
+    for name, error in _JSON_FIELD_ERRORS.items():
         if name in args:
             content[name] = args.json(name, error=error)
     validation.check_message(content, is_change=is_change)
@@ -138,7 +138,7 @@ def _is_reachable(sim: SimulatorContext, user_id: str) -> bool:
     return any(pair <= set(channel.members) for channel in workspace.channels.values())
 
 
-def _thread(channel: Channel, args: Args) -> str | None:
+def _thread_ts(channel: Channel, args: Args) -> str | None:
     thread_ts = args.get("thread_ts")
     if thread_ts is None:
         return None
@@ -149,7 +149,7 @@ def _thread(channel: Channel, args: Args) -> str | None:
     return parent.thread_ts or parent.ts
 
 
-def _message(channel: Channel, ts: str) -> SlackMessage:
+def _find_message(channel: Channel, ts: str) -> SlackMessage:
     if ts not in channel.messages:
         raise SlackError("message_not_found")
     return channel.messages[ts]

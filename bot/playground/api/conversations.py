@@ -51,7 +51,7 @@ def history(sim: SimulatorContext, args: Args) -> Json:
     channel = find_channel(sim, args.text("channel"))
     require_membership(sim, channel)
     top_level = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
-    return _messages(channel, _between(top_level[::-1], args), args)
+    return _messages_response(channel, _filter_by_ts(top_level[::-1], args), args)
 
 
 def replies(sim: SimulatorContext, args: Args) -> Json:
@@ -62,7 +62,7 @@ def replies(sim: SimulatorContext, args: Args) -> Json:
     if parent is None:
         raise SlackError("thread_not_found")
     thread = [m for m in channel.messages.values() if m.thread_ts == parent.ts]
-    return _messages(channel, [parent, *_between(thread, args)], args)
+    return _messages_response(channel, [parent, *_filter_by_ts(thread, args)], args)
 
 
 def open_direct(sim: SimulatorContext, args: Args) -> Json:
@@ -71,14 +71,14 @@ def open_direct(sim: SimulatorContext, args: Args) -> Json:
     https://docs.slack.dev/reference/methods/conversations.open
     """
     if "channel" in args:
-        channel = _opened(sim, args.text("channel"))
+        channel = _reopen(sim, args.text("channel"))
     else:
-        channel = _opened_for(sim, args)
+        channel = _open_for_users(sim, args)
     body = _channel_json(sim, channel) if args.flag("return_im") else {"id": channel.id}
     return {"channel": body}
 
 
-def _opened(sim: SimulatorContext, channel_id: str) -> Channel:
+def _reopen(sim: SimulatorContext, channel_id: str) -> Channel:
     channel = sim.workspace.channels.get(channel_id)
     if channel is not None and channel.kind not in {"im", "mpim"}:
         raise SlackError("method_not_supported_for_channel_type")
@@ -86,7 +86,7 @@ def _opened(sim: SimulatorContext, channel_id: str) -> Channel:
     return find_channel(sim, channel_id)
 
 
-def _opened_for(sim: SimulatorContext, args: Args) -> Channel:
+def _open_for_users(sim: SimulatorContext, args: Args) -> Channel:
     users = list(dict.fromkeys(filter(None, args.text("users").split(","))))
     sim.require("mpim:write" if len(users) > 1 else "im:write")
     if not users:
@@ -110,22 +110,24 @@ def _require_reachable(sim: SimulatorContext, user_id: str) -> None:
         raise SlackError("user_disabled")
 
 
-def _between(messages: list[SlackMessage], args: Args) -> list[SlackMessage]:
-    oldest = _moment(args, "oldest", "0")
-    latest = _moment(args, "latest", "99999999999")
+def _filter_by_ts(messages: list[SlackMessage], args: Args) -> list[SlackMessage]:
+    oldest = _parse_ts(args, "oldest", "0")
+    latest = _parse_ts(args, "latest", "99999999999")
     if args.flag("inclusive"):
         return [m for m in messages if oldest <= float(m.ts) <= latest]
     return [m for m in messages if oldest < float(m.ts) < latest]
 
 
-def _moment(args: Args, name: str, default: str) -> float:
+def _parse_ts(args: Args, name: str, default: str) -> float:
     try:
         return float(args.text(name) or default)
     except ValueError:
         raise SlackError(f"invalid_ts_{name}") from None
 
 
-def _messages(channel: Channel, messages: list[SlackMessage], args: Args) -> Json:
+def _messages_response(
+    channel: Channel, messages: list[SlackMessage], args: Args
+) -> Json:
     selected, cursor = page(messages, args)
     full_metadata = args.flag("include_all_metadata")
     counts = Counter(m.thread_ts for m in channel.messages.values())

@@ -40,8 +40,8 @@ def complete_upload(sim: SimulatorContext, args: Args) -> Json:
         raise SlackError(
             "invalid_arguments", f"no more than {_MAX_FILES} files at once"
         )
-    files = [_uploaded(sim, item) for item in items]
-    channels = [_shareable(sim, target) for target in _targets(args)]
+    files = [_uploaded_file(sim, item) for item in items]
+    channels = [_share_target(sim, target) for target in _targets(args)]
     thread_ts = args.get("thread_ts")
     if thread_ts is not None and len(channels) != 1:
         raise SlackError("invalid_arguments", "thread_ts needs exactly one channel")
@@ -90,7 +90,7 @@ def _comment(args: Args) -> Json:
     return {"blocks": blocks}
 
 
-def _uploaded(sim: SimulatorContext, item: object) -> SlackFile:
+def _uploaded_file(sim: SimulatorContext, item: object) -> SlackFile:
     file_id = item.get("id") if isinstance(item, dict) else None
     upload = sim.uploads.get(str(file_id))
     if upload is None or not upload.received:
@@ -107,7 +107,7 @@ def _targets(args: Args) -> list[str]:
     return targets
 
 
-def _shareable(sim: SimulatorContext, target: str) -> Channel:
+def _share_target(sim: SimulatorContext, target: str) -> Channel:
     if target.startswith("U") and target in sim.workspace.users:
         return sim.workspace.direct_channel(target)
     channel = find_channel(sim, target)
@@ -117,10 +117,10 @@ def _shareable(sim: SimulatorContext, target: str) -> Channel:
     return channel
 
 
-_TABLE_CELLS = 300
+_MAX_TABLE_CELLS = 300
 _LEVELS = {"read", "write", "owner"}
-_AT_SECTION = {"insert_after", "insert_before", "delete"}
-_WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename", "replace"}
+_SECTION_OPERATIONS = {"insert_after", "insert_before", "delete"}
+_DOCUMENT_OPERATIONS = {"insert_at_start", "insert_at_end", "rename", "replace"}
 
 
 def create(sim: SimulatorContext, args: Args) -> Json:
@@ -147,19 +147,19 @@ def create_in_channel(sim: SimulatorContext, args: Args) -> Json:
 
 def edit(sim: SimulatorContext, args: Args) -> Json:
     """Edit a canvas; each call takes exactly one operation."""
-    canvas = _canvas(sim, args)
+    canvas = _find_canvas(sim, args)
     changes = args.json("changes")
     if not isinstance(changes, list) or [type(c) for c in changes] != [dict]:
         raise SlackError("invalid_arguments", "exactly one change a call")
     change = changes[0]
     operation = change.get("operation")
-    if operation in _AT_SECTION:
+    if operation in _SECTION_OPERATIONS:
         # The simulator does not track sections, so none can be found.
         raise SlackError("canvas_editing_failed", detail="section not found")
-    if operation not in _WITHOUT_SECTION:
+    if operation not in _DOCUMENT_OPERATIONS:
         raise SlackError("invalid_arguments", f"unsupported operation: {operation}")
     name = "title_content" if operation == "rename" else "document_content"
-    text = _markdown(change.get(name), error="canvas_editing_failed")
+    text = _validate_markdown(change.get(name), error="canvas_editing_failed")
     before = canvas["markdown"]
     parts = {"insert_at_start": [text, before], "insert_at_end": [before, text]}
     content = "\n".join(filter(None, parts.get(operation, [text])))
@@ -170,7 +170,7 @@ def edit(sim: SimulatorContext, args: Args) -> Json:
 
 def set_access(sim: SimulatorContext, args: Args) -> Json:
     """Grant canvas access to channels or to users, but not both."""
-    canvas = _canvas(sim, args)
+    canvas = _find_canvas(sim, args)
     level = args.text("access_level")
     channels, users = args.ids("channel_ids"), args.ids("user_ids")
     if level not in _LEVELS or bool(channels) == bool(users):
@@ -188,7 +188,7 @@ def _create_canvas(sim: SimulatorContext, args: Args, channel: str | None) -> st
     document = args.json("document_content")
     text = ""
     if document is not None:
-        text = _markdown(document, error="canvas_creation_failed")
+        text = _validate_markdown(document, error="canvas_creation_failed")
     id_, access = sim.workspace.new_id("F"), {channel: "write"} if channel else {}
     canvas = {"id": id_, "title": args.text("title"), "markdown": text}
     with sim.workspace.change():
@@ -196,28 +196,28 @@ def _create_canvas(sim: SimulatorContext, args: Args, channel: str | None) -> st
     return id_
 
 
-def _canvas(sim: SimulatorContext, args: Args) -> Json:
+def _find_canvas(sim: SimulatorContext, args: Args) -> Json:
     canvas = sim.workspace.canvases.get(args.text("canvas_id"))
     if canvas is None:
         raise SlackError("canvas_not_found")
     return canvas
 
 
-def _markdown(document: Any, *, error: str) -> str:
-    if problem := schema.problem("document_content", document):
+def _validate_markdown(document: Any, *, error: str) -> str:
+    if problem := schema.find_error("document_content", document):
         raise SlackError("invalid_arguments", problem)
     text: str = document["markdown"]
     cells = 0
     for number, line in enumerate(text.splitlines(), 1):
         cells = cells + line.count("|") - 1 if line.startswith("|") else 0
-        if reason := _unsupported(line, cells):
+        if reason := _unsupported_reason(line, cells):
             raise SlackError(error, detail=f"'content' error: line {number}: {reason}")
     return text
 
 
-def _unsupported(line: str, cells: int) -> str | None:
+def _unsupported_reason(line: str, cells: int) -> str | None:
     if re.match(r"#{4,6} ", line):
         return "Unsupported heading depth"
     if re.match(r">\s*([-*+]|\d+[.)]) ", line):
         return "Unsupported block type (List) within block quote"
-    return "Table is too large" if cells > _TABLE_CELLS else None
+    return "Table is too large" if cells > _MAX_TABLE_CELLS else None

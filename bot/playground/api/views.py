@@ -13,7 +13,7 @@ _MAX_STACK_DEPTH = 3  # maximum depth of the modal stack
 
 def open_view(sim: SimulatorContext, args: Args) -> Json:
     """Open a modal for the user that a trigger id belongs to."""
-    body = _view(sim, args, kind="modal")
+    body = _parse_view(sim, args, kind="modal")
     trigger = sim.triggers.use(args.text("trigger_id"))
     view = sim.workspace.new_view(trigger.user, body)
     if trigger.from_submission:
@@ -28,12 +28,12 @@ def open_view(sim: SimulatorContext, args: Args) -> Json:
 
 def push(sim: SimulatorContext, args: Args) -> Json:
     """Push a modal onto the stack that the trigger id came from."""
-    body = _view(sim, args, kind="modal")
+    body = _parse_view(sim, args, kind="modal")
     trigger = sim.triggers.use(args.text("trigger_id"))
     stack = sim.workspace.stack(trigger.user)
     if not stack or stack[0].root_view_id != trigger.root_view_id:
         raise SlackError("not_found")
-    return _view_response(sim, _push_on(sim, stack, body))
+    return _view_response(sim, _push_view(sim, stack, body))
 
 
 def update(sim: SimulatorContext, args: Args) -> Json:
@@ -45,8 +45,8 @@ def update(sim: SimulatorContext, args: Args) -> Json:
         raise SlackError("invalid_arguments", "`view_id` or `external_id` is needed")
     if view is None:
         raise SlackError("not_found")
-    body = _view(sim, args, kind=view.body["type"], replacing=view)
-    _compare_hash(view, args)
+    body = _parse_view(sim, args, kind=view.body["type"], replacing=view)
+    _check_hash(view, args)
     sim.workspace.show(view, body)
     return _view_response(sim, view)
 
@@ -59,8 +59,8 @@ def publish(sim: SimulatorContext, args: Args) -> Json:
     if user not in sim.workspace.users:
         raise SlackError("user_not_found")
     home = sim.workspace.homes.get(user)
-    body = _view(sim, args, kind="home", replacing=home)
-    _compare_hash(home, args)
+    body = _parse_view(sim, args, kind="home", replacing=home)
+    _check_hash(home, args)
     with sim.workspace.change():
         if home is None:
             home = sim.workspace.homes[user] = sim.workspace.new_view(user, body)
@@ -90,7 +90,7 @@ def apply_response_action(
         sim.workspace.show(view, response["view"])
     elif action == "push":
         validation.check_view(response.get("view"), kind="modal")
-        _push_on(sim, sim.workspace.stack(view.user), response["view"])
+        _push_view(sim, sim.workspace.stack(view.user), response["view"])
     else:
         raise SlackError("invalid_arguments", f"no `response_action` in {response}")
     return {}
@@ -112,7 +112,7 @@ def _show_errors(
     return dict(errors)
 
 
-def _push_on(sim: SimulatorContext, stack: list[SlackView], body: Json) -> SlackView:
+def _push_view(sim: SimulatorContext, stack: list[SlackView], body: Json) -> SlackView:
     if len(stack) >= _MAX_STACK_DEPTH:
         raise SlackError("push_limit_reached")
     view = sim.workspace.new_view(stack[-1].user, body, under=stack[-1])
@@ -121,7 +121,7 @@ def _push_on(sim: SimulatorContext, stack: list[SlackView], body: Json) -> Slack
     return view
 
 
-def _view(
+def _parse_view(
     sim: SimulatorContext,
     args: Args,
     *,
@@ -137,7 +137,7 @@ def _view(
     return body
 
 
-def _compare_hash(view: SlackView | None, args: Args) -> None:
+def _check_hash(view: SlackView | None, args: Args) -> None:
     if args.get("hash") and (view is None or args["hash"] != view.hash):
         raise SlackError("hash_conflict")
 

@@ -40,7 +40,7 @@ def message_action(
     if message.thread_ts:
         container["thread_ts"] = message.thread_ts
     payload = _interaction(sim, user, "block_actions")
-    payload |= _at_message(sim, user, message, original=message.ts)
+    payload |= _message_context(sim, user, message, original=message.ts)
     payload |= {"container": container, "actions": [action]}
     if not message.ephemeral:  # Slack does not store ephemeral messages
         payload["message"] = message.to_json(full_metadata=True)
@@ -112,7 +112,7 @@ def message_shortcut(
     """Return a message shortcut."""
     team = {"team": sim.workspace.users[message.user].team_id}
     return _interaction(sim, user, "message_action") | {
-        **_at_message(sim, user, message),
+        **_message_context(sim, user, message),
         "action_ts": sim.workspace.new_ts(),
         "callback_id": callback_id,
         "message_ts": message.ts,
@@ -120,7 +120,7 @@ def message_shortcut(
     }
 
 
-def _at_message(
+def _message_context(
     sim: SimulatorContext,
     user: User,
     message: SlackMessage,

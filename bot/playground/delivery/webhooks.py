@@ -51,7 +51,7 @@ class HttpTransport:
 
     def _post(self, delivery: DeliveryAttempt) -> Json | str:
         """Return the bot's response, or Slack's failure reason."""
-        text, headers = _encoded(delivery)
+        text, headers = _encode(delivery)
         body, target = text.encode(), urlsplit(self.url)
         headers |= self._signature_headers(body)
         try:
@@ -89,7 +89,7 @@ def _parse_response(body: str) -> Json:
     return {"text": body} if body.strip() else {}
 
 
-def _encoded(delivery: DeliveryAttempt) -> tuple[str, dict[str, str]]:
+def _encode(delivery: DeliveryAttempt) -> tuple[str, dict[str, str]]:
     headers = {"User-Agent": "Slackbot 1.0 (+https://api.slack.com/robots)"}
     if delivery.kind == EVENT:
         headers["Content-Type"] = "application/json"

@@ -51,7 +51,7 @@ WAIT_SECONDS = 25.0  # long-poll timeout
 # Each long poll occupies a thread, which a change wakes immediately. Waits are short
 # because the thread stays occupied until its wait ends, even if the browser has left.
 _POLL_SECONDS = 0.5
-_WAITING_THREADS = 64
+_POLL_THREADS = 64
 _MEDIA_TYPES = {
     ".html": "text/html",
     ".css": "text/css",
@@ -66,7 +66,7 @@ def _guarded(endpoint: Endpoint) -> Endpoint:
 
     async def checked(request: Request) -> Response:
         try:
-            _check(request)
+            _check_request(request)
             response = await endpoint(request)
         except HTTPException as error:
             response = PlainTextResponse(error.detail, error.status_code)
@@ -77,12 +77,12 @@ def _guarded(endpoint: Endpoint) -> Endpoint:
     return checked
 
 
-def _check(request: Request) -> None:
+def _check_request(request: Request) -> None:
     host = request.headers.get("host", "")
-    if _name(host) not in _LOOPBACK_HOSTS:
+    if _hostname(host) not in _LOOPBACK_HOSTS:
         reason = "This page is only available at a local address."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
-    if request.url.path != "/" and _is_foreign(request, host):
+    if request.url.path != "/" and _is_cross_origin(request, host):
         reason = "Cross-origin requests aren't allowed."
         raise HTTPException(HTTPStatus.FORBIDDEN, reason)
     if request.method in _SAFE_METHODS:
@@ -98,14 +98,14 @@ def _check(request: Request) -> None:
         )
 
 
-def _name(host: str) -> str | None:
+def _hostname(host: str) -> str | None:
     try:
         return urlsplit(f"//{host}").hostname
     except ValueError:
         return None
 
 
-def _is_foreign(request: Request, host: str) -> bool:
+def _is_cross_origin(request: Request, host: str) -> bool:
     origin = request.headers.get("origin")
     if origin is None and request.method not in _SAFE_METHODS:
         return True  # browsers always send Origin with a POST
@@ -141,7 +141,7 @@ class _PageEndpoints:
         self._features = features
         self._files = {p.name: p for p in _FOLDER.iterdir() if p.suffix in _MEDIA_TYPES}
         # A separate limiter, so that long polls cannot starve actions of threads.
-        self._poll_limiter = anyio.CapacityLimiter(_WAITING_THREADS)
+        self._poll_limiter = anyio.CapacityLimiter(_POLL_THREADS)
 
     async def static(self, request: Request) -> Response:
         """Serve a static file."""
@@ -223,7 +223,10 @@ class _PageEndpoints:
         return screen | {"version": version, "digest": digest}
 
     def _perform(self, request: Request, body: Json) -> Json:
-        person, place = self._current_user(request), request.query_params.get("place", "")
+        person, place = (
+            self._current_user(request),
+            request.query_params.get("place", ""),
+        )
         action = PageAction(self._slack, self._features, person, place, body)
         outcome = perform(action, request.path_params["verb"])
         return {"outcome": outcome, "state": self._render_state(request)}

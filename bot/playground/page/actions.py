@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bot.playground.models import Json, SlackFile
-from bot.playground.page.fields import changed, parse_value, suggestions
+from bot.playground.page.fields import apply_change, parse_value, suggestions
 from bot.playground.page.messages import SLACKBOT
 from bot.playground.page.screen import DIRECT, HOME, UserScreen
 from bot.playground.page.surface import Surface, SurfaceElement
@@ -106,9 +106,7 @@ class PageAction(UserScreen):
             if ids not in by_ids:
                 continue  # the bot has just removed it
             try:
-                value = parse_value(
-                    by_ids[ids], item.get("value"), zone=self.ctx.zone
-                )
+                value = parse_value(by_ids[ids], item.get("value"), zone=self.ctx.zone)
                 if by_ids[ids]["type"] == "rich_text_input":
                     value = self._parse_rich_text(target, ids, value)
                 self.person.enter(target, ids, value)
@@ -116,7 +114,9 @@ class PageAction(UserScreen):
                 errors[ids[0]] = _sentence(error)
         return errors
 
-    def _parse_rich_text(self, target: Target, ids: tuple[str, str], text: str | None) -> Any:
+    def _parse_rich_text(
+        self, target: Target, ids: tuple[str, str], text: str | None
+    ) -> Any:
         """Parse typed rich text, or return the stored value if it is unchanged.
 
         Re-parsing unchanged text would turn literal formatting characters into
@@ -169,7 +169,7 @@ def _send(action: PageAction) -> ActionOutcome:
         action.slack.workspace.post(
             action.slack.workspace.channels[channel_id],
             user=SLACKBOT,
-            text=typing.escaped(outcome.text or f"{name} failed: {outcome.error}"),
+            text=typing.escape(outcome.text or f"{name} failed: {outcome.error}"),
             ephemeral_to=action.person.id,
         )
     return outcome
@@ -186,7 +186,7 @@ def _choose(action: PageAction) -> ActionOutcome:
     target = action.apply_values()
     widget = action.widget(target)
     value = parse_value(
-        widget.element, changed(widget, action.body), zone=action.ctx.zone
+        widget.element, apply_change(widget, action.body), zone=action.ctx.zone
     )
     return action.person.choose(target, action.field(), value)
 
@@ -223,11 +223,11 @@ def _upload(action: PageAction) -> None:
     for item in action.items("files"):
         thread = action.optional("thread_ts")
         action.person.upload(
-            action.channel(), _name(item), _bytes(item), thread_ts=thread
+            action.channel(), _file_name(item), _file_data(item), thread_ts=thread
         )
 
 
-def _pass_day(action: PageAction) -> None:
+def _next_day(action: PageAction) -> None:
     if action.slack.next_day is None:
         raise ClientRefusalError("this workspace's clock can't be moved forward")
     action.slack.next_day()
@@ -261,21 +261,21 @@ def _join(action: PageAction) -> None:
 def _attached_file(action: PageAction, item: Json) -> SlackFile:
     """Return a new file, or one that this user attached earlier."""
     if "id" not in item:
-        return action.person.new_file(_name(item), _bytes(item))
+        return action.person.new_file(_file_name(item), _file_data(item))
     file = action.slack.workspace.files.get(str(item["id"]))
     if file is None or file.user != action.person.id:
         raise ClientRefusalError("that file isn't yours")
     return file
 
 
-def _name(item: Json) -> str:
+def _file_name(item: Json) -> str:
     name = item.get("name")
     if not isinstance(name, str) or not name:
         raise MalformedError("a file needs a name")
     return name.replace("/", "_")
 
 
-def _bytes(item: Json) -> bytes:
+def _file_data(item: Json) -> bytes:
     try:
         return base64.b64decode(item.get("data", ""), validate=True)
     except (ValueError, TypeError):
@@ -294,5 +294,5 @@ _VERBS: dict[str, Callable[[PageAction], ActionOutcome | list[Tree] | None]] = {
     "shortcut": _shortcut,
     "open": _open,
     "join": _join,
-    "pass_day": _pass_day,
+    "pass_day": _next_day,
 }

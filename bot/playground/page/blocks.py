@@ -75,7 +75,7 @@ def menu(label: str, entries: Iterable[Tree], *, id_: str) -> Tree:
 
 
 def _block(block: Json, surface: Surface) -> Tree:
-    render = _BLOCKS.get(block["type"])
+    render = _BLOCK_RENDERERS.get(block["type"])
     if render is None:
         return el("div", _unknown(block["type"]), class_="block")
     return el("div", render(block, surface), class_=f"block {block['type']}")
@@ -170,7 +170,7 @@ def _control(block: Json, element: Json, surface: Surface) -> Tree:
     if element["type"] == "image":
         return _image_placeholder(element)
     widget = SurfaceElement(block, element, surface)
-    if render := _PRESSED.get(widget.kind):
+    if render := _BUTTON_RENDERERS.get(widget.kind):
         return render(widget)
     if widget.kind not in SLOTS:
         return _unknown(widget.kind)
@@ -210,8 +210,8 @@ def _overflow(widget: SurfaceElement) -> Tree:
     return menu(f"More: {widget.name}", entries, id_=widget.id)
 
 
-_PRESSED = {"button": _button, "overflow": _overflow}
-_BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
+_BUTTON_RENDERERS = {"button": _button, "overflow": _overflow}
+_BLOCK_RENDERERS: dict[str, Callable[[Json, Surface], Child]] = {
     "header": lambda block, _surface: el("h3", plain(block["text"]), dir="auto"),
     "section": _section,
     "context": _context,
@@ -220,9 +220,7 @@ _BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
         _control(block, e, surface) for e in block["elements"]
     ],
     "input": _input,
-    "rich_text": lambda block, surface: paragraph(
-        text.rich_text(block, surface.ctx)
-    ),
+    "rich_text": lambda block, surface: paragraph(text.rich_text(block, surface.ctx)),
     "image": _image,
     "markdown": lambda block, _surface: paragraph(block["text"]),
     "alert": lambda block, surface: _text_paragraph(block["text"], surface),

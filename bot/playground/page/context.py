@@ -61,7 +61,7 @@ def zone_named(name: str) -> tzinfo:
         return UTC
 
 
-def day(local: datetime) -> str:
+def format_day(local: datetime) -> str:
     """Format a date with its weekday."""
     return f"{local:%A} {_long(local)}"
 
@@ -96,11 +96,11 @@ _FORMATS: dict[str, Format] = {
     "date_num": lambda _ctx, local: f"{local:%Y-%m-%d}",
     "date_slash": lambda _ctx, local: f"{local:%d/%m/%Y}",
     "date_short": lambda _ctx, local: _short(local),
-    "date_long": lambda _ctx, local: day(local),
+    "date_long": lambda _ctx, local: format_day(local),
     "date_pretty": _relative(_long),
     "date_short_pretty": _relative(_short),
-    "date_long_pretty": _relative(day),
-    "day_divider_pretty": _relative(day),
+    "date_long_pretty": _relative(format_day),
+    "day_divider_pretty": _relative(format_day),
     "time": lambda _ctx, local: f"{local:%H:%M}",
     "time_secs": lambda _ctx, local: f"{local:%H:%M:%S}",
     "ago": _ago,

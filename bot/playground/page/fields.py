@@ -10,11 +10,11 @@ from bot.playground.models import Json
 from bot.playground.page.surface import Attributes, SurfaceElement
 from bot.playground.page.text import Child, Tree, button, el, icon, plain, text
 from bot.playground.people import ClientRefusalError, typing
-from bot.playground.schema import TYPED, choices
+from bot.playground.schema import TEXT_INPUTS, choices
 
 _SEARCH_THRESHOLD = 8  # longer lists get a search box
-_FILES = 10  # default max_files of a file_input
-_QUERY = 3  # default min_query_length of an external menu
+_MAX_FILES = 10  # default max_files of a file_input
+_MIN_QUERY_LENGTH = 3  # default min_query_length of an external menu
 _INDEXED_TYPES = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
 # A native number input would silently discard invalid text.
 _INPUTS = {"email_text_input": "email", "url_text_input": "url"}
@@ -89,7 +89,7 @@ def _text_input(widget: SurfaceElement) -> Iterable[Tree]:
         "placeholder": _placeholder(widget),
         "dir": "auto",
         "maxlength": max_length,
-        "data_live": _typing(widget),
+        "data_live": _dispatch_trigger(widget),
         "data_counter": counter,
         "data_confirm": confirmation(widget),
     }
@@ -105,7 +105,7 @@ def _text_input(widget: SurfaceElement) -> Iterable[Tree]:
         yield el("span", f"{length}/{max_length}", id=counter, class_="counter")
 
 
-def _typing(widget: SurfaceElement) -> str | None:
+def _dispatch_trigger(widget: SurfaceElement) -> str | None:
     if not widget.is_live:
         return None
     config = widget.element.get("dispatch_action_config") or {}
@@ -124,19 +124,27 @@ def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
 def _select(widget: SurfaceElement) -> Iterable[Tree]:
     parts = [el("option", _placeholder(widget) or "Choose an option", value="")]
     for label, options in _option_groups(widget):
-        nodes = [el("option", o.label, value=o.raw, selected=o.is_selected) for o in options]
+        nodes = [
+            el("option", o.label, value=o.raw, selected=o.is_selected) for o in options
+        ]
         parts += [el("optgroup", nodes, label=label)] if label else nodes
-    yield el("select", parts, **widget.single_attributes(), **_live(widget))
+    yield el("select", parts, **widget.single_attributes(), **_live_attributes(widget))
 
 
 def _picker(widget: SurfaceElement) -> Iterable[Tree]:
     value, kind = widget.value, _PICKERS[widget.kind]
     if value is not None and kind == "datetime-local":
         value = f"{widget.surface.ctx.local_time(value):%Y-%m-%dT%H:%M}"
-    yield el("input", type=kind, value=value, **widget.single_attributes(), **_live(widget))
+    yield el(
+        "input",
+        type=kind,
+        value=value,
+        **widget.single_attributes(),
+        **_live_attributes(widget),
+    )
 
 
-def _live(widget: SurfaceElement) -> Attributes:
+def _live_attributes(widget: SurfaceElement) -> Attributes:
     return {
         "data_live": "change" if widget.is_live else None,
         "data_confirm": confirmation(widget),
@@ -158,7 +166,7 @@ def _checkboxes(widget: SurfaceElement) -> Iterable[Tree]:
             value=option.raw,
             checked=option.is_selected,
             **widget.attributes(),
-            **_live(widget),
+            **_live_attributes(widget),
         )
         description = el("small", option.description) if option.description else None
         caption = el("span", option.content or option.label, description)
@@ -226,10 +234,13 @@ def _option_groups(widget: SurfaceElement) -> ControlGroups:
 
 
 def _external(widget: SurfaceElement) -> Iterable[Tree]:
-    min_length = widget.element.get("min_query_length", _QUERY)
+    min_length = widget.element.get("min_query_length", _MIN_QUERY_LENGTH)
     is_multi = widget.kind.startswith("multi_")
-    yield _chosen(
-        (plain(o["text"]), widget.action_json("choose", **({"drop": o} if is_multi else {})))
+    yield _selection_list(
+        (
+            plain(o["text"]),
+            widget.action_json("choose", **({"drop": o} if is_multi else {})),
+        )
         for o in widget.selection
     )
     yield el(
@@ -251,12 +262,16 @@ def suggestions(widget: SurfaceElement, options: list[Json]) -> list[Tree]:
     key = "add" if widget.kind.startswith("multi_") else "value"
     confirm = confirmation(widget)
     return [
-        button(plain(o["text"]), widget.action_json("choose", **{key: o}), data_confirm=confirm)
+        button(
+            plain(o["text"]),
+            widget.action_json("choose", **{key: o}),
+            data_confirm=confirm,
+        )
         for o in options
     ]
 
 
-def changed(widget: SurfaceElement, body: Json) -> Any:
+def apply_change(widget: SurfaceElement, body: Json) -> Any:
     """Apply an add or remove click to the current selection.
 
     Sending only the change makes two quick clicks both count, even from a stale page.
@@ -274,21 +289,23 @@ def _files(widget: SurfaceElement) -> Iterable[Tree]:
     yield el(
         "input",
         type="file",
-        multiple=widget.element.get("max_files", _FILES) > 1,
+        multiple=widget.element.get("max_files", _MAX_FILES) > 1,
         accept=",".join(f".{kind}" for kind in kinds) or None,
         data_attach=json.dumps(attached),
         **widget.single_attributes(),
     )
-    yield _chosen(
+    yield _selection_list(
         (
             file["name"],
-            widget.action_json("attach", files=[k for k in attached if k["id"] != file["id"]]),
+            widget.action_json(
+                "attach", files=[k for k in attached if k["id"] != file["id"]]
+            ),
         )
         for file in widget.selection
     )
 
 
-def _chosen(items: Iterable[tuple[str, str]]) -> Tree:
+def _selection_list(items: Iterable[tuple[str, str]]) -> Tree:
     lines = (
         el(
             "li",
@@ -334,7 +351,7 @@ def _placeholder(widget: SurfaceElement) -> str | None:
 
 # All other types are rendered as menus.
 _RENDERERS: dict[str, Callable[[SurfaceElement], Iterable[Tree]]] = {
-    **dict.fromkeys(TYPED, _text_input),
+    **dict.fromkeys(TEXT_INPUTS, _text_input),
     **dict.fromkeys(_PICKERS, _picker),
     "rich_text_input": _rich_text,
     "external_select": _external,

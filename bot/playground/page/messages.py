@@ -39,7 +39,7 @@ class ConversationRenderer:
         if not roots:
             placeholder = el("p", "No messages yet.", class_="quiet")
             return [_item("empty", placeholder)]
-        rendered = [_item("earlier", _earlier())] if len(roots) > last else []
+        rendered = [_item("earlier", _earlier_button())] if len(roots) > last else []
         for day, group in itertools.groupby(roots[-last:], self._day):
             rendered.append(_item(day, el("p", el("span", day), class_="day")))
             rendered += [self._message(m, replies=replies[m.ts]) for m in group]
@@ -53,7 +53,7 @@ class ConversationRenderer:
         return [self._message(message, in_thread=True) for message in thread]
 
     def _day(self, message: SlackMessage) -> str:
-        return context.day(self.ctx.local_time(float(message.ts)))
+        return context.format_day(self.ctx.local_time(float(message.ts)))
 
     def _message(
         self, message: SlackMessage, *, replies: int = 0, in_thread: bool = False
@@ -66,7 +66,9 @@ class ConversationRenderer:
         menu = None if in_thread else self._menu(message, label)
         is_app = message.user in self.ctx.apps
         app = el("span", "app", class_="badge") if is_app else None
-        avatar = el("span", name[:1], class_=_avatar(message.user), aria_hidden="true")
+        avatar = el(
+            "span", name[:1], class_=_avatar_class(message.user), aria_hidden="true"
+        )
         body = el(
             "div",
             private if message.ephemeral else None,
@@ -110,7 +112,7 @@ class ConversationRenderer:
     def _file(self, file: SlackFile) -> Tree:
         href = f"/play/file/{quote(file.id)}?me={quote(self.person.id)}"
         name = file.title or file.name
-        details = f" {_kind(file.name)}{_size(len(file.data))} · Download"
+        details = f" {_type_label(file.name)}{_format_size(len(file.data))} · Download"
         size = el("span", details, class_="quiet")
         label = el("bdi", name)
         return el("a", label, size, class_="file", href=href, download=file.name)
@@ -139,23 +141,23 @@ def _item(key: str, tree: Tree) -> Json:
     return {"key": key, "tree": tree}
 
 
-def _earlier() -> Tree:
+def _earlier_button() -> Tree:
     label = "Show earlier messages"
     control = el("button", label, type="button", class_="button", data_earlier=True)
     return el("p", control, class_="day")
 
 
-def _avatar(user: str) -> str:
+def _avatar_class(user: str) -> str:
     return f"avatar hue-{sum(map(ord, user)) % _HUES}"
 
 
-def _kind(name: str) -> str:
+def _type_label(name: str) -> str:
     """Return the file type label, since a title does not reveal the format."""
     suffix = PurePath(name).suffix.removeprefix(".")
     return f"{suffix.upper()} · " if suffix else ""
 
 
-def _size(length: int) -> str:
+def _format_size(length: int) -> str:
     if length < _KILO:
         return f"{length} bytes"
     if length < _MEGA:

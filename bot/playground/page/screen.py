@@ -6,7 +6,7 @@ from functools import cached_property
 from bot.playground.delivery.dispatcher import COMMAND
 from bot.playground.models import Channel, Json, User
 from bot.playground.page import blocks
-from bot.playground.page.context import RenderContext, day, zone_named
+from bot.playground.page.context import RenderContext, format_day, zone_named
 from bot.playground.page.messages import SLACKBOT, ConversationRenderer
 from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
@@ -30,7 +30,7 @@ class UserScreen:
 
     def to_json(self, *, thread: str, last: int) -> Json:
         """Return the page's state, with a thread and the `last` messages."""
-        person, direct = self.person, _direct(self.slack, self.person.id)
+        person, direct = self.person, _direct_channel(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
         renderer = ConversationRenderer(
@@ -39,8 +39,8 @@ class UserScreen:
         tab = person.home if self.place == HOME else None
         # The first message creates the direct message channel.
         has_direct = direct or not person.is_outsider
-        latest = _latest(self.slack, person.id, direct)
-        today = day(self.ctx.local_time(self.ctx.now))
+        latest = _latest_ts(self.slack, person.id, direct)
+        today = format_day(self.ctx.local_time(self.ctx.now))
         return {
             "me": _user_summary(self.slack, person.user),
             "channels": [self._channel(channel) for channel in person.channels()],
@@ -76,7 +76,7 @@ class UserScreen:
         workspace, users = self.slack.workspace, _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
         places = {id_: f"#{name}" for id_, name in channels.items()}
-        if direct := _direct(self.slack, self.person.id):
+        if direct := _direct_channel(self.slack, self.person.id):
             places[direct.id] = workspace.bot.real_name
         return RenderContext(
             names={user.id: _name(user) for user in users} | {SLACKBOT: "Slackbot"},
@@ -143,7 +143,7 @@ class UserScreen:
             "name": ", ".join(others) if channel.is_mpim else channel.name,
             "private": channel.private,
             "about": " · ".join(filter(None, details)),
-            "latest": _latest(self.slack, self.person.id, channel),
+            "latest": _latest_ts(self.slack, self.person.id, channel),
         }
 
 
@@ -170,12 +170,12 @@ def _name(user: User) -> str:
 
 
 def _user_summary(slack: Playground, user: User) -> Json:
-    latest = _latest(slack, user.id, _direct(slack, user.id))
-    kind = _kind(slack, user)
+    latest = _latest_ts(slack, user.id, _direct_channel(slack, user.id))
+    kind = _account_type(slack, user)
     return {"id": user.id, "name": _name(user), "kind": kind, "latest": latest}
 
 
-def _kind(slack: Playground, user: User) -> str:
+def _account_type(slack: Playground, user: User) -> str:
     if user.team_id != slack.workspace.team_id:
         return "from another workspace"
     if user.is_guest:
@@ -183,11 +183,11 @@ def _kind(slack: Playground, user: User) -> str:
     return "workspace admin" if user.is_admin or user.is_owner else "member"
 
 
-def _direct(slack: Playground, user: str) -> Channel | None:
+def _direct_channel(slack: Playground, user: str) -> Channel | None:
     return slack.workspace.channels.get(direct_id(user))
 
 
-def _latest(slack: Playground, user: str, channel: Channel | None) -> str:
+def _latest_ts(slack: Playground, user: str, channel: Channel | None) -> str:
     if channel is None:
         return ""
     with slack.workspace.look():

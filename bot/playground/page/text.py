@@ -174,7 +174,7 @@ def mrkdwn(source: str, ctx: RenderContext) -> list[Tree]:
     """Render mrkdwn."""
     nodes: list[Tree] = []
     for index, part in enumerate(_PRE.split(source)):
-        nodes += [el("pre", _decoded(part))] if index % 2 else _lines(part, ctx)
+        nodes += [el("pre", _unescape(part))] if index % 2 else _lines(part, ctx)
     return [tree for tree in nodes if tree != ""]
 
 
@@ -198,7 +198,7 @@ def rich_text(block: Json, ctx: RenderContext) -> list[Tree]:
     return [_rich_part(part, ctx) for part in block["elements"]]
 
 
-def _decoded(source: str) -> str:
+def _unescape(source: str) -> str:
     # Decode only once: doubly escaped text is meant to appear escaped.
     return _ENTITY.sub(lambda entity: _CHARACTERS[entity[0]], source)
 
@@ -217,14 +217,17 @@ def _inline(source: str, ctx: RenderContext, depth: int = 0) -> list[Tree]:
     nodes: list[Tree] = []
     end = 0
     for match in _INLINE.finditer(source):
-        nodes += [_decoded(source[end : match.start()]), _piece(match, ctx, depth)]
+        nodes += [
+            _unescape(source[end : match.start()]),
+            _inline_token(match, ctx, depth),
+        ]
         end = match.end()
-    return [tree for tree in [*nodes, _decoded(source[end:])] if tree != ""]
+    return [tree for tree in [*nodes, _unescape(source[end:])] if tree != ""]
 
 
-def _piece(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
+def _inline_token(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
     if match["code"]:
-        return el("code", _decoded(match["code"]))
+        return el("code", _unescape(match["code"]))
     if match["reference"]:
         is_first = not depth and match.string[: match.start()][-1:] in {"", "\n"}
         return _reference(match["reference"], ctx, starts_line=is_first)
@@ -232,14 +235,14 @@ def _piece(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
         styled = _inline(match["styled"], ctx, depth + 1)
         return el(_STYLES[match["sign"]], styled)
     if match["url"]:
-        url = _decoded(match["url"])
+        url = _unescape(match["url"])
         return link(url, url)
-    return EMOJI.get(match["emoji"] or "", _decoded(match[0]))
+    return EMOJI.get(match["emoji"] or "", _unescape(match[0]))
 
 
 def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> Tree:
     target, _, label = body.partition("|")
-    target, label = _decoded(target), _decoded(label)
+    target, label = _unescape(target), _unescape(label)
     if target.startswith("!date^"):
         stamp, template, url = [*target.split("^")[1:], "", "", ""][:3]
         return _date(
@@ -247,10 +250,10 @@ def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> T
         )
     if target.lower().startswith(_LINK_SCHEMES):
         return link(target, label or re.sub("^(mailto|tel):", "", target))
-    return _mentioned(target, label, ctx) or f"<{_decoded(body)}>"
+    return _resolve_mention(target, label, ctx) or f"<{_unescape(body)}>"
 
 
-def _mentioned(target: str, label: str, ctx: RenderContext) -> Tree | None:
+def _resolve_mention(target: str, label: str, ctx: RenderContext) -> Tree | None:
     if target.startswith(("@U", "@W")):
         return _mention("@", ctx.names.get(target[1:]) or label or "somebody")
     if target.startswith(("#C", "#G", "#D")):
@@ -293,7 +296,7 @@ _TAGS = {
     "code": "code",
     "underline": "u",
 }
-_PIECES: dict[str, Callable[[Json, RenderContext], Tree]] = {
+_RICH_RENDERERS: dict[str, Callable[[Json, RenderContext], Tree]] = {
     "text": lambda piece, _ctx: piece["text"],
     "link": lambda piece, _ctx: link(piece["url"], piece.get("text") or piece["url"]),
     "user": lambda piece, ctx: _reference(f"@{piece['user_id']}", ctx),
@@ -315,17 +318,19 @@ _PIECES: dict[str, Callable[[Json, RenderContext], Tree]] = {
 def _rich_part(part: Json, ctx: RenderContext) -> Tree:
     kind = part["type"]
     if kind == "rich_text_list":
-        items = [el("li", _rich(item["elements"], ctx)) for item in part["elements"]]
+        items = [
+            el("li", _rich_elements(item["elements"], ctx)) for item in part["elements"]
+        ]
         tag = "ol" if part["style"] == "ordered" else "ul"
         start = part["offset"] + 1 if part.get("offset") else None
         return el(tag, items, class_=f"indent-{part.get('indent', 0)}", start=start)
     tags = {"rich_text_quote": "blockquote", "rich_text_preformatted": "pre"}
-    return el(tags.get(kind, "div"), _rich(part["elements"], ctx))
+    return el(tags.get(kind, "div"), _rich_elements(part["elements"], ctx))
 
 
-def _rich(pieces: list[Json], ctx: RenderContext) -> Iterable[Tree]:
+def _rich_elements(pieces: list[Json], ctx: RenderContext) -> Iterable[Tree]:
     for piece in pieces:
-        render = _PIECES.get(piece["type"])
+        render = _RICH_RENDERERS.get(piece["type"])
         node = render(piece, ctx) if render else str(piece.get("text", ""))
         for style, is_set in (piece.get("style") or {}).items():
             if is_set and style in _TAGS:

@@ -11,7 +11,7 @@ from bot.playground.methods import SlackError
 from bot.playground.models import Channel, Json, SlackFile, SlackMessage
 from bot.playground.people.interactions import Interactor
 from bot.playground.people.outcome import ActionOutcome, ClientRefusalError, outcome
-from bot.playground.people.typing import encoded, rich_text, with_tables
+from bot.playground.people.typing import encode, extract_tables, rich_text
 
 __all__ = ["ActionOutcome", "ClientRefusalError", "SimulatedUser"]
 
@@ -39,7 +39,7 @@ class SimulatedUser(Interactor):
             return ActionOutcome(ok=False, error="unknown_command", text=reason)
         conversation = self._conversation(channel)
         if self._sim.installation.escapes_commands:
-            text = encoded(self._workspace, text, labels=True)
+            text = encode(self._workspace, text, labels=True)
         payload = payloads.command(
             self._sim, self.user, conversation, name=name, text=text
         )
@@ -83,11 +83,11 @@ class SimulatedUser(Interactor):
         Lines with tabs are treated as pasted spreadsheet cells and become a table.
         """
         conversation = self._writable(channel)
-        text, attachments = with_tables(self._workspace, text)
+        text, attachments = extract_tables(self._workspace, text)
         message = self._workspace.post(
             conversation,
             user=self.id,
-            text=encoded(self._workspace, text),
+            text=encode(self._workspace, text),
             blocks=[rich_text(self._workspace, text)],
             attachments=attachments,
             thread_ts=thread_ts,
@@ -132,9 +132,15 @@ class SimulatedUser(Interactor):
         self._await(self._sim.set_membership(self.id, conversation, is_joining=True))
 
     def leave(self, channel: str) -> None:
-        self._await(self._sim.set_membership(self.id, self._conversation(channel), is_joining=False))
+        self._await(
+            self._sim.set_membership(
+                self.id, self._conversation(channel), is_joining=False
+            )
+        )
 
-    def _apply_command_response(self, delivery: DeliveryAttempt, conversation: Channel) -> ActionOutcome:
+    def _apply_command_response(
+        self, delivery: DeliveryAttempt, conversation: Channel
+    ) -> ActionOutcome:
         response = delivery.answer or {}
         if not response.keys() & _RESPONSE_FIELDS:
             return outcome(delivery)

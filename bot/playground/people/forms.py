@@ -8,7 +8,7 @@ from typing import Any
 from bot.playground.models import Json, SlackFile, SlackView
 from bot.playground.people.outcome import ClientRefusalError
 from bot.playground.people.typing import rich_text
-from bot.playground.schema import SLOTS, TYPED, choices, elements
+from bot.playground.schema import SLOTS, TEXT_INPUTS, choices, elements
 from bot.playground.workspace import SimulatedWorkspace
 
 FieldSelector = (
@@ -59,19 +59,22 @@ def state_after_input(
     kind, slot = element["type"], SLOTS[element["type"]]
     if raw is None:
         value = slot.empty
-    elif kind in TYPED:
-        value = _typed(element, str(raw))
+    elif kind in TEXT_INPUTS:
+        value = _check_text(element, str(raw))
     elif kind == "rich_text_input":
         value = raw if isinstance(raw, dict) else rich_text(workspace, str(raw))
     elif kind == "file_input":
-        value = _attached(element, raw)
+        value = _check_files(element, raw)
     elif kind.endswith("picker"):
-        value = _moment(kind, raw)
+        value = _parse_picker(kind, raw)
     elif slot.empty == []:
-        items = _several(element, raw)
-        value = [_picked(workspace, element, item, suggest=suggest) for item in items]
+        items = _check_selection(element, raw)
+        value = [
+            _resolve_selection(workspace, element, item, suggest=suggest)
+            for item in items
+        ]
     else:
-        value = _picked(workspace, element, raw, suggest=suggest)
+        value = _resolve_selection(workspace, element, raw, suggest=suggest)
     return {"type": kind, slot.key: value}
 
 
@@ -104,7 +107,7 @@ def _validation_error(block: Json, element: Json, value: Any) -> str | None:
     return None
 
 
-def _typed(element: Json, text: str) -> str | None:
+def _check_text(element: Json, text: str) -> str | None:
     max_length = element.get("max_length", 3000)
     if len(text) > max_length:
         raise ClientRefusalError(
@@ -129,7 +132,7 @@ def _is_number(element: Json, text: str) -> bool:
     return float(minimum) <= number <= float(maximum)
 
 
-def _picked(
+def _resolve_selection(
     workspace: SimulatedWorkspace, element: Json, raw: Any, *, suggest: Suggest
 ) -> Any:
     """Resolve a menu selection to a user id, a channel id or an option."""
@@ -146,7 +149,7 @@ def _picked(
     raise ClientRefusalError(f"there is no option {raw!r}, only {labels}")
 
 
-def _several(element: Json, raw: Any) -> list[Any]:
+def _check_selection(element: Json, raw: Any) -> list[Any]:
     items = [raw] if isinstance(raw, str | dict) else list(raw)
     limit = element.get("max_selected_items") or len(items)
     if len(items) > limit:
@@ -170,7 +173,7 @@ def _channel_id(workspace: SimulatedWorkspace, raw: str) -> str:
     return channel.id
 
 
-def _attached(element: Json, raw: Iterable[SlackFile]) -> list[Json]:
+def _check_files(element: Json, raw: Iterable[SlackFile]) -> list[Json]:
     files = list(raw)
     limit, kinds = element.get("max_files", 10), element.get("filetypes")
     if len(files) > limit:
@@ -181,7 +184,7 @@ def _attached(element: Json, raw: Iterable[SlackFile]) -> list[Json]:
     return [file.to_json() for file in files]
 
 
-def _moment(kind: str, raw: Any) -> Any:
+def _parse_picker(kind: str, raw: Any) -> Any:
     try:
         if kind == "datepicker":
             day = raw if isinstance(raw, date) else date.fromisoformat(raw)

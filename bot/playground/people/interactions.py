@@ -158,7 +158,7 @@ class Interactor(Viewer):
         `value` and `block_id` distinguish buttons with the same name. `confirm` answers
         the confirmation dialog, if there is one.
         """
-        buttons = list(_pressable(target))
+        buttons = list(_buttons(target))
         matches = [
             (block, element, option)
             for block, element, option in buttons
@@ -190,7 +190,9 @@ class Interactor(Viewer):
         state = self._store_value(target, block, element, value)
         if block["type"] == "input" and not block.get("dispatch_action"):
             return ActionOutcome(ok=True)
-        return self._send_action(target, block, {"action_id": element["action_id"], **state})
+        return self._send_action(
+            target, block, {"action_id": element["action_id"], **state}
+        )
 
     def chosen(self, target: Target) -> dict[str, dict[str, Json]]:
         """Return the user's current values, by block id and action id."""
@@ -277,10 +279,14 @@ class Interactor(Viewer):
             payload = payloads.view_action(self._sim, self.user, view, action)
         return self._interact(payload)
 
-    def _store_value(self, target: Target, block: Json, element: Json, value: Any) -> Json:
+    def _store_value(
+        self, target: Target, block: Json, element: Json, value: Any
+    ) -> Json:
         block_id, action_id = block["block_id"], element["action_id"]
         suggest = partial(self._available_options, target, block, element)
-        state = forms.state_after_input(self._workspace, element, value, suggest=suggest)
+        state = forms.state_after_input(
+            self._workspace, element, value, suggest=suggest
+        )
         with self._workspace.change():
             if isinstance(target, SlackMessage):
                 self._state(target)[block_id][action_id] = state
@@ -353,7 +359,7 @@ def blocks_of(target: Target) -> list[Json]:
     return target.blocks if isinstance(target, SlackMessage) else target["blocks"]
 
 
-def _pressable(target: Target) -> Iterator[Pressable]:
+def _buttons(target: Target) -> Iterator[Pressable]:
     for block, element in elements(blocks_of(target)):
         if element["type"] == "overflow":
             yield from ((block, element, option) for option in choices(element))

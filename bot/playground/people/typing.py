@@ -30,28 +30,29 @@ _CELLS = re.compile(r"(?:^[^\t\n]*\t.*(?:\n|\Z)){2,}", re.MULTILINE)
 _BROADCASTS = {"here", "channel", "everyone"}
 
 
-def escaped(text: str) -> str:
+def escape(text: str) -> str:
     """Escape the three characters that Slack escapes."""
     return html.escape(text, quote=False)
 
 
-def encoded(workspace: SimulatedWorkspace, text: str, *, labels: bool = False) -> str:
+def encode(workspace: SimulatedWorkspace, text: str, *, labels: bool = False) -> str:
     """Encode typed text as Slack stores it, with mentions and links in brackets.
 
     Slash commands include names (`labels`), whereas messages have only ids.
     """
     return "".join(
-        _code(workspace, piece, labels=labels) for piece in _pieces(workspace, text)
+        _encode_piece(workspace, piece, labels=labels)
+        for piece in _tokenise(workspace, text)
     )
 
 
 def rich_text(workspace: SimulatedWorkspace, text: str) -> Json:
     """Convert typed text into a `rich_text` block."""
-    inline = _pieces(workspace, text)
+    inline = _tokenise(workspace, text)
     return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
-def with_tables(workspace: SimulatedWorkspace, text: str) -> tuple[str, list[Json]]:
+def extract_tables(workspace: SimulatedWorkspace, text: str) -> tuple[str, list[Json]]:
     """Split pasted cells out of a text into table attachments."""
     attachments = []
     for number, match in enumerate(_CELLS.finditer(text), start=1):
@@ -64,13 +65,13 @@ def with_tables(workspace: SimulatedWorkspace, text: str) -> tuple[str, list[Jso
 
 
 def _cell(workspace: SimulatedWorkspace, text: str) -> Json:
-    is_plain = all(piece["type"] == "text" for piece in _pieces(workspace, text))
+    is_plain = all(piece["type"] == "text" for piece in _tokenise(workspace, text))
     return (
         {"type": "raw_text", "text": text} if is_plain else rich_text(workspace, text)
     )
 
 
-def _pieces(workspace: SimulatedWorkspace, text: str) -> list[Json]:
+def _tokenise(workspace: SimulatedWorkspace, text: str) -> list[Json]:
     """Tokenise text; users can also be mentioned by display name."""
     pieces = []
     end = 0
@@ -81,12 +82,15 @@ def _pieces(workspace: SimulatedWorkspace, text: str) -> list[Json]:
         rf"{re.escape(name)}\b|" for name in reversed(display_names) if name
     )
     for match in re.finditer(_REFERENCE.format(names=names), text):
-        pieces += [*_words(text[end : match.start()]), _reference(workspace, match)]
+        pieces += [
+            *_text_pieces(text[end : match.start()]),
+            _reference(workspace, match),
+        ]
         end = match.end()
-    return pieces + _words(text[end:])
+    return pieces + _text_pieces(text[end:])
 
 
-def _words(text: str) -> list[Json]:
+def _text_pieces(text: str) -> list[Json]:
     return [{"type": "text", "text": text}] if text else []
 
 
@@ -110,19 +114,19 @@ def _reference(workspace: SimulatedWorkspace, match: re.Match[str]) -> Json:
     return {"type": "text", "text": match[0]}
 
 
-def _code(workspace: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
+def _encode_piece(workspace: SimulatedWorkspace, piece: Json, *, labels: bool) -> str:
     match piece:
         case {"url": url, "text": label}:
-            return f"<{escaped(url)}|{escaped(label)}>"
+            return f"<{escape(url)}|{escape(label)}>"
         case {"url": url}:
-            return f"<{escaped(url)}>"
+            return f"<{escape(url)}>"
         case {"range": everybody}:
             return f"<!{everybody}>"
         case {"user_id": user}:
             return f"<@{user}|{workspace.users[user].name}>" if labels else f"<@{user}>"
         case {"channel_id": channel}:
             return f"<#{channel}|{workspace.channels[channel].name}>"
-    return escaped(piece["text"])
+    return escape(piece["text"])
 
 
 _MARKERS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
@@ -130,7 +134,7 @@ _STYLES = {marker: style for style, marker in _MARKERS.items()}
 _STYLED = re.compile(r"(?<!\w)([*_~`])(?=\S)(.+?)(?<=\S)\1(?!\w)")
 _ITEM = re.compile(r"(?P<indent> *)(?:[-•]|(?P<number>\d{1,9})[.)])\s+(?P<text>.*)")
 _INDENT = 2
-_DEEPEST = 8
+_MAX_INDENT = 8
 _FENCE = "```"
 
 
@@ -147,13 +151,13 @@ def from_markup(workspace: SimulatedWorkspace, text: str) -> Json:
     for line in lines:
         item = _ITEM.fullmatch(line)
         if line.startswith(_FENCE):
-            parts.append(_part("rich_text_preformatted", _fenced(lines)))
+            parts.append(_part("rich_text_preformatted", _read_fenced(lines)))
         elif line.startswith("> "):
-            _append_line(parts, "rich_text_quote", _styled(workspace, line[2:]))
+            _append_line(parts, "rich_text_quote", _parse_styles(workspace, line[2:]))
         elif item:
-            parts.append(_listed(workspace, item))
+            parts.append(_list_item(workspace, item))
         else:
-            _append_line(parts, "rich_text_section", _styled(workspace, line))
+            _append_line(parts, "rich_text_section", _parse_styles(workspace, line))
     return _part("rich_text", [part for part in parts if part["elements"]])
 
 
@@ -164,20 +168,20 @@ def _lines(part: Json) -> Iterator[str]:
         ordered, first = part.get("style") == "ordered", part.get("offset", 0) + 1
         for number, item in enumerate(pieces, start=first):
             marker = f"{number}." if ordered else "-"
-            yield f"{margin}{marker} {_text(item['elements'])}"
+            yield f"{margin}{marker} {_to_text(item['elements'])}"
     elif kind == "rich_text_preformatted":
-        yield f"{_FENCE}\n{_text(pieces)}\n{_FENCE}"
+        yield f"{_FENCE}\n{_to_text(pieces)}\n{_FENCE}"
     elif kind == "rich_text_quote":
-        yield "\n".join(f"> {line}" for line in _text(pieces).split("\n"))
+        yield "\n".join(f"> {line}" for line in _to_text(pieces).split("\n"))
     else:
-        yield _text(pieces)
+        yield _to_text(pieces)
 
 
-def _text(pieces: Iterable[Json]) -> str:
-    return "".join(map(_piece, pieces))
+def _to_text(pieces: Iterable[Json]) -> str:
+    return "".join(map(_piece_markup, pieces))
 
 
-def _piece(piece: Json) -> str:
+def _piece_markup(piece: Json) -> str:
     text = str(piece.get("text") or piece.get("url") or "")
     for style, marker in _MARKERS.items():
         if (piece.get("style") or {}).get(style):
@@ -197,29 +201,29 @@ def _append_line(parts: list[Json], kind: str, pieces: list[Json]) -> None:
         parts.append(_part(kind, pieces))
 
 
-def _listed(workspace: SimulatedWorkspace, item: re.Match[str]) -> Json:
-    section = _part("rich_text_section", _styled(workspace, item["text"]))
+def _list_item(workspace: SimulatedWorkspace, item: re.Match[str]) -> Json:
+    section = _part("rich_text_section", _parse_styles(workspace, item["text"]))
     number = item["number"]
     block: Json = {
         "type": "rich_text_list",
         "style": "ordered" if number else "bullet",
-        "indent": min(len(item["indent"]) // _INDENT, _DEEPEST),
+        "indent": min(len(item["indent"]) // _INDENT, _MAX_INDENT),
         "elements": [section],
     }
     return block | ({"offset": int(number) - 1} if number and int(number) > 1 else {})
 
 
-def _fenced(lines: Iterator[str]) -> list[Json]:
+def _read_fenced(lines: Iterator[str]) -> list[Json]:
     code = list(takewhile(lambda line: not line.startswith(_FENCE), lines))
     return [{"type": "text", "text": "\n".join(code)}] if code else []
 
 
-def _styled(workspace: SimulatedWorkspace, line: str) -> list[Json]:
+def _parse_styles(workspace: SimulatedWorkspace, line: str) -> list[Json]:
     pieces: list[Json] = []
     end = 0
     for match in _STYLED.finditer(line):
-        pieces += _pieces(workspace, line[end : match.start()])
+        pieces += _tokenise(workspace, line[end : match.start()])
         style = {"style": {_STYLES[match[1]]: True}}
-        pieces += [piece | style for piece in _pieces(workspace, match[2])]
+        pieces += [piece | style for piece in _tokenise(workspace, match[2])]
         end = match.end()
-    return pieces + _pieces(workspace, line[end:])
+    return pieces + _tokenise(workspace, line[end:])

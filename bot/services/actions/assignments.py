@@ -6,9 +6,9 @@ from bot.domain.actions.rules import ActionChange, ActionResult
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import decode_slack
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
-from bot.domain.group.members import account_in
+from bot.domain.group.members import mentioned_user
 from bot.services.actions import common
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -32,7 +32,7 @@ def assign_form(
 ) -> tuple[ActionView, tuple[Cluster, ...]]:
     """Return an action item, and the clusters that can own it."""
     view = common.get_editable(work, number)
-    return view, ordered(work.active_clusters())
+    return view, sort_clusters(work.active_clusters())
 
 
 @command(Permission.WORK_ACTION)
@@ -55,7 +55,7 @@ def assign(
     action_rows.lock(work.session, work.sig.id, number)
     view = common.get_editable(work, number, version=version)
     if typed:
-        user_id = account_in(typed)
+        user_id = mentioned_user(typed)
         cluster = None if user_id else _resolve_owner(work, typed, names or {})
     owner = _key_of(work, user_id) if user_id else cluster
     if owner is None:
@@ -72,14 +72,14 @@ def assign_to_self(work: UserUnitOfWork, *, number: int) -> ActionResult:
     if view.owner and view.action.owner != own_key:
         raise InvalidTransitionError(
             f"{view.action.ref} has already been assigned to "
-            f"{common.owner_in_words(view)}."
+            f"{common.owner_label(view)}."
         )
     return _assign_to(work, view, own_key)
 
 
 def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResult:
     """Save the new owner and notify them, the previous owner and any sponsor."""
-    reassigned = action_rules.assigned(old.action, owner)
+    reassigned = action_rules.assign(old.action, owner)
     if reassigned == old.action:
         return ActionResult(view=old, today=work.today, is_new=False)
     new = common.store(work, reassigned, ActionChange.ASSIGNED)
@@ -103,7 +103,7 @@ def _resolve_owner(work: UnitOfWork, name: str, names: SlackNames) -> str:
         raise InvalidInputError(
             {"owner": f"Do you mean {choices}? Please use the full name."}
         )
-    return common.cluster_named(work, name)
+    return common.resolve_cluster(work, name)
 
 
 def _key_of(work: UnitOfWork, user_id: str) -> str:

@@ -6,7 +6,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from bot.domain.actions import NUMBERED, ActionItem, ActionView
+from bot.domain.actions import LINK_FIELDS, ActionItem, ActionView
 from bot.domain.actions import rules as action_rules
 from bot.domain.actions.drafts import parse_day
 from bot.domain.actions.rules import (
@@ -38,7 +38,7 @@ _LEADERS = Permission.SCHEDULE_MEETINGS.roles
 
 
 @command(Permission.WORK_ACTION)
-def done(work: UserUnitOfWork, *, number: int, evidence: str = "") -> ActionResult:
+def complete(work: UserUnitOfWork, *, number: int, evidence: str = "") -> ActionResult:
     """Mark an action item as done. A repeat reports who did so first."""
     return _apply_event(work, number, ActionEvent.DONE, text=evidence)
 
@@ -77,7 +77,9 @@ def add_evidence(work: UserUnitOfWork, *, number: int, evidence: str) -> ActionR
     """Save the result of an action item."""
 
     def change(action: ActionItem) -> ActionItem:
-        return replace(action, evidence=action_rules.checked("evidence", evidence))
+        return replace(
+            action, evidence=action_rules.validate_text("evidence", evidence)
+        )
 
     return apply_change(work, number, change, ActionChange.EVIDENCED)
 
@@ -98,7 +100,7 @@ def snooze(
     if words:
         until = parse_day(words, today=common.caller_today(work), name="until")
     change = partial(
-        action_rules.snoozed, until=until, today=work.today, moves_due=moves_due
+        action_rules.snooze, until=until, today=work.today, moves_due=moves_due
     )
     return apply_change(work, number, change, ActionChange.SNOOZED)
 
@@ -119,17 +121,19 @@ def set_due_date(
     """
     if words:
         due_on = parse_day(words, today=common.caller_today(work), name="due_on")
-    change = partial(action_rules.due, on=due_on, today=work.today)
+    change = partial(action_rules.set_due_date, on=due_on, today=work.today)
     return apply_change(
         work, number, change, ActionChange.MOVED, version=version, notify=True
     )
 
 
 @message_loader
-def for_notice(work: UnitOfWork, message: OutboxMessage) -> ActionNotification | None:
+def load_notification(
+    work: UnitOfWork, message: OutboxMessage
+) -> ActionNotification | None:
     """Load a change notification, or return None if it no longer applies."""
     view, verb = (
-        common.of_message(work, message),
+        common.view_for_message(work, message),
         ActionChange(message.key.split(":")[2]),
     )
     if view is None or not still_applies(view.action, verb):
@@ -248,9 +252,9 @@ def relink(
     """
     item_id = _agenda_item_id(work, typed)
     links, problems = dict[str, int | str | None](), dict[str, str]()
-    for name in (*NUMBERED, "section"):
+    for name in (*LINK_FIELDS, "section"):
         try:
-            links[name] = _field(work, name, typed.get(name, "").strip())
+            links[name] = _parse_link_field(work, name, typed.get(name, "").strip())
         except (InvalidInputError, NotFoundError) as error:
             problems[name] = str(error)
     if problems:
@@ -288,7 +292,7 @@ def _agenda_item_id(work: UserUnitOfWork, values: Mapping[str, str]) -> int | No
     return int(selected)
 
 
-def _field(work: UserUnitOfWork, name: str, text: str) -> int | str | None:
+def _parse_link_field(work: UserUnitOfWork, name: str, text: str) -> int | str | None:
     """Parse one link field, returning None if it is empty.
 
     Raises:
@@ -297,8 +301,8 @@ def _field(work: UserUnitOfWork, name: str, text: str) -> int | str | None:
     """
     if not text:
         return None
-    if text.isdecimal() and name in NUMBERED:
-        text = label(NUMBERED[name], int(text))
+    if text.isdecimal() and name in LINK_FIELDS:
+        text = label(LINK_FIELDS[name], int(text))
     field, value = _resolve_link(work, text)
     if field != name:
         raise InvalidInputError({name: f"That isn't a {name}."})
@@ -312,7 +316,7 @@ def _parse_link(text: str) -> tuple[str, int | str]:
         InvalidInputError: It is empty or cannot be linked.
     """
     name = text.strip()
-    for field, kind in NUMBERED.items():
+    for field, kind in LINK_FIELDS.items():
         if is_reference(name, kind):
             return field, parse(name, kind)
     if not name or any(is_reference(name, kind) for kind in RecordKind):

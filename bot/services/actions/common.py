@@ -72,7 +72,7 @@ def get_editable(
     if not may_update(work, view):
         raise NotAllowedError(
             (
-                f"{ref} is assigned to {owner_in_words(view)}. Only its "
+                f"{ref} is assigned to {owner_label(view)}. Only its "
                 f"owner{co_owners}, the chair, the secretariat and editors can change "
                 "it."
             )
@@ -97,16 +97,16 @@ def view_of(work: UnitOfWork, action: ActionItem) -> ActionView:
     return views_of(work.session, work.sig.id, [action])[0]
 
 
-def of_message(work: UnitOfWork, message: OutboxMessage) -> ActionView | None:
+def view_for_message(work: UnitOfWork, message: OutboxMessage) -> ActionView | None:
     """Return the action item that a message is about."""
     action = action_rows.first(work.session, work.sig.id, id=message.object_id)
     return view_of(work, action) if action else None
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> ActionView | None:
+def load_announcement(work: UnitOfWork, message: OutboxMessage) -> ActionView | None:
     """Return the action that a message in the channel shows, with its copies."""
-    view = of_message(work, message)
+    view = view_for_message(work, message)
     return with_copies(work, [view])[0] if view else None
 
 
@@ -126,7 +126,9 @@ def views_where(
     """Return views of the group's action items that match a predicate, by number."""
     parties = work.directory()
     actions = action_rows.all_actions(work.session, work.sig.id, parties=parties)
-    return views_of(work.session, work.sig.id, filter(predicate, actions), parties=parties)
+    return views_of(
+        work.session, work.sig.id, filter(predicate, actions), parties=parties
+    )
 
 
 def views_of(
@@ -137,7 +139,10 @@ def views_of(
     parties: Directory | None = None,
 ) -> tuple[ActionView, ...]:
     """Return views of action items, using a fixed number of queries."""
-    parties, user_ids = parties or directory(session, sig_id), slack_user_ids(session, sig_id)
+    parties, user_ids = (
+        parties or directory(session, sig_id),
+        slack_user_ids(session, sig_id),
+    )
     people = {key: row_id for row_id, key in parties.people.items()}
     clusters = {key: row_id for row_id, key in parties.clusters.items()}
     users = {key: user_ids.get(row_id) for key, row_id in people.items()}
@@ -151,7 +156,9 @@ def views_of(
             sig_id=sig_id,
             owner=parties.names.get(owner, ""),
             owner_user_id=users.get(owner),
-            co_owner_names=tuple(parties.names.get(key, key) for key in action.co_owners),
+            co_owner_names=tuple(
+                parties.names.get(key, key) for key in action.co_owners
+            ),
             co_owner_user_ids=tuple(map(users.get, action.co_owners)),
             people=tuple(people[key] for key in keys if key in people),
             clusters=tuple(clusters[key] for key in keys if key in clusters),
@@ -169,7 +176,7 @@ def slack_user_ids(session: Session, sig_id: int) -> dict[int, str]:
     }
 
 
-def is_theirs(work: UserUnitOfWork, view: ActionView) -> bool:
+def is_callers(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller, or the cluster they represent, is an owner or co-owner."""
     actor = work.caller.actor
     represents = (
@@ -180,17 +187,17 @@ def is_theirs(work: UserUnitOfWork, view: ActionView) -> bool:
 
 def is_visible(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller may see it. Guests only see their own actions."""
-    return work.caller.actor.role is not Role.EXTERNAL or is_theirs(work, view)
+    return work.caller.actor.role is not Role.EXTERNAL or is_callers(work, view)
 
 
 def may_update(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller may update an action item."""
     if work.may(Permission.MANAGE_ACTIONS):
         return True
-    return work.may(Permission.WORK_ACTION) and is_theirs(work, view)
+    return work.may(Permission.WORK_ACTION) and is_callers(work, view)
 
 
-def owner_in_words(view: ActionView) -> str:
+def owner_label(view: ActionView) -> str:
     """Return the owner for plain-text errors, which cannot mention a Slack user."""
     return "someone else" if view.owner_user_id else view.owner
 
@@ -295,14 +302,15 @@ def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     return {
         person_id
         for member in members
-        if member.person.id in view.people[:1] and member.membership.role is Role.EXTERNAL
+        if member.person.id in view.people[:1]
+        and member.membership.role is Role.EXTERNAL
         for person_id in representative_ids(
             (member.membership.sponsor_cluster_id or 0,), members
         )
     }
 
 
-def cluster_named(work: UnitOfWork, name: str) -> str:
+def resolve_cluster(work: UnitOfWork, name: str) -> str:
     """Return the key of the cluster with this name.
 
     Raises:

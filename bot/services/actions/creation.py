@@ -28,7 +28,7 @@ from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.common.text import normalise_line
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member
 from bot.domain.meetings import Meeting, MeetingStatus
@@ -45,12 +45,12 @@ from storage.common.mapping import record_of
 
 _MAX_MEETINGS = 50
 # An action created later than this is not linked to the last meeting.
-_FROM_A_MEETING = timedelta(days=7)
+_MEETING_LINK_WINDOW = timedelta(days=7)
 _NO_TEXT = (
     "Please describe the action, for example: /action @name send the list by 3 "
     "December."
 )
-_WHO = {"owner": "The owner", "co_owners": "One of the co-owners"}
+_ASSIGNEE_LABELS = {"owner": "The owner", "co_owners": "One of the co-owners"}
 _NOT_IN_GROUP = (
     "{} isn't in the group. Ask them to type /sig members in the group's channel, or "
     "select someone else."
@@ -73,7 +73,7 @@ def form_options(work: UserUnitOfWork, *, draft: ActionDraft) -> ActionFormOptio
     return ActionFormOptions(
         draft=with_meeting(work, draft),
         meetings=tuple(meetings[:_MAX_MEETINGS]),
-        clusters=ordered(work.active_clusters()),
+        clusters=sort_clusters(work.active_clusters()),
     )
 
 
@@ -84,7 +84,7 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     It is announced in the channel, in its meeting's thread if there is one. An action
     for all clusters is stored once per cluster.
     """
-    draft = _checked(draft, caller_today(work))
+    draft = _validate(draft, caller_today(work))
     session, sig_id = work.session, work.sig.id
     is_new = work.claim_idempotency_key("action", source)
     existing = action_rows.by_source(session, sig_id, source)
@@ -92,9 +92,9 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
         return SavedAction(view=common.view_of(work, existing), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That action has already been saved."})
-    item, keys = _item(work, draft), [draft.cluster or ""]
+    item, keys = _build_item(work, draft), [draft.cluster or ""]
     if draft.cluster == ALL_CLUSTERS:
-        keys = [cluster.key for cluster in ordered(work.active_clusters())]
+        keys = [cluster.key for cluster in sort_clusters(work.active_clusters())]
         item = replace(item, owner=next(iter(keys), None))
     first = add(work, item, source=source)
     for key in keys[1:]:
@@ -130,12 +130,12 @@ def with_meeting(work: UserUnitOfWork, draft: ActionDraft) -> ActionDraft:
     if draft.is_linked:
         return draft
     meeting = open_meeting(work)
-    if meeting is None or work.now > meeting.ends_at + _FROM_A_MEETING:
+    if meeting is None or work.now > meeting.ends_at + _MEETING_LINK_WINDOW:
         return draft
     return replace(draft, meeting=meeting.number)
 
 
-def _checked(draft: ActionDraft, today: date) -> ActionDraft:
+def _validate(draft: ActionDraft, today: date) -> ActionDraft:
     """Validate and normalise a draft.
 
     Raises:
@@ -158,7 +158,7 @@ def _checked(draft: ActionDraft, today: date) -> ActionDraft:
     return replace(draft, title=title, detail=detail, co_owners=others)
 
 
-def _item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
+def _build_item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
     """Build the action item, resolving Slack user ids to keys.
 
     Raises:
@@ -175,7 +175,9 @@ def _item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
     def key(field: str, user_id: str) -> str:
         member = people.get(user_id)
         if member is None or not is_assignable(member, work.today):
-            message = (_INACTIVE if member else _NOT_IN_GROUP).format(_WHO[field])
+            message = (_INACTIVE if member else _NOT_IN_GROUP).format(
+                _ASSIGNEE_LABELS[field]
+            )
             raise InvalidInputError({field: message})
         return parties.people[member.person.id]
 
@@ -210,7 +212,7 @@ def interpret(
     day = caller_today(work)
     people = {m.person.user_id: m for m in work.roster() if m.person.user_id}
     members, clusters = owners.named_members(work, names or {}), work.active_clusters()
-    line = drafts.read(
+    line = drafts.parse_line(
         text,
         clusters=clusters,
         members=members,
@@ -221,7 +223,9 @@ def interpret(
     parsed = dates.find(line.title, _date_context(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, parsed))
     assignees = filter(None, (draft.owner, *draft.co_owners))
-    warnings = {user_id: _concern(people.get(user_id), day) for user_id in assignees}
+    warnings = {
+        user_id: _assignee_warning(people.get(user_id), day) for user_id in assignees
+    }
     return ActionProposal(
         draft=draft,
         full_title=parsed.whole,
@@ -259,7 +263,7 @@ def _names(work: UserUnitOfWork, people: Mapping[str, Member]) -> dict[str, str]
     }
 
 
-def _concern(member: Member | None, today: date) -> AssigneeWarning | None:
+def _assignee_warning(member: Member | None, today: date) -> AssigneeWarning | None:
     if member is None:
         return AssigneeWarning.NOT_HERE
     if not is_assignable(member, today):
@@ -312,7 +316,7 @@ def draft_from_message(
     )
     roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_assignable(m, day)}
-    line = drafts.read(
+    line = drafts.parse_line(
         message.line,
         clusters=work.active_clusters(),
         members=owners.named_members(work, names or {}),
@@ -325,8 +329,10 @@ def draft_from_message(
     person_ids = {m.person.user_id: m.person.id for m in roster if m.is_active}
     author = person_ids.get(message.author, 0) if message.author else 0
     said_by = work.directory().people.get(author)
-    draft = _drafted(_with_group_owners(line, message, people), due, message)
-    return MessageDraft(draft=replace(draft, said_by=said_by), due=due, existing=details)
+    draft = _draft_with_detail(_with_group_owners(line, message, people), due, message)
+    return MessageDraft(
+        draft=replace(draft, said_by=said_by), due=due, existing=details
+    )
 
 
 def _with_group_owners(
@@ -346,7 +352,7 @@ def _with_group_owners(
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
 
-def _drafted(
+def _draft_with_detail(
     line: ParsedActionLine, due: ParsedDueDate, message: SourceMessage
 ) -> ActionDraft:
     """Build the draft, keeping the full text as its details if the title omits any.
@@ -359,11 +365,11 @@ def _drafted(
     only_names = not title and not is_dated
     return replace(
         _draft(line, parsed),
-        title=_cut(title, MAX_TITLE),
-        detail="" if is_all or only_names else _cut(message.text, MAX_DETAIL),
+        title=_truncate(title, MAX_TITLE),
+        detail="" if is_all or only_names else _truncate(message.text, MAX_DETAIL),
         permalink=message.permalink,
     )
 
 
-def _cut(text: str, limit: int) -> str:
+def _truncate(text: str, limit: int) -> str:
     return text if len(text) <= limit else text[: limit - 1].rstrip() + "…"

@@ -84,7 +84,7 @@ def _reminders(
         due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks
         for member in rules.owners(task, members)
-        for due in rules.reminders(task, member, work.sig)
+        for due in rules.plan_reminders(task, member, work.sig)
         if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
     ]
     return action_rows.plan(
@@ -99,7 +99,7 @@ def _digests(work: UnitOfWork, members: Collection[Member]) -> OutboxPlan:
     wanted = [
         due.message(kind, sig, member.person.id, member.person.user_id)
         for member in members
-        if (due := rules.digest(member, sig, now))
+        if (due := rules.plan_digest(member, sig, now))
         and not rules.is_paused(paused, member, sig, due.due_at)
     ]
     return action_rows.plan(

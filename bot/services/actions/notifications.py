@@ -17,20 +17,22 @@ from storage.actions import reminders as action_reminders
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | None:
+def load_reminder(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | None:
     """Load a reminder, or return None if it is obsolete.
 
     It is obsolete once the action is done, rescheduled, snoozed or reassigned. A
     refresh of a delivered reminder shows the new status instead.
     """
     key = message.key.partition(REFRESH_SEPARATOR)[0]
-    view, reader = common.of_message(work, message), reader_of(work, message)
+    view, reader = common.view_for_message(work, message), reader_of(work, message)
     if view is None or reader is None:
         return None
     (task,) = action_reminders.tasks(
         work.session, work.sig.id, numbers=[view.action.number]
     )
-    is_current = key in {due.key for due in rules.reminders(task, reader, work.sig)}
+    is_current = key in {
+        due.key for due in rules.plan_reminders(task, reader, work.sig)
+    }
     if not is_current and message.kind is MessageKind.ACTION_REMINDER:
         return None
     return ActionReminder(
@@ -39,9 +41,7 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | No
 
 
 @message_loader
-def assigned_for_message(
-    work: UnitOfWork, message: OutboxMessage
-) -> NewAssignments | None:
+def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments | None:
     """Return the reader's new open actions, from the message's own onwards."""
     reader = reader_of(work, message)
     if reader is None:
@@ -66,13 +66,13 @@ def assigned_for_message(
 
 
 # Finds the earlier message that a refresh updates.
-earlier_of = earlier_message_loader(
+load_original = earlier_message_loader(
     lambda message: message.key.partition(REFRESH_SEPARATOR)[0]
 )
 
 
 @message_loader
-def open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
+def load_open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
     """Return the group's open actions, for a meeting reminder."""
     stored = action_rows.all_actions(work.session, work.sig.id)
     actions = sorted(

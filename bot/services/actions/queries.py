@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from bot.domain.actions import NUMBERED, ActionItem, ActionView
+from bot.domain.actions import LINK_FIELDS, ActionItem, ActionView
 from bot.domain.actions.lists import (
     ESCALATE_AFTER,
     ActionFilter,
@@ -11,7 +11,7 @@ from bot.domain.actions.lists import (
     ActionStatusFilter,
     EscalatedActions,
     matches,
-    read_filter,
+    parse_filter,
 )
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.errors import NotFoundError
@@ -61,7 +61,9 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
         today=work.today,
         may_update=common.may_update(work, view),
         meeting=meeting,
-        agenda_item=next((item for item in agenda if item.id == action.agenda_item), None),
+        agenda_item=next(
+            (item for item in agenda if item.id == action.agenda_item), None
+        ),
         decision=decision,
         practice=_practice(work, action),
         section=titles.get(action.section, action.section) if action.section else "",
@@ -83,7 +85,7 @@ def related_to(
     if meeting and work.may(Permission.READ_DECISIONS):
         decisions = decision_rows.of_meeting(work.session, meeting.id)
     decided = {recorded.decision.number for recorded in decisions}
-    fields = [name for name, field_kind in NUMBERED.items() if field_kind is kind]
+    fields = [name for name, field_kind in LINK_FIELDS.items() if field_kind is kind]
 
     def belongs(action: ActionItem) -> bool:
         is_own = any(getattr(action, name) == number for name in fields)
@@ -93,7 +95,9 @@ def related_to(
         actions=common.with_copies(work, _visible(work, belongs)),
         decisions=decisions,
         today=work.today,
-        agenda_titles={item.id: item.title for item in meeting.agenda} if meeting else {},
+        agenda_titles={item.id: item.title for item in meeting.agenda}
+        if meeting
+        else {},
     )
 
 
@@ -105,9 +109,9 @@ def related_to_section(work: UserUnitOfWork, *, key: str) -> RelatedRecords:
 
 
 @query(Permission.READ_ACTIONS)
-def listed(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
+def list_actions(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
     """Return the action items that match a filter. Guests only see their own."""
-    listing = _listed(work, filters)
+    listing = _filter_actions(work, filters)
     if filters.is_mine or filters.cluster:
         return listing
     return replace(listing, actions=common.with_copies(work, listing.actions))
@@ -116,7 +120,7 @@ def listed(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
 @query(Permission.READ_ACTIONS)
 def export(work: UserUnitOfWork, *, text: str = "") -> ActionList:
     """Return the action items to export: all, or those that match a filter."""
-    return _listed(work, read_filter(text or ActionStatusFilter.ALL.value))
+    return _filter_actions(work, parse_filter(text or ActionStatusFilter.ALL.value))
 
 
 def _decision(work: UserUnitOfWork, action: ActionItem) -> RecordedDecision | None:
@@ -144,11 +148,11 @@ def _visible(
     )
 
 
-def _listed(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
+def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     """Return the matching action items, earliest due date first."""
     sig_id, day = work.sig.id, work.today
     actions = _visible(work, lambda item: matches(item, filters, today=day))
-    key = common.cluster_named(work, filters.cluster) if filters.cluster else ""
+    key = common.resolve_cluster(work, filters.cluster) if filters.cluster else ""
     number = None if actions else filters.meeting
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(RecordKind.MEETING, number)
@@ -156,7 +160,7 @@ def _listed(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
             f"There's no meeting {name}. Use /meeting list to see them all."
         )
     if filters.is_mine:
-        actions = [view for view in actions if common.is_theirs(work, view)]
+        actions = [view for view in actions if common.is_callers(work, view)]
     if key:
         actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(
@@ -176,7 +180,7 @@ def _practice(work: UserUnitOfWork, action: ActionItem) -> Practice | None:
 
 
 @meeting_loader
-def for_message(
+def load_escalation(
     work: UnitOfWork, meeting: Meeting, _: OutboxMessage
 ) -> EscalatedActions | None:
     """Return the open actions that a meeting carried over for the second time."""
@@ -194,9 +198,7 @@ def for_message(
 
 
 @message_loader
-def to_assign_for_message(
-    work: UnitOfWork, _: OutboxMessage
-) -> EscalatedActions | None:
+def load_unowned(work: UnitOfWork, _: OutboxMessage) -> EscalatedActions | None:
     """Return the open action items that need a new owner."""
     inactive = {m.person.id for m in work.roster() if not m.is_active}
     unowned = tuple(

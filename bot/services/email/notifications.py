@@ -14,9 +14,9 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import digest
 from bot.domain.email.outlook import EmailContent, Outlook
 from bot.domain.group.guests import has_expired
-from bot.domain.group.mailboxes import GRACE, EmailRequest, LinkPurpose, Mailbox
+from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, Mailbox
 from bot.domain.polls import PollState
-from bot.domain.practices.follow_ups import is_time
+from bot.domain.practices.follow_ups import is_question_age
 from bot.services import surveys
 from bot.services.email import outlook
 from bot.services.group.callers import Caller
@@ -36,9 +36,9 @@ _DAY = timedelta(days=1)
 _MONDAY, _MORNING = 0, 9
 # Emails sent on request, and how long their links remain valid.
 _ON_REQUEST = {
-    LinkPurpose.AGREE: GRACE,
+    LinkPurpose.AGREE: GRACE_PERIOD,
     LinkPurpose.DATA: _DAY,
-    LinkPurpose.SETTINGS: GRACE,
+    LinkPurpose.SETTINGS: GRACE_PERIOD,
 }
 
 
@@ -50,7 +50,7 @@ def send_requested(work: UnitOfWork, person_id: int, purpose: LinkPurpose) -> No
         outbox.enqueue(work.session, _message(work, mailbox, request, stamp))
 
 
-def welcome(work: UnitOfWork, person_id: int) -> None:
+def send_past_invitations(work: UnitOfWork, person_id: int) -> None:
     """Send a new subscriber the meeting invitations already announced."""
     if mailbox := mailboxes.of_group(work.session, work.sig.id).get(person_id):
         calendars.catch_up(
@@ -58,7 +58,7 @@ def welcome(work: UnitOfWork, person_id: int) -> None:
         )
 
 
-def plan_all(db: Database, clock: Clock) -> None:
+def enqueue_due(db: Database, clock: Clock) -> None:
     """Enqueue any emails that are due, opening a write transaction only if needed."""
     with db.read() as session:
         groups = [sigs.get(session, sig_id) for sig_id in mailboxes.groups(session)]
@@ -86,7 +86,7 @@ def mailbox_of(db: Database, message: OutboxMessage) -> Mailbox | None:
     return by_person.get(calendars.person_of(message.recipient))
 
 
-def for_message(
+def load_message(
     db: Database, message: OutboxMessage, *, now: datetime
 ) -> EmailContent | None:
     """Return an email's content, or None if it is obsolete."""
@@ -149,9 +149,9 @@ def _pending_requests(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[EmailR
                 LinkPurpose.CALL, view.survey.closes_at, view.survey.id, title
             )
     for idea in follow_ups.of_author(session, work.sig.id, actor.person_id):
-        is_due = is_time(idea.submitted_at or work.now, work.now)
+        is_due = is_question_age(idea.submitted_at or work.now, work.now)
         if is_due and next_required_question(work, idea):
-            until = work.now + GRACE
+            until = work.now + GRACE_PERIOD
             yield EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
 
 
@@ -169,7 +169,7 @@ def _digest(work: UserUnitOfWork, content: EmailContent) -> EmailContent | None:
     unanswered = [
         EmailRequest(LinkPurpose.MEETING, m.starts_at, m.id, m.title)
         for m in meetings
-        if m.starts_at - work.now < GRACE
+        if m.starts_at - work.now < GRACE_PERIOD
         and actor.person_id
         not in {rsvp.person_id for rsvp in rsvps.of_meeting(work.session, m.id)}
     ]
@@ -191,4 +191,6 @@ def _message(
     person_id = mailbox.member.person.id
     key = f"letter:{request.purpose}:{request.record_id}:{work.sig.id}:{person_id}:{stamp}"
     to, until = calendars.mailbox(person_id), request.until
-    return work.message(MessageKind.LETTER, request.record_id, to=to, key=key, until=until)
+    return work.message(
+        MessageKind.LETTER, request.record_id, to=to, key=key, until=until
+    )

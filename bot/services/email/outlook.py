@@ -15,7 +15,7 @@ from storage.common.database import Database
 from storage.group import pages as page_rows
 from storage.whitepaper import editions
 
-_MEETINGS = 3
+_MAX_MEETINGS = 3
 _CREATION_TIMEOUT = timedelta(minutes=1)
 
 
@@ -27,7 +27,7 @@ def load_outlook(work: UnitOfWork) -> Outlook:
     open_actions = common.views_where(work, lambda action: action.is_open)
     newest_first = reversed(editions.all_editions(session, sig_id))
     return Outlook(
-        meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MEETINGS],
+        meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MAX_MEETINGS],
         actions=sorted(open_actions, key=lambda view: view.action.sort_key),
         edition=next(
             (e for e in newest_first if e.state is not EditionState.WITHDRAWN), None
@@ -36,18 +36,16 @@ def load_outlook(work: UnitOfWork) -> Outlook:
 
 
 @query(Permission.CHANGE_GROUP)
-def own_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+def get_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
     """Return the group's canvas and its content, if it has one."""
     return _page(work)
 
 
 @command(Permission.CHANGE_GROUP)
-def begin_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+def reserve_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
     """Reserve a new canvas and return it with its content; None if one exists."""
     page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
-    is_new = page_rows.reserve(
-        work.session, page, cutoff=work.now - _CREATION_TIMEOUT
-    )
+    is_new = page_rows.reserve(work.session, page, cutoff=work.now - _CREATION_TIMEOUT)
     return (page, load_outlook(work)) if is_new else None
 
 

@@ -28,7 +28,7 @@ _LINK_EXPIRED = (
 
 
 @query(None, after_access=True)
-def subscriptions(work: UserUnitOfWork) -> Subscriptions:
+def list_subscriptions(work: UserUnitOfWork) -> Subscriptions:
     """Return the caller's mailbox and, for leaders, those of members without Slack."""
     mailboxes = mailbox_rows.of_group(work.session, work.sig.id)
     others = [
@@ -84,21 +84,21 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
 
 
 @command(None)
-def agree(work: UserUnitOfWork) -> None:
+def confirm(work: UserUnitOfWork) -> None:
     """Confirm the caller's subscription."""
     mailbox_rows.agree(work.session, work.sig.id, work.caller.person.id, work.now)
-    notifications.welcome(work, work.caller.person.id)
+    notifications.send_past_invitations(work, work.caller.person.id)
 
 
 @command(None, after_access=True)
-def renew(work: UserUnitOfWork) -> None:
+def renew_links(work: UserUnitOfWork) -> None:
     """Revoke all the caller's links and send new ones for anything still open."""
     mailbox_rows.renew(work.session, work.sig.id, work.caller.person.id)
     notifications.send_requested(work, work.caller.person.id, LinkPurpose.SETTINGS)
 
 
 @command(None, after_access=True)
-def stop(work: UserUnitOfWork, *, person_id: int) -> None:
+def unsubscribe(work: UserUnitOfWork, *, person_id: int) -> None:
     """Delete an address; someone without Slack also leaves the group."""
     if person_id != work.caller.person.id:
         work.require(Permission.MANAGE_MEMBERS)

@@ -78,7 +78,9 @@ class Caller:
     @classmethod
     def of(cls, sig: Sig, member: Member) -> Self:
         """Build a caller for a member identified without a Slack account."""
-        return cls(sig=sig, person=member.person, actor=record_of(Actor, member.membership))
+        return cls(
+            sig=sig, person=member.person, actor=record_of(Actor, member.membership)
+        )
 
     @property
     def has_seen_notice(self) -> bool:
@@ -149,14 +151,14 @@ def sig_of(session: Session, origin: Origin) -> Sig:
         for sig in filter(origin.is_for, sig_rows.all_sigs(session, [origin.sig_id])):
             return sig
         raise SetupNeededError("This group no longer exists.")
-    if channel_group := _home(session, origin):
+    if channel_group := _channel_group(session, origin):
         return channel_group
     groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
     # An imported group has no workspace yet.
     candidates = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
     if len(candidates) == 1:
         return candidates[0]
-    raise SetupNeededError(_which_channel(candidates))
+    raise SetupNeededError(_no_group_message(candidates))
 
 
 def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
@@ -167,16 +169,16 @@ def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
 
 def groups_at(session: Session, origin: Origin) -> tuple[Sig, ...]:
     """Return the channel's group, or else the person's groups."""
-    sig = _home(session, origin)
+    sig = _channel_group(session, origin)
     return (sig,) if sig else groups_of(session, origin)
 
 
-def _home(session: Session, origin: Origin) -> Sig | None:
+def _channel_group(session: Session, origin: Origin) -> Sig | None:
     channel = origin.channel_id
     return sig_rows.by_channel(session, origin.team_id, channel) if channel else None
 
 
-def _which_channel(sigs: tuple[Sig, ...]) -> str:
+def _no_group_message(sigs: tuple[Sig, ...]) -> str:
     if sigs:
         names = ", ".join(sig.name for sig in sigs)
         return (

@@ -9,7 +9,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.group import checklist
 
 
-def of_group(work: UserUnitOfWork) -> FirstSteps:
+def progress(work: UserUnitOfWork) -> FirstSteps:
     """Return the group's progress through the checklist."""
     has_cluster = work.caller.actor.cluster_id is not None
     return checklist.first_steps(work.session, work.sig.id, has_cluster=has_cluster)
@@ -17,7 +17,7 @@ def of_group(work: UserUnitOfWork) -> FirstSteps:
 
 @query(Permission.MANAGE_MEMBERS)
 def read(work: UserUnitOfWork) -> FirstSteps:
-    return of_group(work)
+    return progress(work)
 
 
 @command(Permission.MANAGE_MEMBERS)

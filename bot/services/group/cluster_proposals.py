@@ -27,14 +27,14 @@ from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 
 _MESSAGE_TTL = timedelta(days=60)
-_KEY = 40
+_KEY_LIMIT = 40
 # Who decides: the secretariat and chairs or, failing that, the vice chairs.
 _DECIDERS = {Role.SECRETARIAT, Role.CHAIR}, {Role.VICE_CHAIR}
-_ENDS = {
+_KEY_SUFFIXES = {
     MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
     MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
 }
-_NEWER = "This proposal has since changed. Please use the latest message about it."
+_STALE = "This proposal has since changed. Please use the latest message about it."
 
 
 def add_own_cluster(
@@ -45,9 +45,9 @@ def add_own_cluster(
     Unless the person leads the group, the leaders are asked to confirm its vote.
     """
     form = FormReader(values)
-    proposed = rules.read_proposed(form)
+    proposed = rules.read_proposed_cluster(form)
     form.raise_errors()
-    if existing := rules.same_cluster(proposed.name, group.active):
+    if existing := rules.find_cluster(proposed.name, group.active):
         return existing, False
     cluster, member = _add(work, proposed), group.find(person.id)
     work.audit("added", "cluster", cluster.id)
@@ -71,17 +71,19 @@ def accept_cluster(
     group = member_queries.lock(work.session, work.sig.id)
     proposal = _pending_proposal(work, proposal_id, version, to=ProposalState.ACCEPTED)
     if proposal.state is ProposalState.OPEN:
-        cluster_id = proposal.cluster_id or _add_late(work, group, proposal)
+        cluster_id = proposal.cluster_id or _add_legacy_cluster(work, group, proposal)
         proposal = _decide(work, group, proposal, cluster_id)
-    return _news(work, proposal)
+    return _notice(work, proposal)
 
 
-def _add_late(work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal) -> int:
+def _add_legacy_cluster(
+    work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal
+) -> int:
     """Create the cluster for a proposal from a release that added it on approval."""
-    cluster = rules.same_cluster(proposal.cluster.name, group.active)
+    cluster = rules.find_cluster(proposal.cluster.name, group.active)
     cluster = cluster or _add(work, proposal.cluster)
     proposer = group.find(proposal.person_id)
-    if proposer and rules.is_asked_for_cluster(proposer.membership):
+    if proposer and rules.needs_cluster(proposer.membership):
         membership = rules.with_cluster(proposer.membership, cluster.id, group.members)
         member_rows.set_membership(work.session, membership)
     return cluster.id
@@ -99,7 +101,7 @@ def decline_cluster(
         proposal = _decide(work, group, proposal, None)
         if added is not None:
             _remove(work, group, added)
-    return _news(work, proposal)
+    return _notice(work, proposal)
 
 
 def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
@@ -115,7 +117,7 @@ def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
 
 
 @message_loader
-def proposal_for_message(
+def load_proposal_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> ProposalNotice | None:
     """Load the data for a message about a proposal, or None if it is obsolete."""
@@ -123,11 +125,11 @@ def proposal_for_message(
     is_question = message.kind is MessageKind.CLUSTER_PROPOSED
     is_current = proposal.state is ProposalState.OPEN or not is_question
     is_newest = message.key.split(":")[2] == f"v{proposal.requested_version}"
-    return _news(work, proposal) if is_newest and is_current else None
+    return _notice(work, proposal) if is_newest and is_current else None
 
 
 # Finds the original request that a later message updates.
-question_of = earlier_message_loader(
+load_original_request = earlier_message_loader(
     lambda message: message.key.removesuffix(":refresh")
 )
 
@@ -138,7 +140,7 @@ def _pending_proposal(
     """Return a proposal that is pending, or already in the target state."""
     proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
     if version != proposal.requested_version:
-        raise StaleVersionError(_NEWER)
+        raise StaleVersionError(_STALE)
     if proposal.state not in {ProposalState.OPEN, to}:
         outcome = (
             "confirmed" if proposal.state is ProposalState.ACCEPTED else "declined"
@@ -153,7 +155,9 @@ def _pending_proposal(
 
 def _add(work: UnitOfWork, proposed: ProposedCluster) -> Cluster:
     taken = cluster_rows.taken_keys(work.session, work.sig.id)
-    key = names.unique_slug(f"cl-{names.slug(proposed.name, _KEY)}".rstrip("-"), taken)
+    key = names.unique_slug(
+        f"cl-{names.slug(proposed.name, _KEY_LIMIT)}".rstrip("-"), taken
+    )
     new = record_of(Cluster, proposed, key=key)
     return cluster_rows.add_cluster(work.session, work.sig.id, new)
 
@@ -174,7 +178,7 @@ def _decide(
     return decided
 
 
-def _news(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
+def _notice(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
     session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
     clusters = work.clusters()
     membership = member_rows.any_membership(session, work.sig.id, proposal.person_id)
@@ -194,5 +198,5 @@ def _notify(
     work: UnitOfWork, proposal: ClusterProposal, kind: MessageKind, to: Person
 ) -> None:
     key = f"proposal:{proposal.id}:v{proposal.requested_version}:{to.id}"
-    key += _ENDS.get(kind, "")
+    key += _KEY_SUFFIXES.get(kind, "")
     work.enqueue(kind, proposal.id, to=to.user_id, key=key, until=_MESSAGE_TTL)

@@ -11,13 +11,13 @@ from bot.domain.group.cluster_profiles import ClusterCard, ClusterList
 from bot.domain.group.clusters import Cluster, Network
 from bot.domain.group.registers import EditResult
 from bot.domain.group.registers import find as find_by_name
-from bot.services.group.registers import added_before
+from bot.services.group.registers import find_already_added
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
 
-_KEY = 40
+_KEY_LIMIT = 40
 
 
 @query(Permission.READ_GROUP)
@@ -26,7 +26,7 @@ def list_clusters(work: UserUnitOfWork) -> ClusterList:
     clusters = work.clusters()
     active = sum(not rules.is_former(cluster) for cluster in clusters)
     return ClusterList(
-        clusters=rules.ordered(clusters),
+        clusters=rules.sort_clusters(clusters),
         note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
         may_add=work.may(Permission.MANAGE_CLUSTERS),
     )
@@ -38,7 +38,7 @@ def find(work: UserUnitOfWork, *, name: str) -> ClusterCard:
 
     An active cluster wins over a former one with the same name.
     """
-    clusters = rules.ordered(work.clusters())
+    clusters = rules.sort_clusters(work.clusters())
     candidates = [(word, c.name, c) for c in clusters for word in (c.key, *c.names)]
     current = [
         (word, title, cluster)
@@ -71,9 +71,11 @@ def networks(work: UserUnitOfWork) -> tuple[Network, ...]:
 
 
 @query(Permission.READ_GROUP)
-def editable(work: UserUnitOfWork, *, record_id: int) -> Cluster:
+def get_editable(work: UserUnitOfWork, *, record_id: int) -> Cluster:
     """Return a cluster that the caller may edit: their own, or any for a leader."""
-    return _editable(work, cluster_rows.cluster(work.session, work.sig.id, record_id))
+    return _require_editable(
+        work, cluster_rows.cluster(work.session, work.sig.id, record_id)
+    )
 
 
 @command(Permission.MANAGE_CLUSTERS)
@@ -83,9 +85,9 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
     form, sig_id = FormReader(typed), work.sig.id
     new = rules.read_basics(form, rules.BLANK)
     if not work.claim_idempotency_key("cluster", nonce):
-        return added_before("cluster", new.name, work.clusters())
+        return find_already_added("cluster", new.name, work.clusters())
     _check_names(work, form, new)
-    slug = names.slug(new.acronym or new.name, _KEY) or "cluster"
+    slug = names.slug(new.acronym or new.name, _KEY_LIMIT) or "cluster"
     key = names.unique_slug(f"cl-{slug}", cluster_rows.taken_keys(work.session, sig_id))
     added = cluster_rows.add_cluster(work.session, sig_id, replace(new, key=key))
     work.audit("added", "cluster", added.id)
@@ -99,7 +101,9 @@ def edit_basics(
     """Save step 1 of the form: name, location and type."""
     lock_globally(work.session)
     form = FormReader(typed)
-    stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
+    stored = _require_editable(
+        work, cluster_rows.lock(work.session, work.sig.id, record_id)
+    )
     updated = rules.read_basics(form, stored)
     _check_names(work, form, updated)
     return _save(work, stored, updated, version=version)
@@ -111,7 +115,9 @@ def edit_profile(
 ) -> EditResult[Cluster]:
     """Save step 2 of the form: the profile."""
     form = FormReader(typed)
-    stored = _editable(work, cluster_rows.lock(work.session, work.sig.id, record_id))
+    stored = _require_editable(
+        work, cluster_rows.lock(work.session, work.sig.id, record_id)
+    )
     slugs = {n.slug for n in network_rows.networks(work.session, work.sig.id)}
     updated = rules.read_profile(form, stored, networks=slugs, today=work.today)
     form.raise_errors()
@@ -127,7 +133,7 @@ def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
         practices=cluster_rows.practice_counts(work.session, work.sig.id).get(
             cluster.id, 0
         ),
-        tips=rules.advice(cluster, work.today),
+        tips=rules.profile_tips(cluster, work.today),
         may_manage=_may_edit(work, cluster),
     )
 
@@ -164,7 +170,7 @@ def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> No
     form.raise_errors()
 
 
-def _editable(work: UserUnitOfWork, cluster: Cluster) -> Cluster:
+def _require_editable(work: UserUnitOfWork, cluster: Cluster) -> Cluster:
     if not _may_edit(work, cluster):
         work.require(Permission.MANAGE_CLUSTERS)
     return cluster

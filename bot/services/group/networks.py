@@ -15,11 +15,11 @@ from bot.services.group.registers import RegisterSpec
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from storage.group import networks as network_rows
 
-_NOT_HERE = (
+_NOT_A_MEMBER = (
     "This person isn't in the group yet. Ask them to join by typing /sig in the "
     "group's channel."
 )
-_EXTERNAL = "A guest can't be the contact person. Please select a member."
+_GUEST_AS_CONTACT = "A guest can't be the contact person. Please select a member."
 
 
 @command(Permission.RECORD_CONTACT)
@@ -39,8 +39,8 @@ def log_contact(
 def _cards(work: UserUnitOfWork) -> Iterator[NetworkCard]:
     """Yield the network cards, those most overdue a contact first."""
     liaisons = network_rows.liaisons(work.session, work.sig.id)
-    clusters = cluster_rules.ordered(work.active_clusters())
-    for network in rules.ordered(
+    clusters = cluster_rules.sort_clusters(work.active_clusters())
+    for network in rules.sort_networks(
         network_rows.networks(work.session, work.sig.id), work.today
     ):
         yield NetworkCard(
@@ -53,7 +53,7 @@ def _cards(work: UserUnitOfWork) -> Iterator[NetworkCard]:
         )
 
 
-def _with_liaison(work: UserUnitOfWork, form: FormReader, network: Network) -> Network:
+def _read_liaison(work: UserUnitOfWork, form: FormReader, network: Network) -> Network:
     """Read the contact person, who must be a member with a Slack account."""
     user_id = form.raw("liaison")
     if not user_id:
@@ -63,10 +63,10 @@ def _with_liaison(work: UserUnitOfWork, form: FormReader, network: Network) -> N
         return replace(network, liaison_person_id=None if is_shown else current)
     membership = membership_of(work, user_id)
     if not membership:
-        form.add_error("liaison", _NOT_HERE)
+        form.add_error("liaison", _NOT_A_MEMBER)
         return network
     if membership.role is Role.EXTERNAL:
-        form.add_error("liaison", _EXTERNAL)
+        form.add_error("liaison", _GUEST_AS_CONTACT)
     return replace(network, liaison_person_id=membership.person_id)
 
 
@@ -74,6 +74,6 @@ REGISTER = RegisterSpec(
     rows=network_rows.ROWS,
     blank=rules.BLANK,
     manage=Permission.MANAGE_NETWORKS,
-    read_extra=_with_liaison,
+    read_extra=_read_liaison,
     cards=_cards,
 )

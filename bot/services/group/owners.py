@@ -18,7 +18,7 @@ SlackNames = Mapping[str, str]
 
 
 @query(None)
-def accounts(work: UserUnitOfWork) -> tuple[str, ...]:
+def user_ids(work: UserUnitOfWork) -> tuple[str, ...]:
     """Return the Slack ids of the group's people, to look up their names."""
     return tuple(
         m.person.user_id for m in work.roster() if m.is_active and m.person.user_id
@@ -60,7 +60,9 @@ def clusters_by_key(work: UnitOfWork) -> dict[str, str]:
     """Return the cluster of each person who has one, and of each cluster, by key."""
     directory = work.directory()
     people = {
-        directory.people[member.person.id]: directory.clusters[member.membership.cluster_id]
+        directory.people[member.person.id]: directory.clusters[
+            member.membership.cluster_id
+        ]
         for member in work.roster()
         if member.membership.cluster_id and member.person.id in directory.people
     }

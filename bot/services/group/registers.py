@@ -19,7 +19,7 @@ from storage.group.registers import RegisterTable
 N = TypeVar("N", bound=RegisterRecord | Theme | Cluster)
 R = TypeVar("R", bound=RegisterRecord | Theme)
 ExtraReader = Callable[[UserUnitOfWork, FormReader, R], R]
-_KEY = 40
+_SLUG_LIMIT = 40
 _ALREADY_SUBMITTED = (
     "This form has already been submitted; see /sig {}s. To add another, open a new "
     "form."
@@ -87,7 +87,9 @@ def list_records(
     work: UserUnitOfWork, *, register: RegisterSpec[R]
 ) -> RecordList[RecordCard[R]]:
     """Return all records of the group."""
-    return RecordList(cards=register.list_cards(work), may_manage=work.may(register.manage))
+    return RecordList(
+        cards=register.list_cards(work), may_manage=work.may(register.manage)
+    )
 
 
 @query(Permission.READ_GROUP)
@@ -118,9 +120,9 @@ def add(
     sig_id, noun = work.sig.id, register.rows.noun
     existing = register.rows.all(work.session, sig_id)
     if not work.claim_idempotency_key(noun, nonce):
-        return added_before(noun, FormReader(typed).raw("name"), existing)
+        return find_already_added(noun, FormReader(typed).raw("name"), existing)
     new = register.read(work, typed, base=register.blank)
-    slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun
+    slug = names.slug(getattr(new, "acronym", None) or new.name, _SLUG_LIMIT) or noun
     slug = names.unique_slug(slug, {record.slug for record in existing})
     last = max((record.position for record in existing), default=0)
     new = replace(new, slug=slug, position=last + 1)
@@ -155,7 +157,7 @@ def remove(work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int) -
     return record
 
 
-def added_before(
+def find_already_added(
     noun: str, name: str, existing: Iterable[N], *, field: str = "name"
 ) -> N:
     """Return the record created by an earlier submission of the same form."""

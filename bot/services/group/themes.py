@@ -11,16 +11,16 @@ from bot.domain.group import themes as rules
 from bot.domain.group.clusters import Theme
 from bot.domain.group.registers import EditResult
 from bot.domain.group.themes import ThemeCard, ThemeUsage
-from bot.services.group.registers import RegisterSpec, added_before
+from bot.services.group.registers import RegisterSpec, find_already_added
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
 from storage.group import themes as theme_rows
 
-_SLUG = 40
+_SLUG_LIMIT = 40
 
 
 @query(Permission.READ_GROUP)
-def listed(work: UserUnitOfWork) -> tuple[Theme, ...]:
+def list_themes(work: UserUnitOfWork) -> tuple[Theme, ...]:
     """Return the themes in their order, without those that were merged."""
     return theme_rows.themes(work.session, work.sig.id)
 
@@ -33,9 +33,9 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     new = read_form(form, rules.BLANK)
     existing = theme_rows.all_themes(session, sig_id)
     if not work.claim_idempotency_key("theme", nonce):
-        return added_before("theme", new.label, existing, field="label")
+        return find_already_added("theme", new.label, existing, field="label")
     _check_name(form, new, existing)
-    slug = names.slug(new.label, _SLUG, separator="_") or "theme"
+    slug = names.slug(new.label, _SLUG_LIMIT, separator="_") or "theme"
     slug = names.unique_slug(slug, {t.slug for t in existing}, separator="_")
     active = [t for t in existing if t.merged_into is None]
     order = rules.read_order(form, [*active, replace(new, slug=slug)], slug)
@@ -123,7 +123,7 @@ def remove(work: UserUnitOfWork, *, record_id: int) -> Theme:
 def _cards(work: UserUnitOfWork) -> list[ThemeCard]:
     """Return all themes, with merged ones last."""
     existing = {t.slug: t for t in theme_rows.all_themes(work.session, work.sig.id)}
-    uses = theme_rows.uses(work.session, work.sig.id)
+    uses = theme_rows.usage(work.session, work.sig.id)
     return [
         ThemeCard(
             record=theme,
@@ -159,7 +159,7 @@ def _require_undoable(work: UserUnitOfWork, theme: Theme) -> None:
             f"{into.label} has since been merged too. Undo that first: /sig themes "
             f"show {into.slug}."
         )
-    if numbers := theme_rows.written_since_merge(work.session, theme):
+    if numbers := theme_rows.edited_since_merge(work.session, theme):
         refs = ", ".join(f"P-{number}" for number in sorted(numbers))
         raise InvalidTransitionError(
             f"This merge can't be undone, because of later edits to {refs} under "

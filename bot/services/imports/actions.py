@@ -6,7 +6,7 @@ from typing import Any
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.actions.drafts import ActionDraft
-from bot.domain.actions.rules import changed, verb_of
+from bot.domain.actions.rules import apply_changes, verb_of
 from bot.domain.common.clock import Clock
 from bot.domain.common.permissions import Permission
 from bot.domain.common.reimport import RecordChange
@@ -21,11 +21,11 @@ from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import Database
 
-_DRAFTED = ("title", "detail", "due_on")
+_DRAFT_FIELDS = ("title", "detail", "due_on")
 
 
 @query(Permission.READ_ACTIONS)
-def parties(work: UserUnitOfWork) -> Mapping[str, str]:
+def owner_names(work: UserUnitOfWork) -> Mapping[str, str]:
     """Map the keys of possible owners to their exported names."""
     return work.directory().names
 
@@ -36,7 +36,9 @@ def owner_keys(work: UserUnitOfWork, *, names: SlackNames) -> OwnerKeys:
     return OwnerKeys(owners.index_of(work, names), work.directory().people)
 
 
-def check(db: Database, clock: Clock, caller: Caller, *, change: RecordChange) -> None:
+def check_change(
+    db: Database, clock: Clock, caller: Caller, *, change: RecordChange
+) -> None:
     """Check that the caller may save this change and that it is valid."""
     if change.record is None:
         require_permission(clock, caller, Permission.RECORD_ACTION)
@@ -47,7 +49,7 @@ def check(db: Database, clock: Clock, caller: Caller, *, change: RecordChange) -
 
 @query(Permission.WORK_ACTION)
 def _check(work: UserUnitOfWork, *, number: int, values: Mapping[str, Any]) -> None:
-    changed(common.get_editable(work, number).action, values, today=work.today)
+    apply_changes(common.get_editable(work, number).action, values, today=work.today)
 
 
 def apply_change(
@@ -56,7 +58,7 @@ def apply_change(
     """Save a change or create a new action, idempotently, and return its reference."""
     values, item = dict(change.values), change.record
     if item is None:
-        fields = {name: values.pop(name) for name in _DRAFTED if values.get(name)}
+        fields = {name: values.pop(name) for name in _DRAFT_FIELDS if values.get(name)}
         if values.get("owner") == ALL_CLUSTERS:
             fields["cluster"] = values.pop("owner")
         source = f"table:{caller.person.id}:{change.digest}"
@@ -73,7 +75,7 @@ def _update(
     work: UserUnitOfWork, *, item: ActionItem, values: Mapping[str, Any]
 ) -> None:
     transform = partial(
-        changed, values=values, today=work.today, by=work.caller.person.id
+        apply_changes, values=values, today=work.today, by=work.caller.person.id
     )
     verb = verb_of(values)
     action_commands.apply_change(

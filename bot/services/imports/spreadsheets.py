@@ -82,14 +82,14 @@ def apply_plan(
     return replace(plan, tables=tuple(tables))
 
 
-def for_operator(db: Database, sig: Sig, sponsor: str | None) -> Caller:
+def operator_caller(db: Database, sig: Sig, sponsor: str | None) -> Caller:
     """Return the caller for a command-line import: a representative or a chair.
 
     Raises:
         NotFoundError: The group has no such person.
     """
     representative_id = (
-        practice_imports.sponsor(db, sig, sponsor).person.id if sponsor else None
+        practice_imports.find_sponsor(db, sig, sponsor).person.id if sponsor else None
     )
     with db.read() as session:
         people = [
@@ -126,7 +126,7 @@ class _RowSaver:
             return
         key = self.row.key
         with self.db.begin() as session:
-            if not imported_rows.add(session, key, self.clock()):
+            if not imported_rows.mark_imported(session, key, self.clock()):
                 if (
                     since
                     and (imported_rows.imported_at(session, key) or since) >= since
@@ -143,7 +143,9 @@ class _RowSaver:
     def _practice(self) -> None:
         draft: dict[str, Any] = {"nonce": self.row.key, "content": self.row.practice}
         if cluster_id := self.row.values["cluster_id"]:
-            self._run(practice_imports.collect_for, cluster_id=cluster_id, **draft)
+            self._run(
+                practice_imports.save_draft_for_cluster, cluster_id=cluster_id, **draft
+            )
         else:
             self._run(_save_own_draft, **draft)
 

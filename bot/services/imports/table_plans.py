@@ -14,7 +14,7 @@ from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.permissions import Permission
 from bot.domain.common.reimport import RecordChange
-from bot.domain.common.text import digest, shortened
+from bot.domain.common.text import digest, shorten
 from bot.domain.group import cluster_profiles as cluster_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.owners import Owner, OwnerIndex, means_everyone
@@ -55,7 +55,7 @@ _MODES = {
 
 
 @query(None)
-def plan(
+def plan_tables(
     work: UserUnitOfWork,
     *,
     tables: Sequence[DetectedTable],
@@ -185,7 +185,9 @@ class _ImportPlanner:
         if len(title) > MAX_TITLE:
             row.keep_as_text("title", "is too long")
         if status is not ActionStatus.OPEN and owner in {None, ALL_CLUSTERS}:
-            row.keep_as_text("status", "needs a single owner" if owner else "needs an owner")
+            row.keep_as_text(
+                "status", "needs a single owner" if owner else "needs an owner"
+            )
             status = ActionStatus.OPEN
         detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.extra_text)))
         if len(detail) > MAX_DETAIL:
@@ -193,7 +195,7 @@ class _ImportPlanner:
                 f"Its details have {len(detail)} characters; the limit is {MAX_DETAIL}."
             )
             raise InvalidInputError({"detail": message})
-        title, is_open = shortened(title, MAX_TITLE), status is ActionStatus.OPEN
+        title, is_open = shorten(title, MAX_TITLE), status is ActionStatus.OPEN
         facts = (name, due and f"due {due:%-d %B %Y}", not is_open and "in progress")
         values = {"title": title, "detail": detail, "due_on": due and str(due)}
         values |= {"owner": owner, "status": None if is_open else status.value}
@@ -265,7 +267,9 @@ class _ImportPlanner:
         elif not contact:
             raise InvalidInputError({"cluster": ALREADY_EXISTS})
         elif row["country"] or row["city"] or row["website"]:
-            row.warnings.append("the cluster already exists, so its details won't change")
+            row.warnings.append(
+                "the cluster already exists, so its details won't change"
+            )
         if contact:
             values["contact"] = contact
             invitee = f"{contact['name']} ({contact['email']})"
@@ -293,7 +297,7 @@ class _ImportPlanner:
         addresses = EMAIL_ADDRESS.findall(row["email"])
         if addresses and self.has_mail:
             with suppress(InvalidInputError):
-                name = shortened(row["person"], NAME_LIMIT) or "Contact"
+                name = shorten(row["person"], NAME_LIMIT) or "Contact"
                 contact = {"name": name, "email": parse_email_address(addresses[0])}
                 if addresses[1:]:
                     row.warn("email", "has several addresses; I'll invite the first")
@@ -326,7 +330,9 @@ class _ImportPlanner:
 
     def _cluster(self, name: str) -> Cluster | None:
         matches = {
-            c.id: c for key in names.keys(name) for c in self._clusters_by_name.get(key, ())
+            c.id: c
+            for key in names.keys(name)
+            for c in self._clusters_by_name.get(key, ())
         }
         return matches.popitem()[1] if len(matches) == 1 else None
 

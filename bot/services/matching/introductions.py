@@ -26,9 +26,9 @@ from bot.domain.matching.pairs import (
     IntroductionRequest,
     OfferMatch,
     OfferPair,
-    held_by,
+    find_pairs,
     match_pair,
-    pairs,
+    successors_of,
 )
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -61,10 +61,13 @@ def belongs_to(
     """Return whether an offer belongs to this cluster, allowing for mergers."""
     if cluster_id is None:
         return False
-    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, successors)}
+    return cluster_id in {
+        offer.cluster_id,
+        *successors_of(offer.cluster_id, successors),
+    }
 
 
-def contact(
+def contact_of(
     work: UnitOfWork, offer: Offer, successors: ClusterSuccessors
 ) -> Person | None:
     """Return the contact for an offer or request, or None if there is none.
@@ -83,16 +86,16 @@ def contact(
     return person if person.user_id else None
 
 
-def request(
+def request_for(
     work: UnitOfWork,
     introduction: Introduction,
     side: OfferKind,
     successors: ClusterSuccessors,
 ) -> IntroductionRequest:
     """Return an introduction as one of its two people sees it."""
-    own, other = _both(work, introduction, side)
+    own, other = _offers_of(work, introduction, side)
     is_open = own.is_open(work.today) and other.is_open(work.today)
-    person, is_reachable = contact(work, other, successors), False
+    person, is_reachable = contact_of(work, other, successors), False
     if person and person.id == introduction.person_of(other_side(side)):
         message = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
         is_reachable = message is None or message.state is not MessageState.FAILED
@@ -102,7 +105,7 @@ def request(
     )
 
 
-def ask(
+def ask_contacts(
     work: UnitOfWork, introduction: Introduction, people: Mapping[Offer, Person]
 ) -> None:
     """Ask both contacts once, outside their quiet hours."""
@@ -145,15 +148,17 @@ def refresh_requests(work: UnitOfWork, offer: Offer) -> None:
 
 
 @message_loader
-def request_of(work: UnitOfWork, message: OutboxMessage) -> IntroductionRequest | None:
+def load_request(
+    work: UnitOfWork, message: OutboxMessage
+) -> IntroductionRequest | None:
     """Load the data for an introduction request, or None if it is obsolete.
 
     An unsent request is obsolete once there is nothing to ask; one already posted must
     still be updated with the outcome.
     """
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
-    result = request(work, *_for_message(work, message), successors)
-    if contact(work, result.own, successors) is None:
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
+    result = request_for(work, *_introduction_and_side(work, message), successors)
+    if contact_of(work, result.own, successors) is None:
         return None  # the recipient has left: leave their message as it is
     is_question = message.kind is MessageKind.INTRODUCTION_ASKED
     return (
@@ -164,21 +169,23 @@ def request_of(work: UnitOfWork, message: OutboxMessage) -> IntroductionRequest 
 
 
 @message_loader
-def question_of(work: UnitOfWork, message: OutboxMessage) -> OutboxMessage | None:
+def load_original_request(
+    work: UnitOfWork, message: OutboxMessage
+) -> OutboxMessage | None:
     """Return the original request that a refresh updates."""
-    introduction, side = _for_message(work, message)
+    introduction, side = _introduction_and_side(work, message)
     person_id = introduction.person_of(side) or 0
     return outbox.by_key(work.session, _asked_key(introduction.id, person_id))
 
 
 @message_loader
-def together(work: UnitOfWork, message: OutboxMessage) -> AgreedIntroduction | None:
+def load_agreed(work: UnitOfWork, message: OutboxMessage) -> AgreedIntroduction | None:
     """Return the two who agreed, or None if one of them has since left."""
     introduction = matching_rows.introduction(
         work.session, work.sig.id, message.object_id
     )
-    need, offer = _both(work, introduction, OfferKind.NEED)
-    need_user, offer_user = _users(work, need, offer)
+    need, offer = _offers_of(work, introduction, OfferKind.NEED)
+    need_user, offer_user = _contact_user_ids(work, need, offer)
     if not (introduction.is_agreed and need_user and offer_user):
         return None
     return AgreedIntroduction(
@@ -213,11 +220,11 @@ def introduce_directly(
 
 
 @message_loader
-def direct(work: UnitOfWork, message: OutboxMessage) -> DirectIntroduction | None:
+def load_direct(work: UnitOfWork, message: OutboxMessage) -> DirectIntroduction | None:
     """Load the data for a direct introduction, or None if the recipient has left."""
-    introduction, side = _for_message(work, message)
-    own, other = _both(work, introduction, side)
-    reader, user = _users(work, own, other)
+    introduction, side = _introduction_and_side(work, message)
+    own, other = _offers_of(work, introduction, side)
+    reader, user = _contact_user_ids(work, own, other)
     if not (introduction.is_agreed and reader):
         return None
     cancelled = outbox.by_key(work.session, _together_key(introduction.id))
@@ -240,14 +247,14 @@ def _notify_both(
         work.enqueue(kind, introduction.id, to=person.user_id, key=key, until=ttl)
 
 
-def _users(work: UnitOfWork, *offers: Offer) -> list[str | None]:
+def _contact_user_ids(work: UnitOfWork, *offers: Offer) -> list[str | None]:
     """Return the Slack ids of their contacts."""
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
-    people = (contact(work, offer, successors) for offer in offers)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
+    people = (contact_of(work, offer, successors) for offer in offers)
     return [person.user_id if person else None for person in people]
 
 
-def _both(
+def _offers_of(
     work: UnitOfWork, introduction: Introduction, first: OfferKind
 ) -> list[Offer]:
     """Return the offer or request on the ``first`` side, then the other."""
@@ -267,7 +274,7 @@ def _people(work: UnitOfWork, introduction: Introduction) -> list[Person]:
     ]
 
 
-def _for_message(
+def _introduction_and_side(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[Introduction, OfferKind]:
     """Return the introduction and the recipient's side of it."""
@@ -290,7 +297,7 @@ def _together_key(introduction_id: int) -> str:
 
 
 # The statuses in which an answer can still be given or changed.
-_OPEN = {
+_ANSWERABLE = {
     IntroductionStatus.ASKED,
     IntroductionStatus.WAITING,
     IntroductionStatus.DECLINED,
@@ -298,14 +305,14 @@ _OPEN = {
 
 
 @query(Permission.MATCH_OFFERS)
-def matches(work: UserUnitOfWork) -> tuple[OfferMatch, ...]:
+def list_matches(work: UserUnitOfWork) -> tuple[OfferMatch, ...]:
     """Return the group's matches, best first."""
     offers = matching_rows.offers(work.session, work.sig.id)
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
     introductions = matching_rows.introductions(work.session, work.sig.id)
     return tuple(
         _match(pair, introductions.get((pair.need.id, pair.offer.id)))
-        for pair in pairs(offers, day=work.today, successors=successors)
+        for pair in find_pairs(offers, day=work.today, successors=successors)
     )
 
 
@@ -316,7 +323,7 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
         matching_rows.offer(work.session, work.sig.id, record_id)
         for record_id in (need_id, offer_id)
     )
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
     pair = match_pair(need, offer, day=work.today, successors=successors)
     if pair is None:
         raise InvalidTransitionError(
@@ -324,7 +331,8 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
             "match to see the current matches."
         )
     people = {
-        side: _contact(work, side, successors) for side in (pair.need, pair.offer)
+        side: _require_contact(work, side, successors)
+        for side in (pair.need, pair.offer)
     }
     new = Introduction(
         sig_id=work.sig.id,
@@ -341,7 +349,7 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
     if current != stored:
         current = matching_rows.save_introduction(work.session, current)
     if not current.is_settled:
-        ask(work, current, people)
+        ask_contacts(work, current, people)
     if is_new or current != stored:
         work.audit("proposed", "introduction", current.id)
     return _match(pair, current)
@@ -361,15 +369,15 @@ def answer(
     side = before.side_of(work.caller.person.id)
     if side is None:
         raise NotAllowedError("Only the two people who were asked can reply.")
-    successors = matching_rows.cluster_holders(session, work.sig.id)
-    current = request(work, before, side, successors)
-    person = contact(work, current.own, successors)
+    successors = matching_rows.cluster_successors(session, work.sig.id)
+    current = request_for(work, before, side, successors)
+    person = contact_of(work, current.own, successors)
     if person is None or person.id != work.caller.person.id:
         raise NotAllowedError(
             f"You're no longer the contact for this at {current.own.cluster_name}, so "
             "you can't reply."
         )
-    if current.status not in _OPEN or before.answer_of(side) is yes:
+    if current.status not in _ANSWERABLE or before.answer_of(side) is yes:
         return current
     after = matching_rows.save_introduction(
         session, before.answer(side, work.now, yes=yes)
@@ -379,13 +387,13 @@ def answer(
     if after.is_settled:
         refresh(work, after, suffix="settled")
     work.audit("agreed" if yes else "declined", "introduction", after.id)
-    return request(work, after, side, successors)
+    return request_for(work, after, side, successors)
 
 
-def _contact(
+def _require_contact(
     work: UserUnitOfWork, offer: Offer, successors: ClusterSuccessors
 ) -> Person:
-    person = contact(work, offer, successors)
+    person = contact_of(work, offer, successors)
     if person is None:
         raise NotFoundError(
             f"There's no one to ask at {offer.cluster_name}, because the contact no "

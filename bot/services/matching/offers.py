@@ -21,12 +21,12 @@ from bot.domain.matching.pairs import ClusterSuccessors, OfferListEntry
 from bot.domain.practices import Practice, PracticeStatus, Visibility
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.matching.introductions import belongs_to, contact, refresh_requests
+from bot.services.matching.introductions import belongs_to, contact_of, refresh_requests
 from storage import matching as matching_rows
 from storage import practices as practice_rows
 from storage.group import themes as theme_rows
 
-_MOST_CHOICES = 100
+_MAX_OPTIONS = 100
 _ACCEPTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 _GONE = {
     PracticeStatus.WITHDRAWN,
@@ -57,7 +57,7 @@ class OfferSaveResult:
 
 
 @query(Permission.STATE_OFFER)
-def choices(work: UserUnitOfWork) -> OfferFormOptions:
+def form_options(work: UserUnitOfWork) -> OfferFormOptions:
     """Return the form's options."""
     _cluster_of(work.caller)
     themes = theme_rows.themes(work.session, work.sig.id)
@@ -65,19 +65,19 @@ def choices(work: UserUnitOfWork) -> OfferFormOptions:
 
 
 @query(Permission.STATE_OFFER)
-def practices_to_choose(work: UserUnitOfWork, *, text: str) -> tuple[Practice, ...]:
+def search_practices(work: UserUnitOfWork, *, text: str) -> tuple[Practice, ...]:
     """Return the practices that can be linked to an offer and match the search."""
     search = normalise_line(text).casefold()
     matches = (
         practice
-        for practice in _possible_practices(work)
+        for practice in _linkable_practices(work)
         if search in f"{practice.ref} {practice.content.title}".casefold()
     )
-    return tuple(matches)[:_MOST_CHOICES]
+    return tuple(matches)[:_MAX_OPTIONS]
 
 
 @command(Permission.STATE_OFFER)
-def state(
+def create_offer(
     work: UserUnitOfWork, *, nonce: str, values: OfferInput, confirmed: str = ""
 ) -> OfferSaveResult:
     """Create an offer or request; ``nonce`` makes this idempotent.
@@ -109,7 +109,7 @@ def state(
 
 
 @query(Permission.STATE_OFFER)
-def editable(work: UserUnitOfWork, *, offer_id: int) -> Offer:
+def get_editable(work: UserUnitOfWork, *, offer_id: int) -> Offer:
     """Return an offer or request that the caller may edit."""
     offer = matching_rows.offer(work.session, work.sig.id, offer_id)
     _require_ours(work, offer)
@@ -117,7 +117,7 @@ def editable(work: UserUnitOfWork, *, offer_id: int) -> Offer:
 
 
 @command(Permission.STATE_OFFER)
-def change(
+def update_offer(
     work: UserUnitOfWork,
     *,
     offer_id: int,
@@ -141,7 +141,7 @@ def change(
         )
     if contacts := _unconfirmed_contacts(values, confirmed):
         return OfferSaveResult(contacts=contacts)
-    if contact(work, before, successors) is None:
+    if contact_of(work, before, successors) is None:
         after = replace(after, person_id=work.caller.person.id)
     return OfferSaveResult(offer=_store(work, before, after, "changed"))
 
@@ -171,18 +171,20 @@ def reopen(work: UserUnitOfWork, *, offer_id: int) -> Offer:
 
 
 @query(Permission.READ_GROUP)
-def listed(work: UserUnitOfWork, *, offer_filter: OfferFilter) -> tuple[OfferListEntry, ...]:
+def list_offers(
+    work: UserUnitOfWork, *, offer_filter: OfferFilter
+) -> tuple[OfferListEntry, ...]:
     """Return the offers and requests that match the filter, newest first.
 
     The list for the caller's own cluster ends with the closed ones.
     """
     may_state = work.may(Permission.STATE_OFFER)
     may_lead = work.may(Permission.MANAGE_CLUSTERS)
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
     entries = []
     for offer in matching_rows.offers(work.session, work.sig.id):
         is_ours, is_open = _is_ours(work, offer, successors), offer.is_open(work.today)
-        if not _belongs(offer, offer_filter, is_ours=is_ours, is_open=is_open):
+        if not _matches_filter(offer, offer_filter, is_ours=is_ours, is_open=is_open):
             continue
         may_change = is_ours and may_state
         entry = OfferListEntry(
@@ -196,7 +198,7 @@ def listed(work: UserUnitOfWork, *, offer_filter: OfferFilter) -> tuple[OfferLis
 
 
 @query(None)
-def of_practice(work: UserUnitOfWork, *, practice_id: int) -> tuple[Offer, ...]:
+def offers_for_practice(work: UserUnitOfWork, *, practice_id: int) -> tuple[Offer, ...]:
     """Return the open offers and requests linked to a practice.
 
     Guests get none: these are for members only, even on a public practice.
@@ -224,7 +226,7 @@ def _cluster_of(caller: Caller) -> int:
     return caller.actor.cluster_id
 
 
-def _belongs(
+def _matches_filter(
     offer: Offer, offer_filter: OfferFilter, *, is_ours: bool, is_open: bool
 ) -> bool:
     if offer_filter is OfferFilter.OURS:
@@ -239,7 +241,7 @@ def _is_ours(work: UserUnitOfWork, offer: Offer, successors: ClusterSuccessors) 
 
 
 def _require_ours(work: UserUnitOfWork, offer: Offer) -> ClusterSuccessors:
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
     if not _is_ours(work, offer, successors):
         raise NotAllowedError(f"Only members of {offer.cluster_name} can change this.")
     return successors
@@ -252,7 +254,7 @@ def _require_valid(
     problems = check_offer_input(values, day=work.today, themes=slugs)
     current, selected = before.practice_id if before else None, values.practice_id
     if selected not in {None, current} and selected not in {
-        practice.id for practice in _possible_practices(work)
+        practice.id for practice in _linkable_practices(work)
     }:
         problems["practice"] = (
             "Please select one of your cluster's practices, or an accepted public "
@@ -262,13 +264,13 @@ def _require_valid(
         raise InvalidInputError(problems)
 
 
-def _possible_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
+def _linkable_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return practices of the caller's cluster, and what is accepted and public."""
-    successors = matching_rows.cluster_holders(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
     cluster_id = work.caller.actor.cluster_id
     return tuple(
         practice
-        for practice in practice_rows.numbered(work.session, work.sig.id)
+        for practice in practice_rows.list_numbered(work.session, work.sig.id)
         if (
             practice.status in _ACCEPTED
             and practice.content.visibility is Visibility.PUBLIC

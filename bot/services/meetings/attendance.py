@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.domain.common.errors import InvalidTransitionError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.meetings import attendance as rules
@@ -25,7 +25,7 @@ from storage.group import successions
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import rsvps as rsvp_rows
 
-_NONE = "No meeting has started yet, so there's no attendance to record."
+_NONE_STARTED = "No meeting has started yet, so there's no attendance to record."
 
 
 @query(Permission.READ_RSVP)
@@ -37,7 +37,7 @@ def get_sheet(work: UserUnitOfWork, *, text: str) -> AttendanceSheet:
 @query(Permission.MARK_ATTENDANCE)
 def editable_sheet(work: UserUnitOfWork, *, text: str) -> AttendanceSheet:
     """Return the attendance for the modal: as recorded, or suggested from the RSVPs."""
-    return _sheet(work, _markable(work, _resolve_meeting(work, text)))
+    return _sheet(work, _require_editable(work, _resolve_meeting(work, text)))
 
 
 @command(Permission.MARK_ATTENDANCE)
@@ -50,9 +50,11 @@ def record(
     """
     session, sig_id, form = work.session, work.sig.id, FormReader(values)
     lock_globally(session)
-    meeting = _markable(work, get_by_number(work, number))
-    stored, clusters = rules.of_meeting(meeting), _clusters(work, meeting)
-    marked = rules.read(form, clusters=clusters, externals=_externals(work, meeting))
+    meeting = _require_editable(work, get_by_number(work, number))
+    stored, clusters = rules.from_meeting(meeting), _clusters(work, meeting)
+    marked = rules.parse_form(
+        form, clusters=clusters, externals=_externals(work, meeting)
+    )
     form.raise_errors()
     if marked == stored:
         return EditResult(stored=stored)  # a repeated submission
@@ -74,11 +76,11 @@ def _resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
         if not rules.reason_not_editable(meeting, now=work.now)
     ]
     if not started:
-        raise NotFoundError(_NONE)
+        raise NotFoundError(_NONE_STARTED)
     return max(started, key=lambda meeting: (meeting.starts_at, meeting.number))
 
 
-def _markable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
+def _require_editable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
     if reason := rules.reason_not_editable(meeting, now=work.now):
         raise InvalidTransitionError(reason)
     return meeting
@@ -86,14 +88,14 @@ def _markable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
 
 def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
     clusters, guests = _clusters(work, meeting), _externals(work, meeting)
-    stored = marked = rules.of_meeting(meeting)
+    stored = marked = rules.from_meeting(meeting)
     if stored == AttendanceRecord():
         people = work.directory().people
         answers = rsvp_rows.of_meeting(work.session, meeting.id)
         keys = (people.get(r.person_id, "") for r in answers if r.answer is Rsvp.YES)
         coming = tuple(key for key in keys if key in guests)
         expected = forecast_of(work, meeting)
-        marked = rules.suggested(expected, clusters=clusters, externals=coming)
+        marked = rules.suggest(expected, clusters=clusters, externals=coming)
     may_mark = work.may(Permission.MARK_ATTENDANCE)
     return AttendanceSheet(
         meeting=meeting,
@@ -111,7 +113,7 @@ def _clusters(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     lineage = successions.lineage(work.session, work.sig.id)
     attendance = meeting.attendance
     recorded = {*attendance.present, *attendance.apologies, *attendance.absent}
-    active = [cluster.key for cluster in ordered(work.active_clusters())]
+    active = [cluster.key for cluster in sort_clusters(work.active_clusters())]
     ended = sorted(recorded - set(active))
     return {key: lineage.name(key) for key in (*active, *ended)}
 

@@ -50,7 +50,7 @@ def person_of(recipient: str) -> int:
 # A meeting in a series is announced and emailed this long in advance.
 _ANNOUNCED_BEFORE = timedelta(days=28)
 _NOTE, _MAIL = MessageKind.MEETING_FILE_NOTE, MessageKind.MEETING_MAIL
-_GIVEN = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
+_ACTIVE_STATES = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 
 
 def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
@@ -69,7 +69,9 @@ def attach_file(work: UnitOfWork, meeting: Meeting, *, notice: OutboxMessage) ->
     calendar_rows.ensure_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     if notice.recipient:  # a group may have no channel yet
         _send_file(work, meeting, notice, key=_key(meeting, "ics", "channel"))
-    subscribers = calendar_rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
+    subscribers = calendar_rows.recipients(
+        work.session, meeting.id, _NOTE, _ACTIVE_STATES
+    )
     for user_id in sorted(subscribers):
         send_to_user(work, meeting, user_id=user_id, due=notice.due_at, request_key="")
     for guest in calendar_rows.email_recipients(work.session, work.sig.id):
@@ -118,7 +120,7 @@ def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
 
 
 @meeting_loader
-def file_for_message(
+def load_file(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Invitation | None:
     """Load a calendar file, or return None if it should no longer be sent.
@@ -134,7 +136,7 @@ def file_for_message(
 
 
 @meeting_loader
-def note_for_message(
+def load_note(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load the meeting for the note above a calendar file, if that is sent."""
@@ -142,7 +144,7 @@ def note_for_message(
 
 
 @meeting_loader
-def mail_for_message(
+def load_email(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> tuple[Invitation, str] | None:
     """Load an invitation and its email address, or return None if it is obsolete.

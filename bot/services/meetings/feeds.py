@@ -24,7 +24,7 @@ from storage.meetings import calendars as calendar_rows
 
 _BYTES = 32
 # Enough of the hash to tell links apart. It grants no access.
-_MARK = 16
+_FINGERPRINT_LENGTH = 16
 _STALE = (
     "Your calendar link has already been changed. Type /meeting calendar to check it."
 )
@@ -35,7 +35,7 @@ def open_feed(work: UserUnitOfWork) -> CalendarFeed:
     """Create the caller's feed, or return the existing one without its secret."""
     token = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
     return (
-        CalendarFeed(sig=work.sig, fingerprint=token[:_MARK])
+        CalendarFeed(sig=work.sig, fingerprint=token[:_FINGERPRINT_LENGTH])
         if token
         else _create(work, previous=None)
     )
@@ -49,7 +49,7 @@ def renew(work: UserUnitOfWork, *, fingerprint: str) -> CalendarFeed:
         StaleVersionError: It has already been replaced, for example by a double click.
     """
     token = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
-    if (token or "")[:_MARK] != fingerprint:
+    if (token or "")[:_FINGERPRINT_LENGTH] != fingerprint:
         raise StaleVersionError(_STALE)
     return _create(work, previous=token)
 
@@ -91,7 +91,9 @@ def _create(work: UserUnitOfWork, *, previous: str | None) -> CalendarFeed:
     ):
         raise StaleVersionError(_STALE)
     work.audit("switched_on", "calendar", person_id)
-    return CalendarFeed(sig=work.sig, fingerprint=token[:_MARK], secret=secret)
+    return CalendarFeed(
+        sig=work.sig, fingerprint=token[:_FINGERPRINT_LENGTH], secret=secret
+    )
 
 
 def _hash(secret: str) -> str:

@@ -28,16 +28,16 @@ from storage.meetings import calendars as calendar_rows
 from storage.meetings.calendars import EmailRecipient
 
 _NAME_MISSING = "Please enter a name or role, such as hospital pharmacist."
-_NOT_THERE = "This guest is no longer invited."
+_NOT_INVITED = "This guest is no longer invited."
 
 
-def form(db: Database, clock: Clock, caller: Caller) -> InvitationForm:
+def form_options(db: Database, clock: Clock, caller: Caller) -> InvitationForm:
     """Return the options for the email invitation modal."""
     return invitation_form(db, clock, caller=caller)
 
 
 @query(Permission.INVITE_EXTERNAL)
-def listed(work: UserUnitOfWork) -> EmailGuestList:
+def list_guests(work: UserUnitOfWork) -> EmailGuestList:
     """Return the guests that the caller may manage, sorted by name.
 
     No one else sees their addresses.
@@ -67,7 +67,7 @@ def invite(
         InvalidInputError: With one message per invalid field.
         NotAllowedError: The caller may not invite, or another cluster invited them.
     """
-    options, reader = form(db, clock, caller), FormReader(values)
+    options, reader = form_options(db, clock, caller), FormReader(values)
     email = _email(reader)
     name = reader.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     sponsors = {sponsor.id for sponsor in options.sponsors}
@@ -128,7 +128,7 @@ def _find_guest(work: UnitOfWork, person_id: int) -> EmailRecipient:
     for guest in calendar_rows.guests(work.session, work.sig.id):
         if guest.member.person.id == person_id:
             return guest
-    raise NotFoundError(_NOT_THERE)
+    raise NotFoundError(_NOT_INVITED)
 
 
 def _store(

@@ -50,7 +50,9 @@ def announce_change(work: UnitOfWork, meeting: Meeting, *, kind: MessageKind) ->
     _post(work, meeting, kind=kind, due=work.now)
 
 
-def with_series(work: UnitOfWork, meeting: Meeting, *, announcement: OutboxMessage) -> None:
+def announce_with_series(
+    work: UnitOfWork, meeting: Meeting, *, announcement: OutboxMessage
+) -> None:
     """Update a meeting that was rescheduled or cancelled by ``announcement`` of its series.
 
     A calendar file is sent if the meeting was already announced. Otherwise its
@@ -83,7 +85,7 @@ def ask_about_holiday(work: UnitOfWork, meeting: Meeting) -> None:
 
 
 @meeting_loader
-def for_message(
+def load_announcement(
     _: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load an announcement's meeting, or return None if it has been superseded."""
@@ -94,7 +96,7 @@ def for_message(
 
 
 @meeting_loader
-def superseded_for_message(
+def load_superseded(
     _: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load the meeting for replacing an outdated announcement."""
@@ -109,9 +111,7 @@ superseded_message = earlier_message_loader(
 
 
 @message_loader
-def series_for_message(
-    work: UnitOfWork, message: OutboxMessage
-) -> SeriesAnnouncement | None:
+def load_series(work: UnitOfWork, message: OutboxMessage) -> SeriesAnnouncement | None:
     """Load a series announcement, or return None if the series has no meetings."""
     series = series_rows.find(work.session, work.sig.id, id=message.object_id)
     if series is None:
@@ -132,7 +132,7 @@ def series_for_message(
 
 
 @meeting_loader
-def question_for_message(
+def load_holiday_question(
     work: UnitOfWork, meeting: Meeting, _: OutboxMessage
 ) -> HolidayQuestion | None:
     """Load the holiday question, unless the meeting was changed or cancelled."""

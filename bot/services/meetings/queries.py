@@ -12,15 +12,17 @@ from storage.group import sigs as sig_rows
 
 
 @query(Permission.READ_MEETINGS)
-def listed(work: UserUnitOfWork, *, period: MeetingFilter) -> MeetingList:
+def list_meetings(work: UserUnitOfWork, *, period: MeetingFilter) -> MeetingList:
     """Return the meetings that the caller may attend."""
-    meetings = [m for m in visible_meetings(work) if _kind(m, work.now) is period]
+    meetings = [m for m in visible_meetings(work) if _period_of(m, work.now) is period]
     meetings.sort(
         key=lambda m: (m.starts_at, m.number),
         reverse=period is not MeetingFilter.COMING,
     )
     may_schedule = work.may(Permission.SCHEDULE_MEETINGS)
-    return MeetingList(filter=period, meetings=tuple(meetings), may_schedule=may_schedule)
+    return MeetingList(
+        filter=period, meetings=tuple(meetings), may_schedule=may_schedule
+    )
 
 
 @query(Permission.READ_MEETINGS)
@@ -37,7 +39,7 @@ def show(work: UserUnitOfWork, *, text: str) -> MeetingView:
     )
 
 
-def for_card(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
+def card_view(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
     """Return the data for a meeting's public card."""
     with db.read() as session:
         sig = sig_rows.get(session, sig_id)
@@ -47,7 +49,7 @@ def for_card(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
         return MeetingView(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
 
 
-def _kind(meeting: Meeting, now: datetime) -> MeetingFilter:
+def _period_of(meeting: Meeting, now: datetime) -> MeetingFilter:
     if meeting.is_cancelled:
         return MeetingFilter.CANCELLED
     is_past = meeting.status is MeetingStatus.HELD or (

@@ -66,7 +66,7 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 
 
 @meeting_loader
-def for_message(
+def load_reminder(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> MeetingReminder | None:
     """Load a reminder, or return None if it is obsolete.
@@ -90,7 +90,7 @@ def for_message(
 
 
 @meeting_loader
-def missing_minutes_for_message(
+def load_missing_minutes(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> MissingMinutes | None:
     """Load a request for notes, or return None if they are no longer needed."""
@@ -105,7 +105,7 @@ def missing_minutes_for_message(
 
 
 @meeting_loader
-def missing_link_for_message(
+def load_missing_link(
     _: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> tuple[int, Meeting] | None:
     """Return a group's id and its upcoming meeting, while that has no link."""
@@ -123,21 +123,23 @@ def _plan(
 ) -> OutboxPlan:
     """Diff the wanted messages against the outbox, leaving those being sent alone."""
     session, sig, now = work.session, work.sig, work.now
-    meetings = series_rows.occasions(
+    meetings = series_rows.reminder_meetings(
         session, sig.id, numbers=numbers, now=now, lock=is_change
     )
     roster = work.roster()
-    wanted = [message for m in meetings for message in _wanted(work, m, roster)]
+    wanted = [
+        message for m in meetings for message in _wanted_messages(work, m, roster)
+    ]
     planned = pending_rows(session, sig.id, series_rows.KINDS, [m.id for m in meetings])
     return diff(session, wanted, planned, change=changes, now=now)
 
 
-def _wanted(
+def _wanted_messages(
     work: UnitOfWork, meeting: ReminderMeeting, roster: Collection[Member]
 ) -> Iterator[OutboxMessage]:
     """Yield the channel's reminders, the link warning and the requests for notes."""
     sig, now = work.sig, work.now
-    for due in rules.reminders(meeting) if sig.channel_id else ():
+    for due in rules.plan_reminders(meeting) if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):
         for person in first_by_role(roster, *_HOSTS):

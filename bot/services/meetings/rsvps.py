@@ -46,7 +46,7 @@ SHOWN_IN = (
 _AT_MOST_EVERY = timedelta(seconds=20)
 _EXPIRES_AFTER = timedelta(hours=1)
 _REFRESH = ":answers:"
-_GONE = (
+_NOT_FOUND = (
     "That meeting doesn't exist in this group. Use /meeting list to see your meetings."
 )
 
@@ -56,7 +56,7 @@ def answer(
     work: UserUnitOfWork, *, meeting_id: int, rsvp: Rsvp, represented_by: str = ""
 ) -> RsvpView:
     """Save the caller's reply, replacing any earlier one."""
-    meeting, caller = get_by_id(work, meeting_id, missing=_GONE), work.caller
+    meeting, caller = get_by_id(work, meeting_id, missing=_NOT_FOUND), work.caller
     rules.require_open(meeting, now=work.now)
     is_representative = caller.actor.role in REPRESENTATIVE_ROLES
     reply = StoredRsvp(
@@ -72,9 +72,9 @@ def answer(
 
 
 @query(Permission.ANSWER_MEETING)
-def answerable(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
+def get_answerable(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
     """Return a meeting that still accepts replies, for the substitute modal."""
-    meeting = get_by_id(work, meeting_id, missing=_GONE)
+    meeting = get_by_id(work, meeting_id, missing=_NOT_FOUND)
     rules.require_open(meeting, now=work.now)
     return _replies(work, meeting)
 
@@ -88,7 +88,7 @@ def get_replies(work: UserUnitOfWork, *, text: str) -> RsvpView:
 @query(Permission.READ_RSVP)
 def list_replies(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
     """Return each person's reply."""
-    return _replies(work, get_by_id(work, meeting_id, missing=_GONE))
+    return _replies(work, get_by_id(work, meeting_id, missing=_NOT_FOUND))
 
 
 @command(Permission.SCHEDULE_MEETINGS)
@@ -113,7 +113,7 @@ def remind(work: UserUnitOfWork, *, text: str, in_channel: bool = False) -> int:
 
 
 @meeting_loader
-def unanswered(
+def load_nudge(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load a reminder's meeting, unless the cluster has replied since."""
@@ -154,7 +154,9 @@ def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
 
 
 # Finds the message that a refresh updates.
-earlier_of = earlier_message_loader(lambda message: message.key.partition(_REFRESH)[0])
+load_original = earlier_message_loader(
+    lambda message: message.key.partition(_REFRESH)[0]
+)
 
 
 def _member_replies(
@@ -171,7 +173,9 @@ def _forecast(
 ) -> AttendanceForecast:
     """Forecast attendance from the replies of current cluster representatives."""
     answers = (
-        ClusterReply(cluster=seats.key_of(member.membership.cluster_id), answer=reply.answer)
+        ClusterReply(
+            cluster=seats.key_of(member.membership.cluster_id), answer=reply.answer
+        )
         for member, reply in replies
         if member.is_active and member.membership.role in REPRESENTATIVE_ROLES
     )
@@ -180,7 +184,8 @@ def _forecast(
         answers, clusters=seats.active, lineage=seats.lineage, percent=percent
     )
     return replace(
-        expected, needed=quorum_size(len(seats.lineage.vote_holders(seats.voting)), percent)
+        expected,
+        needed=quorum_size(len(seats.lineage.vote_holders(seats.voting)), percent),
     )
 
 

@@ -38,21 +38,21 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import get_by_number, meeting_loader
 from bot.services.meetings import reminders as meeting_reminders
-from bot.services.minutes.live import current, record_of
+from bot.services.minutes.live import get_meeting, load_record
 from storage import meetings as meeting_rows
 from storage import minutes as minutes_rows
 from storage.common import outbox
 
 _REVISION = re.compile(r":r(\d+):circulated")
-_CORRECTION_USEFUL = timedelta(days=14)
+_CORRECTION_LIFETIME = timedelta(days=14)
 
 
 @query(Permission.WRITE_MINUTES)
-def to_edit(work: UserUnitOfWork, *, number: int) -> MinutesSource:
+def get_for_edit(work: UserUnitOfWork, *, number: int) -> MinutesSource:
     """Return the record of a meeting whose minutes can be edited."""
-    meeting = current(work, number)
+    meeting = get_meeting(work, number)
     rules.require_open(meeting)
-    return record_of(work, meeting)
+    return load_record(work, meeting)
 
 
 @command(Permission.WRITE_MINUTES)
@@ -70,9 +70,9 @@ def edit(
     ``revision`` is the one that the modal was opened with, or 0 for none, and
     ``takes_in`` the records that it covers. On a conflict, both texts are returned.
     """
-    tidied, meeting = rules.tidy_body(body), _locked(work, number)
+    tidied, meeting = rules.tidy_body(body), _lock_meeting(work, number)
     rules.require_open(meeting)
-    latest = _newest(work, meeting)
+    latest = _latest_version(work, meeting)
     if latest is not None and latest.body == tidied:
         return EditResult(stored=latest)  # unchanged, or a repeated submission
     if latest is not None and latest.revision != revision:
@@ -81,8 +81,8 @@ def edit(
         )
         return EditResult(stored=latest, unsaved=submitted)
     reason = normalise_line(reason)[: rules.MAX_REASON]
-    stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
-    _changed(work, meeting, "wrote minutes")
+    stored = _add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
+    _after_change(work, meeting, "wrote minutes")
     return EditResult(stored=stored)
 
 
@@ -92,7 +92,7 @@ def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersi
 
     Records added since then are appended again, so nothing is lost.
     """
-    meeting = _locked(work, number)
+    meeting = _lock_meeting(work, number)
     rules.require_open(meeting)
     versions = {
         version.revision: version
@@ -105,8 +105,8 @@ def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersi
     if latest.body == old.body:
         return latest
     reason = f"Restored from version {revision}"
-    stored = _write(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
-    _changed(work, meeting, "restored minutes")
+    stored = _add_version(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
+    _after_change(work, meeting, "restored minutes")
     return stored
 
 
@@ -123,22 +123,25 @@ def circulate(
 
     ``body`` is the text as shown, based on version ``revision``.
     """
-    tidied, meeting = rules.tidy_body(body), _locked(work, number)
-    status, latest = rules.circulated(meeting), _newest(work, meeting)
+    tidied, meeting = rules.tidy_body(body), _lock_meeting(work, number)
+    status, latest = (
+        rules.status_after_circulation(meeting),
+        _latest_version(work, meeting),
+    )
     if latest is not None and latest.revision != revision:
         if latest.body == tidied:  # a double click
-            return record_of(work, meeting)
+            return load_record(work, meeting)
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {meeting.ref}. Check them "
             f"with /meeting minutes {meeting.ref} before circulating them."
         )
     if latest is None or latest.body != tidied:
         reason = "As circulated"
-        latest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
+        latest = _add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
     minutes_rows.set_status(work.session, meeting.id, status)
     key = _circulated_key(meeting.id, latest.revision)
     work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
-    _changed(work, meeting, "circulated")
+    _after_change(work, meeting, "circulated")
     return _after_status_change(work, number)
 
 
@@ -154,21 +157,25 @@ def publish(
     meeting, latest, tidied = record.meeting, record.newest, rules.tidy_body(body)
     if latest is None or latest.body != tidied:
         reason = normalise_line(reason)[: rules.MAX_REASON]
-        latest = _write(work, meeting, tidied, takes_in=record.takes_in, reason=reason)
+        latest = _add_version(
+            work, meeting, tidied, takes_in=record.takes_in, reason=reason
+        )
     key = _circulated_key(meeting.id, latest.revision)
     is_new = is_posted and outbox.by_key(work.session, key) is None
     if is_new:
-        minutes_rows.set_status(work.session, meeting.id, rules.circulated(meeting))
+        minutes_rows.set_status(
+            work.session, meeting.id, rules.status_after_circulation(meeting)
+        )
         work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
         meeting_reminders.replan(work, {meeting.number})
-    _changed(work, meeting, "circulated" if is_new else "wrote minutes")
+    _after_change(work, meeting, "circulated" if is_new else "wrote minutes")
     return is_new
 
 
 @command(Permission.WRITE_MINUTES)
 def waive(work: UserUnitOfWork, *, number: int) -> Meeting:
     """Stop asking for the minutes of a meeting; notes can still be added."""
-    rules.require_started(_locked(work, number))
+    rules.require_started(_lock_meeting(work, number))
     meeting = get_by_number(work, number)
     if not meeting.minutes_waived:
         waived = replace(meeting, minutes_waived=True)
@@ -184,11 +191,11 @@ def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSourc
 
     If another meeting is in progress, the approval is attributed to it.
     """
-    meeting = _locked(work, number)
-    status, record = rules.approved(meeting), record_of(work, meeting)
+    meeting = _lock_meeting(work, number)
+    status, record = rules.status_after_approval(meeting), load_record(work, meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
-    _require_finished(record, revision)
+    _require_approvable(record, revision)
     running = [
         other.id
         for other in meeting_rows.all_meetings(work.session, work.sig.id)
@@ -203,7 +210,7 @@ def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSourc
         in_meeting_id=next(iter(running), None),
         person_id=work.caller.person.id,
     )
-    _changed(work, meeting, "approved")
+    _after_change(work, meeting, "approved")
     return _after_status_change(work, number)
 
 
@@ -214,9 +221,9 @@ def confirm(work: UserUnitOfWork, *, number: int) -> SavedFeedback:
 
 
 @query(Permission.READ_MINUTES)
-def to_correct(work: UserUnitOfWork, *, number: int) -> Meeting:
+def get_for_correction(work: UserUnitOfWork, *, number: int) -> Meeting:
     """Return a meeting whose minutes are open to corrections."""
-    return _circulated(work, number)[0]
+    return _require_circulated(work, number)[0]
 
 
 @command(Permission.READ_MINUTES)
@@ -225,28 +232,28 @@ def suggest_correction(
 ) -> SavedFeedback:
     """Save a suggested correction. Idempotent on ``nonce``."""
     empty = "Please describe the correction."
-    tidied = form_input.tidy("text", text, rules.MAX_CORRECTION, empty=empty)
+    tidied = form_input.clean_field("text", text, rules.MAX_CORRECTION, empty=empty)
     return _save_feedback(work, number, text=tidied, nonce=nonce)
 
 
 @command(Permission.WRITE_MINUTES)
 def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback:
     """Mark a correction as resolved. Idempotent."""
-    feedback = minutes_rows.answer(work.session, work.sig.id, answer_id)
-    meeting = current(work, feedback.meeting)
-    is_new = minutes_rows.settle(work.session, answer_id)
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, answer_id)
+    meeting = get_meeting(work, feedback.meeting)
+    is_new = minutes_rows.resolve_correction(work.session, answer_id)
     if is_new:
-        _changed(work, meeting, "settled")
+        _after_change(work, meeting, "settled")
     return SavedFeedback(feedback=feedback, is_new=is_new)
 
 
 @meeting_loader
-def for_message(
+def load_message(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> tuple[MinutesSource, int] | None:
     """Load circulated minutes and the revision that the message refers to."""
     revision = _REVISION.search(message.key)
-    return (record_of(work, meeting), int(revision[1])) if revision else None
+    return (load_record(work, meeting), int(revision[1])) if revision else None
 
 
 # Finds the post of circulated minutes that a refresh message updates.
@@ -256,25 +263,23 @@ circulated_message = earlier_message_loader(
 
 
 @message_loader
-def correction_for_message(
-    work: UnitOfWork, message: OutboxMessage
-) -> MinutesFeedback | None:
+def load_correction(work: UnitOfWork, message: OutboxMessage) -> MinutesFeedback | None:
     """Load a correction for its notification, unless it has been resolved."""
-    feedback = minutes_rows.answer(work.session, work.sig.id, message.object_id)
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, message.object_id)
     return None if feedback.is_settled else feedback
 
 
-def _locked(work: UserUnitOfWork, number: int) -> Meeting:
+def _lock_meeting(work: UserUnitOfWork, number: int) -> Meeting:
     """Return a meeting, locking its minutes until the commit."""
     minutes_rows.lock(work.session, work.sig.id, number)
-    return current(work, number)
+    return get_meeting(work, number)
 
 
-def _newest(work: UnitOfWork, meeting: Meeting) -> MinutesVersion | None:
+def _latest_version(work: UnitOfWork, meeting: Meeting) -> MinutesVersion | None:
     return next(reversed(minutes_rows.versions(work.session, meeting.id)), None)
 
 
-def _write(
+def _add_version(
     work: UnitOfWork,
     meeting: Meeting,
     body: str,
@@ -283,7 +288,7 @@ def _write(
     reason: str,
 ) -> MinutesVersion:
     """Store a version; the first one makes the minutes a draft."""
-    status = rules.drafted(meeting)
+    status = rules.status_after_edit(meeting)
     if status is not meeting.minutes_status:
         minutes_rows.set_status(work.session, meeting.id, status)
     new = MinutesVersion(
@@ -301,14 +306,14 @@ def _write(
 def _after_status_change(work: UserUnitOfWork, number: int) -> MinutesSource:
     """Replan the reminders after a change of status and return the new record."""
     meeting_reminders.replan(work, {number})
-    return record_of(work, current(work, number))
+    return load_record(work, get_meeting(work, number))
 
 
-def _circulated(work: UserUnitOfWork, number: int) -> tuple[Meeting, int]:
+def _require_circulated(work: UserUnitOfWork, number: int) -> tuple[Meeting, int]:
     """Return a meeting with circulated minutes, and their latest revision."""
-    meeting = current(work, number)
+    meeting = get_meeting(work, number)
     rules.require_open(meeting)
-    latest = _newest(work, meeting)
+    latest = _latest_version(work, meeting)
     if latest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
         raise InvalidTransitionError(
             f"The minutes of {meeting.ref} are still being written. They'll be posted "
@@ -321,24 +326,29 @@ def _save_feedback(
     work: UserUnitOfWork, number: int, *, text: str = "", nonce: str = ""
 ) -> SavedFeedback:
     """Save the caller's confirmation or correction of the latest version."""
-    (meeting, revision), person_id = _circulated(work, number), work.caller.person.id
+    (meeting, revision), person_id = (
+        _require_circulated(work, number),
+        work.caller.person.id,
+    )
     feedback = MinutesFeedback(
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
     )
     suffix = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
     source = f"minutes:{meeting.id}:{suffix}"
-    new_id = minutes_rows.add_answer(work.session, feedback, source=source)
+    new_id = minutes_rows.add_feedback(work.session, feedback, source=source)
     if new_id:
-        _changed(work, meeting, "proposed a correction" if text else "agreed")
+        _after_change(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # notify the chair and secretariat individually
         for person in work.people_with(Permission.APPROVE_MINUTES.roles):
             kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
-            work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)
-    return SavedFeedback(feedback=replace(feedback, id=new_id or 0), is_new=bool(new_id))
+            work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_LIFETIME)
+    return SavedFeedback(
+        feedback=replace(feedback, id=new_id or 0), is_new=bool(new_id)
+    )
 
 
-def _require_finished(record: MinutesSource, revision: int) -> None:
+def _require_approvable(record: MinutesSource, revision: int) -> None:
     ref, latest = record.meeting.ref, record.newest
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
@@ -362,11 +372,11 @@ def _circulated_key(meeting_id: int, revision: int) -> str:
     return f"minutes:{meeting_id}:r{revision}:circulated"
 
 
-def _changed(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
+def _after_change(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
     """Log a change and refresh every post that circulated these minutes."""
     work.audit(verb, "meeting", meeting.id)
     versions = minutes_rows.versions(work.session, meeting.id)
-    answers = minutes_rows.answers(work.session, meeting.id)
+    answers = minutes_rows.list_feedback(work.session, meeting.id)
     resolved = sum(answer.is_settled for answer in answers)
     is_approved = minutes_rows.approval(work.session, meeting.id) is not None
     state = f"{len(versions)}.{len(answers)}.{resolved}.{is_approved:d}"

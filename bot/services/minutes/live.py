@@ -68,12 +68,14 @@ def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
     """Start a meeting and open its thread in the channel."""
     meeting = resolve_meeting(work, text)
     if meeting.is_assumed_held and work.now < meeting.ends_at + _HALF_A_DAY:
-        meeting = carryover.reopened(work, meeting)  # it is starting late
+        meeting = carryover.undo_close(work, meeting)  # it is starting late
     _require_startable(work, meeting)
     started = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     started = meetings.change(work.session, work.sig.id, started)
     work.audit("started", "meeting", started.id)
-    work.post_announcement(MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id))
+    work.post_announcement(
+        MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id)
+    )
     meeting_reminders.replan(work, {started.number})
     return started
 
@@ -90,7 +92,9 @@ def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
         )
     ended = close(work, meeting, ended_at=work.now)
     key, thread = f"meeting:{ended.id}:ended", thread_of(work, ended.id)
-    work.post_announcement(MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread)
+    work.post_announcement(
+        MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread
+    )
     carryover.carry_over(work, ended)
     return ended
 
@@ -118,16 +122,16 @@ def close(work: UnitOfWork, meeting: Meeting, *, ended_at: datetime) -> Meeting:
 def close_past(db: Database, clock: Clock, sig: Sig) -> None:
     """Mark the group's meetings as held once their time has passed."""
     with db.read() as session:
-        if not _past(UnitOfWork(session=session, sig=sig, now=clock())):
+        if not _overdue_meetings(UnitOfWork(session=session, sig=sig, now=clock())):
             return
     with db.begin() as session:
         lock_globally(session)
         work = UnitOfWork(session=session, sig=sig, now=clock())
-        for meeting in _past(work):
+        for meeting in _overdue_meetings(work):
             close(work, meeting, ended_at=meeting.ends_at)
 
 
-def _past(work: UnitOfWork) -> list[Meeting]:
+def _overdue_meetings(work: UnitOfWork) -> list[Meeting]:
     """Return the meetings to close, allowing a started one to overrun."""
     numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
     candidates = (
@@ -146,30 +150,28 @@ thread_message = earlier_message_loader(lambda message: thread_key(message.objec
 
 
 @meeting_loader
-def started_for_message(
-    work: UnitOfWork, meeting: Meeting, _: OutboxMessage
-) -> MinutesSource:
+def load_started(work: UnitOfWork, meeting: Meeting, _: OutboxMessage) -> MinutesSource:
     """Load the meeting for the message that opens its thread."""
-    return record_of(work, meeting)
+    return load_record(work, meeting)
 
 
 @meeting_loader
-def ended_for_message(
+def load_ended(
     work: UnitOfWork, meeting: Meeting, _: OutboxMessage
 ) -> MinutesSource | None:
     """Load the meeting for its closing summary."""
     is_over = meeting.status is MeetingStatus.HELD
-    return record_of(work, meeting) if is_over else None
+    return load_record(work, meeting) if is_over else None
 
 
 @query(Permission.TAKE_NOTES)
-def note_form(work: UserUnitOfWork) -> Meeting:
+def meeting_for_note(work: UserUnitOfWork) -> Meeting:
     """Return the meeting that a new note goes to."""
     return _require_open_meeting(work)
 
 
 @command(Permission.TAKE_NOTES)
-def note(
+def add_note(
     work: UserUnitOfWork,
     *,
     text: str,
@@ -182,7 +184,9 @@ def note(
     ``number`` is the modal's meeting and defaults to the current one. Notes can be
     added after a meeting until its minutes are approved.
     """
-    meeting = _require_open_meeting(work) if number is None else current(work, number)
+    meeting = (
+        _require_open_meeting(work) if number is None else get_meeting(work, number)
+    )
     rules.require_open(meeting)
     new = Note(
         meeting_id=meeting.id,
@@ -191,25 +195,27 @@ def note(
         author_id=work.caller.person.id,
     )
     domain_meetings.require_agenda_item(meeting, agenda_item_id)
-    existing = minutes_rows.by_source(work.session, source)
+    existing = minutes_rows.note_by_source(work.session, source)
     if existing is not None and existing.meeting_id == meeting.id:
         return SavedNote(note=existing, meeting=meeting)
     source = source if existing is None else f"{source}:{meeting.id}"
-    stored = minutes_rows.add(work.session, new, source=source)
+    stored = minutes_rows.add_note(work.session, new, source=source)
     work.audit("noted", "note", stored.id)
     key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
-    work.post_announcement(MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread)
+    work.post_announcement(
+        MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread
+    )
     return SavedNote(note=stored, meeting=meeting)
 
 
 @query(Permission.TAKE_NOTES)
-def note_to_change(work: UserUnitOfWork, *, note_id: int) -> SavedNote:
+def get_note_for_edit(work: UserUnitOfWork, *, note_id: int) -> SavedNote:
     """Return a note that the caller may change, and its meeting."""
     return _editable_note(work, note_id)
 
 
 @command(Permission.TAKE_NOTES)
-def change_note(
+def edit_note(
     work: UserUnitOfWork,
     *,
     note_id: int,
@@ -226,7 +232,7 @@ def change_note(
         return EditResult(stored=saved.note)
     if saved.note.version != version:
         return EditResult(stored=saved.note, unsaved=edited)
-    stored = minutes_rows.save(work.session, edited)
+    stored = minutes_rows.update_note(work.session, edited)
     work.audit("changed note", "note", stored.id)
     key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, saved.meeting.id)
     work.post_announcement(
@@ -236,9 +242,9 @@ def change_note(
 
 
 @message_loader
-def note_for_message(work: UnitOfWork, message: OutboxMessage) -> SavedNote | None:
+def load_note(work: UnitOfWork, message: OutboxMessage) -> SavedNote | None:
     """Return the note that a message shows."""
-    stored = minutes_rows.get(work.session, work.sig.id, message.object_id)
+    stored = minutes_rows.get_note(work.session, work.sig.id, message.object_id)
     meeting = meetings.find(work.session, work.sig.id, stored.meeting)
     return SavedNote(note=stored, meeting=meeting) if meeting else None
 
@@ -252,15 +258,15 @@ def get_record(work: UserUnitOfWork, *, text: str = "") -> MinutesSource:
     """Return the record of the named meeting, or of the current or latest one."""
     meeting = _running_or_latest(work, text)
     rules.require_started(meeting)
-    return record_of(work, meeting)
+    return load_record(work, meeting)
 
 
-def current(work: UserUnitOfWork, number: int) -> Meeting:
+def get_meeting(work: UserUnitOfWork, number: int) -> Meeting:
     """Return a meeting with the status implied by the clock. For reading only."""
     return get_by_number(work, number).at(work.now)
 
 
-def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
+def load_record(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
     """Load everything recorded about a meeting."""
     session, sig = work.session, work.sig
     directory = work.directory()
@@ -278,13 +284,13 @@ def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
     return MinutesSource(
         group=sig.name,
         meeting=meeting,
-        present=_present(work, meeting),
-        notes=minutes_rows.of_meeting(session, meeting.id),
+        present=_attendance(work, meeting),
+        notes=minutes_rows.list_notes(session, meeting.id),
         decisions=decision_rows.of_meeting(session, meeting.id),
         actions=to_minuted(a for a in all_actions if a.meeting == meeting.number),
         read_out=to_minuted(carryover.reported_actions(work, all_actions, meeting)),
         versions=minutes_rows.versions(session, meeting.id),
-        answers=minutes_rows.answers(session, meeting.id),
+        answers=minutes_rows.list_feedback(session, meeting.id),
         approval=minutes_rows.approval(session, meeting.id),
     )
 
@@ -292,7 +298,7 @@ def record_of(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
 def _running_or_latest(work: UserUnitOfWork, text: str) -> Meeting:
     """Return the named meeting, or else the current or latest one."""
     if text.strip():
-        return current(work, parse(text, RecordKind.MEETING))
+        return get_meeting(work, parse(text, RecordKind.MEETING))
     meeting = latest_started(work)
     if meeting is None:
         raise NotFoundError(
@@ -340,8 +346,8 @@ def _require_startable(work: UnitOfWork, meeting: Meeting) -> None:
 
 
 def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
-    stored = minutes_rows.get(work.session, work.sig.id, note_id)
-    meeting = current(work, stored.meeting)
+    stored = minutes_rows.get_note(work.session, work.sig.id, note_id)
+    meeting = get_meeting(work, stored.meeting)
     rules.require_open(meeting)
     is_own = stored.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):
@@ -351,7 +357,7 @@ def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
     return SavedNote(meeting=meeting, note=stored)
 
 
-def _present(work: UnitOfWork, meeting: Meeting) -> MinutedAttendance:
+def _attendance(work: UnitOfWork, meeting: Meeting) -> MinutedAttendance:
     history, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
     attendance = meeting.attendance
     count = quorum_count(work, attendance.present)

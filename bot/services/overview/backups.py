@@ -24,7 +24,7 @@ from storage.group import members, sigs
 
 logger = logging.getLogger(__name__)
 
-_OWN = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
+_BACKUP_NAME = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
 _PARTIAL_PREFIX, _PARTIAL_SUFFIX = ".convenor-", ".partial"
 
 
@@ -62,7 +62,7 @@ def _remove_leftovers(folder: Path) -> None:
     # Earlier releases wrote into a hidden temporary folder.
     for partial in [*folder.glob(".????????/convenor-*.zip")]:
         with suppress(OSError):
-            if _OWN.fullmatch(partial.name) and [*partial.parent.iterdir()] == [
+            if _BACKUP_NAME.fullmatch(partial.name) and [*partial.parent.iterdir()] == [
                 partial
             ]:
                 shutil.rmtree(partial.parent)
@@ -86,7 +86,7 @@ def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> bo
             return False
         with db.begin() as session:
             last_good = heartbeat.backup_status(session).last_good
-            heartbeat.note_backup(
+            heartbeat.record_backup(
                 session, now, backup_at=now if is_new else last_good or now
             )
     for directory in {folder or _data_folder(db) / "backups", _data_folder(db)}:
@@ -97,14 +97,14 @@ def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> bo
 def _delete_old(folder: Path, *, until: date) -> None:
     _remove_leftovers(folder)
     for file in folder.glob("convenor-*.zip"):
-        if (match := _OWN.fullmatch(file.name)) and match[1] <= str(until):
+        if (match := _BACKUP_NAME.fullmatch(file.name)) and match[1] <= str(until):
             file.unlink(missing_ok=True)
 
 
 def _report_failure(db: Database, now: datetime, reason: str) -> None:
     """Record the failure; notify each group's chair once until a backup succeeds."""
     with db.begin() as session:
-        heartbeat.note_backup(session, now, error=reason)
+        heartbeat.record_backup(session, now, error=reason)
         last_good = heartbeat.backup_status(session).last_good
         since = int(last_good.timestamp()) if last_good else 0
         for sig in sigs.all_sigs(session):
@@ -125,7 +125,7 @@ def status(db: Database) -> BackupStatus:
 
 
 @message_loader
-def for_message(work: UnitOfWork, _: OutboxMessage) -> BackupStatus | None:
+def load_failure(work: UnitOfWork, _: OutboxMessage) -> BackupStatus | None:
     """Load the status for the chair's notification; None if it has recovered."""
     current = heartbeat.backup_status(work.session)
     return current if current.error else None

@@ -59,7 +59,7 @@ def _report_failure(
     now: datetime,
 ) -> None:
     """Notify someone of a failure, unless a pending notice already covers it."""
-    notices = outbox_rows.notices_of(
+    notices = outbox_rows.failure_notices(
         session, message.sig_id, reason=reason, reader=recipient
     )
     if notices and notices[0].state is MessageState.PENDING:
@@ -77,7 +77,7 @@ def _retry_notice(session: Session, notice: OutboxMessage, *, now: datetime) -> 
     if failure is None:
         return
     first, reason = failure
-    notices = outbox_rows.notices_of(
+    notices = outbox_rows.failure_notices(
         session, notice.sig_id, reason=reason, reader=notice.recipient
     )
     failed = list(takewhile(lambda n: n.state is MessageState.FAILED, notices))
@@ -125,7 +125,7 @@ def failures(
         if failure is None:
             return None
         first, reason = failure
-        notices = outbox_rows.notices_of(
+        notices = outbox_rows.failure_notices(
             session, notice.sig_id, reason=reason, reader=notice.recipient
         )
         sent = [n for n in notices if n.id < notice.id and n.ts is not None]

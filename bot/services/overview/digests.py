@@ -48,7 +48,7 @@ from storage.whitepaper import sections as section_rows
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> Digest | None:
+def load_digest(work: UnitOfWork, message: OutboxMessage) -> Digest | None:
     """Load a digest, or return None if it is empty or its reader has left.
 
     A refresh of a delivered digest is returned even if it is empty.
@@ -74,7 +74,7 @@ def _digest_for(work: UnitOfWork, reader: Member) -> Digest:
         reviews=_reviews(work, reader),
         polls=tuple(_polls(work, reader, roster)),
         rounds=_rounds(work, reader, roster),
-        surveys=surveys.waiting_for(work, reader, roster),
+        surveys=surveys.pending_surveys(work, reader, roster),
         meeting=_meeting(work, reader),
         sections=_sections(work, reader),
         missed=missed,
@@ -156,7 +156,10 @@ def _reviews(work: UnitOfWork, reader: Member) -> tuple[Practice, ...]:
 
 def _roster_if_representative(work: UnitOfWork, reader: Member) -> tuple[Member, ...]:
     """Return the roster if the reader represents a cluster, otherwise nothing."""
-    if reader.membership.role not in REPRESENTATIVE_ROLES or reader.membership.cluster_id is None:
+    if (
+        reader.membership.role not in REPRESENTATIVE_ROLES
+        or reader.membership.cluster_id is None
+    ):
         return ()
     return work.roster()
 
@@ -185,7 +188,9 @@ def _rounds(
 
 def _meeting(work: UnitOfWork, reader: Member) -> Meeting | None:
     """Return the next meeting, if it is soon and this person has not replied."""
-    invited = reader.membership.meetings if reader.membership.role is Role.EXTERNAL else None
+    invited = (
+        reader.membership.meetings if reader.membership.role is Role.EXTERNAL else None
+    )
     window = work.now, work.now + rules.MEETING_NEAR
     upcoming = [
         meeting
@@ -202,7 +207,10 @@ def _meeting(work: UnitOfWork, reader: Member) -> Meeting | None:
 
 def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     """Return the meeting their cluster missed, if its minutes were posted last week."""
-    if reader.membership.role not in REPRESENTATIVE_ROLES or reader.membership.cluster_id is None:
+    if (
+        reader.membership.role not in REPRESENTATIVE_ROLES
+        or reader.membership.cluster_id is None
+    ):
         return None
     monday = week_start(work.now, work.sig.zone_for(reader.person.zone))
     kind, since = MessageKind.MINUTES_CIRCULATED, After(monday - WEEK)

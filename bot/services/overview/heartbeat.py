@@ -32,7 +32,7 @@ def _notify_chair(work: UnitOfWork, since: datetime) -> None:
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> Downtime:
+def load_downtime(work: UnitOfWork, message: OutboxMessage) -> Downtime:
     """Return the downtime period and how many messages were late or missed."""
     since = datetime.fromtimestamp(int(message.key.rpartition(":")[2]), UTC)
     until = since + timedelta(seconds=message.object_id)

@@ -11,10 +11,10 @@ from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.group.members import is_asked_for_cluster
+from bot.domain.group.members import needs_cluster
 from bot.domain.group.settings import FirstSteps
 from bot.domain.overview.home import (
-    SIZES,
+    PAGE_SIZES,
     ChairAlerts,
     Home,
     HomeList,
@@ -45,9 +45,9 @@ from storage.overview import status as status_rows
 from storage.overview.home import OwnerFilter
 
 # Changes within this interval cause only one republish.
-AT_MOST_EVERY = timedelta(seconds=3)
+MIN_REFRESH_INTERVAL = timedelta(seconds=3)
 # Catches what leaves no event: days passing, meetings starting, late commits.
-AT_LEAST_EVERY = timedelta(hours=1)
+MAX_REFRESH_INTERVAL = timedelta(hours=1)
 # Older tabs are not kept up to date; they are republished when next opened.
 OPENED_WITHIN = timedelta(days=30)
 
@@ -103,7 +103,12 @@ def _page_offsets(
 
 
 def record_published(
-    db: Database, clock: Clock, *, screen: HomeScreen, shown_hash: str | None, fingerprint: str
+    db: Database,
+    clock: Clock,
+    *,
+    screen: HomeScreen,
+    shown_hash: str | None,
+    fingerprint: str,
 ) -> None:
     """Record the view that was published.
 
@@ -177,7 +182,9 @@ def _is_due(tab: HomeTabState, events: Mapping[int, int], now: datetime) -> bool
     # For a user who is in no group, an event in any group can matter.
     last_events = events.values() if tab.sig_id is None else [events.get(tab.sig_id, 0)]
     is_stale = any(last > tab.seen_event for last in last_events)
-    return now - tab.read_at >= (AT_MOST_EVERY if is_stale else AT_LEAST_EVERY)
+    return now - tab.read_at >= (
+        MIN_REFRESH_INTERVAL if is_stale else MAX_REFRESH_INTERVAL
+    )
 
 
 def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
@@ -196,7 +203,7 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
         actor = member_rows.actor(session, sig.id, person.id)
         if not privacy.has_seen(person.notice_version):
             membership = member_rows.any_membership(session, sig.id, person.id)
-            return replace(empty, asks_cluster=is_asked_for_cluster(membership))
+            return replace(empty, asks_cluster=needs_cluster(membership))
         if actor is None:
             return empty
         caller = Caller(sig=sig, person=person, actor=actor)
@@ -223,7 +230,7 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         sig=work.sig,
         as_of=work.now,
         today=work.today,
-        next=_next(work),
+        next=_next_meeting(work),
         actions=home_rows.actions(session, owner, work.today),
         practices=home_rows.practices(session, owner),
         reviews=home_rows.reviews(session, owner),
@@ -236,7 +243,7 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         surveys=surveys.open_survey_views(work, actor),
         alerts=_chair_alerts(work) if is_leader else None,
         inbox=inbox.for_caller(work),
-        first_steps=checklist.of_group(work) if is_leader else FirstSteps(),
+        first_steps=checklist.progress(work) if is_leader else FirstSteps(),
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
@@ -253,11 +260,11 @@ def _rounds(
         return HomePage(part=part)
     pending = rounds.awaiting_reply(work, cluster_id)
     start = page_start(part, offsets.get(part, 0), len(pending))
-    items = pending[start : start + SIZES[part]]
+    items = pending[start : start + PAGE_SIZES[part]]
     return HomePage(part=part, total=len(pending), offset=start, items=items)
 
 
-def _next(work: UserUnitOfWork) -> NextMeeting | None:
+def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
     session, sig_id = work.session, work.sig.id
     numbers = home_rows.upcoming_meetings(session, sig_id, work.now)
     invited = [n for n in numbers if work.caller.actor.may_attend(n)]
@@ -277,7 +284,7 @@ def _chair_alerts(work: UserUnitOfWork) -> ChairAlerts:
     group = work.session, work.sig.id
     delivery = status_rows.delivery(*group, work.now)
     return ChairAlerts(
-        without_owner=tuple(sorted(member_rows.unowned(*group))),
+        without_owner=tuple(sorted(member_rows.unowned_actions(*group))),
         without_minutes=home_rows.without_minutes(*group, work.now),
         failed=delivery.failed,
         missed=delivery.missed,

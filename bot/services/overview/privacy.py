@@ -22,7 +22,7 @@ from bot.domain.common.privacy import (
     full_names,
 )
 from bot.domain.group.mailboxes import LinkPurpose
-from bot.domain.group.members import require_chair_left
+from bot.domain.group.members import require_another_chair
 from bot.domain.group.models import Person, Sig
 from bot.services.email import notifications as email_notifications
 from bot.services.group.callers import Caller, Origin, sig_of
@@ -36,7 +36,7 @@ from storage.overview.privacy import queries as privacy_queries
 from storage.overview.privacy.redaction import RowVersion
 from storage.whitepaper import editions
 
-_NOTHING = "This group hasn't stored any data about {}."
+_NO_DATA = "This group hasn't stored any data about {}."
 
 # What a pause suppresses; Home still shows all of it.
 _PAUSABLE = REMINDERS | {MessageKind.CALL_ASKED, MessageKind.ACTIONS_ASSIGNED}
@@ -45,7 +45,7 @@ _LONGEST_PAUSE = timedelta(days=366)
 
 def uses() -> Mapping[DataPurpose, Sequence[str]]:
     """Return the kinds of personal data that may be stored, by purpose."""
-    return personal_data.uses()
+    return personal_data.categories_by_purpose()
 
 
 def subject(db: Database, origin: Origin) -> Caller:
@@ -58,7 +58,7 @@ def subject(db: Database, origin: Origin) -> Caller:
         sig = sig_of(session, origin)
         person = members.find_person(session, origin.home_team_id, origin.user_id)
         if person is None or person not in privacy_queries.people(session, sig.id):
-            raise NotFoundError(_NOTHING.format("you"))
+            raise NotFoundError(_NO_DATA.format("you"))
         actor = members.actor(session, sig.id, person.id) or Actor(
             person_id=person.id, sig_id=sig.id, role=Role.EXTERNAL, expires_on=date.min
         )
@@ -96,7 +96,9 @@ def set_reminders(
 @query(None, after_access=True)
 def copy(work: UserUnitOfWork) -> PersonalData:
     """Return everything the group has stored about the caller."""
-    return privacy_queries.personal_data(work.session, work.sig.id, work.caller.person)
+    return privacy_queries.load_personal_data(
+        work.session, work.sig.id, work.caller.person
+    )
 
 
 @command(None, after_access=True)
@@ -117,7 +119,9 @@ def choices(work: UserUnitOfWork) -> PrivacyChoices:
 
 
 @command(None, after_access=True)
-def choose(work: UserUnitOfWork, *, name: str, consents: Mapping[Consent, bool]) -> None:
+def choose(
+    work: UserUnitOfWork, *, name: str, consents: Mapping[Consent, bool]
+) -> None:
     """Update the caller's name, and any consents that have changed."""
     person = members.person(work.session, work.caller.person.id)
     form = FormReader({"name": name})
@@ -134,7 +138,9 @@ def choose(work: UserUnitOfWork, *, name: str, consents: Mapping[Consent, bool])
         if consents.get(consent, before) == before:
             continue
         if consent is Consent.PRINT:
-            privacy_queries.withdraw(*subject_key, work.today if before else None)
+            privacy_queries.withdraw_consent(
+                *subject_key, work.today if before else None
+            )
         elif consent is Consent.NAME:
             privacy_queries.set_named_in_print(*subject_key, is_printed=not before)
         else:
@@ -229,8 +235,8 @@ def _erasable(work: UserUnitOfWork, person_id: int) -> Person:
         work.require(Permission.MANAGE_MEMBERS)
     by_id = {p.id: p for p in privacy_queries.people(work.session, work.sig.id)}
     if person_id not in by_id:
-        raise NotFoundError(_NOTHING.format("this person"))
-    require_chair_left(work.roster(), person_id)
+        raise NotFoundError(_NO_DATA.format("this person"))
+    require_another_chair(work.roster(), person_id)
     return by_id[person_id]
 
 
@@ -257,7 +263,7 @@ def count_expired(
         return {
             sig: {
                 period: erasure.count_expired(session, sig.id, period, before)
-                for period, before in _limits(retention, clock()).items()
+                for period, before in _cutoffs(retention, clock()).items()
             }
             for sig in sigs.all_sigs(session)
         }
@@ -267,7 +273,7 @@ def delete_expired(
     db: Database, clock: Clock, retention: RetentionPeriods
 ) -> ExpiredCounts:
     """Delete expired data and return the counts."""
-    expired, limits = count_expired(db, clock, retention), _limits(retention, clock())
+    expired, limits = count_expired(db, clock, retention), _cutoffs(retention, clock())
     for sig, counts in expired.items():
         if total := sum(counts.values()):
             with db.begin() as session:
@@ -277,7 +283,9 @@ def delete_expired(
                 _delete(work, limits)
                 _notify_retention(work, total)
             if counts.get(RetentionCategory.FORMER):
-                _forget_former(db, clock, sig, before=limits[RetentionCategory.FORMER])
+                _erase_former_members(
+                    db, clock, sig, before=limits[RetentionCategory.FORMER]
+                )
     return expired
 
 
@@ -295,7 +303,7 @@ def erase_group(db: Database, sig: Sig) -> None:
     db.compact()
 
 
-def _limits(
+def _cutoffs(
     retention: RetentionPeriods, now: datetime
 ) -> Mapping[RetentionCategory, datetime]:
     return {
@@ -310,7 +318,9 @@ def _delete(work: UnitOfWork, limits: Mapping[RetentionCategory, datetime]) -> N
         audit.delete_keys_before(work.session, limits[RetentionCategory.LOG])
 
 
-def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) -> None:
+def _erase_former_members(
+    db: Database, clock: Clock, sig: Sig, *, before: datetime
+) -> None:
     """Erase the people who left before ``before``, one at a time."""
     with db.read() as session:
         work = UnitOfWork(session=session, sig=sig, now=clock())

@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.domain.common.clock import Clock
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
-from bot.domain.overview.reports import YearReport, count_year, read_year
+from bot.domain.overview.reports import YearReport, build_report, parse_year
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
@@ -15,7 +15,7 @@ from storage.overview import reports as report_rows
 @query(Permission.READ_STATUS)
 def read(work: UserUnitOfWork, *, year: str = "") -> YearReport:
     """Return the report for the year entered, or the current year."""
-    return _counted(work, year)
+    return _load_report(work, year)
 
 
 def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearReport:
@@ -26,12 +26,12 @@ def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearRep
         InvalidInputError: The year is invalid or in the future.
     """
     with db.read() as session:
-        return _counted(UnitOfWork(session=session, sig=sig, now=clock()), year)
+        return _load_report(UnitOfWork(session=session, sig=sig, now=clock()), year)
 
 
-def _counted(work: UnitOfWork, year: str) -> YearReport:
-    number = read_year(year, work.today)
+def _load_report(work: UnitOfWork, year: str) -> YearReport:
+    number = parse_year(year, work.today)
     records = report_rows.records(work.session, sig_rows.get(work.session, work.sig.id))
     # If the bot is not running, past meetings have not been marked as held.
     meetings = tuple(meeting.at(work.now) for meeting in records.meetings)
-    return count_year(replace(records, meetings=meetings), number, today=work.today)
+    return build_report(replace(records, meetings=meetings), number, today=work.today)

@@ -9,7 +9,7 @@ from bot.domain.common.text import normalise_line
 from bot.domain.common.words import SearchQuery, parse_query
 from bot.domain.overview.search import (
     MAX_COUNT,
-    PAGE,
+    PAGE_SIZE,
     Hit,
     RecordKind,
     Results,
@@ -20,8 +20,8 @@ from bot.domain.overview.search import (
 )
 from bot.services.group.callers import Caller, require_access
 from bot.services.group.unit_of_work import UserUnitOfWork
-from bot.services.practices import chosen
-from bot.services.practices.queries import reach_of
+from bot.services.practices import filter_practices
+from bot.services.practices.queries import readable_states
 from storage.common.database import Database
 from storage.overview.search import indexing, records
 from storage.overview.search.queries import Match, Searcher
@@ -63,7 +63,7 @@ def search(
     only: dict[RecordKind, list[int]] = {}
     if start := _PRACTICE_FILTERS.search(text):
         text, filters = text[: start.start()], text[start.start() :]
-        practices = chosen(db, clock, caller, filters=filters).practices
+        practices = filter_practices(db, clock, caller, filters=filters).practices
         only[RecordKind.PRACTICE] = [practice.id for practice in practices]
         kinds = frozenset(only)
     query = parse_query(text)
@@ -72,8 +72,8 @@ def search(
         work = UserUnitOfWork.for_caller(caller, session, clock())
         searcher = Searcher(session, _scope(work, kinds, only))
         offset = max(0, offset)
-        total = searcher.count(query, max(MAX_COUNT, offset + PAGE) + 1)
-        offset = min(offset, max(0, total - 1) // PAGE * PAGE)
+        total = searcher.count(query, max(MAX_COUNT, offset + PAGE_SIZE) + 1)
+        offset = min(offset, max(0, total - 1) // PAGE_SIZE * PAGE_SIZE)
         return Results(
             sig_id=work.sig.id,
             zone=work.sig.zone,
@@ -104,7 +104,7 @@ def _scope(
             for kind in kinds or RecordKind
             if kind is RecordKind.PRACTICE or work.may(_PERMISSIONS[kind])
         ),
-        reach=reach_of(work.clock, work.caller),
+        reach=readable_states(work.clock, work.caller),
         only=only,
     )
 
@@ -116,13 +116,13 @@ def _page(
     total: int,
     offset: int,
 ) -> Iterator[Hit]:
-    exact = searcher.ranked(query, min(total, offset + PAGE))
+    exact = searcher.ranked(query, min(total, offset + PAGE_SIZE))
     matches = exact[offset:]
     exact_count, similar = len(matches), []
-    if total <= offset + PAGE:
+    if total <= offset + PAGE_SIZE:
         vocabulary, documents = searcher.vocabulary(*similarity.lookups(query))
         if variants := similarity.variants(query, vocabulary, documents):
-            room = max(_MIN_NEAREST, PAGE - exact_count)
+            room = max(_MIN_NEAREST, PAGE_SIZE - exact_count)
             nearest = searcher.nearest(variants, total + room)
             matches += [match for match in nearest if match not in exact][:room]
             similar = similarity.by_term(variants)
@@ -132,7 +132,7 @@ def _page(
         for record in records.load(work.session, kind, _ids(matches, kind))
     }
     # A change that was saved since the index was refreshed may have hidden a record.
-    reach = reach_of(work.clock, work.caller)
+    reach = readable_states(work.clock, work.caller)
     for position, match in enumerate(matches):
         record = loaded.get(match)
         if record and (record.practice is None or record.practice in reach):

@@ -7,7 +7,7 @@ from bot.domain.overview.status import (
     GroupStatus,
     LeaderStatus,
     PracticeState,
-    active,
+    active_clusters,
     active_networks,
     due_for_contact,
     next_meeting,
@@ -17,7 +17,7 @@ from bot.domain.whitepaper import assemble
 from bot.services.group.unit_of_work import UserUnitOfWork, query
 from storage.group import sigs as sig_rows
 from storage.overview import status as status_rows
-from storage.practices.summaries import outlines
+from storage.practices.summaries import list_summaries
 
 
 @query(Permission.READ_STATUS)
@@ -29,8 +29,8 @@ def read(work: UserUnitOfWork) -> GroupStatus:
     """
     sig, day = sig_rows.get(work.session, work.sig.id), work.today
     group = work.session, sig.id
-    summaries = outlines(*group)
-    snapshot = status_rows.paper_material(work.session, sig, summaries)
+    summaries = list_summaries(*group)
+    snapshot = status_rows.light_snapshot(work.session, sig, summaries)
     practices = tuple(
         PracticeState(
             number=summary.practice.number or 0,
@@ -47,7 +47,7 @@ def read(work: UserUnitOfWork) -> GroupStatus:
         actions=status_rows.actions(*group, day),
         edition=status_rows.last_edition(*group),
         missing=assemble(snapshot, as_of=day).missing,
-        clusters=active(snapshot.clusters),
+        clusters=active_clusters(snapshot.clusters),
         without_contributions=without_contributions(
             snapshot.clusters, practices, heirs=status_rows.heirs(*group)
         ),

@@ -24,12 +24,12 @@ from bot.domain.polls.drafts import PollDraft
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.polls.notifications import (
     announce,
-    announcement_of,
-    changed,
-    for_message,
+    load_announcement,
+    load_poll,
+    load_result,
     notify_zone_change,
     poll_view,
-    result_of,
+    record_change,
     zones_of,
 )
 from bot.services.scheduling import commands as scheduling_commands
@@ -44,7 +44,7 @@ _PAST = (
     "That time has passed. Select a later one, or start a new poll with /meeting poll."
 )
 _NOTHING = "Please answer for at least one of the times."
-_STATES: Mapping[PollState, str] = {
+_NOT_OPEN_MESSAGES: Mapping[PollState, str] = {
     PollState.CLOSED: (
         "{ref} has closed and the chair will now select a time. To see the votes, use "
         "/meeting poll {number}."
@@ -62,7 +62,7 @@ _REPLIES = {
 
 
 @query(Permission.READ_RSVP)
-def listed(work: UserUnitOfWork) -> tuple[Poll, ...]:
+def list_polls(work: UserUnitOfWork) -> tuple[Poll, ...]:
     """Return the group's polls with their current state, newest first."""
     return tuple(
         poll.at(work.now) for poll in poll_rows.polls(work.session, work.sig.id)
@@ -70,12 +70,14 @@ def listed(work: UserUnitOfWork) -> tuple[Poll, ...]:
 
 
 @query(Permission.READ_RSVP)
-def numbered(work: UserUnitOfWork, *, text: str) -> PollView:
+def get_by_number(work: UserUnitOfWork, *, text: str) -> PollView:
     """Return a poll by its number as typed."""
     match = _NUMBER.fullmatch(text.strip())
     if match is None:
         raise InvalidInputError({"poll": _WHICH})
-    return poll_view(work, poll_rows.numbered(work.session, work.sig.id, int(match[1])))
+    return poll_view(
+        work, poll_rows.get_by_number(work.session, work.sig.id, int(match[1]))
+    )
 
 
 @query(Permission.READ_RSVP)
@@ -87,24 +89,30 @@ def get_poll(work: UserUnitOfWork, *, poll_id: int) -> PollView:
 @query(Permission.POLL_DATES)
 def form_defaults(work: UserUnitOfWork) -> PollDraft:
     """Return the form's defaults: the last poll's settings and suggested times."""
-    draft = rules.blank(work.sig.zone, zones=zones_of(work), now=work.now)
+    draft = rules.new_draft(work.sig.zone, zones=zones_of(work), now=work.now)
     if earlier_polls := poll_rows.polls(work.session, work.sig.id):
         defaults = reusable_values(rules.form_values(earlier_polls[0]), Poll)
         draft = replace(draft, values={**draft.values, **defaults})
-    return _suggested(work, draft)
+    return _with_suggestions(work, draft)
 
 
 @query(Permission.POLL_DATES)
-def add_slots(work: UserUnitOfWork, *, values: FormValues, slot_count: int) -> PollDraft:
+def add_slots(
+    work: UserUnitOfWork, *, values: FormValues, slot_count: int
+) -> PollDraft:
     """Return the form's input with fields for more times."""
-    return rules.with_more(PollDraft(values=values, slot_count=slot_count, zones=zones_of(work)))
+    return rules.with_more_slots(
+        PollDraft(values=values, slot_count=slot_count, zones=zones_of(work))
+    )
 
 
 @query(Permission.POLL_DATES)
 def suggest(work: UserUnitOfWork, *, values: FormValues, slot_count: int) -> PollDraft:
     """Return the form's input with suggested times filled in."""
     valid = values if values.get("zone") in known_zones() else {**values, "zone": None}
-    return _suggested(work, PollDraft(values=valid, slot_count=slot_count, zones=zones_of(work)))
+    return _with_suggestions(
+        work, PollDraft(values=valid, slot_count=slot_count, zones=zones_of(work))
+    )
 
 
 @command(Permission.POLL_DATES)
@@ -123,7 +131,7 @@ def open_poll(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> Poll:
 
 
 @query(Permission.POLL_DATES)
-def to_change(work: UserUnitOfWork, *, poll_id: int) -> Poll:
+def get_editable(work: UserUnitOfWork, *, poll_id: int) -> Poll:
     """Return a poll whose deadline or time zone can be changed."""
     return _require_not_ended(
         poll_rows.get(work.session, work.sig.id, poll_id).at(work.now)
@@ -194,7 +202,7 @@ def decide(work: UserUnitOfWork, *, poll_id: int, slot_id: int) -> PollView:
     poll = poll_rows.lock(work.session, work.sig.id, poll_id)
     if poll.state is PollState.DECIDED:
         return poll_view(work, poll)
-    slot = _choosable(work, poll.at(work.now), slot_id)
+    slot = _require_slot(work, poll.at(work.now), slot_id)
     meeting = scheduling_commands.create(
         work, new_meeting(**shared_fields(poll), **start_fields(slot))
     )
@@ -231,18 +239,18 @@ def answer(
     """
     session, sig_id, cluster_id = work.session, work.sig.id, _cluster_of(work)
     poll = _require_open(work, poll_rows.lock(session, sig_id, poll_id))
-    parsed = _read(poll, answers)
+    parsed = _parse_answers(poll, answers)
     if zone != poll.zone:
         return VoterAnswers(poll=poll, answers=parsed, is_saved=False)
     before = poll_rows.ballots(session, sig_id, poll_id)
     person_id = work.caller.person.id
     poll_rows.answer(session, poll, parsed, person_id=person_id, cluster_id=cluster_id)
     if poll_rows.ballots(session, sig_id, poll_id) != before:
-        changed(work, poll, "answered")
+        record_change(work, poll, "answered")
     return VoterAnswers(poll=poll, answers=parsed)
 
 
-def _suggested(work: UnitOfWork, draft: PollDraft) -> PollDraft:
+def _with_suggestions(work: UnitOfWork, draft: PollDraft) -> PollDraft:
     """Suggest times, avoiding public holidays.
 
     The countries come from the group's settings or else its clusters. The clusters'
@@ -257,7 +265,7 @@ def _suggested(work: UnitOfWork, draft: PollDraft) -> PollDraft:
 def _save(work: UnitOfWork, poll: Poll, verb: str, **links: int) -> Poll:
     """Save and log a change, replan the poll's messages and refresh its posts."""
     saved = poll_rows.save(work.session, poll, **links)
-    changed(work, saved, verb)
+    record_change(work, saved, verb)
     return saved
 
 
@@ -273,7 +281,7 @@ def _require_not_ended(poll: Poll) -> Poll:
 
 def _require_open(work: UnitOfWork, poll: Poll) -> Poll:
     """Check that a poll accepts votes."""
-    if message := _STATES.get(poll.at(work.now).state):
+    if message := _NOT_OPEN_MESSAGES.get(poll.at(work.now).state):
         raise InvalidTransitionError(message.format(ref=poll.ref, number=poll.number))
     return poll
 
@@ -283,7 +291,7 @@ def _require_version(poll: Poll, version: int) -> None:
         raise StaleVersionError(poll.conflict_message)
 
 
-def _choosable(work: UnitOfWork, poll: Poll, slot_id: int) -> Slot:
+def _require_slot(work: UnitOfWork, poll: Poll, slot_id: int) -> Slot:
     if _require_not_ended(poll).is_open:
         message = f"{poll.ref} is still open. Close it before selecting a time."
         raise InvalidTransitionError(message)
@@ -295,7 +303,7 @@ def _choosable(work: UnitOfWork, poll: Poll, slot_id: int) -> Slot:
     return slot
 
 
-def _read(poll: Poll, answers: Mapping[int, str]) -> Mapping[int, PollAnswer]:
+def _parse_answers(poll: Poll, answers: Mapping[int, str]) -> Mapping[int, PollAnswer]:
     if not answers:
         raise InvalidInputError({f"slot_{poll.slots[0].id}": _NOTHING})
     for slot_id, word in answers.items():

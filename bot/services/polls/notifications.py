@@ -45,7 +45,7 @@ def announce(work: UnitOfWork, poll: Poll) -> None:
     _replan(work, poll)
 
 
-def changed(work: UnitOfWork, poll: Poll, verb: str) -> None:
+def record_change(work: UnitOfWork, poll: Poll, verb: str) -> None:
     """Log a change, replan the poll's messages and refresh its posts.
 
     Those are the channel post and the chairs' results. Each change gets its own row,
@@ -81,7 +81,7 @@ def notify_zone_change(work: UnitOfWork, poll: Poll) -> None:
 
 
 @writing_message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> PollView | None:
+def load_poll(work: UnitOfWork, message: OutboxMessage) -> PollView | None:
     """Load a message's poll, or return None if the message is obsolete.
 
     Loading a message that is due at the deadline also closes the poll. That message is
@@ -100,11 +100,11 @@ def for_message(work: UnitOfWork, message: OutboxMessage) -> PollView | None:
 
 
 # Finds the poll's channel post.
-announcement_of = earlier_message_loader(
+load_announcement = earlier_message_loader(
     lambda message: _channel_key(message.object_id)
 )
 # Finds the result sent to a chair, which a refresh message updates.
-result_of = earlier_message_loader(lambda message: message.key.partition("|")[0])
+load_result = earlier_message_loader(lambda message: message.key.partition("|")[0])
 
 
 def poll_view(work: UnitOfWork, poll: Poll) -> PollView:

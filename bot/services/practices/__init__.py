@@ -4,7 +4,7 @@ from bot.services.practices.decisions import (
     accept,
     accept_all,
     discard,
-    if_stale,
+    get_if_stale,
     publish,
     reject,
     supersede,
@@ -12,49 +12,63 @@ from bot.services.practices.decisions import (
 )
 from bot.services.practices.drafts import (
     ContentCheck,
-    become_version,
-    choices,
     edit_warnings,
+    form_options,
     idea_warnings,
+    merge_into_practice,
     save_draft,
     submission_warnings,
     submit,
 )
-from bot.services.practices.edits import PracticeEditResult, edit, keep_edit, resume
+from bot.services.practices.edits import (
+    PracticeEditResult,
+    edit,
+    resume_edit,
+    save_edit,
+)
 from bot.services.practices.follow_ups import (
     answer,
-    ask_all,
-    completed,
     confirm,
-    leave_open,
-    permission_of,
-    question_of,
+    load_completed_idea,
+    load_permission_request,
+    load_question,
     remind_author,
+    schedule_follow_ups,
+    skip_question,
 )
 from bot.services.practices.imports import (
     StoredDraft,
-    form_for,
-    groups,
+    candidate_groups,
+    claim_file_event,
+    find_sponsor,
     import_form,
     import_form_for,
-    imported_for_message,
-    is_first_sight,
-    sponsor,
+    load_imported_draft,
+    offline_form_themes,
 )
-from bot.services.practices.lists import chosen, export, referred, suggested
-from bot.services.practices.notifications import announcement_of, for_message, refresh
+from bot.services.practices.lists import (
+    export,
+    filter_practices,
+    referenced_entries,
+    suggest,
+)
+from bot.services.practices.notifications import (
+    load_announcement,
+    load_message,
+    refresh_announcement,
+)
 from bot.services.practices.queries import (
+    allowed_events,
     compare,
     find,
-    listed,
+    get_revision,
+    list_own,
+    list_practices,
     may_edit,
-    mine,
-    possible,
     possible_duplicates,
     read,
-    remember,
     require_event_permission,
     require_possible,
-    version,
+    warm_duplicate_cache,
 )
 from bot.services.practices.short_form import complete, draft_from_text, share

@@ -20,12 +20,16 @@ from bot.services.practices.notifications import (
     cancel_reminders,
     close_reviews,
 )
-from bot.services.practices.queries import locked, require_event_permission, require_own
+from bot.services.practices.queries import (
+    lock_practice,
+    require_event_permission,
+    require_own,
+)
 from storage import practices as practice_rows
 from storage.practices import queries as practice_queries
 
 MAX_REASON = 500
-_DONE = {
+_RESULTING_STATUSES = {
     PracticeEvent.RULE: DECIDED,
     PracticeEvent.REJECT: frozenset({PracticeStatus.REJECTED}),
     PracticeEvent.WITHDRAW: frozenset({PracticeStatus.WITHDRAWN}),
@@ -35,7 +39,7 @@ _DONE = {
 
 
 @query(None)
-def if_stale(
+def get_if_stale(
     work: UserUnitOfWork,
     *,
     practice_id: int,
@@ -49,7 +53,7 @@ def if_stale(
     """
     practice = practice_rows.by_id(work.session, practice_id)
     require_event_permission(work.clock, work.caller, practice, event)
-    is_done = practice.status in _DONE.get(event, ())
+    is_done = practice.status in _RESULTING_STATUSES.get(event, ())
     is_other_text = revision is not None and revision != practice.revision
     if is_done or (is_possible(event, practice.status) and not is_other_text):
         return None
@@ -94,7 +98,7 @@ def _accept(
     revision: int | None,
     label: PracticeLabel | None,
 ) -> Practice:
-    practice = locked(work, practice_id)
+    practice = lock_practice(work, practice_id)
     if practice.status is PracticeStatus.ACCEPTED:
         return practice
     _require_unbiased(work, practice)
@@ -119,12 +123,14 @@ def reject(work: UserUnitOfWork, *, practice_id: int, reason: str) -> Practice:
             {"reason": "Please give a reason. The author will see it."}
         )
     require_valid(check_length("reason", reason, MAX_REASON))
-    practice = locked(work, practice_id)
+    practice = lock_practice(work, practice_id)
     if practice.reason == reason and practice.status not in EDITABLE - DECIDED:
         return practice
     earlier = practice.accepted_revision if practice.has_pending_revision else None
     accepted = (
-        practice_queries.text(work.session, practice, earlier) if earlier else None
+        practice_queries.revision_content(work.session, practice, earlier)
+        if earlier
+        else None
     )
     rejected = practice.reject(reason, accepted)
     return _apply_decision(work, PracticeEvent.REJECT, practice, rejected)
@@ -160,7 +166,7 @@ def discard(work: UserUnitOfWork, *, nonce: str) -> None:
 @command(Permission.SUPERSEDE_PRACTICE)
 def supersede(work: UserUnitOfWork, *, practice_id: int, newer: int) -> Practice:
     """Supersede a practice with a newer one, to which its card then points."""
-    practice = locked(work, practice_id)
+    practice = lock_practice(work, practice_id)
     if practice.superseded_by == newer:
         return practice
     other = practice_rows.get(work.session, work.sig.id, newer)

@@ -57,7 +57,7 @@ class PracticeFormOptions:
 
 
 @query(Permission.SUBMIT_PRACTICE)
-def choices(work: UserUnitOfWork) -> PracticeFormOptions:
+def form_options(work: UserUnitOfWork) -> PracticeFormOptions:
     """Return the form's options."""
     session, sig, caller = work.session, work.sig, work.caller
     asks_cluster = (
@@ -71,14 +71,14 @@ def choices(work: UserUnitOfWork) -> PracticeFormOptions:
     )
 
 
-def check_entry(work: UnitOfWork, content: PracticeContent) -> dict[str, str]:
+def check_submittable(work: UnitOfWork, content: PracticeContent) -> dict[str, str]:
     """Return all errors that prevent submitting this content today, by field."""
     return validation.check_submission(content) | validation.check_as_of(
         content, work.today
     )
 
 
-def require_entry(
+def require_submittable(
     work: UnitOfWork, content: PracticeContent, declaration: Declaration | None = None
 ) -> None:
     """Validate content for submission, and the author's declarations if given.
@@ -89,10 +89,10 @@ def require_entry(
     declaration_errors = (
         validation.check_declaration(content, declaration) if declaration else {}
     )
-    validation.require_valid(check_entry(work, content) | declaration_errors)
+    validation.require_valid(check_submittable(work, content) | declaration_errors)
 
 
-def own_or_new(
+def get_or_build_draft(
     work: UserUnitOfWork, nonce: str, *, cluster_id: int | None = None
 ) -> Practice:
     """Return the draft of this nonce, or a new one that is not stored yet."""
@@ -113,7 +113,7 @@ def own_or_new(
     return practice
 
 
-def _added(work: UserUnitOfWork, draft: Practice, nonce: str) -> Practice:
+def _insert_draft(work: UserUnitOfWork, draft: Practice, nonce: str) -> Practice:
     """Store a new draft, or return the one that a concurrent submission stored."""
     stored = practice_rows.add_draft(work.session, draft, nonce)
     require_own(work.caller, stored)
@@ -142,13 +142,13 @@ def save_draft(
     ``survey_id`` is the survey that the practice answers.
     """
     practice_rows.lock_draft(work.session, work.sig.id, nonce)
-    draft = own_or_new(work, nonce, cluster_id=cluster_id)
+    draft = get_or_build_draft(work, nonce, cluster_id=cluster_id)
     if draft.number is not None:
         return draft
     content, is_new = validation.tidy(change(draft.content)), not draft.id
     validation.require_valid(check(content))
     if is_new:
-        draft = _added(work, replace(draft, content=content), nonce)
+        draft = _insert_draft(work, replace(draft, content=content), nonce)
     if draft.number is None and not (is_new and draft.content == content):
         draft = practice_rows.save_draft(work.session, replace(draft, content=content))
     survey_links.link_practice(work.session, work.sig.id, survey_id, draft.id)
@@ -168,12 +168,12 @@ def submit(
 
     ``needed`` reviewers from other clusters are asked. ``nonce`` makes this idempotent.
     """
-    draft = own_or_new(work, nonce)
-    draft = draft if draft.id else _added(work, draft, nonce)
+    draft = get_or_build_draft(work, nonce)
+    draft = draft if draft.id else _insert_draft(work, draft, nonce)
     if draft.number is not None:
         return draft
     content = validation.tidy(change(draft.content))
-    require_entry(work, content, declaration)
+    require_submittable(work, content, declaration)
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)
     practice = practice_rows.submit(work.session, practice, nonce)
@@ -227,7 +227,7 @@ def record_consent(
 
 def attach_to_surveys(work: UnitOfWork, practice: Practice) -> None:
     """Attach a practice to the open surveys for practices, unless it answers one."""
-    if survey_links.of_practice(work.session, practice.id):
+    if survey_links.surveys_of(work.session, practice.id):
         return
     for survey_id in survey_links.open_for_practices(
         work.session, work.sig.id, work.now
@@ -296,8 +296,8 @@ def submission_warnings(
             return SubmissionWarnings()
     before = draft.content if draft else default_content(work, caller.actor.cluster_id)
     content = tidy(change(before))
-    require_entry(work, content, declaration)
-    if warnings := _warned(contacts_in(content), confirmed):
+    require_submittable(work, content, declaration)
+    if warnings := _contact_warnings(contacts_in(content), confirmed):
         return warnings
     duplicates = possible_duplicates(work, content, exclude=draft.id if draft else None)
     practices = tuple(duplicate.practice for duplicate in duplicates)
@@ -306,7 +306,9 @@ def submission_warnings(
         for practice in practices
         if queries.may_edit(work.clock, caller, practice)
     )
-    return SubmissionWarnings(confirmed=confirmed, duplicates=practices, editable=editable)
+    return SubmissionWarnings(
+        confirmed=confirmed, duplicates=practices, editable=editable
+    )
 
 
 @query(None)
@@ -321,9 +323,9 @@ def edit_warnings(
     practice = practice_rows.by_id(work.session, practice_id)
     queries.require_editable(work.clock, work.caller, practice)
     content = tidy(change(working_content(work, practice)))
-    require_entry(work, content)
+    require_submittable(work, content)
     existing = fingerprints(contacts_in(practice.content))
-    return _warned(contacts_in(content), confirmed, existing)
+    return _contact_warnings(contacts_in(content), confirmed, existing)
 
 
 @query(Permission.SUBMIT_PRACTICE)
@@ -339,11 +341,11 @@ def idea_warnings(
     if draft is not None:
         require_own(work.caller, draft)
     before = draft.content if draft else PracticeContent()
-    return _warned(contacts_in(idea.apply_to(before)), confirmed)
+    return _contact_warnings(contacts_in(idea.apply_to(before)), confirmed)
 
 
 @command(None)
-def become_version(
+def merge_into_practice(
     work: UserUnitOfWork,
     *,
     nonce: str,
@@ -355,7 +357,7 @@ def become_version(
 
     Fields that are empty in the draft keep their value. The draft is deleted.
     """
-    practice = queries.editable(work, practice_id)
+    practice = queries.lock_editable(work, practice_id)
     draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
     if draft is None:
         return practice
@@ -378,13 +380,13 @@ def become_version(
         attribution=source.attribution,
         visibility=source.visibility,
     )
-    require_entry(work, content, declaration if is_author else None)
+    require_submittable(work, content, declaration if is_author else None)
     practice = save_version(work, practice, content, needed=needed)
     practice_rows.delete_draft(work.session, draft)
     return record_consent(work, practice, declaration) if is_author else practice
 
 
-def _warned(
+def _contact_warnings(
     contacts: Mapping[str, tuple[str, ...]],
     confirmed: frozenset[str],
     existing: frozenset[str] = frozenset(),

@@ -15,7 +15,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.practices import drafts
 from bot.services.practices.drafts import ContentChange, ContentCheck
 from bot.services.practices.notifications import save_version
-from bot.services.practices.queries import editable
+from bot.services.practices.queries import lock_editable
 from storage import practices as practice_rows
 from storage.practices import queries as practice_queries
 
@@ -38,9 +38,9 @@ class PracticeEditResult:
 
 
 @command(None)
-def resume(work: UserUnitOfWork, *, practice_id: int) -> PracticeEditResult:
+def resume_edit(work: UserUnitOfWork, *, practice_id: int) -> PracticeEditResult:
     """Return the text to edit: the caller's working copy, or the latest revision."""
-    practice = editable(work, practice_id)
+    practice = lock_editable(work, practice_id)
     working_copy = practice_rows.working_copy(
         work.session, practice.id, work.caller.person.id
     )
@@ -52,7 +52,7 @@ def resume(work: UserUnitOfWork, *, practice_id: int) -> PracticeEditResult:
 
 
 @command(None)
-def keep_edit(
+def save_edit(
     work: UserUnitOfWork,
     *,
     practice_id: int,
@@ -61,7 +61,7 @@ def keep_edit(
     check: ContentCheck = check_lengths,
 ) -> PracticeEditResult:
     """Save the caller's private working copy."""
-    practice = editable(work, practice_id)
+    practice = lock_editable(work, practice_id)
     content = tidy(change(drafts.working_content(work, practice)))
     require_valid(check(content))
     return _save_working_copy(work, practice, content, since=revision)
@@ -84,9 +84,9 @@ def edit(
     overwritten: the working copy is kept, and the result lists their changes. Without a
     new ``declaration``, the previous one still applies.
     """
-    practice = editable(work, practice_id)
+    practice = lock_editable(work, practice_id)
     content = tidy(change(drafts.working_content(work, practice)))
-    drafts.require_entry(work, content, declaration)
+    drafts.require_submittable(work, content, declaration)
     if practice.revision != revision and practice.content != content:
         return _save_working_copy(work, practice, content, since=revision)
     practice = save_version(work, practice, content, needed=needed)
@@ -107,7 +107,7 @@ def _save_working_copy(
     """Save the caller's working copy, which is based on revision ``since``."""
     conflicts: tuple[str, ...] = ()
     if practice.revision != since:
-        base = practice_queries.text(work.session, practice, since)
+        base = practice_queries.revision_content(work.session, practice, since)
         conflicts = changed_fields(base, practice.content)
     edit = practice_rows.WorkingCopy(
         practice_id=practice.id,

@@ -16,13 +16,13 @@ from bot.domain.practices.content import FOLLOW_UP_FIELDS
 from bot.domain.practices.follow_ups import (
     EARLIEST,
     LATEST,
-    MOST_UNANSWERED,
+    MAX_UNANSWERED,
     FollowUpQuestion,
+    is_question_age,
     is_short,
-    is_time,
-    key_of,
-    next_morning,
+    next_question_time,
     open_questions,
+    question_key,
 )
 from bot.domain.practices.models import Practice, PracticeStatus
 from bot.domain.practices.reviews import DEFAULT_REVIEWS
@@ -37,7 +37,7 @@ from bot.services.group.unit_of_work import (
 from bot.services.practices import drafts
 from bot.services.practices.drafts import ContentChange
 from bot.services.practices.notifications import load_practice, save_version
-from bot.services.practices.queries import editable, locked, require_own
+from bot.services.practices.queries import lock_editable, lock_practice, require_own
 from storage import practices as practice_rows
 from storage.common import outbox
 from storage.common.database import Database
@@ -53,7 +53,7 @@ _QUESTION_TTL = timedelta(days=3)
 _AFTER_PERMISSION = timedelta(days=6)
 
 
-def ask_all(db: Database, clock: Clock) -> None:
+def schedule_follow_ups(db: Database, clock: Clock) -> None:
     """Schedule the next message to each author of a short practice or an idea."""
     now = clock()
     with db.read() as session:
@@ -65,13 +65,13 @@ def ask_all(db: Database, clock: Clock) -> None:
 
 
 @message_loader
-def question_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+def load_question(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
     """Load this week's question for an author, or None if there is none."""
     actor = member_rows.actor(work.session, work.sig.id, message.object_id)
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
-    ignored = follow_ups.unanswered(work.session, work.sig.id, message.object_id)
-    if ignored >= MOST_UNANSWERED:
+    ignored = follow_ups.count_unanswered(work.session, work.sig.id, message.object_id)
+    if ignored >= MAX_UNANSWERED:
         return None
     for practice in follow_ups.of_author(work.session, work.sig.id, message.object_id):
         question = next_question(work, practice) if _is_due(work, practice) else None
@@ -81,7 +81,9 @@ def question_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | 
 
 
 @message_loader
-def permission_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+def load_permission_request(
+    work: UnitOfWork, message: OutboxMessage
+) -> FollowUpQuestion | None:
     """Load the request for permission, or None once it is no longer an idea."""
     practice = load_practice(work, message)
     return (
@@ -94,7 +96,7 @@ def permission_of(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion 
 @command(Permission.ACCEPT_PRACTICE)
 def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
     """Ask the author of an idea for permission to publish, at most once a week."""
-    practice = locked(work, practice_id)
+    practice = lock_practice(work, practice_id)
     if practice.status is not PracticeStatus.IDEA:
         raise StaleVersionError(f"{practice.ref} is now {practice.status.word}.")
     if practice.author_id is None or practice.author_user_id is None:
@@ -106,7 +108,9 @@ def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
 
 
 @message_loader
-def completed(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
+def load_completed_idea(
+    work: UnitOfWork, message: OutboxMessage
+) -> FollowUpQuestion | None:
     """Load the request for permission for an idea that an editor has completed."""
     practice = practice_rows.by_id(work.session, message.object_id)
     is_idea = practice.status is PracticeStatus.IDEA
@@ -118,7 +122,9 @@ def completed(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | No
 
 
 @query(Permission.SUBMIT_PRACTICE)
-def next_of(work: UserUnitOfWork, *, practice_id: int) -> FollowUpQuestion | None:
+def get_next_question(
+    work: UserUnitOfWork, *, practice_id: int
+) -> FollowUpQuestion | None:
     """Return the next question that the caller's idea needs for publication."""
     practice = practice_rows.by_id(work.session, practice_id)
     require_own(work.caller, practice)
@@ -137,7 +143,7 @@ def answer(
 
     The answer is also applied to their working copy, if they have one.
     """
-    practice = _own(work, practice_id)
+    practice = _own_practice(work, practice_id)
     content = validation.tidy(change(practice.content))
     validation.require_valid(
         validation.check_limits(content) | validation.check_details(content)
@@ -154,11 +160,11 @@ def answer(
 
 
 @command(Permission.SUBMIT_PRACTICE)
-def leave_open(
+def skip_question(
     work: UserUnitOfWork, *, practice_id: int, field: str
 ) -> FollowUpQuestion | None:
     """Stop asking the caller about a field; editors see it marked as unknown."""
-    practice = _own(work, practice_id)
+    practice = _own_practice(work, practice_id)
     if field not in FOLLOW_UP_FIELDS:
         raise InvalidInputError({"field": "There is no such question."})
     if field not in practice.unknown:
@@ -190,7 +196,7 @@ def confirm(
         )
         raise StaleVersionError(message)
     declaration = full_consent(work.caller.person.display_name)
-    drafts.require_entry(work, practice.content, declaration)
+    drafts.require_submittable(work, practice.content, declaration)
     return drafts.submit_idea(
         work, drafts.record_consent(work, practice, declaration), needed=needed
     )
@@ -198,10 +204,10 @@ def confirm(
 
 def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
     groups = {sig.id: sig for sig in sigs.all_sigs(session)}
-    for candidate in follow_ups.incomplete(session, since=now - LATEST):
+    for candidate in follow_ups.list_incomplete(session, since=now - LATEST):
         sig = groups[candidate.sig_id]
         zone = sig.zone_for(candidate.zone)
-        moment = next_morning(now, zone)
+        moment = next_question_time(now, zone)
         due = sig.after_quiet_hours(moment, candidate.zone)
         message = partial(
             OutboxMessage, sig_id=sig.id, recipient=candidate.user_id, due_at=due
@@ -212,9 +218,9 @@ def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
         ):
             kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(candidate.id)
             yield message(key=key, kind=kind, object_id=candidate.id)
-        if is_time(candidate.shared_at, moment):
+        if is_question_age(candidate.shared_at, moment):
             yield message(
-                key=key_of(candidate.person_id, moment, zone),
+                key=question_key(candidate.person_id, moment, zone),
                 kind=MessageKind.PRACTICE_QUESTION,
                 object_id=candidate.person_id,
                 not_after=moment + _QUESTION_TTL,
@@ -228,7 +234,11 @@ def _permission_key(practice_id: int) -> str:
 def _is_due(work: UnitOfWork, practice: Practice) -> bool:
     """Return whether a question about this practice may be sent now."""
     shared_at = practice.submitted_at
-    if not (shared_at and is_time(shared_at, work.now) and is_short(practice.content)):
+    if not (
+        shared_at
+        and is_question_age(shared_at, work.now)
+        and is_short(practice.content)
+    ):
         return False
     if practice.status is not PracticeStatus.IDEA:
         return True
@@ -236,8 +246,8 @@ def _is_due(work: UnitOfWork, practice: Practice) -> bool:
     return request is not None and work.now - request.due_at >= _AFTER_PERMISSION
 
 
-def _own(work: UserUnitOfWork, practice_id: int) -> Practice:
-    practice = editable(work, practice_id)
+def _own_practice(work: UserUnitOfWork, practice_id: int) -> Practice:
+    practice = lock_editable(work, practice_id)
     require_own(work.caller, practice)
     if practice.number is None:
         raise NotFoundError("This practice hasn't been shared yet.")

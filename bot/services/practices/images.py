@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from bot.domain.common.permissions import Permission
-from bot.domain.practices.images import Picture, name_of
+from bot.domain.practices.images import Picture, image_name
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import require_editable
 from storage import practices
@@ -12,9 +12,9 @@ from storage.practices import images as image_rows
 
 
 @query(None)
-def current(work: UserUnitOfWork, *, number: int) -> Picture | None:
+def get_image(work: UserUnitOfWork, *, number: int) -> Picture | None:
     """Return the current image, if the caller may change it."""
-    images = image_rows.named(work.session, work.sig.id, [_name(work, number)])
+    images = image_rows.get_by_names(work.session, work.sig.id, [_name(work, number)])
     return images[0] if images else None
 
 
@@ -43,8 +43,8 @@ def for_publication(
 ) -> tuple[Picture, ...]:
     """Return the logo and the images of the given practices."""
     with db.read() as session:
-        return image_rows.named(
-            session, sig_id, [name_of(number) for number in (0, *numbers)]
+        return image_rows.get_by_names(
+            session, sig_id, [image_name(number) for number in (0, *numbers)]
         )
 
 
@@ -54,4 +54,4 @@ def _name(work: UserUnitOfWork, number: int) -> str:
         require_editable(work.clock, work.caller, practice)
     else:
         work.require(Permission.DRAFT_WHITEPAPER)
-    return name_of(number)
+    return image_name(number)

@@ -43,7 +43,7 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
 
-_NOWHERE = (
+_NO_GROUP = (
     "You haven't joined a group yet. Type /practice in your group's channel to get "
     "started."
 )
@@ -65,7 +65,7 @@ class Sponsor:
     cluster: Cluster
 
 
-def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
+def candidate_groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
     """Return the groups in which a user might want to share a practice.
 
     That is the channel's group, or else those they belong to. No one can join a group
@@ -77,29 +77,29 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
     with db.read() as session:
         if channel_groups := groups_at(session, origin):
             return channel_groups
-    raise SetupNeededError(_NOWHERE)
+    raise SetupNeededError(_NO_GROUP)
 
 
 @command(Permission.SUBMIT_PRACTICE)
-def import_form(
-    work: UserUnitOfWork, *, form: ParsedForm
-) -> tuple[StoredDraft, ...]:
+def import_form(work: UserUnitOfWork, *, form: ParsedForm) -> tuple[StoredDraft, ...]:
     """Import all practices in a form as the caller's drafts, atomically."""
     return _import_form(work, work.caller.person.id, form)
 
 
-def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig | None]:
+def offline_form_themes(
+    db: Database, sig_id: int | None
+) -> tuple[tuple[Theme, ...], Sig | None]:
     """Return the themes for the offline form: the group's, or else the defaults.
 
     Raises:
         NotFoundError: There is no such group, or there are several and none was named.
     """
     with db.read() as session:
-        sig = sig_rows.chosen(session, sig_id)
+        sig = sig_rows.find_or_only(session, sig_id)
         return theme_rows.themes(session, sig.id) if sig else DEFAULT_THEMES, sig
 
 
-def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
+def find_sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
     """Return the sponsor for a form imported on the command line.
 
     Raises:
@@ -128,7 +128,7 @@ def import_form_for(
 
 
 @command(Permission.ACCEPT_PRACTICE)
-def collect_for(
+def save_draft_for_cluster(
     work: UserUnitOfWork, *, cluster_id: int, nonce: str, content: PracticeContent
 ) -> Practice:
     """Save a draft for a cluster, owned by its representative or else the caller."""
@@ -156,13 +156,13 @@ def _notify_sponsor(work: UnitOfWork, draft: StoredDraft, person: Person) -> Non
 
 
 @message_loader
-def imported_for_message(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
+def load_imported_draft(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
     """Load the imported draft, or None if the sponsor has already submitted it."""
     practice = practice_rows.by_id(work.session, message.object_id)
     return practice if practice.status is PracticeStatus.DRAFT else None
 
 
-def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
+def claim_file_event(db: Database, clock: Clock, *, file_id: str) -> bool:
     """Record a shared file, and return whether it is the first event about it."""
     with db.begin() as session:
         return audit.claim_idempotency_key(session, f"practice:file:{file_id}", clock())

@@ -45,15 +45,15 @@ class PracticeSuggestion:
 
 
 @query(None)
-def chosen(work: UserUnitOfWork, *, filters: str) -> PracticeSelection:
+def filter_practices(work: UserUnitOfWork, *, filters: str) -> PracticeSelection:
     """Return the practices that match the filters and that the caller may read.
 
     Drafts are private, and included only with the ``mine`` filter.
     """
-    return _filtered(work, filters)
+    return _filter(work, filters)
 
 
-def _filtered(work: UserUnitOfWork, filters: str) -> PracticeSelection:
+def _filter(work: UserUnitOfWork, filters: str) -> PracticeSelection:
     """Return the practices that match the filters.
 
     Raises:
@@ -87,11 +87,11 @@ def _filtered(work: UserUnitOfWork, filters: str) -> PracticeSelection:
 
 
 @query(Permission.READ_PRACTICES)
-def suggested(work: UserUnitOfWork) -> PracticeSuggestion:
+def suggest(work: UserUnitOfWork) -> PracticeSuggestion:
     """Return the accepted practice that has waited longest to be presented."""
-    numbered = practice_rows.numbered(work.session, work.sig.id)
+    numbered = practice_rows.list_numbered(work.session, work.sig.id)
     candidates = not_yet_presented(
-        numbered, summaries.presented(work.session, work.sig.id)
+        numbered, summaries.presented_ids(work.session, work.sig.id)
     )
     return PracticeSuggestion(
         practice=next(iter(candidates), None), waiting=len(candidates)
@@ -101,7 +101,7 @@ def suggested(work: UserUnitOfWork) -> PracticeSuggestion:
 @command(None)
 def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
     """Return the practices to export, and record the export in the audit log."""
-    selection = _filtered(work, filters)
+    selection = _filter(work, filters)
     numbered = tuple(practice for practice in selection.practices if practice.number)
     if not numbered:
         others = ", ".join(replace(selection.filters, mine=False).phrases)
@@ -112,7 +112,9 @@ def export(work: UserUnitOfWork, *, filters: str = "") -> PracticeSelection:
     return replace(selection, practices=numbered)
 
 
-def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
+def referenced_entries(
+    db: Database, sig_id: int, practices: Sequence[Practice]
+) -> Json:
     """Return summaries of the register entries that the practices refer to.
 
     An importing group adds only those that it does not have.

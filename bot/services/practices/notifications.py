@@ -54,19 +54,19 @@ _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.SUPERSEDE: MessageKind.PRACTICE_SUPERSEDED,
 }
 # The author is notified of these only if someone else triggered them.
-_OWN = {
+_OWN_EVENTS = {
     PracticeEvent.COMPLETE,
     PracticeEvent.EDIT,
     PracticeEvent.RESUBMIT,
     PracticeEvent.WITHDRAW,
     PracticeEvent.SUPERSEDE,
 }
-_THERE = frozenset(PracticeStatus) - REMOVED
+_NOT_REMOVED = frozenset(PracticeStatus) - REMOVED
 # The statuses in which a message is still worth sending; unlisted kinds always are.
-_STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
-    MessageKind.PRACTICE_SUBMITTED: _THERE,
-    MessageKind.PRACTICE_ACCEPTED: _THERE,
-    MessageKind.PRACTICE_EDITED: _THERE,
+_RELEVANT_STATUSES: Mapping[MessageKind, Collection[PracticeStatus]] = {
+    MessageKind.PRACTICE_SUBMITTED: _NOT_REMOVED,
+    MessageKind.PRACTICE_ACCEPTED: _NOT_REMOVED,
+    MessageKind.PRACTICE_EDITED: _NOT_REMOVED,
     MessageKind.PRACTICE_PERMISSION: {PracticeStatus.IDEA},
     MessageKind.PRACTICE_TAKEN_UP: {PracticeStatus.UNDER_REVIEW},
     MessageKind.PRACTICE_CHANGES: {PracticeStatus.CHANGES_REQUESTED},
@@ -76,7 +76,7 @@ _STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
     MessageKind.PRACTICE_SUPERSEDED: {PracticeStatus.SUPERSEDED},
 }
 # The message that announced the practice in the channel.
-announcement_of = earlier_message_loader(
+load_announcement = earlier_message_loader(
     lambda message: _announcement_key(message.object_id)
 )
 
@@ -89,11 +89,13 @@ def load_practice(work: UnitOfWork, message: OutboxMessage) -> Practice | None:
     practice = practice_rows.by_id(work.session, message.object_id)
     if message.kind is MessageKind.PRACTICE_REJECTED and not practice.reason:
         return None
-    is_relevant = practice.status in _STILL_TRUE.get(message.kind, {practice.status})
+    is_relevant = practice.status in _RELEVANT_STATUSES.get(
+        message.kind, {practice.status}
+    )
     return practice if is_relevant else None
 
 
-for_message = message_loader(load_practice)
+load_message = message_loader(load_practice)
 
 
 def log_and_notify(
@@ -104,7 +106,7 @@ def log_and_notify(
     A practice is announced once, when it ``is_new``; later that message is updated.
     """
     work.audit(event.value.verb, "practice", practice.id)
-    is_own = work.actor_id == practice.author_id and event in _OWN
+    is_own = work.actor_id == practice.author_id and event in _OWN_EVENTS
     prefix = f"practice:{practice.id}:v{practice.version}"
     if event in _TO_AUTHOR and practice.number and not is_own:
         kind, author = _TO_AUTHOR[event], practice.author_user_id
@@ -120,7 +122,7 @@ def log_and_notify(
         work.post_announcement(
             MessageKind.PRACTICE_REFRESH, practice.id, key=f"{prefix}:refresh"
         )
-    for survey_id in survey_links.of_practice(work.session, practice.id):
+    for survey_id in survey_links.surveys_of(work.session, practice.id):
         work.post_announcement(
             MessageKind.CALL_REFRESH, survey_id, key=f"call:{survey_id}:{prefix}"
         )
@@ -141,7 +143,7 @@ def apply_transition(
 
 
 @command(Permission.READ_PRACTICES)
-def refresh(work: UserUnitOfWork, *, practice: Practice) -> None:
+def refresh_announcement(work: UserUnitOfWork, *, practice: Practice) -> None:
     """Update the channel's announcement again after a click on a stale button.
 
     Clicks within the same minute cause a single update.

@@ -10,7 +10,7 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoun
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.choices import Visibility
 from bot.domain.practices.content import PracticeContent
-from bot.domain.practices.duplicates import folded, gist_of, most_similar
+from bot.domain.practices.duplicates import fold_gist, gist_of, most_similar
 from bot.domain.practices.models import (
     BEING_REVISED,
     DECIDED,
@@ -32,7 +32,7 @@ from storage.group import sigs
 from storage.group import themes as theme_rows
 from storage.practices import duplicates as index
 from storage.practices import queries as practice_queries
-from storage.practices.queries import texts
+from storage.practices.queries import load_by_revision
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,7 +58,7 @@ class Comparison:
 EVERY_STATE = frozenset(product(PracticeStatus, Visibility))
 _SHARED = DECIDED | {PracticeStatus.IDEA}
 # Which of other people's practices a user can read; the first permission held applies.
-_READS = {
+_READABLE_BY_PERMISSION = {
     Permission.ACCEPT_PRACTICE: EVERY_STATE,
     Permission.REVIEW_PRACTICE: frozenset(product(_SHARED | BEING_REVISED, Visibility)),
     Permission.READ_PRACTICES: frozenset(product(_SHARED | IN_REVIEW, Visibility)),
@@ -66,10 +66,12 @@ _READS = {
 _PUBLIC = frozenset(product(DECIDED, [Visibility.PUBLIC]))
 
 
-def reach_of(clock: Clock, caller: Caller) -> ReadableStates:
+def readable_states(clock: Clock, caller: Caller) -> ReadableStates:
     """Return the caller's read access, which both searching and reading apply."""
     allowed = (
-        states for permission, states in _READS.items() if caller.may(clock, permission)
+        states
+        for permission, states in _READABLE_BY_PERMISSION.items()
+        if caller.may(clock, permission)
     )
     others = next(allowed, _PUBLIC)
     return ReadableStates(person_id=caller.person.id, own=EVERY_STATE, others=others)
@@ -77,10 +79,12 @@ def reach_of(clock: Clock, caller: Caller) -> ReadableStates:
 
 def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
     """Return whether the caller may read this practice in its current status."""
-    return practice.sig_id == caller.sig.id and practice in reach_of(clock, caller)
+    return practice.sig_id == caller.sig.id and practice in readable_states(
+        clock, caller
+    )
 
 
-def _anonymised(work: UserUnitOfWork, practice: Practice) -> Practice:
+def _anonymise(work: UserUnitOfWork, practice: Practice) -> Practice:
     """Hide the origin of an anonymous practice from guests."""
     is_own = practice.author_id == work.caller.person.id
     if is_own or not practice.is_anonymous or work.may(Permission.READ_PRACTICES):
@@ -99,13 +103,13 @@ def _readable(work: UserUnitOfWork, practice: Practice) -> Practice:
         NotAllowedError: The caller may not read it; guests see only their own and
             public practices.
     """
-    reach = reach_of(work.clock, work.caller)
-    if of_group(work.caller, practice) in reach:
-        return _anonymised(work, practice)
+    reach = readable_states(work.clock, work.caller)
+    if require_visible(work.caller, practice) in reach:
+        return _anonymise(work, practice)
     if (
         accepted := practice_rows.by_id(work.session, practice.id, printable=True)
     ) in reach:
-        return _anonymised(work, accepted)
+        return _anonymise(work, accepted)
     readers = "its author and the editors" if practice.number else "its author"
     raise NotAllowedError(f"Only {readers} can read {practice.ref} at the moment.")
 
@@ -126,36 +130,36 @@ def find(work: UserUnitOfWork, *, number: int) -> Practice:
 
 
 @query(None)
-def mine(work: UserUnitOfWork) -> tuple[Practice, ...]:
+def list_own(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return the caller's drafts and practices, drafts first, newest first."""
     person_id = work.caller.person.id
     drafts = practice_rows.drafts_of(work.session, work.sig.id, person_id)
-    numbered = practice_rows.numbered(work.session, work.sig.id)
+    numbered = practice_rows.list_numbered(work.session, work.sig.id)
     own = [practice for practice in numbered if practice.author_id == person_id]
     return (*drafts, *reversed(own))
 
 
 @query(None)
-def listed(work: UserUnitOfWork) -> tuple[Practice, ...]:
+def list_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return every practice that the caller may read, by number."""
     return all_readable(work)
 
 
 def all_readable(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return every practice that the caller may read, by number."""
-    reach = reach_of(work.clock, work.caller)
-    numbered = practice_rows.numbered(work.session, work.sig.id)
+    reach = readable_states(work.clock, work.caller)
+    numbered = practice_rows.list_numbered(work.session, work.sig.id)
     return tuple(
-        _anonymised(work, practice) for practice in numbered if practice in reach
+        _anonymise(work, practice) for practice in numbered if practice in reach
     )
 
 
-def locked(work: UserUnitOfWork, practice_id: int) -> Practice:
+def lock_practice(work: UserUnitOfWork, practice_id: int) -> Practice:
     """Return a practice of the caller's group, locked for this transaction."""
-    return of_group(work.caller, practice_rows.lock(work.session, practice_id))
+    return require_visible(work.caller, practice_rows.lock(work.session, practice_id))
 
 
-def editable(work: UserUnitOfWork, practice_id: int) -> Practice:
+def lock_editable(work: UserUnitOfWork, practice_id: int) -> Practice:
     """Return a practice that the caller may edit, locked for this transaction."""
     practice = practice_rows.lock(work.session, practice_id)
     require_editable(work.clock, work.caller, practice)
@@ -183,7 +187,7 @@ def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
     return work.may(Permission.ACCEPT_PRACTICE) and not is_own
 
 
-def possible(
+def allowed_events(
     clock: Clock, caller: Caller, practice: Practice
 ) -> frozenset[PracticeEvent]:
     """Return the events that the caller may trigger on this practice now."""
@@ -224,7 +228,7 @@ def require_event_permission(
         NotFoundError: It is another group's practice, or someone else's draft.
         NotAllowedError: The caller lacks permission, or their guest access has expired.
     """
-    of_group(caller, practice)
+    require_visible(caller, practice)
     require_access(clock, caller)
     transition = event.value
     is_author = practice.author_id == caller.person.id
@@ -239,7 +243,7 @@ def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
         NotFoundError: It is another group's practice, or someone else's draft.
         NotAllowedError: The caller lacks permission, or its status is final.
     """
-    of_group(caller, practice)
+    require_visible(caller, practice)
     is_author = practice.author_id == caller.person.id
     allowed = Permission.SUBMIT_PRACTICE if is_author else Permission.ACCEPT_PRACTICE
     if not caller.may(clock, allowed):
@@ -251,7 +255,7 @@ def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
         raise NotAllowedError(f"{status}, so it can no longer be changed.")
 
 
-def of_group(caller: Caller, practice: Practice) -> Practice:
+def require_visible(caller: Caller, practice: Practice) -> Practice:
     """Return a numbered practice of the caller's group, or the caller's own draft.
 
     Raises:
@@ -292,19 +296,19 @@ def compare(
         practice=practice,
         first=first,
         second=practice.revision,
-        before=practice_queries.text(work.session, practice, first),
+        before=practice_queries.revision_content(work.session, practice, first),
         after=practice.content,
         themes={theme.slug: theme.label for theme in themes},
     )
 
 
 @query(None)
-def version(
+def get_revision(
     work: UserUnitOfWork, *, practice_id: int, number: int
 ) -> tuple[Practice, PracticeContent]:
     """Return a practice and the full content of one of its revisions."""
     practice = _with_versions(work, practice_id)
-    return practice, practice_queries.text(work.session, practice, number)
+    return practice, practice_queries.revision_content(work.session, practice, number)
 
 
 def _with_versions(work: UserUnitOfWork, practice_id: int) -> Practice:
@@ -330,20 +334,20 @@ def possible_duplicates(
     Only practices that the caller may read are compared, since a match would reveal
     something about the others. ``exclude`` is the id of the practice being checked.
     """
-    session, reach = work.session, reach_of(work.clock, work.caller)
+    session, reach = work.session, readable_states(work.clock, work.caller)
     others = index.visible_versions(session, work.sig.id, reach=reach, exclude=exclude)
     gists = index.folded_gists(session, others)
-    matches = most_similar(folded(gist_of(content)), gists)
-    loaded = texts(session, [match.practice_id for match in matches])
+    matches = most_similar(fold_gist(gist_of(content)), gists)
+    loaded = load_by_revision(session, [match.practice_id for match in matches])
     return tuple(
         PossibleDuplicate(
-            _anonymised(work, loaded[match.practice_id, match.revision]), match.score
+            _anonymise(work, loaded[match.practice_id, match.revision]), match.score
         )
         for match in matches
     )
 
 
-def remember(db: Database) -> None:
+def warm_duplicate_cache(db: Database) -> None:
     """Warm the duplicate detection cache for all groups.
 
     This keeps the first submission after start-up fast.

@@ -32,8 +32,8 @@ from bot.domain.practices.reviews import (
     check_checklist,
     check_opinion,
     label_of,
-    outcome,
     require_independent,
+    review_outcome,
     tidy_opinion,
 )
 from bot.domain.practices.validation import require_valid
@@ -46,7 +46,11 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.practices import notifications
-from bot.services.practices.queries import locked, of_group, require_editable
+from bot.services.practices.queries import (
+    lock_practice,
+    require_editable,
+    require_visible,
+)
 from storage import practices as practice_rows
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
@@ -54,7 +58,7 @@ from storage.group import members as member_rows
 from storage.practices import reviews as review_rows
 
 # These messages concern one revision, and are obsolete once there is a newer one.
-_OF_ONE_TEXT = {MessageKind.REVIEW_MISSING, MessageKind.REVIEW_ADVICE}
+_REVISION_MESSAGES = {MessageKind.REVIEW_MISSING, MessageKind.REVIEW_ADVICE}
 
 
 class ReviewSubmission(StrEnum):
@@ -104,10 +108,10 @@ def queue(work: UserUnitOfWork) -> tuple[ReviewTask, ...]:
 
 
 @query(Permission.ACCEPT_PRACTICE)
-def of_practice(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
+def get_summary(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
     """Return the reviews of the latest revision, for a decision-maker."""
     practice = practice_rows.by_id(work.session, practice_id)
-    return _summary(work.session, of_group(work.caller, practice))
+    return _summary(work.session, require_visible(work.caller, practice))
 
 
 @query(None)
@@ -116,7 +120,7 @@ def has_reviewers(work: UserUnitOfWork) -> bool:
     return notifications.has_reviewers(work)
 
 
-def asked(db: Database, practice: Practice) -> int:
+def count_reviewers(db: Database, practice: Practice) -> int:
     """Return the number of reviewers of a practice's latest revision."""
     with db.read() as session:
         existing = review_rows.of_revision(session, practice.id, practice.revision)
@@ -135,9 +139,7 @@ def remarks(work: UserUnitOfWork, *, practice: Practice) -> dict[str, tuple[str,
 
 
 @message_loader
-def summary_for_message(
-    work: UnitOfWork, message: OutboxMessage
-) -> ReviewSummary | None:
+def load_summary(work: UnitOfWork, message: OutboxMessage) -> ReviewSummary | None:
     """Load the reviews for a message, or None if the message is obsolete."""
     practice = notifications.load_practice(work, message)
     if practice is None:
@@ -147,13 +149,15 @@ def summary_for_message(
         has_reviewers=notifications.has_reviewers(work),
     )
     is_old = f":r{practice.revision}:" not in message.key
-    if message.kind in _OF_ONE_TEXT and (is_old or practice.status not in IN_REVIEW):
+    if message.kind in _REVISION_MESSAGES and (
+        is_old or practice.status not in IN_REVIEW
+    ):
         return None
     return summary
 
 
 @message_loader
-def task_of(work: UnitOfWork, message: OutboxMessage) -> ReviewTask | None:
+def load_task(work: UnitOfWork, message: OutboxMessage) -> ReviewTask | None:
     """Load the review for a message, or None if the message is obsolete."""
     review = review_rows.get(work.session, work.sig.id, message.object_id)
     practice = practice_rows.by_id(work.session, review.practice_id)
@@ -180,24 +184,26 @@ OpinionChange = Callable[[Opinion], Opinion]
 
 
 @command(Permission.REVIEW_PRACTICE)
-def take_up(work: UserUnitOfWork, *, practice_id: int) -> ReviewTask:
+def start_review(work: UserUnitOfWork, *, practice_id: int) -> ReviewTask:
     """Start a review, requested or not; the first puts the practice under review."""
-    practice = locked(work, practice_id)
+    practice = lock_practice(work, practice_id)
     _require_independent(work, practice)
     if practice.status not in IN_REVIEW:
         status = f"{practice.ref} is {practice.status.word}"
         raise InvalidTransitionError(f"{status}, so there's nothing to review.")
-    review = _own(work, practice)
+    review = _get_or_add_review(work, practice)
     if review.state is ReviewState.GIVEN:
         message = f"You've already reviewed {practice.ref}. Thank you!"
         raise InvalidTransitionError(message)
-    return ReviewTask(practice=_begin(work, practice), review=review)
+    return ReviewTask(practice=_put_under_review(work, practice), review=review)
 
 
 @command(Permission.REVIEW_PRACTICE)
-def keep(work: UserUnitOfWork, *, review_id: int, change: OpinionChange) -> ReviewTask:
+def save_first_page(
+    work: UserUnitOfWork, *, review_id: int, change: OpinionChange
+) -> ReviewTask:
     """Save the first page of a review that continues on a second."""
-    practice, review = _locked(work, review_id)
+    practice, review = _lock(work, review_id)
     opinion = tidy_opinion(change(review.opinion))
     require_valid(check_checklist(opinion))
     if review.state is not ReviewState.GIVEN:
@@ -206,7 +212,7 @@ def keep(work: UserUnitOfWork, *, review_id: int, change: OpinionChange) -> Revi
 
 
 @command(Permission.REVIEW_PRACTICE)
-def give(
+def submit_review(
     work: UserUnitOfWork,
     *,
     review_id: int,
@@ -218,7 +224,7 @@ def give(
     If the practice has since been edited, decided or withdrawn, the review is saved but
     not submitted, and the result says why.
     """
-    practice, review = _locked(work, review_id)
+    practice, review = _lock(work, review_id)
     if review.state is ReviewState.GIVEN:
         return ReviewTask(practice=practice, review=review)
     opinion = tidy_opinion(change(review.opinion))
@@ -230,7 +236,10 @@ def give(
         else ReviewSubmission.OVER
     )
     if result is ReviewSubmission.GIVEN and review.revision != practice.revision:
-        result, review = ReviewSubmission.TEXT_CHANGED, _own(work, practice)
+        result, review = (
+            ReviewSubmission.TEXT_CHANGED,
+            _get_or_add_review(work, practice),
+        )
     if (
         review.state is ReviewState.GIVEN
     ):  # submitted from another device in the meantime
@@ -248,14 +257,14 @@ def give(
     )
 
 
-def _locked(work: UserUnitOfWork, review_id: int) -> tuple[Practice, Review]:
+def _lock(work: UserUnitOfWork, review_id: int) -> tuple[Practice, Review]:
     """Lock the practice, and return it with the caller's review reloaded."""
-    review = _mine(work, review_id)
+    review = _get_own_review(work, review_id)
     practice = practice_rows.lock(work.session, review.practice_id)
-    return practice, _mine(work, review_id)
+    return practice, _get_own_review(work, review_id)
 
 
-def _mine(work: UserUnitOfWork, review_id: int) -> Review:
+def _get_own_review(work: UserUnitOfWork, review_id: int) -> Review:
     review = review_rows.get(work.session, work.sig.id, review_id)
     if review.reviewer_id != work.caller.person.id:
         raise NotFoundError("There is no such review in this group.")
@@ -274,7 +283,7 @@ def _require_independent(work: UserUnitOfWork, practice: Practice) -> None:
     )
 
 
-def _own(work: UserUnitOfWork, practice: Practice) -> Review:
+def _get_or_add_review(work: UserUnitOfWork, practice: Practice) -> Review:
     """Return the caller's review of this revision, creating it if necessary."""
     caller = work.caller
     existing = review_rows.of_revision(work.session, practice.id, practice.revision)
@@ -298,7 +307,7 @@ def _own(work: UserUnitOfWork, practice: Practice) -> Review:
     return review_rows.add(work.session, new)
 
 
-def _begin(work: UserUnitOfWork, practice: Practice) -> Practice:
+def _put_under_review(work: UserUnitOfWork, practice: Practice) -> Practice:
     if practice.status is not PracticeStatus.SUBMITTED:
         return practice
     return notifications.apply_transition(
@@ -318,11 +327,11 @@ def _apply_outcome(
             key = f"review:{review.id}:v{review.version}:changes:author"
             work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
         return practice
-    practice = _begin(work, practice)
+    practice = _put_under_review(work, practice)
     reviews = review_rows.of_revision(work.session, practice.id, practice.revision)
-    result = outcome(reviews, needed=needed)
+    result = review_outcome(reviews, needed=needed)
     if result is ReviewOutcome.CHANGES:
-        return _ask_author(work, practice, reviews)
+        return _request_changes(work, practice, reviews)
     if result is ReviewOutcome.ACCEPT:
         accepted = practice.accept(work.now, label=label_of(reviews), is_ruling=False)
         practice = notifications.apply_transition(
@@ -340,7 +349,7 @@ def _apply_outcome(
     return practice
 
 
-def _ask_author(
+def _request_changes(
     work: UserUnitOfWork, practice: Practice, reviews: Iterable[Review]
 ) -> Practice:
     """Request changes; pending reviewers are asked again about the next revision."""

@@ -17,11 +17,11 @@ from bot.domain.practices import (
 from bot.domain.practices.drafts import nonce_of_text, with_defaults
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import PracticeEvent
-from bot.domain.practices.short_form import full_consent, with_stated_facts
+from bot.domain.practices.short_form import full_consent, with_extracted_facts
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.practices import drafts, notifications
 from bot.services.practices.imports import StoredDraft, store_draft
-from bot.services.practices.queries import editable, require_own
+from bot.services.practices.queries import lock_editable, require_own
 from storage import practices as practice_rows
 from storage.group import sigs as sig_rows
 from storage.practices import survey_links
@@ -68,13 +68,13 @@ def share(
 
     ``nonce`` makes this idempotent. ``survey_id`` is the survey that it answers.
     """
-    draft = drafts.own_or_new(work, nonce)
+    draft = drafts.get_or_build_draft(work, nonce)
     if draft.number is not None:
         return draft
     content = draft.content
     if not draft.id:  # a stored draft has already been through extraction or a form
-        content = with_stated_facts(content, extract_practice(idea.what))
-    draft = replace(draft, content=_checked(idea, content))
+        content = with_extracted_facts(content, extract_practice(idea.what))
+    draft = replace(draft, content=_validated_content(idea, content))
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     transition = draft.submit if idea.may_print else draft.share
     practice = practice_rows.submit(work.session, transition(number, work.now), nonce)
@@ -104,9 +104,9 @@ def complete(
 
     ``revision`` is the one that the form showed. Idempotent.
     """
-    practice = editable(work, practice_id)
+    practice = lock_editable(work, practice_id)
     require_own(work.caller, practice)
-    content = _checked(idea, practice.content)
+    content = _validated_content(idea, practice.content)
     is_idea = practice.status is PracticeStatus.IDEA
     if content != practice.content and (practice.revision != revision or not is_idea):
         raise StaleVersionError(
@@ -121,7 +121,9 @@ def complete(
     return drafts.submit_idea(work, _with_consent(work, practice), needed=needed)
 
 
-def _checked(idea: ShortFormAnswers, before: PracticeContent) -> PracticeContent:
+def _validated_content(
+    idea: ShortFormAnswers, before: PracticeContent
+) -> PracticeContent:
     content = validation.tidy(idea.apply_to(before))
     validation.require_valid(idea.check(content))
     return content

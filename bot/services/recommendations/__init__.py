@@ -88,13 +88,13 @@ def stale_result(
     )
 
 
-_PRACTICES = 30
+_MAX_EVIDENCE = 30
 _CLOSED = {
     RecommendationStatus.REJECTED,
     RecommendationStatus.MERGED,
     RecommendationStatus.SUPERSEDED,
 }
-_NOT_YOURS = "Only the author and the editors can edit this recommendation."
+_EDIT_DENIED = "Only the author and the editors can edit this recommendation."
 
 
 @query(Permission.READ_WHITEPAPER)
@@ -102,7 +102,7 @@ def list_recommendations(work: UserUnitOfWork) -> tuple[RecommendationView, ...]
     """Return the group's recommendations, open ones first."""
     views = [
         view_of(work, record)
-        for record in recommendation_rows.listed(work.session, work.sig.id)
+        for record in recommendation_rows.list_records(work.session, work.sig.id)
     ]
     return tuple(sorted(views, key=lambda view: not view.record.is_open))
 
@@ -138,11 +138,11 @@ def form_options(
     work: UserUnitOfWork, *, number: int | None = None
 ) -> tuple[RecommendationOptions, RecommendationRecord | None]:
     """Return the modal's options and, given a number, the recommendation to edit."""
-    record = None if number is None else _editable(work, number, amends=True)
+    record = None if number is None else _get_editable(work, number, amends=True)
     cited = record.recommendation.evidence if record else ()
     practices = {
         p.ref: p.content.title
-        for p in practice_rows.numbered(work.session, work.sig.id)
+        for p in practice_rows.list_numbered(work.session, work.sig.id)
         if p.status in DECIDED | IN_REVIEW or p.number in cited
     }
     return RecommendationOptions(
@@ -192,7 +192,7 @@ def edit(
     ``seen`` is then used to report the differences.
     """
     recommendation_rows.lock(work.session, work.sig.id, number)
-    record = _editable(work, number, amends=amends)
+    record = _get_editable(work, number, amends=amends)
     edited = _parse_form(work, values, record.recommendation)
     if edited == record.recommendation:
         return success(work, record)
@@ -208,13 +208,13 @@ def edit(
     return success(work, saved)
 
 
-def _editable(
+def _get_editable(
     work: UserUnitOfWork, number: int, *, amends: bool
 ) -> RecommendationRecord:
     record = recommendation_rows.find(work.session, work.sig.id, number)
     if not is_author_or_editor(work, record):
         raise NotAllowedError(
-            f"{_NOT_YOURS} You can view it with /whitepaper recommend {record.ref}"
+            f"{_EDIT_DENIED} You can view it with /whitepaper recommend {record.ref}"
         )
     if not (amends and may_amend(work, record)):
         rules.require_editable(record)
@@ -237,7 +237,7 @@ def _parse_form(
         statement=statement,
         rationale=form.text("rationale", limit) or "",
         addressees=form.choices("addressees", ADDRESSEES),
-        evidence=_evidence(work, form),
+        evidence=_parse_evidence(work, form),
         themes=form.choices("themes", themes),
         horizon=form.choice("horizon", HORIZONS),
     )
@@ -247,22 +247,22 @@ def _parse_form(
     return edited
 
 
-def _evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
+def _parse_evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
     """Parse the selected practices; modals of earlier releases send typed numbers."""
     selected = form.values.get("evidence") or ()
     text = selected if isinstance(selected, str) else " ".join(selected)
     references = [
         word for word in re.split(r"[\s,;&+]+", text) if word.lower() not in {"", "and"}
     ]
-    practices = practice_rows.numbered(work.session, work.sig.id)
+    practices = practice_rows.list_numbered(work.session, work.sig.id)
     existing = {p.number for p in practices}
     numbers: list[int] = []
-    for name in references[:_PRACTICES]:
+    for name in references[:_MAX_EVIDENCE]:
         is_name = name.isdecimal() or is_reference(name, RecordKind.PRACTICE)
         number = parse(name, RecordKind.PRACTICE) if is_name else 0
         if number not in existing:
             form.add_error("evidence", f"There's no practice {name[:20]}.")
         numbers.append(number)
-    if len(references) > _PRACTICES:
-        form.add_error("evidence", f"You can select up to {_PRACTICES} practices.")
+    if len(references) > _MAX_EVIDENCE:
+        form.add_error("evidence", f"You can select up to {_MAX_EVIDENCE} practices.")
     return tuple(dict.fromkeys(numbers))

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.form_input import FormReader, FormValues, tidy
+from bot.domain.common.form_input import FormReader, FormValues, clean_field
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Decision, DecisionStatus
@@ -81,7 +81,7 @@ def record_reply(
     """
     is_objection = reply.stance is Stance.OBJECT
     empty = _REASON_REQUIRED if is_objection else ""
-    reason = tidy("reason", reply.reason, REASON_LIMIT, empty=empty)
+    reason = clean_field("reason", reply.reason, REASON_LIMIT, empty=empty)
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(record, work.now)
     cluster = voting_cluster_of(work)
@@ -127,7 +127,7 @@ def close_overdue_rounds(db: Database, clock: Clock) -> int:
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView | None:
+def load_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView | None:
     """Load a message's recommendation; None if it asks about a closed round."""
     record = recommendation_rows.first(work.session, work.sig.id, id=message.object_id)
     if record is None or (message.kind in _QUESTIONS and not record.has_open_round):
@@ -231,7 +231,7 @@ def decide_as_chair(
         if ruling.status in OPEN
         else "Please give a reason. It will be shared with the group."
     )
-    reason = tidy("reason", ruling.reason, REASON_LIMIT, empty=empty)
+    reason = clean_field("reason", ruling.reason, REASON_LIMIT, empty=empty)
     if ruling.status in rules.NEEDS_OTHER and ruling.other is None:
         raise InvalidInputError(
             {"other": "Enter the recommendation's number, for example R-4."}

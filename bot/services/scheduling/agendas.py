@@ -7,7 +7,7 @@ from bot.domain.common.errors import NotAllowedError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
 from bot.domain.meetings import agendas as rules
@@ -62,17 +62,17 @@ def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
 
 
 @meeting_loader
-def for_message(work: UnitOfWork, meeting: Meeting, _: OutboxMessage) -> Agenda | None:
+def load_agenda(work: UnitOfWork, meeting: Meeting, _: OutboxMessage) -> Agenda | None:
     """Load a meeting's public agenda, or return None if it is cancelled or over."""
     return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
 
 
-def proposal_of(db: Database, message: OutboxMessage) -> Agenda | None:
+def load_proposals(db: Database, message: OutboxMessage) -> Agenda | None:
     """Load the agenda for a notification of proposed items.
 
     Returns None if no proposals are pending or the meeting is over.
     """
-    agenda = for_message(db, message)
+    agenda = load_agenda(db, message)
     return agenda if agenda and agenda.proposed else None
 
 
@@ -89,7 +89,7 @@ def presenters(work: UnitOfWork, parties: Directory) -> dict[str, Presenter]:
 def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
     parties = work.directory()
-    practices = practice_rows.numbered(session, sig_id)
+    practices = practice_rows.list_numbered(session, sig_id)
     actions = action_rows.all_actions(session, sig_id, parties=parties)
     business = OpenBusiness(
         meetings=meeting_rows.all_meetings(session, sig_id, parties=parties),
@@ -97,7 +97,9 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
         done=reported_actions(work, actions, meeting),
         networks=network_rows.networks(session, sig_id),
         practice=next(
-            iter(not_yet_presented(practices, summaries.presented(session, sig_id))),
+            iter(
+                not_yet_presented(practices, summaries.presented_ids(session, sig_id))
+            ),
             None,
         ),
         today=work.today,
@@ -123,7 +125,7 @@ _NO_SUGGESTION = (
     "present. Use /meeting agenda to see the latest version."
 )
 _EXPIRES_AFTER = timedelta(days=7)
-_NOT_HERE = (
+_NOT_IN_GROUP = (
     "This person isn't in the group yet. Select their cluster instead, or ask them to "
     "type /meeting in the group's channel first."
 )
@@ -135,7 +137,7 @@ _NOT_OFFERED = {
 
 
 @query(Permission.PROPOSE_AGENDA)
-def choices(
+def new_item_options(
     work: UserUnitOfWork, *, text: str, suggested: bool = False
 ) -> AgendaItemOptions:
     """Return the modal options for a new item on the named meeting's agenda.
@@ -144,7 +146,7 @@ def choices(
     """
     meeting = resolve_meeting(work, text)
     require_open(meeting, now=work.now)
-    options = _choices(work, meeting)
+    options = _item_options(work, meeting)
     if not suggested:
         return replace(options, person=work.caller.person.user_id)
     practice = agenda_for_caller(work, meeting).suggestion
@@ -165,7 +167,7 @@ def propose(
     lock_globally(work.session)
     meeting = get_by_number(work, number)
     require_open(meeting, now=work.now)
-    item = _read(work, FormReader(values), base=_blank(work, meeting))
+    item = _apply_form(work, FormReader(values), base=_new_item(work, meeting))
     if not work.claim_idempotency_key("agenda", nonce):
         return agenda_for_caller(work, meeting)
     rules.require_space(meeting)
@@ -182,7 +184,7 @@ def editable(work: UserUnitOfWork, *, item_id: int) -> AgendaItemOptions:
     meeting, item = _editable_item(work, item_id)
     by_key = presenters(work, work.directory())
     person = by_key[item.presenter].user_id if item.presenter else None
-    return replace(_choices(work, meeting), item=item, person=person)
+    return replace(_item_options(work, meeting), item=item, person=person)
 
 
 @command(Permission.PROPOSE_AGENDA)
@@ -193,7 +195,7 @@ def edit(
     lock_globally(work.session)
     form = FormReader(values)
     meeting, stored = _editable_item(work, item_id)
-    changed = _decided(work, form, _read(work, form, base=stored))
+    changed = _apply_state(work, form, _apply_form(work, form, base=stored))
     position = _new_position(form, meeting, stored)
     if changed == stored and position is None:
         return EditResult(stored=stored)  # unchanged, or a repeated submission
@@ -204,7 +206,7 @@ def edit(
     if position is not None:
         before = accepted_items(get_by_number(work, meeting.number))
         agenda_rows.reorder(
-            work.session, before, rules.placed(before, item_id, position)
+            work.session, before, rules.move_to(before, item_id, position)
         )
     if changed.state is AgendaState.DEFERRED:
         carry_over_deferred(work)
@@ -242,7 +244,7 @@ def move(
     is_stale = item.version != version
     if not is_stale:
         before = accepted_items(meeting)
-        agenda_rows.reorder(work.session, before, rules.moved(before, item_id, to))
+        agenda_rows.reorder(work.session, before, rules.move_item(before, item_id, to))
         work.audit("moved", "agenda_item", item.id)
     return replace(
         agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
@@ -267,7 +269,9 @@ def _set_state(
     )
 
 
-def _decided(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> AgendaItem:
+def _apply_state(
+    work: UserUnitOfWork, form: FormReader, item: AgendaItem
+) -> AgendaItem:
     """Apply the selected state. A proposer may only withdraw their own item."""
     value = form.raw("state")
     if value not in set(AgendaState):
@@ -309,7 +313,7 @@ def _editable_item(work: UserUnitOfWork, item_id: int) -> tuple[Meeting, AgendaI
     return meeting, item
 
 
-def _blank(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
+def _new_item(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
     """Return an empty item at the end of the agenda, presented by the caller."""
     person_id, leads = work.caller.person.id, work.may(Permission.ORDER_AGENDA)
     return AgendaItem(
@@ -341,26 +345,28 @@ def _notify_chairs(work: UserUnitOfWork, meeting: Meeting) -> None:
         )
 
 
-def _choices(work: UserUnitOfWork, meeting: Meeting) -> AgendaItemOptions:
+def _item_options(work: UserUnitOfWork, meeting: Meeting) -> AgendaItemOptions:
     """Return the caller's options for the agenda item modal."""
     is_full = work.may(Permission.READ_GROUP)
     clusters = work.active_clusters() if is_full else ()
     networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
     return AgendaItemOptions(
         meeting=meeting,
-        clusters={cluster.key: cluster.name for cluster in ordered(clusters)},
+        clusters={cluster.key: cluster.name for cluster in sort_clusters(clusters)},
         networks={network.slug: network.name for network in networks},
         is_full=is_full,
         may_order=work.may(Permission.ORDER_AGENDA),
     )
 
 
-def _read(work: UserUnitOfWork, form: FormReader, *, base: AgendaItem) -> AgendaItem:
+def _apply_form(
+    work: UserUnitOfWork, form: FormReader, *, base: AgendaItem
+) -> AgendaItem:
     """Apply the form to an agenda item, or raise ``InvalidInputError``.
 
     A caller who may not see clusters and networks cannot set or clear them.
     """
-    item = rules.read(form, base)
+    item = rules.parse_form(form, base)
     if item.practice is not None and item.practice != base.practice:
         _check_practice(work, form, item.practice)
     if work.may(Permission.READ_GROUP):
@@ -393,7 +399,7 @@ def _presenter(work: UserUnitOfWork, form: FormReader, item: AgendaItem) -> str 
         people = member_rows.in_group(work.session, work.sig.id, user_id=user_id)
         key = next((parties.people.get(person.id) for person in people), None)
         if key is None:
-            form.add_error("person", _NOT_HERE)
+            form.add_error("person", _NOT_IN_GROUP)
         return key
     if cluster := form.choice("cluster", parties.clusters.values()):
         return cluster

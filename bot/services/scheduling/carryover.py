@@ -92,7 +92,7 @@ def close(work: UnitOfWork, meeting: Meeting) -> None:
             )
 
 
-def reopened(work: UnitOfWork, meeting: Meeting) -> Meeting:
+def undo_close(work: UnitOfWork, meeting: Meeting) -> Meeting:
     """Undo ``close`` for a meeting that was only assumed to have been held.
 
     The caller stores the returned meeting.
@@ -140,7 +140,7 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
         for item in rules.in_state(meeting, *states):
             if to is not None and item.id not in taken:
                 ends[to.number] += 1
-                new = rules.carried_over(item, ends[to.number])
+                new = rules.carry_over(item, ends[to.number])
                 added.append(
                     agenda_rows.add(session, sig_id, to, item=new, parties=parties)
                 )

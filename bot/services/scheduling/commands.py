@@ -61,7 +61,7 @@ def reschedule(
         return MeetingChange(meeting=stored, is_stale=True)
     kind = MessageKind.MEETING_CHANGED
     if is_rescheduled(new, stored):
-        kind, reopened = MessageKind.MEETING_MOVED, carryover.reopened(work, stored)
+        kind, reopened = MessageKind.MEETING_MOVED, carryover.undo_close(work, stored)
         new = replace(
             new,
             status=reopened.status,
@@ -96,7 +96,7 @@ def cancel(
     _require_upcoming(stored)
     if stored.version != version:
         return MeetingChange(meeting=stored, is_stale=True)
-    stored = carryover.reopened(work, stored)
+    stored = carryover.undo_close(work, stored)
     return MeetingChange(
         meeting=cancel_meeting(work, stored, reason=reason), is_new=True
     )
@@ -114,7 +114,7 @@ def mark_not_held(work: UserUnitOfWork, *, number: int) -> Meeting:
             f"{stored.ref} has been rescheduled to {stored.starts_local:%-d %B %Y}. "
             f"To cancel it, use /meeting cancel {stored.ref}."
         )
-    stored = carryover.reopened(work, stored)
+    stored = carryover.undo_close(work, stored)
     return cancel_meeting(work, stored, reason=NOT_HELD, announce=False)
 
 

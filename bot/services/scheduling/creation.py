@@ -158,11 +158,11 @@ def _sync_time_zones(work: UnitOfWork) -> None:
 
 def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
     """Create one series' missing meetings, under a lock."""
-    if not _missing(work, series):
+    if not _missing_occurrences(work, series):
         return ()  # the usual case, which needs no lock
     locked = series_rows.lock(work.session, work.sig.id, series.id)
     created = []
-    for occurrence in _missing(work, locked):
+    for occurrence in _missing_occurrences(work, locked):
         added = commands.create(
             work, new_meeting(**occurrence_fields(locked, occurrence))
         )
@@ -172,9 +172,9 @@ def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
     return tuple(created)
 
 
-def _missing(work: UnitOfWork, series: Series) -> list[Occurrence]:
+def _missing_occurrences(work: UnitOfWork, series: Series) -> list[Occurrence]:
     """Return the occurrences that need a meeting. Cancelled ones do not count."""
-    existing = series_rows.days(work.session, work.sig.id, series.id)
+    existing = series_rows.statuses_by_day(work.session, work.sig.id, series.id)
     missing, ready = [], 0
     for occurrence in recurrence.meetings(series, after=work.now):
         if occurrence.occurs_on not in existing:

@@ -91,14 +91,14 @@ def end(
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
     cancelled = tuple(
         commands.cancel_meeting(
-            work, carryover.reopened(work, m), reason=reason, announce=False
+            work, carryover.undo_close(work, m), reason=reason, announce=False
         )
         for m in meeting_notifications.meetings_of(work, old)
         if (m.is_upcoming or m.is_assumed_held) and _occurrence_date(m) >= first
     )
     notice = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
     for target in cancelled:
-        meeting_notifications.with_series(work, target, announcement=notice)
+        meeting_notifications.announce_with_series(work, target, announcement=notice)
     work.audit("ended", "meeting_series", old.id)
     return MeetingChange(meeting=meeting, is_new=True, cancelled=cancelled)
 
@@ -153,15 +153,19 @@ def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
             meeting, **occurrence_fields(new, slot), note=note, sequence=sequence
         )
         saved = meeting_rows.change(session, sig_id, moved)
-        meeting_notifications.with_series(work, saved, announcement=notice)
+        meeting_notifications.announce_with_series(work, saved, announcement=notice)
         meeting_reminders.replan(work, [saved.number])
     for meeting, slot in plan.pairs:
-        if slot and meeting in plan.unchanged:  # unchanged, but it uses up its occurrence
+        if (
+            slot and meeting in plan.unchanged
+        ):  # unchanged, but it uses up its occurrence
             kept = replace(meeting, series_id=new.id, occurs_on=slot.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
-        dropped = commands.cancel_meeting(work, meeting, reason=_SURPLUS, announce=False)
-        meeting_notifications.with_series(work, dropped, announcement=notice)
+        dropped = commands.cancel_meeting(
+            work, meeting, reason=_SURPLUS, announce=False
+        )
+        meeting_notifications.announce_with_series(work, dropped, announcement=notice)
 
 
 def _occurrence_date(meeting: Meeting) -> date:

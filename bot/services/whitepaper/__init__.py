@@ -7,7 +7,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Document, Edition, Picture, Snapshot, assemble
 from bot.domain.whitepaper.changes import EditionDiff, compare_editions
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.whitepaper.common import ensure_paper
@@ -69,7 +69,9 @@ def save_edition(
         if existing.version == edition.version and existing.sha256 == edition.sha256:
             return existing
     # Create sections for the theme introductions, so that they can be edited.
-    regions = (part for part in split(edition.markdown) if isinstance(part, Region))
+    regions = (
+        part for part in split_regions(edition.markdown) if isinstance(part, Region)
+    )
     openings = [region.key for region in regions if region.key.startswith(THEME_PREFIX)]
     ensure_paper(work.session, work.sig, openings)
     stored = editions.add(work.session, work.sig.id, edition, pictures=pictures)
@@ -78,7 +80,7 @@ def save_edition(
 
 
 _TWO = 2
-_HOW = "Enter two edition numbers, for example: /whitepaper diff 0.3 0.4"
+_DIFF_USAGE = "Enter two edition numbers, for example: /whitepaper diff 0.3 0.4"
 
 
 @query(Permission.READ_WHITEPAPER)
@@ -88,7 +90,9 @@ def list_editions(work: UserUnitOfWork) -> tuple[Edition, ...]:
 
 
 @query(Permission.READ_WHITEPAPER)
-def edition(work: UserUnitOfWork, *, version: str) -> tuple[Edition, Sequence[Picture]]:
+def get_edition(
+    work: UserUnitOfWork, *, version: str
+) -> tuple[Edition, Sequence[Picture]]:
     """Return a stored edition and its images; "" means the latest."""
     stored = editions.find(work.session, work.sig.id, version)
     return stored, editions.pictures(work.session, stored.id)
@@ -103,7 +107,7 @@ def compare(work: UserUnitOfWork, *, text: str) -> tuple[EditionDiff, Edition]:
     """
     names = text.replace("..", " ").split()
     if len(names) > _TWO or len(set(names)) < len(names):
-        raise InvalidInputError({"edition": _HOW})
+        raise InvalidInputError({"edition": _DIFF_USAGE})
     chosen = [editions.find(work.session, work.sig.id, name) for name in names or [""]]
     if len(chosen) < _TWO:
         all_editions = editions.all_editions(work.session, work.sig.id)

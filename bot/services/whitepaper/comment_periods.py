@@ -24,7 +24,7 @@ from bot.services.group.unit_of_work import (
     command,
     message_loader,
 )
-from bot.services.whitepaper.common import list_sections, reads_outline
+from bot.services.whitepaper.common import list_sections, outline_query
 from storage import practices
 from storage.common import outbox
 from storage.group import members
@@ -34,7 +34,7 @@ from storage.whitepaper import sections as section_rows
 _NOTIFICATION_TTL = timedelta(days=14)
 
 
-@reads_outline(Permission.OUTLINE_WHITEPAPER)
+@outline_query(Permission.OUTLINE_WHITEPAPER)
 def commentable_sections(work: UserUnitOfWork) -> tuple[StoredSection, ...]:
     """Return the sections that a comment period can cover."""
     return list_sections(work)
@@ -50,10 +50,10 @@ def open_period(
     """
     sections = list_sections(work)
     keys = {stored.section.key for stored in sections}
-    period = _read(work, FormReader(values), keys, nonce=nonce)
+    period = _read_period(work, FormReader(values), keys, nonce=nonce)
     covered = [stored.id for stored in sections if period.covers(stored.section.key)]
     comment_rows.reopen_late(work.session, work.sig.id, covered)
-    added = comment_rows.add_window(work.session, work.sig.id, period, by=work.actor_id)
+    added = comment_rows.add_period(work.session, work.sig.id, period, by=work.actor_id)
     _announce(work, MessageKind.COMMENTS_OPENED, added, due=work.now)
     reminder = added.closes_at - REMINDER
     if reminder > work.now + REMINDER / 2:
@@ -62,7 +62,7 @@ def open_period(
     return added
 
 
-def _read(
+def _read_period(
     work: UserUnitOfWork, form: FormReader, keys: set[str], *, nonce: str
 ) -> CommentPeriod:
     until = form.day("until")
@@ -85,35 +85,35 @@ def _read(
     )
 
 
-def _key(kind: MessageKind, period: CommentPeriod) -> str:
+def _message_key(kind: MessageKind, period: CommentPeriod) -> str:
     return f"{kind.value}:{period.id}"
 
 
 def _announce(
     work: UserUnitOfWork, kind: MessageKind, period: CommentPeriod, *, due: datetime
 ) -> None:
-    key = _key(kind, period)
+    key = _message_key(kind, period)
     work.notify_channel(kind, period.id, key=key, due=due, until=period.closes_at)
 
 
 @command(Permission.OUTLINE_WHITEPAPER)
 def end_period(work: UserUnitOfWork, *, period_id: int) -> CommentPeriod:
     """End a comment period now; later comments are deferred to the next edition."""
-    period = comment_rows.window(work.session, work.sig.id, period_id)
+    period = comment_rows.get_period(work.session, work.sig.id, period_id)
     if period.is_open(work.now):
-        comment_rows.close_window(work.session, period, at=work.now)
-        reminder = _key(MessageKind.COMMENTS_REMINDER, period)
+        comment_rows.close_period(work.session, period, at=work.now)
+        reminder = _message_key(MessageKind.COMMENTS_REMINDER, period)
         outbox.cancel(work.session, reminder, reason="ended early")
         work.audit("ended", "comments", period.id)
-    return comment_rows.window(work.session, work.sig.id, period_id)
+    return comment_rows.get_period(work.session, work.sig.id, period_id)
 
 
 @message_loader
-def opened_for_message(
+def load_period_notice(
     work: UnitOfWork, message: OutboxMessage
 ) -> CommentPeriodNotice | None:
     """Load the comment period that a message is about; None once it has ended."""
-    period = comment_rows.window(work.session, work.sig.id, message.object_id)
+    period = comment_rows.get_period(work.session, work.sig.id, message.object_id)
     if not period.is_open(work.now):
         return None
     sections = (
@@ -122,7 +122,9 @@ def opened_for_message(
         if stored.section.key in period.sections
     )
     titles = tuple(section.title for section in sections)
-    count = len(comment_rows.listed(work.session, work.sig.id, window_id=period.id))
+    count = len(
+        comment_rows.list_comments(work.session, work.sig.id, window_id=period.id)
+    )
     return CommentPeriodNotice(
         period=period, titles=titles, zone=work.sig.zone, comments=count
     )
@@ -144,7 +146,7 @@ def notify_reply(work: UserUnitOfWork, comment: Comment) -> None:
 
 
 @message_loader
-def answer_for_message(
+def load_reply_notice(
     work: UnitOfWork, message: OutboxMessage
 ) -> CommentReplyNotice | None:
     """Load the comment for a reply notification; None if it is open again."""
@@ -173,7 +175,7 @@ def forward_to_author(work: UnitOfWork, comment: Comment, *, anchor: str) -> Non
 
 
 @message_loader
-def for_message(
+def load_proposal(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[Practice, Comment] | None:
     """Load a practice and the change suggested for it."""

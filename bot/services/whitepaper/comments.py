@@ -27,20 +27,20 @@ from bot.services.whitepaper.common import (
     find,
     list_sections,
     member_labels,
-    reads_outline,
+    outline_query,
 )
 from storage.group import clusters as cluster_rows
 from storage.whitepaper import comments as comment_rows
 
 
-@reads_outline(Permission.READ_WHITEPAPER)
+@outline_query(Permission.READ_WHITEPAPER)
 def overview(work: UserUnitOfWork) -> CommentsOverview:
     """Return the comment counts by section, and the open comment periods."""
     counts = []
     for stored in list_sections(work):
         states = [view.comment.state for view in visible_comments(work, stored)]
         counts.append((stored, len(states), states.count(CommentState.OPEN)))
-    periods = comment_rows.windows(work.session, work.sig.id)
+    periods = comment_rows.list_periods(work.session, work.sig.id)
     return CommentsOverview(
         sections=tuple(counts),
         periods=tuple(period for period in periods if period.is_open(work.now)),
@@ -49,23 +49,23 @@ def overview(work: UserUnitOfWork) -> CommentsOverview:
     )
 
 
-@reads_outline(Permission.READ_WHITEPAPER)
+@outline_query(Permission.READ_WHITEPAPER)
 def section_comments(work: UserUnitOfWork, *, name: str | int) -> SectionComments:
     """Return the comments on a section that the caller may see.
 
     Its writers see all. Others see their own, their cluster's and all cluster
     positions.
     """
-    return _board(work, name)
+    return _section_comments(work, name)
 
 
-@reads_outline(Permission.COMMENT_WHITEPAPER)
+@outline_query(Permission.COMMENT_WHITEPAPER)
 def comment_form_data(work: UserUnitOfWork, *, name: str | int) -> SectionComments:
     """Return the data for the comment modal."""
-    return _board(work, name)
+    return _section_comments(work, name)
 
 
-def _board(work: UserUnitOfWork, name: str | int) -> SectionComments:
+def _section_comments(work: UserUnitOfWork, name: str | int) -> SectionComments:
     stored = find(work, name)
     period, is_late = current_period(work, stored)
     return SectionComments(
@@ -89,7 +89,7 @@ def current_period(
     work: UserUnitOfWork, section: StoredSection
 ) -> tuple[CommentPeriod | None, bool]:
     """Return the period that a new comment belongs to, and whether it has ended."""
-    periods = comment_rows.windows(work.session, work.sig.id)
+    periods = comment_rows.list_periods(work.session, work.sig.id)
     return rules.period_for(periods, section.section.key, work.now)
 
 
@@ -97,7 +97,9 @@ def visible_comments(
     work: UserUnitOfWork, section: StoredSection
 ) -> tuple[CommentView, ...]:
     """Return the comments on a section that the caller may see."""
-    comments = comment_rows.listed(work.session, work.sig.id, section_id=section.id)
+    comments = comment_rows.list_comments(
+        work.session, work.sig.id, section_id=section.id
+    )
     actor = work.caller.actor
     sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, section)
     return tuple(
@@ -146,8 +148,8 @@ _NO_CLUSTER = (
     "can still comment with /whitepaper comment."
 )
 # Stored positions start at version 2, because a modal for a new one has version 1.
-_FIRST = 2
-_MISSING = "Please enter a comment or suggest new wording."
+_FIRST_VERSION = 2
+_EMPTY_COMMENT = "Please enter a comment or suggest new wording."
 
 
 @command(Permission.COMMENT_WHITEPAPER)
@@ -155,12 +157,16 @@ def add_comment(
     work: UserUnitOfWork, *, section_id: int, nonce: str, values: FormValues
 ) -> Comment:
     """Add a comment, deferred to the next edition if late; idempotent by nonce."""
-    content = _read(FormReader(values))
+    content = _read_comment(FormReader(values))
     return store_comment(work, find(work, section_id), content=content, nonce=nonce)
 
 
 def store_comment(
-    work: UserUnitOfWork, section: StoredSection, *, content: tuple[str, str], nonce: str
+    work: UserUnitOfWork,
+    section: StoredSection,
+    *,
+    content: tuple[str, str],
+    nonce: str,
 ) -> Comment:
     """Store a comment; ``content`` is its text and suggested wording."""
     period, is_late = current_period(work, section)
@@ -179,25 +185,25 @@ def store_comment(
     return added
 
 
-def _cluster_of(work: UserUnitOfWork) -> int:
+def _require_cluster(work: UserUnitOfWork) -> int:
     if work.caller.actor.cluster_id is None:
         raise InvalidInputError({"text": _NO_CLUSTER})
     return work.caller.actor.cluster_id
 
 
-def _read(form: FormReader) -> tuple[str, str]:
+def _read_comment(form: FormReader) -> tuple[str, str]:
     text = form.text("text", COMMENT_LIMIT) or ""
     proposal = form.text("proposal", COMMENT_LIMIT) or ""
     if not text and not proposal:
-        form.add_error("text", _MISSING)
+        form.add_error("text", _EMPTY_COMMENT)
     form.raise_errors()
     return text, proposal
 
 
-@reads_outline(Permission.COMMENT_WHITEPAPER)
+@outline_query(Permission.COMMENT_WHITEPAPER)
 def position(work: UserUnitOfWork, *, name: str | int) -> PositionView:
     """Return the current position of the caller's cluster, for the modal."""
-    cluster_id = _cluster_of(work)
+    cluster_id = _require_cluster(work)
     return _position(work, find(work, name), cluster_id)[0]
 
 
@@ -239,8 +245,8 @@ def save_position(
     If a colleague has saved since, nothing is overwritten and the result has both
     versions.
     """
-    cluster_id, form = _cluster_of(work), FormReader(values)
-    text, proposal = _read(form)
+    cluster_id, form = _require_cluster(work), FormReader(values)
+    text, proposal = _read_comment(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
     current, nonce = _position(work, find(work, section_id), cluster_id)
     allowed = {str(view.comment.id) for view in current.colleagues}
@@ -252,20 +258,22 @@ def save_position(
     )
     if edited == current.comment:
         return current
-    edited = replace(edited.with_initial_state(is_late=current.is_late), person_id=work.actor_id)
+    edited = replace(
+        edited.with_initial_state(is_late=current.is_late), person_id=work.actor_id
+    )
     if current.comment.version != version:
         return replace(current, unsaved=edited)
     if edited.id:
         saved = comment_rows.save(work.session, edited)
     else:
-        new = replace(edited, version=_FIRST)
+        new = replace(edited, version=_FIRST_VERSION)
         saved = comment_rows.add(work.session, work.sig.id, new, nonce=nonce)
     work.audit("stated", "comment", saved.id)
     return replace(current, comment=saved)
 
 
 @command(Permission.ANSWER_COMMENTS)
-def answer(
+def save_reply(
     work: UserUnitOfWork, *, comment_id: int, version: int, values: FormValues
 ) -> Comment:
     """Reply to a comment, and notify its author privately."""

@@ -59,7 +59,7 @@ def switch_template(
     session: Session, sig: Sig, paper_id: int, template: OutlineTemplate
 ) -> None:
     """Switch to a template; no text is lost, and dropped sections can be restored."""
-    by_id = {stored.id: stored for stored in _all(session, sig)}
+    by_id = {stored.id: stored for stored in _all_sections(session, sig)}
     sections, dropped = outline.apply_template(
         template, [stored.section for stored in by_id.values()]
     )
@@ -77,7 +77,7 @@ def switch_template(
         section_rows.remove(session, by_id[section.id])
 
 
-def _all(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
+def _all_sections(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
     return section_rows.list_sections(session, sig.id) + section_rows.list_sections(
         session, sig.id, is_removed=True
     )
@@ -86,7 +86,7 @@ def _all(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
 def _add_missing_sections(
     session: Session, sig: Sig, paper_id: int, keys: Collection[str]
 ) -> None:
-    by_key = {stored.section.key: stored for stored in _all(session, sig)}
+    by_key = {stored.section.key: stored for stored in _all_sections(session, sig)}
     present = [
         stored.section for stored in by_key.values() if not stored.section.is_removed
     ]
@@ -121,7 +121,7 @@ def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) 
     )
 
 
-def reads_outline(
+def outline_query(
     permission: Permission,
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
     """Like ``query``, but first creates the default outline if there is none."""
@@ -171,7 +171,7 @@ def list_sections(
     return section_rows.list_sections(work.session, work.sig.id, is_removed=is_removed)
 
 
-def write(
+def write_revision(
     work: UnitOfWork, section: StoredSection, body: str, base: int, reason: str
 ) -> int:
     """Save a text based on revision ``base``, and return the new revision number."""

@@ -5,14 +5,14 @@ from dataclasses import replace
 
 from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.permissions import Permission
-from bot.domain.group.members import account_in
+from bot.domain.group.members import mentioned_user
 from bot.domain.practices import Attribution
 from bot.domain.whitepaper.credit import ContributorRoles, sort_roles
 from bot.domain.whitepaper.selection import attribution, printable
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.queries import first_or_raise
 from storage.group import members as member_rows
-from storage.practices.summaries import outlines
+from storage.practices.summaries import list_summaries
 from storage.whitepaper import credit as credit_rows
 
 _UNKNOWN_PERSON = (
@@ -25,7 +25,7 @@ def roles_form_data(work: UserUnitOfWork, *, text: str = "") -> ContributorRoles
     """Return a person's roles for the modal, by default the caller's own."""
     if not text.strip():
         return _authorised_roles(work, work.caller.person.id)
-    account = account_in(text.strip()) or ""
+    account = mentioned_user(text.strip()) or ""
     members = member_rows.in_group(work.session, work.sig.id, user_id=account)
     return _authorised_roles(work, first_or_raise(members, _UNKNOWN_PERSON).id)
 
@@ -72,7 +72,7 @@ def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
         [person for person in contributors if person.person_id == person_id],
         _UNKNOWN_PERSON,
     )
-    practices = (entry.practice for entry in outlines(work.session, work.sig.id))
+    practices = (entry.practice for entry in list_summaries(work.session, work.sig.id))
     attributed = {
         practice.number or 0
         for practice in printable(practices, work.sig.licence)

@@ -19,8 +19,8 @@ from storage.common.database import Database
 from storage.group import themes
 from storage.whitepaper import editions, sections
 
-_RECENT = 30
-_UNKNOWN = (
+_MAX_RECENT_DRAFTS = 30
+_UNKNOWN_BASE = (
     "It's a draft from another group, or from an edition that I don't have. Get the "
     "latest one with /whitepaper export md and copy your changes into it."
 )
@@ -39,9 +39,9 @@ def find_base(
         return base
     # Without its snapshot id, the edits in a whole draft cannot be determined.
     is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
-    if not is_whole and (exported := _sections(session, sig_id, incoming)):
+    if not is_whole and (exported := _exported_sections(session, sig_id, incoming)):
         return _edition("\n".join(map(with_section_markers, exported))), True
-    raise import_error(_UNKNOWN)
+    raise import_error(_UNKNOWN_BASE)
 
 
 def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
@@ -53,7 +53,7 @@ def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
     with db.read() as session:
         if base := _stored_base(session, sig_id, snapshot):
             return base[0].markdown
-    raise import_error(_UNKNOWN)
+    raise import_error(_UNKNOWN_BASE)
 
 
 def writable_sections(session: Session, sig_id: int) -> list[Section]:
@@ -61,7 +61,7 @@ def writable_sections(session: Session, sig_id: int) -> list[Section]:
 
     These are the outline's, plus those that ``ensure_paper`` adds when they get text.
     """
-    all_sections = _all(session, sig_id).values()
+    all_sections = _sections_by_key(session, sig_id).values()
     return [
         replace(section, is_removed=False)
         for section in all_sections
@@ -69,7 +69,7 @@ def writable_sections(session: Session, sig_id: int) -> list[Section]:
     ]
 
 
-def _all(session: Session, sig_id: int) -> dict[str, Section]:
+def _sections_by_key(session: Session, sig_id: int) -> dict[str, Section]:
     """Return all sections by key, including theme introductions without a row."""
     by_hand = SectionMode.HANDWRITTEN
     openings = (
@@ -89,11 +89,19 @@ def recent_drafts(db: Database, sig_id: int) -> list[str]:
         stored = [
             edition.markdown for edition in editions.all_editions(session, sig_id)
         ]
-        return stored[-_RECENT:] + editions.bases(session, sig_id)[-_RECENT:]
+        return (
+            stored[-_MAX_RECENT_DRAFTS:]
+            + editions.bases(session, sig_id)[-_MAX_RECENT_DRAFTS:]
+        )
 
 
 def save_base(
-    db: Database, sig_id: int, markdown: str, *, draft: EditedDraft, is_exact: bool = True
+    db: Database,
+    sig_id: int,
+    markdown: str,
+    *,
+    draft: EditedDraft,
+    is_exact: bool = True,
 ) -> None:
     """Store a file's base that is not one of the group's editions.
 
@@ -117,7 +125,7 @@ def rebuild_data(
     with db.read() as session:
         if not snapshot or _stored_base(session, sig_id, snapshot, version):
             return None
-        if (exported := _sections(session, sig_id, incoming)) is None:
+        if (exported := _exported_sections(session, sig_id, incoming)) is None:
             return None
         today = papers.snapshot(session, sig_id)
     by_key = {section.key: section for section in exported}
@@ -147,11 +155,11 @@ def _edition(markdown: str, version: str = "") -> Edition:
     )
 
 
-def _sections(
+def _exported_sections(
     session: Session, sig_id: int, incoming: EditedDraft
 ) -> list[Section] | None:
     """Return the file's sections with their text at export time, if they are ours."""
-    by_key = _all(session, sig_id)
+    by_key = _sections_by_key(session, sig_id)
     result = []
     for body in incoming.bodies:
         if (part := by_key.get(body.key)) is None:

@@ -20,12 +20,12 @@ from bot.domain.whitepaper.conflicts import (
     ImportState,
     PaperImport,
     comment_for_edit,
-    nonce,
+    comment_nonce,
     plan_hash,
     split_notes,
 )
 from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
-from bot.domain.whitepaper.markers import decode_draft, read
+from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.models import THEME_PREFIX, TITLE_PAGE
 from bot.domain.whitepaper.outline import has_default_title, initial_paper
 from bot.domain.whitepaper.reimport import (
@@ -39,7 +39,12 @@ from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.whitepaper import comment_periods, import_bases
 from bot.services.whitepaper.comments import store_comment
-from bot.services.whitepaper.common import ensure_paper, list_sections, set_title, write
+from bot.services.whitepaper.common import (
+    ensure_paper,
+    list_sections,
+    set_title,
+    write_revision,
+)
 from storage import whitepaper as papers
 from storage.common.database import Database
 from storage.group import sigs
@@ -182,7 +187,7 @@ def plan_file(
         has_title = not has_default_title(paper, sig.name)
         import_plan = plan_chapters(manuscript, paper, notes, has_title=has_title)
         return replace(import_plan, losses=(*losses, *import_plan.losses))
-    incoming = read(data)
+    incoming = parse_draft(data)
     edition, is_exact = import_bases.find_base(session, sig_id, incoming)
     import_plan = plan_import(
         incoming,
@@ -244,7 +249,7 @@ def _store(
     )
     reason = f"{source} {paper_import.name}"[:REASON_LIMIT]
     for edit in import_plan.clean_edits:
-        write(work, by_key[edit.key], edit.result, edit.revision, reason)
+        write_revision(work, by_key[edit.key], edit.result, edit.revision, reason)
     open_conflicts = (
         edition_rows.conflicts(work.session, work.sig.id)
         if import_plan.conflicts
@@ -263,7 +268,7 @@ def _store(
     if import_plan.unplaced:
         unplaced = by_key.get(UNPLACED) or _unplaced_section(work, paper_id)
         text = "\n\n".join(filter(None, [unplaced.body, import_plan.unplaced]))
-        write(work, unplaced, text, unplaced.section.revision, reason)
+        write_revision(work, unplaced, text, unplaced.section.revision, reason)
     edition_rows.update_import(work.session, paper_import, state=ImportState.TAKEN)
     work.audit("imported", "paper_import", paper_import.id)
 
@@ -352,7 +357,9 @@ def resolve_conflict(
     body, state = resolution.text_of(view), ConflictState.KEPT
     if view.stored is not None and body != view.current:
         state = ConflictState.TAKEN
-        write(work, view.stored, body, view.revision, "Import conflict resolved")
+        write_revision(
+            work, view.stored, body, view.revision, "Import conflict resolved"
+        )
     edition_rows.resolve_conflict(
         work.session, view.conflict, state=state, person_id=work.caller.person.id
     )
@@ -369,7 +376,7 @@ class ImportedComments:
 
 
 @command(Permission.IMPORT_WHITEPAPER)
-def keep_as_comments(
+def save_as_comments(
     work: UserUnitOfWork, *, import_id: int, limit: int = MAX_IMPORTED_COMMENTS
 ) -> ImportedComments:
     """Save the edits that an import does not apply as comments; idempotent."""
@@ -383,7 +390,10 @@ def keep_as_comments(
         target = by_key.get(edit.section) or by_key.get(parent) or present[0]
         content = comment_for_edit(edit, file_name=stored.name)
         comment = store_comment(
-            work, target, content=content, nonce=nonce(edit, version=import_plan.version)
+            work,
+            target,
+            content=content,
+            nonce=comment_nonce(edit, version=import_plan.version),
         )
         comment_periods.forward_to_author(work, comment, anchor=edit.anchor)
         titles.append(target.section.title)

@@ -34,8 +34,8 @@ from bot.services.whitepaper.common import (
     is_writer,
     list_sections,
     member_labels,
+    outline_query,
     owner_label,
-    reads_outline,
     require_writer,
     set_title,
     switch_template,
@@ -44,7 +44,7 @@ from storage.group import members as member_rows
 from storage.whitepaper import sections as section_rows
 
 
-@reads_outline(Permission.READ_WHITEPAPER)
+@outline_query(Permission.READ_WHITEPAPER)
 def outline(work: UserUnitOfWork) -> OutlineView:
     """Return the outline, creating the default one if there is none."""
     return _outline(work)
@@ -96,7 +96,9 @@ def move(
     stored = _lock_and_find(work, section_id)
     order = [other.id for other in list_sections(work)]
     if stored.id in order and order.index(stored.id) + 1 == position:
-        section_rows.reorder(work.session, outlines.moved(order, stored.id, step))
+        section_rows.reorder(
+            work.session, outlines.move_section(order, stored.id, step)
+        )
         work.audit("moved", "section", stored.id)
     return _outline(work)
 

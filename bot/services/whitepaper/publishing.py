@@ -34,7 +34,7 @@ from bot.services.whitepaper.common import (
     ensure_paper,
     is_writer,
     list_sections,
-    reads_outline,
+    outline_query,
 )
 from storage import practices as practice_rows
 from storage import whitepaper as whitepaper_rows
@@ -57,7 +57,7 @@ class PublishRequest:
     pictures: tuple[Picture, ...] = ()
 
 
-@reads_outline(Permission.READ_WHITEPAPER)
+@outline_query(Permission.READ_WHITEPAPER)
 def status(work: UserUnitOfWork) -> Readiness:
     """Return the paper's status."""
     return _readiness(work, whitepaper_rows.snapshot(work.session, work.sig.id))
@@ -86,7 +86,7 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     for existing in editions.all_editions(session, sig.id):
         if existing.is_published and existing.sha256 == edition.sha256:
             return existing
-    printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
+    printed = printable(practice_rows.list_numbered(session, sig.id), sig.licence)
     if (
         not printed
         or editions.conflicts(session, sig.id)
@@ -136,7 +136,7 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
 
 
 @message_loader
-def for_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
+def load_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
     """Load the edition that a message is about."""
     stored = editions.all_editions(work.session, work.sig.id)
     return next(

@@ -29,10 +29,10 @@ from bot.services.whitepaper.common import (
     find,
     is_writer,
     member_labels,
+    outline_query,
     owner_label,
-    reads_outline,
     require_writer,
-    write,
+    write_revision,
 )
 from storage.common.database import Database
 from storage.whitepaper import sections as section_rows
@@ -40,7 +40,7 @@ from storage.whitepaper import sections as section_rows
 _TOO_LONG = "Please shorten the reason to {} characters. It has {}."
 
 
-@reads_outline(Permission.WRITE_SECTION)
+@outline_query(Permission.WRITE_SECTION)
 def section_for_editing(work: UserUnitOfWork, *, name: str | int) -> SectionEditView:
     """Return a section for editing; ``name`` is its id, key, position or title."""
     stored = find(work, name)
@@ -95,8 +95,8 @@ def _write(
 ) -> SectionSaveResult:
     before = find(work, section_id)
     _require_writable(work, before)
-    number = write(work, before, text.body, text.base_revision, text.reason)
-    section_rows.drop_unsaved(work.session, section_id, work.caller.person.id)
+    number = write_revision(work, before, text.body, text.base_revision, text.reason)
+    section_rows.delete_unsaved(work.session, section_id, work.caller.person.id)
     stored = find(work, section_id)
     is_new = number != before.section.revision
     if is_new:
@@ -116,7 +116,7 @@ def _keep_unsaved(
     """Keep a rejected text for its author, and return the current section."""
     stored = find(work, section_id)
     if is_storable(text.body):
-        section_rows.keep_unsaved(
+        section_rows.save_unsaved(
             work.session, stored.id, work.caller.person.id, unsaved=text
         )
     return stored
@@ -126,11 +126,11 @@ def _keep_unsaved(
 def discard(work: UserUnitOfWork, *, section_id: int) -> StoredSection:
     """Discard the caller's unsaved text, leaving the section unchanged."""
     stored = find(work, section_id)
-    section_rows.drop_unsaved(work.session, section_id, work.caller.person.id)
+    section_rows.delete_unsaved(work.session, section_id, work.caller.person.id)
     return stored
 
 
-@reads_outline(Permission.READ_WHITEPAPER)
+@outline_query(Permission.READ_WHITEPAPER)
 def history(work: UserUnitOfWork, *, name: str | int) -> SectionHistory:
     """Return a section with all its revisions."""
     stored, authors = find(work, name), member_labels(work)
@@ -145,7 +145,9 @@ def history(work: UserUnitOfWork, *, name: str | int) -> SectionHistory:
 
 
 @query(Permission.READ_WHITEPAPER)
-def difference(work: UserUnitOfWork, *, section_id: int, number: int) -> RevisionDiff:
+def revision_diff(
+    work: UserUnitOfWork, *, section_id: int, number: int
+) -> RevisionDiff:
     """Return the diff between a revision and the previous one."""
     stored = find(work, section_id)
     texts = section_rows.revisions(work.session, section_id)

@@ -11,13 +11,13 @@ down_revision = "0001"
 
 
 def upgrade() -> None:
-    _set_up()
+    _settings()
     _people()
     _registers()
     _matching()
 
 
-def _set_up() -> None:
+def _settings() -> None:
     """Add group settings, objectives revisions and messages without a group."""
     with ddl.alter_table("sig", once=True) as table:
         table.nullable(sa.String(), "configured_channel_id", "chairs_channel_id")
@@ -86,10 +86,14 @@ def _registers() -> None:
         table.nullable(sa.String(), "nuts_version")
         table.choice("status", "active merged dissolved", default="active")
     with ddl.alter_table("cluster", once=True) as table:
-        table.nullable(sa.Integer(), "members_research", "members_care", "members_public")
+        table.nullable(
+            sa.Integer(), "members_research", "members_care", "members_public"
+        )
         table.nullable(sa.Integer(), "established")
         table.nullable(sa.String(), "members_as_of", "membership_criteria")
-        table.nullable(sa.String(), "strategy_period", "strategy_url", "excellence_label")
+        table.nullable(
+            sa.String(), "strategy_period", "strategy_url", "excellence_label"
+        )
         table.nullable(sa.Float(), "staff_fte")
         table.with_default(sa.JSON(), "hubs", default="'[]'")
     with ddl.alter_table("network", once=True) as table:

@@ -14,7 +14,7 @@ def upgrade() -> None:
     _series()
     _polls()
     _meetings()
-    _holding()
+    _notes_and_decisions()
     _minutes()
     # A message's thread, and when to retry it.
     with ddl.alter_table("outbox") as table:
@@ -94,7 +94,9 @@ def _meetings() -> None:
         table.nullable(sa.String(), "uid", "thread_channel_id", "thread_ts")
         table.nullable(TIMESTAMP, "began_at", "ended_at")
         table.with_default(sa.Integer(), "sequence", default="0")
-        table.with_default(sa.String(), "join_url", "place", "cancelled_reason", default="''")
+        table.with_default(
+            sa.String(), "join_url", "place", "cancelled_reason", default="''"
+        )
         table.with_default(sa.JSON(), "guests", default="'[]'")
         table.unique("series_id", "occurs_on")
     with ddl.alter_table("agenda_item", once=True) as table:
@@ -114,7 +116,7 @@ def _meetings() -> None:
         table.index("person_id")
 
 
-def _holding() -> None:
+def _notes_and_decisions() -> None:
     with ddl.create_table("meeting_note") as table:
         table.fk_cascade("meeting")
         table.fk_set_null("agenda_item")

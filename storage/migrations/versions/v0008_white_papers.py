@@ -10,7 +10,7 @@ revision = "0008"
 down_revision = "0007"
 
 # Sections had no state before, so those that already have text become drafts.
-_WRITTEN = """
+_MARK_DRAFTS = """
 UPDATE section SET state = 'draft' WHERE EXISTS (
     SELECT 1 FROM section_revision
     WHERE section_revision.section_id = section.id
@@ -33,7 +33,7 @@ def _sections() -> None:
         table.choice("state", "empty draft in_review agreed", default="empty")
         table.nullable(sa.String(), "template")
         table.nullable(TIMESTAMP, "removed_at")
-    op.execute(_WRITTEN)
+    op.execute(_MARK_DRAFTS)
     with ddl.create_table("section_draft", "section_id", "person_id") as table:
         table.fk_cascade("section")
         table.fk_cascade("person")

@@ -7,7 +7,7 @@ from storage.migrations import ddl
 revision = "0011"
 down_revision = "0010"
 
-_BEFORE = (
+_OLD_STATES = (
     "draft submitted under_review changes_requested accepted published rejected "
     "withdrawn superseded"
 )
@@ -15,13 +15,13 @@ _CHECK = "ck_practice_status"
 
 
 def upgrade() -> None:
-    _allow(_BEFORE.replace(" ", " idea ", 1))
+    _allow(_OLD_STATES.replace(" ", " idea ", 1))
 
 
 def downgrade() -> None:
     # The closest earlier status that allows incomplete content.
     op.execute("UPDATE practice SET status = 'changes_requested' WHERE status = 'idea'")
-    _allow(_BEFORE)
+    _allow(_OLD_STATES)
 
 
 def _allow(states: str) -> None:

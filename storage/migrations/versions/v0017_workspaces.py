@@ -12,7 +12,9 @@ down_revision = "0016"
 
 def upgrade() -> None:
     with ddl.create_table("installation", "team_id") as table:
-        table.required(sa.String(), "team_id", "name", "bot_id", "bot_user_id", "sealed")
+        table.required(
+            sa.String(), "team_id", "name", "bot_id", "bot_user_id", "sealed"
+        )
         table.required(TIMESTAMP, "due_at")
         table.timestamps()
         table.nullable(TIMESTAMP, "removed_at")
@@ -20,7 +22,7 @@ def upgrade() -> None:
     with ddl.create_table("pulse") as table:
         table.required(TIMESTAMP, "ready_at")
     op.create_index("ix_outbox_object_id_kind", "outbox", ["object_id", "kind"])
-    ddl.add("erasure", ddl.empty(sa.String(), "team_id"))
+    ddl.add("erasure", ddl.nullable_columns(sa.String(), "team_id"))
 
 
 def downgrade() -> None:

@@ -45,7 +45,7 @@ def erase(
     run = session.connection().execute
     pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
     queries.set_named_in_print(session, sig_id, person.id, is_printed=False)
-    redaction.update_untouched(
+    redaction.update_keeping_timestamp(
         session, queries.TEXTS, queries.texts_of(sig_id, person.id), submitter_role=""
     )
     _drop_organisation(session, sig_id, person.id)
@@ -59,7 +59,7 @@ def erase(
             if DataClass.PSEUDONYMISED in personal_data.annotations_of(link.column)
             else None
         )
-        redaction.update_untouched(
+        redaction.update_keeping_timestamp(
             session, table, refers_to_person, **{link.column.name: replacement}
         )
     for batch in redaction.batches(session, sig_id, without=redacted):

@@ -28,8 +28,8 @@ from storage.tables import (
 from storage.tables.personal import DataClass
 
 OUTBOX, TEXTS = metadata.tables["outbox"], metadata.tables["practice_revision"]
-_OF_THE_ROW = {"id", "sig_id", "version", "position", "updated_at"}
-_NAMING = ("title", "name", "label", "starts_local", "number", "text")
+_BOOKKEEPING_COLUMNS = {"id", "sig_id", "version", "position", "updated_at"}
+_NAME_COLUMNS = ("title", "name", "label", "starts_local", "number", "text")
 _UNNAMED, _NAMED = Attribution.ORGANISATION, Attribution.NAME_AND_ORGANISATION
 
 
@@ -102,7 +102,7 @@ def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
     )
 
 
-def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData:
+def load_personal_data(session: Session, sig_id: int, person: Person) -> PersonalData:
     """Return all of a person's data; of other people's rows, only the mention."""
     names = cache(partial(_names, session, sig_id))
     records = defaultdict[str, list[Mapping[str, Any]]](list)
@@ -110,7 +110,9 @@ def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData
     def add(columns: Sequence[Any], where: Condition, **more: str) -> None:
         rows = session.connection().execute(sa.select(*columns).where(where))
         category = retention_policy(columns[0].table).what
-        records[category] += (dict(_plain(columns, row, names), **more) for row in rows)
+        records[category] += (
+            dict(_readable_values(columns, row, names), **more) for row in rows
+        )
 
     add(_exported_columns(PERSON), PERSON.c.id == person.id)
     for link in schema.person_references():
@@ -131,10 +133,12 @@ def personal_data(session: Session, sig_id: int, person: Person) -> PersonalData
 def _exported_columns(table: sa.Table) -> Sequence[schema.Column]:
     hidden = {*schema.columns_holding(table, DataClass.SECRET)}
     hidden |= {link.column for link in schema.person_references()}
-    return [c for c in table.c if c not in hidden and c.name not in _OF_THE_ROW]
+    return [
+        c for c in table.c if c not in hidden and c.name not in _BOOKKEEPING_COLUMNS
+    ]
 
 
-def _plain(
+def _readable_values(
     columns: Sequence[schema.Column],
     row: Sequence[Any],
     names: Callable[[sa.Table], Mapping[int, Any]],
@@ -155,7 +159,7 @@ def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
     if table.name == "cluster":
         name_table = metadata.tables["organisation"]
         source = table.join(name_table)
-    columns = [name_table.c[name] for name in _NAMING if name in name_table.c][:2]
+    columns = [name_table.c[name] for name in _NAME_COLUMNS if name in name_table.c][:2]
     query = sa.select(table.c.id, *columns).select_from(source)
     rows = session.connection().execute(query.where(schema.of_group(table, sig_id)))
     return {key: ", ".join(str(v) for v in values if v) or key for key, *values in rows}
@@ -180,7 +184,9 @@ def consents_of(
     return {consent: any(flags) for consent, flags in choices.items() if flags}
 
 
-def withdraw(session: Session, sig_id: int, person_id: int, on: date | None) -> None:
+def withdraw_consent(
+    session: Session, sig_id: int, person_id: int, on: date | None
+) -> None:
     """Withdraw consent to print a person's practices; with no date, restore it."""
     for practice in _practices(session, sig_id, person_id):
         if practice.consent and _is_offered(practice):
@@ -210,7 +216,9 @@ def set_named_in_answers(
 
 
 def _practices(session: Session, sig_id: int, person_id: int) -> Sequence[Practice]:
-    return [p for p in practices.numbered(session, sig_id) if p.author_id == person_id]
+    return [
+        p for p in practices.list_numbered(session, sig_id) if p.author_id == person_id
+    ]
 
 
 def _is_offered(practice: Practice) -> bool:

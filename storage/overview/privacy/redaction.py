@@ -98,7 +98,7 @@ def replace_account(session: Session, sig_id: int, account: str, by: str) -> Non
             )
 
 
-def update_untouched(
+def update_keeping_timestamp(
     session: Session, table: sa.Table, where: Condition, /, **new: Any
 ) -> None:
     """Update rows but not ``updated_at``, which decides whose vote came last."""
@@ -125,7 +125,7 @@ def _replace(
         if new := {name: value for name, value in after.items() if value != row[name]}:
             for name in _HASHED & new.keys() if "sha256" in table.c else ():
                 new["sha256"] = digest(new[name])
-            update_untouched(
+            update_keeping_timestamp(
                 session, table, sa.and_(*(c == row[c] for c in key)), **new
             )
             changed.append(row)

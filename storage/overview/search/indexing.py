@@ -27,7 +27,7 @@ from storage.tables import (
 from storage.tables.search import DOCUMENT, FTS_TABLES, QUEUE, WORD
 
 # Small enough that other writers to SQLite wait a fraction of a second at most.
-_BATCH = 100
+_BATCH_SIZE = 100
 # Any fixed number that the other advisory locks do not use.
 _LOCK = 7_270_833
 # The state of a draft, which only its author may read.
@@ -75,7 +75,9 @@ def index_batch(session: Session) -> bool:
     source = min(sources & _INDIRECT.keys() or sources)
     in_source = QUEUE.c.source == source
     queued = sa.select(QUEUE.c.record_id).where(in_source).distinct()
-    ids = connection.scalars(queued.order_by(QUEUE.c.record_id).limit(_BATCH)).all()
+    ids = connection.scalars(
+        queued.order_by(QUEUE.c.record_id).limit(_BATCH_SIZE)
+    ).all()
     connection.execute(QUEUE.delete().where(in_source, QUEUE.c.record_id.in_(ids)))
     if source in _INDIRECT:
         practices, link = _INDIRECT[source]
@@ -171,7 +173,7 @@ def _count_words(
     ).returning(WORD.c.id, WORD.c.sig_id, WORD.c.word, WORD.c.documents)
     values = [
         {"sig_id": sig_id, "word": word, "documents": change}
-        | ({} if is_sqlite else {"tokens": _joined(fragments(word))})
+        | ({} if is_sqlite else {"tokens": _token_string(fragments(word))})
         for (sig_id, word), change in changes.items()
     ]
     rows = connection.execute(upsert, values).all()
@@ -194,14 +196,16 @@ def _insert(
         tokens = (row["tokens"] for row in rows)
         _insert_fts(connection, table, dict(zip(ids, tokens, strict=True)))
     else:
-        values = [row | {"tokens": _joined(row["tokens"])} for row in rows]
+        values = [row | {"tokens": _token_string(row["tokens"])} for row in rows]
         connection.execute(table.insert(), values)
 
 
 def _insert_fts(
     connection: sa.Connection, table: sa.Table, tokens: Mapping[int, Iterable[str]]
 ) -> None:
-    rows = [{"rowid": key, "tokens": _joined(tokens[key])} for key in sorted(tokens)]
+    rows = [
+        {"rowid": key, "tokens": _token_string(tokens[key])} for key in sorted(tokens)
+    ]
     if rows:
         connection.execute(_fts(table).insert(), rows)
 
@@ -210,5 +214,5 @@ def _fts(table: sa.Table) -> sa.TableClause:
     return sa.table(FTS_TABLES[table.name], sa.column("rowid"), sa.column("tokens"))
 
 
-def _joined(tokens: Iterable[str]) -> str:
+def _token_string(tokens: Iterable[str]) -> str:
     return " ".join(sorted(tokens))

@@ -18,7 +18,7 @@ from bot.domain.overview.search import (
 )
 from bot.domain.practices.search import PracticeLabels
 from storage.common.queries import columns
-from storage.practices.queries import texts
+from storage.practices.queries import load_by_revision
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -92,7 +92,7 @@ def _record(kind: RecordKind, row: Any, **values: Any) -> SearchRecord:
     return SearchRecord(kind=kind, id=row.id, **values)
 
 
-def _numbered(
+def _numbered_record(
     kind: RecordKind, prefix: Kind, row: Any, *names: str, **values: Any
 ) -> SearchRecord:
     return _record(
@@ -111,7 +111,7 @@ def _practices(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     dates = PracticeRow.id, PracticeRow.created_at
     created = {row[0]: row[1] for row in columns(session, *dates, id=list(ids))}
     labels: dict[int, PracticeLabels] = {}
-    for practice in texts(session, list(created)).values():
+    for practice in load_by_revision(session, list(created)).values():
         if (sig_id := practice.sig_id) not in labels:
             themes = columns(session, ThemeRow.slug, ThemeRow.label, sig_id=sig_id)
             networks = columns(session, NetworkRow.slug, NetworkRow.name, sig_id=sig_id)
@@ -161,7 +161,7 @@ def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     dates = _meeting_dates(session, rows)
     for row in rows:
         when = row.decided_on or dates.get(row.meeting_id, row.created_at)
-        yield _numbered(
+        yield _numbered_record(
             RecordKind.DECISION,
             Kind.DECISION,
             row,
@@ -177,7 +177,7 @@ def _actions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     names = "detail", "note", "evidence", "reason"
     for row in rows:
         when = dates.get(row.meeting_id, row.created_at)
-        yield _numbered(
+        yield _numbered_record(
             RecordKind.ACTION, Kind.ACTION, row, *names, title=row.title, when=when
         )
 
@@ -186,7 +186,9 @@ def _recommendations(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     kinds = RecordKind.RECOMMENDATION, Kind.RECOMMENDATION
     names = "statement", "rationale", "dissent"
     for row in _rows(session, "recommendation", ids):
-        yield _numbered(*kinds, row, *names, title=row.title, when=row.created_at)
+        yield _numbered_record(
+            *kinds, row, *names, title=row.title, when=row.created_at
+        )
 
 
 def _surveys(session: Session, ids: Ids) -> Iterator[SearchRecord]:

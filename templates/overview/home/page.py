@@ -1,7 +1,7 @@
 """App Home: the summary and, under *More*, the user's full lists.
 
 Slack allows 100 blocks and 250 kB, so each list has a page size
-(``bot.domain.overview.home.SIZES``) and every text is truncated.
+(``bot.domain.overview.home.PAGE_SIZES``) and every text is truncated.
 """
 
 from collections.abc import Iterator, Sequence

@@ -113,7 +113,7 @@ def _meeting(home: Home) -> list[Block]:
         return [section("No meeting has been scheduled yet.")]
     meeting = home.next.meeting
     when = reader_time(meeting.starts_at)
-    line = f"*Next meeting:* {meeting_views.named(meeting)}, {when}"
+    line = f"*Next meeting:* {meeting_views.bold_title(meeting)}, {when}"
     if not is_open(meeting, now=home.as_of):
         return [section(truncate(line, _LINE_LENGTH))]
     reply = rsvps.own_reply(home.next.reply, home.next.represented_by)
@@ -141,7 +141,7 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
         show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
         yield _row(f":bust_in_silhouette: {total} without an owner: {refs}.", show)
     if lost := words.tally({"failed": alerts.failed, "missed": alerts.missed}):
-        log = button("Delivery log", status.BUTTON)
+        log = button("Delivery log", status.DELIVERY_LOG)
         yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
     for survey in home.surveys[:_MAX_SURVEYS]:
         yield survey_messages.progress(survey)
@@ -209,7 +209,7 @@ def review(task: ReviewTask) -> SectionBlock:
 
 def poll(item: Poll, sig_id: int) -> SectionBlock:
     """Show a poll that the user has not answered."""
-    text = f"{poll_views.named(item)}\nCloses {reader_time(item.deadline_at)}"
+    text = f"{poll_views.bold_title(item)}\nCloses {reader_time(item.deadline_at)}"
     open_button = button("Vote", poll_views.ANSWER, poll_views.value(item, sig_id))
     return _row(text, open_button)
 

@@ -14,8 +14,8 @@ from templates.common.text import markdown_inline
 from templates.whitepaper.documents.nodes import Node, NodeBuilder
 from templates.whitepaper.documents.pages import parse_html, render_content
 
-_LEVELS = 3
-_CELLS = 300
+_MAX_HEADING_LEVEL = 3
+_MAX_CELLS = 300
 _INDENT = "    "
 
 
@@ -41,7 +41,7 @@ class _CanvasWriter:
         self._blocks: dict[str, Callable[..., Iterable[str]]] = {
             "par": lambda content: [self.line(content)],
             "heading": lambda level, _, content: [
-                f"{'#' * min(level, _LEVELS)} {self.line(content)}"
+                f"{'#' * min(level, _MAX_HEADING_LEVEL)} {self.line(content)}"
             ],
             "list": lambda items: [self._items(None, items)],
             "enum": lambda start, items: [self._items(start, items)],
@@ -116,8 +116,8 @@ class _CanvasWriter:
         *_, head, cells = rest
         count = len(head)
         rows = [cells[at : at + count] for at in range(0, len(cells), count)]
-        max_rows = max(_CELLS // count - 1, 1)
-        if count * 2 > _CELLS:  # too wide for a canvas table
+        max_rows = max(_MAX_CELLS // count - 1, 1)
+        if count * 2 > _MAX_CELLS:  # too wide for a canvas table
             return [self._row(row) for row in [head, *rows]]
         top = [self._row(head), "|" + " --- |" * count]
         pieces = [rows[at : at + max_rows] for at in range(0, len(rows), max_rows)] or [

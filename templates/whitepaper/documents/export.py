@@ -17,12 +17,12 @@ from templates.whitepaper.documents.pages import (
     render_html,
 )
 
-_NAME = "white-paper-"
-_LOOSE_PICTURES = 3
+_FILE_PREFIX = "white-paper-"
+_MAX_UNZIPPED_PICTURES = 3
 _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 
-def file_name(version: str, form: str, name: str = _NAME) -> str:
+def file_name(version: str, form: str, name: str = _FILE_PREFIX) -> str:
     """Return the name of an edition's file."""
     safe_version = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
     return f"{name}{safe_version}.{form}"
@@ -30,7 +30,9 @@ def file_name(version: str, form: str, name: str = _NAME) -> str:
 
 def is_edition_file(name: str) -> bool:
     """Whether a file name looks like that of an exported edition."""
-    return name.lower().startswith(_NAME) and name.lower().endswith((".docx", ".md"))
+    return name.lower().startswith(_FILE_PREFIX) and name.lower().endswith(
+        (".docx", ".md")
+    )
 
 
 def export(
@@ -89,7 +91,7 @@ def split_for_thread(
     main = {name: files[name] for end in order for name in files if name.endswith(end)}
     others = {name: content for name, content in files.items() if name not in main}
     pictures = [name for name in others if name.endswith((".png", ".jpg"))]
-    if len(pictures) > _LOOSE_PICTURES:
+    if len(pictures) > _MAX_UNZIPPED_PICTURES:
         archive = BytesIO()
         with ZipFile(archive, "w") as packed:
             for name in pictures:  # ZipInfo's fixed date keeps the bytes reproducible

@@ -15,11 +15,11 @@ from templates.common.charts import ChartPanel, ChartSeries
 from templates.common.text import truncate
 
 # More would not be readable.
-_ROWS = _COLUMNS = 40
+_MAX_ROWS = _MAX_COLUMNS = 40
 _DPI = 200
 _PANELS = 3
-_NAMES = 3
-_NAME = 80
+_MAX_NAMES = 3
+_NAME_LIMIT = 80
 
 
 def alt_texts_by_name(document: Document) -> dict[str, str]:
@@ -92,19 +92,19 @@ def _contributions_alt(document: Document) -> str:
 
 
 def _series(names: list[str]) -> str:
-    return words.first_of([truncate(name, _NAME) for name in names], _NAMES)
+    return words.first_of([truncate(name, _NAME_LIMIT) for name in names], _MAX_NAMES)
 
 
 def _coverage(document: Document) -> bytes:
     overview = document.overview
-    rows, columns = overview.rows[:_ROWS], overview.countries[:_COLUMNS]
+    rows, columns = overview.rows[:_MAX_ROWS], overview.countries[:_MAX_COLUMNS]
     is_whole = (rows, columns) == (overview.rows, overview.countries)
     return charts.heat_map(
         "Practices by theme and country",
         "Each practice is counted under all of its themes."
-        + ("" if is_whole else f" The first {_ROWS} are shown."),
+        + ("" if is_whole else f" The first {_MAX_ROWS} are shown."),
         rows=[
-            (row.theme.label, row.cells[:_COLUMNS], str(row.total or "gap"))
+            (row.theme.label, row.cells[:_MAX_COLUMNS], str(row.total or "gap"))
             for row in rows
         ],
         columns=columns,
@@ -114,7 +114,7 @@ def _coverage(document: Document) -> bytes:
 def _contributions(document: Document) -> bytes:
     contributions, counts = document.contributions, document.counts
     clusters, meetings, adopted = (
-        contributions[:_ROWS],
+        contributions[:_MAX_ROWS],
         counts.meetings_held,
         counts.recommendations,
     )
@@ -131,7 +131,7 @@ def _contributions(document: Document) -> bytes:
         + (
             ""
             if clusters == contributions
-            else f" The first {_ROWS} clusters are shown."
+            else f" The first {_MAX_ROWS} clusters are shown."
         ),
         names=[cluster.short for cluster in clusters],
         panels=[

@@ -21,7 +21,7 @@ from templates.common.text import slug
 # Deeper nesting can only come from a faulty tool.
 _MAX_DEPTH = 60
 # A section's heading has level two.
-_TOP_INSIDE_SECTION = 3
+_TOP_SUBHEADING_LEVEL = 3
 _FENCE = (
     r"^[ \t]*(?P<fence>`{3,}(?![^\n]*`)|~{3,}).*?(?:^[ \t]*(?P=fence)[`~]*[ \t]*$|\Z)"
 )
@@ -45,9 +45,9 @@ _ATTRIBUTES = re.compile(
 _SPAN = re.compile(rf"\[(?P<words>[^\[\]]+)\]{_ATTRIBUTES.pattern}")
 _ANCHOR = re.compile(r"#(?P<anchor>[^\s{}]+)")
 # A backslash at the end of a paragraph is no line break and should not be printed.
-_LAST_BREAK = re.compile(r"(?<!\\)(?:\\\\)*\\$")
-_MARK = re.compile(r"<(?P<end>/?)(?P<name>br|sub|sup)\s*/?>", re.IGNORECASE)
-_ADDRESS = re.compile(r"https?://[^\s<>\"“”]*[^\s<>\"“”.,;:!?'*_~)\]]")
+_TRAILING_BREAK = re.compile(r"(?<!\\)(?:\\\\)*\\$")
+_ALLOWED_TAG = re.compile(r"<(?P<end>/?)(?P<name>br|sub|sup)\s*/?>", re.IGNORECASE)
+_URL = re.compile(r"https?://[^\s<>\"“”]*[^\s<>\"“”.,;:!?'*_~)\]]")
 _TASKS = {"[ ] ": "☐ ", "[x] ": "☑ ", "[X] ": "☑ "}
 
 
@@ -127,7 +127,7 @@ class _SectionRenderer:
         for at, token in enumerate(tokens):
             if token.type == "inline":
                 children = self._line(token.children or [])
-                if _LAST_BREAK.search(token.content) and children:
+                if _TRAILING_BREAK.search(token.content) and children:
                     children[-1].content = children[-1].content.removesuffix("\\")
                 is_item = at > 1 and tokens[at - 2].type == "list_item_open"
                 token.children = _with_task(children) if is_item else children
@@ -145,10 +145,10 @@ class _SectionRenderer:
     def _adjust_headings(self, tokens: Sequence[Token]) -> None:
         starts = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
         top = min((int(tokens[at].tag[1]) for at in starts), default=7)
-        before = _TOP_INSIDE_SECTION - 1
+        before = _TOP_SUBHEADING_LEVEL - 1
         for at in starts:
             # Never skip a level (WCAG 1.3.1).
-            level = int(tokens[at].tag[1]) + max(0, _TOP_INSIDE_SECTION - top)
+            level = int(tokens[at].tag[1]) + max(0, _TOP_SUBHEADING_LEVEL - top)
             before = min(level, before + 1, 6)
             tokens[at].tag = tokens[at + 2].tag = f"h{before}"
             anchor, words = self._anchor_and_text(tokens[at + 1])
@@ -189,7 +189,7 @@ class _SectionRenderer:
             elif child.type == "image":
                 tokens += self._picture(child)
             elif child.type == "text":
-                follows_element = bool(tokens) and tokens[-1].type in _DESCRIBED
+                follows_element = bool(tokens) and tokens[-1].type in _TAKES_ATTRIBUTES
                 words = _without_attributes(
                     child.content, follows_element=follows_element
                 )
@@ -269,7 +269,7 @@ class _SectionRenderer:
             yield f'<li id="{self.prefix}fn:{name}">\n{text}\n</li>'
 
 
-_DESCRIBED = {"image", "link_close", "code_inline"}
+_TAKES_ATTRIBUTES = {"image", "link_close", "code_inline"}
 
 
 def _without_comments(text: str) -> str:
@@ -303,7 +303,11 @@ def _allowed_tags(children: Sequence[Token]) -> dict[int, Token]:
     tags: dict[int, Token] = {}
     stack: list[tuple[int, str]] = []
     for at, child in enumerate(children):
-        match = _MARK.fullmatch(child.content) if child.type == "html_inline" else None
+        match = (
+            _ALLOWED_TAG.fullmatch(child.content)
+            if child.type == "html_inline"
+            else None
+        )
         if match is None:
             continue
         name = match["name"].lower()
@@ -329,7 +333,7 @@ def _without_attributes(text: str, *, follows_element: bool) -> str:
 def _with_links(text: str) -> list[Token]:
     """Return text tokens with bare URLs turned into links."""
     tokens, end = [], 0
-    for match in _ADDRESS.finditer(text):
+    for match in _URL.finditer(text):
         tokens += [_text(text[end : match.start()]), *_link(match[0], match[0])]
         end = match.end()
     return [*tokens, _text(text[end:])]

@@ -12,7 +12,7 @@ from urllib.parse import unquote
 from markdown_it.token import Token
 
 from bot.domain.common import names
-from bot.domain.common.text import normalise_line, shortened
+from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices.images import PASTED, Picture
 from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
@@ -30,12 +30,12 @@ from templates.whitepaper.documents.word_reader import ImageCollector, read_word
 from templates.whitepaper.documents.word_reimport import label_footnotes, suggestions
 
 MAX_CHAPTERS = 60
-_TOO_MANY = (
+_TOO_MANY_CHAPTERS = (
     "It has {} chapters, and I can import up to {}. Turn the less important headings "
     "into subheadings and upload it again."
 )
 _NO_TEXT = "It has no text to import."
-_CITED = re.compile(r"\[\^([^\[\]\s]+)\]")
+_FOOTNOTE_REFERENCE = re.compile(r"\[\^([^\[\]\s]+)\]")
 _BRACKETS = re.compile(r"\[([^\[\]]+)\]")
 _IMAGE = re.compile(
     r"(?<!\\)!\[(?P<alt>(?:\\.|[^\[\]\\])*)\]"
@@ -56,7 +56,7 @@ _CONTENTS = (
     "Inhaltsverzeichnis",
     "Sommaire",
 )
-_SUBHEADING, _DEEPEST = 3, 6
+_SUBHEADING, _MAX_LEVEL = 3, 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -193,7 +193,7 @@ def split_chapters(
     top = min((heading.level for heading in headings), default=0)
     starts = [heading for heading in headings if heading.level == top]
     if len(starts) > MAX_CHAPTERS:
-        raise import_error(_TOO_MANY.format(len(starts), MAX_CHAPTERS))
+        raise import_error(_TOO_MANY_CHAPTERS.format(len(starts), MAX_CHAPTERS))
     if not starts:
         starts = [_Heading(0, 0, 0, markdown_inline(title or name))]
     text.demote(
@@ -262,7 +262,7 @@ class _SourceLines:
             if token.type == "heading_open":
                 real.append(_Heading(start, end, int(token.tag[1]), line.content))
             elif token.type == "paragraph_open" and _BOLD_LINE.fullmatch(line.content):
-                bold.append(_Heading(start, end, _DEEPEST, line.content))
+                bold.append(_Heading(start, end, _MAX_LEVEL, line.content))
         is_styled = len(real) > 1 or not 1 < len(bold) <= MAX_CHAPTERS
         return real if is_styled else sorted(real + bold)
 
@@ -274,7 +274,7 @@ class _SourceLines:
     def demote(self, headings: Sequence[_Heading], *, by: int) -> None:
         """Demote subheadings below the level of a section heading."""
         for start, end, level, markdown in headings:
-            line = f"{'#' * min(level + by, _DEEPEST)} {' '.join(markdown.split())}"
+            line = f"{'#' * min(level + by, _MAX_LEVEL)} {' '.join(markdown.split())}"
             self.lines[start:end] = [line, *[""] * (end - start - 1)]
 
     def between(self, start: int, end: int | None) -> str:
@@ -282,9 +282,11 @@ class _SourceLines:
 
     def with_definitions(self, body: str) -> str:
         """Return part of the text with the footnote and link definitions it uses."""
-        labels = [*dict.fromkeys(_CITED.findall(body))]
+        labels = [*dict.fromkeys(_FOOTNOTE_REFERENCE.findall(body))]
         for label in labels:  # a note may cite another
-            labels += {*_CITED.findall(self.notes.get(label, ""))} - {*labels}
+            labels += {*_FOOTNOTE_REFERENCE.findall(self.notes.get(label, ""))} - {
+                *labels
+            }
         self.cited.update(labels)
         parts = [
             body.strip("\n"),
@@ -338,7 +340,7 @@ def _truncate_title(title: str, losses: list[Loss]) -> str:
     title, limit = normalise_line(title), TITLE_LIMIT - len(" (60)")
     if len(title) > limit:
         losses.append(Loss(LossKind.LONG_TITLE, title))
-    return shortened(title, limit)
+    return shorten(title, limit)
 
 
 def _inline(markdown: str) -> Sequence[Token]:
@@ -347,7 +349,7 @@ def _inline(markdown: str) -> Sequence[Token]:
 
 def _plain(markdown: str) -> str:
     """Return a heading's plain text, without footnotes and images."""
-    text = _ATTRIBUTES.sub("", _CITED.sub("", markdown).rstrip())
+    text = _ATTRIBUTES.sub("", _FOOTNOTE_REFERENCE.sub("", markdown).rstrip())
     words = {"text", "code_inline"}
     parts = (
         token.content if token.type in words else " " * ("break" in token.type)
@@ -363,4 +365,4 @@ def _heading_extras(heading: _Heading) -> Iterator[str]:
         str(token.attrGet("href") or "") for token in _inline(heading.markdown)
     )
     yield from (f"<{address}>" for address in addresses if ":" in address)
-    yield from (match[0] for match in _CITED.finditer(heading.markdown))
+    yield from (match[0] for match in _FOOTNOTE_REFERENCE.finditer(heading.markdown))

@@ -12,7 +12,7 @@ from templates.whitepaper.documents.pages import HtmlElement, parse_html
 # same format.
 Node = str | list[Any]
 # Hidden Word bookmarks that link an edited file to its source edition.
-OWN, END = "_own", "_end"
+REGION_START, REGION_END = "_own", "_end"
 
 _BOXES = {"case", "advice"}
 _WRAPPED = {"em", "strong", "s", "sub", "sup"}
@@ -201,7 +201,9 @@ class NodeBuilder:
         if element.kind != "footnote":
             return self.blocks(element)
         notes = (item for item in element.find("li") if item.anchor)
-        return self._note_blocks([note for note in notes if note.anchor not in self.cited])
+        return self._note_blocks(
+            [note for note in notes if note.anchor not in self.cited]
+        )
 
     def table(self, element: HtmlElement) -> list[Node]:
         """Return a table with its header row and column widths."""
@@ -282,18 +284,18 @@ def _alignment(cell: HtmlElement) -> str:
 
 # The font size in points for tables of up to this many columns.
 _SIZES = ((5, 9.0), (8, 8.5), (14, 7.5), (22, 6.5), (10**6, 5.5))
-_SHORT = 12
-_NARROW = 60
+_SHORT_CELL = 12
+_MAX_FIXED_WIDTH = 60
 
 
 def _widths(rows: list[list[HtmlElement]]) -> list[float]:
     """Return relative column widths; a negative one means "fit the longest cell"."""
     columns = [[cell.text() for cell in column] for column in zip(*rows, strict=True)]
     longest = [max(map(len, texts)) for texts in columns]
-    if sum(length for length in longest if length <= _SHORT) > _NARROW:
+    if sum(length for length in longest if length <= _SHORT_CELL) > _MAX_FIXED_WIDTH:
         return [_share(texts) for texts in columns]
     return [
-        -float(length) if length <= _SHORT else _share(texts)
+        -float(length) if length <= _SHORT_CELL else _share(texts)
         for texts, length in zip(columns, longest, strict=True)
     ]
 

@@ -74,7 +74,7 @@ _TEMPLATE_ERRORS = (
     *(TemplateError, ArithmeticError, AttributeError, LookupError),
     *(RecursionError, TypeError, ValueError),
 )
-_ADDRESS = re.compile(r"(?<!\S)(https?://\S*[\w/])(?!\S)")
+_URL = re.compile(r"(?<!\S)(https?://\S*[\w/])(?!\S)")
 
 
 def markdown_writer(
@@ -159,7 +159,9 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     (https://jinja.palletsprojects.com/en/stable/sandbox/).
     """
     env = (ImmutableSandboxedEnvironment if custom.sources else Environment)(
-        loader=ChoiceLoader([FunctionLoader(custom.get_source), FileSystemLoader(FOLDER)]),
+        loader=ChoiceLoader(
+            [FunctionLoader(custom.get_source), FileSystemLoader(FOLDER)]
+        ),
         # HTML escaping would be wrong here: finalize escapes for Markdown instead.
         autoescape=False,
         finalize=_escape,
@@ -181,7 +183,7 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
         "spelled": common_words.spelled,
         "links": _links,
         "picture": _picture,
-        "cited": _cited,
+        "cited": _citations,
         "country": common_words.country,
         "dated": common_words.partial_date,
         "count": common_words.count,
@@ -236,7 +238,7 @@ def _titles(items: Iterable[CaseBox | Recommendation]) -> Markdown:
 
 def _addresses(text: str) -> Markdown:
     """Return a line of text with its URLs turned into links."""
-    parts = _ADDRESS.split(text)
+    parts = _URL.split(text)
     parts[::2], parts[1::2] = (
         [markdown_inline(part) for part in parts[::2]],
         [markdown_link(part) for part in parts[1::2]],
@@ -272,7 +274,7 @@ def _picture(document: Document, name: str) -> Markdown:
     return Markdown(f"![{markdown_inline(alt)}]({name})" if alt else "")
 
 
-def _cited(numbers: Iterable[int | str]) -> Markdown:
+def _citations(numbers: Iterable[int | str]) -> Markdown:
     """Return links to references by number, or to records by name."""
     links = (
         _link(number) if isinstance(number, str) else f"[{number}](#ref-{number})"

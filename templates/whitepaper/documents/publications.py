@@ -13,10 +13,10 @@ from textwrap import wrap
 from typing import Any, NamedTuple
 
 from bot.domain.common.errors import NotFoundError, NotInstalledError
-from bot.domain.common.text import normalise_line, shortened
+from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices import is_slack_message
 from bot.domain.practices.content import FIELDS, FORMATTABLE
-from bot.domain.practices.images import LOGO, Picture, name_of
+from bot.domain.practices.images import LOGO, Picture, image_name
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import Document, Stamp
 from bot.domain.whitepaper.document import CaseBox
@@ -28,7 +28,7 @@ from bot.domain.whitepaper.editions import (
     position_paper_practices,
     sorted_recommendations,
 )
-from bot.domain.whitepaper.highlights import lead_sentence, ranked_results, strongest
+from bot.domain.whitepaper.highlights import lead_sentence, ranked_results, top_results
 from bot.domain.whitepaper.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
@@ -48,11 +48,11 @@ from templates.whitepaper.documents.sanitised_html import (
 
 # Up to _MAX_WITH_RESULTS practices are listed with their results. A booklet page holds
 # _PAGE_CHARS characters, or _PAGE_CHARS_WITH_PICTURE with an image.
-_FEW = 12
-_PAGE, _BELOW_PICTURE = 2000, 1100
+_MAX_WITH_RESULTS = 12
+_PAGE_CHARS, _PAGE_CHARS_WITH_PICTURE = 2000, 1100
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")
-_NOTHING = (
+_NO_CONTENT = (
     "There's nothing to include yet. Accept a practice first: /practice review lists "
     "those waiting for review."
 )
@@ -90,7 +90,7 @@ def files(
     if (
         is_empty and kind is not PublicationKind.REPORT
     ):  # editors start from an empty draft
-        raise NotFoundError(_NOTHING)
+        raise NotFoundError(_NO_CONTENT)
     if kind is PublicationKind.SLIDES:
         slides = _slides(paper, pictures, numbers)
         name += "".join(f"p-{number}-" for number in [*numbers][:5])
@@ -137,10 +137,12 @@ def markdown(
             common_words.country(code): boxes
             for code, boxes in by_country(paper).items()
         },
-        "picture": lambda number: Markdown(images.get(name_of(number), "")),
+        "picture": lambda number: Markdown(images.get(image_name(number), "")),
         "told": lambda box: main_texts(
             box,
-            _BELOW_PICTURE if name_of(box.number) in images else _PAGE,
+            _PAGE_CHARS_WITH_PICTURE
+            if image_name(box.number) in images
+            else _PAGE_CHARS,
             box.content.summary,
         ),
         "public_links": public_links,
@@ -164,8 +166,8 @@ def _opening(paper: Document) -> list[str]:
 
 def _gist(box: CaseBox, paper: Document) -> str:
     """Summarise a practice in a line or two, with a result if the list is short."""
-    ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
-    results = strongest(ranked, language=paper.language, limit=1)
+    ranked = ranked_results([box]) if len(paper.register) <= _MAX_WITH_RESULTS else []
+    results = top_results(ranked, language=paper.language, limit=1)
     first = lead_sentence(box)
     parts = [
         first,
@@ -196,7 +198,7 @@ def _truncate(text: str, limit: int) -> str:
     return (
         sentences[0]
         if sentences and sentences.end() > limit / 2
-        else shortened(text, limit)
+        else shorten(text, limit)
     )
 
 
@@ -216,10 +218,10 @@ def practice_html(box: CaseBox) -> str:
 # --- Slides: key messages and recommendations, or selected practices ---
 
 _CM, _POINT = 360_000, 12_700  # in EMU, the unit of Office files
-_WIDTH, _HEIGHT, _EDGE, _TOP = 32, 18, 1.5, 4.2
+_WIDTH, _HEIGHT, _MARGIN, _TOP = 32, 18, 1.5, 4.2
 _PICTURE, _LOGO = 9, 3.5
 _INK, _WHITE = "1A1A1A", "FFFFFF"
-_ROOM, _BESIDE_PICTURE, _LINE = 750, 520, 100  # characters
+_SLIDE_CHARS, _SLIDE_CHARS_WITH_PICTURE, _LINE_CHARS = 750, 520, 100  # characters
 
 
 class _Slide(NamedTuple):
@@ -240,10 +242,10 @@ def _slides(
     if find_spec("pptx") is None:
         raise NotInstalledError("Slides are", extra="pptx")
     by_name = {picture.name: picture for picture in pictures}
-    body = [] if numbers else [*_messages(paper)]
+    body = [] if numbers else [*_message_slides(paper)]
     all_numbers = [box.number for box in paper.register]
     body = body or [
-        _practice(paper, number, by_name) for number in numbers or all_numbers
+        _practice_slide(paper, number, by_name) for number in numbers or all_numbers
     ]
     deck: Any = import_module("pptx").Presentation()
     deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
@@ -259,7 +261,7 @@ def _slides(
     return output.getvalue()
 
 
-def _messages(paper: Document) -> Iterator[_Slide]:
+def _message_slides(paper: Document) -> Iterator[_Slide]:
     for section in key_message_sections(paper):
         tree = parse_html(render_handwritten(section.body or "", section.key).html)
         texts = (
@@ -286,8 +288,12 @@ def _messages(paper: Document) -> Iterator[_Slide]:
 def _paginate(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
     """Yield as many slides as the texts need."""
     lines: list[str] = []
-    for piece in (piece for text in texts for piece in wrap(text, _ROOM)):
-        if lines and sum(max(len(line), _LINE) for line in (*lines, piece)) > _ROOM:
+    for piece in (piece for text in texts for piece in wrap(text, _SLIDE_CHARS)):
+        if (
+            lines
+            and sum(max(len(line), _LINE_CHARS) for line in (*lines, piece))
+            > _SLIDE_CHARS
+        ):
             yield _Slide(title, lines)
             lines = []
         lines.append(piece)
@@ -295,7 +301,7 @@ def _paginate(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
         yield _Slide(title, lines)
 
 
-def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
+def _practice_slide(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
     box = next((box for box in paper.register if box.number == number), None)
     if box is None:
         reason = (
@@ -303,8 +309,10 @@ def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide
             "have agreed to publication."
         )
         raise NotFoundError(f"P-{number} isn't in the paper. {reason}")
-    content, picture = box.content, name_of(number)
-    texts = main_texts(box, _BESIDE_PICTURE if picture in pictures else _ROOM)
+    content, picture = box.content, image_name(number)
+    texts = main_texts(
+        box, _SLIDE_CHARS_WITH_PICTURE if picture in pictures else _SLIDE_CHARS
+    )
     where = " · ".join(filter(None, (words.place(content), content.organisation)))
     lines = [where, *(f"{heading}: {text}" for heading, text in texts.items())]
     return _Slide(content.title, lines, picture)
@@ -314,31 +322,33 @@ def _fill_title_slide(slide: Any, paper: Document, logo: Picture | None) -> None
     slide.background.fill.solid()
     slide.background.fill.fore_color.rgb = _colour(ACCENT)
     title, below = slide.placeholders
-    width, day = _WIDTH - 2 * _EDGE, common_words.long_date(paper.as_of)
-    _set_text(title, [paper.title], _WHITE, size=40, bounds=(_EDGE, 5.5, width, 5))
+    width, day = _WIDTH - 2 * _MARGIN, common_words.long_date(paper.as_of)
+    _set_text(title, [paper.title], _WHITE, size=40, bounds=(_MARGIN, 5.5, width, 5))
     _set_text(
-        below, [paper.group_name, day], _WHITE, size=20, bounds=(_EDGE, 11, width, 4)
+        below, [paper.group_name, day], _WHITE, size=20, bounds=(_MARGIN, 11, width, 4)
     )
     if logo:
-        _add_image(slide, logo, top=_EDGE, size=_LOGO)
+        _add_image(slide, logo, top=_MARGIN, size=_LOGO)
 
 
 def _fill_slide(slide: Any, content: _Slide, picture: Picture | None) -> None:
     title, body = slide.placeholders
-    width, height = _WIDTH - 2 * _EDGE, _HEIGHT - _TOP - 1
+    width, height = _WIDTH - 2 * _MARGIN, _HEIGHT - _TOP - 1
     _set_text(
-        title, [content.title], ACCENT, size=28, bounds=(_EDGE, 0.8, width, _TOP - 1)
+        title, [content.title], ACCENT, size=28, bounds=(_MARGIN, 0.8, width, _TOP - 1)
     )
     width -= _PICTURE + 1 if picture else 0
-    size = 24 if sum(map(len, content.lines)) < _ROOM / 2 and not picture else 18
-    _set_text(body, content.lines, _INK, size=size, bounds=(_EDGE, _TOP, width, height))
+    size = 24 if sum(map(len, content.lines)) < _SLIDE_CHARS / 2 and not picture else 18
+    _set_text(
+        body, content.lines, _INK, size=size, bounds=(_MARGIN, _TOP, width, height)
+    )
     if picture:
         _add_image(slide, picture, top=_TOP, size=_PICTURE)
 
 
 def _add_image(slide: Any, picture: Picture, *, top: float, size: float) -> None:
     width, height = size_of(picture)
-    bounds = (_WIDTH - _EDGE - size, top, size * width / max(width, height))
+    bounds = (_WIDTH - _MARGIN - size, top, size * width / max(width, height))
     added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(bounds))
     added.element.nvPicPr.cNvPr.reset("descr", picture.alt)
 

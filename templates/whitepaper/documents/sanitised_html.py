@@ -19,7 +19,7 @@ from markdown.treeprocessors import InlineProcessor, Treeprocessor
 from markdown.util import AtomicString
 
 from bot.domain.common.text import clean_with_tabs
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import Region, split_regions
 from templates.common.text import markdown_block, slug
 from templates.whitepaper.documents import handwritten
 from templates.whitepaper.documents.handwritten import Heading, RenderedHtml
@@ -30,8 +30,8 @@ REGION_BOUNDARY = '<p id="own{}:{}"></p>'
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)
-CASES_AT_ONCE = 250
-_CASE = re.compile(r"(?<=\n\n)(?=#{3,4} [^\n]*\{#p-\d+\}\n)")
+PRACTICES_PER_BATCH = 250
+_PRACTICE_START = re.compile(r"(?<=\n\n)(?=#{3,4} [^\n]*\{#p-\d+\}\n)")
 # Custom templates may have link definitions or headings without ids, which rule out
 # rendering in pieces.
 _UNSPLITTABLE = re.compile(r"^ *\[[^]\n]+\]:|^#.*[^}\n]$", re.MULTILINE)
@@ -89,7 +89,7 @@ def render(
 ) -> RenderedPaper:
     """Render the paper; the editable version includes prompts and region boundaries."""
     parts, editable = list[RenderedHtml](), list[str]()
-    for part in split(text):
+    for part in split_regions(text):
         if isinstance(part, Region):
             body = clean_with_tabs(part.body)
             handwritten_part = render_handwritten(body, part.key, pictures=pictures)
@@ -162,11 +162,11 @@ def render_generated(text: str) -> RenderedHtml:
 
 def _pieces(text: str) -> list[str]:
     """Split a long text between practices, as Python-Markdown takes quadratic time."""
-    cases = _CASE.split(text)
-    if len(cases) <= CASES_AT_ONCE or _UNSPLITTABLE.search(text):
+    cases = _PRACTICE_START.split(text)
+    if len(cases) <= PRACTICES_PER_BATCH or _UNSPLITTABLE.search(text):
         return [text]
-    starts = range(0, len(cases), CASES_AT_ONCE)
-    return ["".join(cases[at : at + CASES_AT_ONCE]) for at in starts]
+    starts = range(0, len(cases), PRACTICES_PER_BATCH)
+    return ["".join(cases[at : at + PRACTICES_PER_BATCH]) for at in starts]
 
 
 def render_handwritten(
@@ -197,13 +197,13 @@ def _parser() -> Markdown:
 
 
 def _headings(md: Markdown) -> Iterator[Heading]:
-    return _flat(getattr(md, "toc_tokens", []))
+    return _flatten_toc(getattr(md, "toc_tokens", []))
 
 
-def _flat(tokens: list[dict[str, Any]]) -> Iterator[Heading]:
+def _flatten_toc(tokens: list[dict[str, Any]]) -> Iterator[Heading]:
     for token in tokens:
         yield Heading(token["level"], token["id"], token["name"])
-        yield from _flat(token["children"])
+        yield from _flatten_toc(token["children"])
 
 
 class _FastInlineProcessor(InlineProcessor):
@@ -290,10 +290,10 @@ class _TableWrapper(Treeprocessor):
                 if child.tag in _HEADINGS:
                     label = html.unescape(names.get(child.get("id", ""), ""))
                 if child.tag == "table":
-                    parent[position] = _framed(child, label)
+                    parent[position] = _wrap_table(child, label)
 
 
-def _framed(table: ET.Element, label: str) -> ET.Element:
+def _wrap_table(table: ET.Element, label: str) -> ET.Element:
     name = f"Table: {label}" if label else "Table"
     attributes = {"class": "table", "role": "region", "tabindex": "0"}
     frame = ET.Element("div", attributes | {"aria-label": name})

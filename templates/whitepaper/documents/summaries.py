@@ -10,14 +10,14 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper import Document, highlights, prose
 from bot.domain.whitepaper.document import CaseBox, ThemeGroup
 from bot.domain.whitepaper.editions import sorted_recommendations
-from bot.domain.whitepaper.highlights import LONGEST_QUOTE, QuotedResult
+from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
 from bot.domain.whitepaper.models import SUMMARY, opening_key
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates.common import words as common_words
 from templates.common.text import Markdown, markdown_inline, utf16_length
 from templates.whitepaper.documents import words
 
-_MESSAGES, _RESULTS, _TOPICS, _NAMES, _COUNTRIES = 6, 3, 3, 5, 8
+_MAX_MESSAGES, _MAX_RESULTS, _MAX_TOPICS, _MAX_NAMES, _MAX_COUNTRIES = 6, 3, 3, 5, 8
 
 
 def default_texts(paper: Document) -> dict[str, str]:
@@ -35,7 +35,9 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
     """Return a summary that fits on one page and in the edit modal."""
     if not paper.register and not paper.addressees:
         return ""
-    results = highlights.strongest(ranked, language=paper.language, limit=_RESULTS)
+    results = highlights.top_results(
+        ranked, language=paper.language, limit=_MAX_RESULTS
+    )
     text = ""
     for count in range(len(results), -1, -1):
         parts = [
@@ -72,7 +74,7 @@ def introduction(paper: Document) -> Markdown:
 def _purpose(paper: Document) -> str:
     """Return a sentence on the group and its aim, if the aim is short enough."""
     aim = " ".join(paper.objectives.split())
-    is_short = len(aim) <= LONGEST_QUOTE and "\n" not in paper.objectives.strip()
+    is_short = len(aim) <= MAX_QUOTE_LENGTH and "\n" not in paper.objectives.strip()
     if not (aim and is_short and paper.clusters[1:]):
         return ""
     if prose.is_foreign(aim, paper.language):
@@ -87,7 +89,7 @@ def _origin(boxes: Sequence[CaseBox]) -> str:
     countries = [code for code in codes if code]
     if not countries:
         return ""
-    places = words.countries(countries, most=_COUNTRIES)
+    places = words.countries(countries, most=_MAX_COUNTRIES)
     return (
         f" from {places}" if len(countries) == len(codes) else f", some from {places}"
     )
@@ -98,7 +100,7 @@ def _contributors(paper: Document) -> str:
     if not active:
         return ""
     names = common_words.series(sorted(profile.cluster.name for profile in active))
-    if len(active) > _NAMES:
+    if len(active) > _MAX_NAMES:
         names = f"{common_words.number(len(active))} of the group's clusters"
     if sum(len(profile.practices) for profile in active) < len(paper.register):
         return words.full_stop(f"Contributors include {names}")
@@ -113,7 +115,7 @@ def _key_messages(paper: Document) -> Iterator[str]:
     yield "### Key messages" if items[1:] else "### Key message"
     # If there are too many to list, select those with the most evidence.
     ranked = sorted(sorted_recommendations(paper), key=lambda item: -len(item.evidence))
-    chosen = {item.ref for item in ranked[:_MESSAGES]}
+    chosen = {item.ref for item in ranked[:_MAX_MESSAGES]}
     lines = (
         f"{_message(item, paper.language)} ({item.ref})."
         for item in items
@@ -127,7 +129,7 @@ def _key_messages(paper: Document) -> Iterator[str]:
 def _message(item: Recommendation, language: str) -> str:
     """Return a recommendation's statement if it is short, otherwise its title."""
     text = " ".join(item.statement.split())
-    fits = 0 < len(text) <= LONGEST_QUOTE and not prose.is_foreign(text, language)
+    fits = 0 < len(text) <= MAX_QUOTE_LENGTH and not prose.is_foreign(text, language)
     return (text if fits else item.title).removesuffix(".")
 
 
@@ -145,8 +147,8 @@ def _examples(boxes: Sequence[CaseBox]) -> str:
     """List the practices, for a summary that has no results to quote."""
     if not boxes:
         return ""
-    names = common_words.series([_title_and_ref(box) for box in boxes[:_NAMES]])
-    verb = "include" if boxes[_NAMES:] else "are"
+    names = common_words.series([_title_and_ref(box) for box in boxes[:_MAX_NAMES]])
+    verb = "include" if boxes[_MAX_NAMES:] else "are"
     subject = f"The practices {verb}" if boxes[1:] else "The practice is"
     return markdown_inline(f"{subject} {names}.")
 
@@ -157,7 +159,7 @@ def _label(box: CaseBox) -> str:
 
 
 def _difficulties(boxes: Sequence[CaseBox]) -> str:
-    topics = highlights.recurring_difficulties(boxes)[:_TOPICS]
+    topics = highlights.recurring_difficulties(boxes)[:_MAX_TOPICS]
     if not topics:
         return ""
     (first, first_count), *others = topics
@@ -188,7 +190,7 @@ def _theme_introduction(
         parts = [f"{amount}{origin}{',' * origin.startswith(',')} address this theme."]
         numbers = {box.number for box in boxes}
         results = [result for result in ranked if result.box.number in numbers]
-        best = highlights.strongest(results, language=language, limit=1)
+        best = highlights.top_results(results, language=language, limit=1)
         parts += (
             (
                 f"In {_title_and_ref(box)}, the contributor reports: "

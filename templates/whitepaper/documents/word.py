@@ -15,7 +15,7 @@ from xml.parsers.expat import ExpatError
 from bot.domain.common.errors import ConvenorError, NotInstalledError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.markers import import_error
-from templates.whitepaper.documents.nodes import OWN
+from templates.whitepaper.documents.nodes import REGION_START
 from templates.whitepaper.documents.pages import ExportedFile, render_content
 
 MAIN = "word/document.xml"
@@ -28,7 +28,9 @@ MALFORMED_FILE_ERRORS = (
 # 1,000 practices have 6 MB of text, and each MB takes 25 MB of memory to read.
 _MAX_UNCOMPRESSED_BYTES = 30_000_000
 OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
-_MARK = re.compile(rf'"{OWN}_(?P<snapshot>[0-9a-f]+)_\d+"'.encode())
+_SNAPSHOT_BOOKMARK = re.compile(
+    rf'"{REGION_START}_(?P<snapshot>[0-9a-f]+)_\d+"'.encode()
+)
 
 
 def is_office_file(data: bytes) -> bool:
@@ -44,7 +46,7 @@ def snapshot_of(data: bytes) -> str:
         with zipfile.ZipFile(BytesIO(data)) as file:
             require_readable(file)
             main = next(filter(_MAIN.fullmatch, file.namelist()), MAIN)
-            match = _MARK.search(file.read(main))
+            match = _SNAPSHOT_BOOKMARK.search(file.read(main))
     except (*MALFORMED_FILE_ERRORS, ConvenorError):
         return ""  # the full parser reports the error
     return match["snapshot"].decode() if match else ""

@@ -19,16 +19,18 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.whitepaper.losses import Loss, LossKind
 from templates.common.text import markdown_inline
-from templates.whitepaper.documents.nodes import END, OWN
+from templates.whitepaper.documents.nodes import REGION_END, REGION_START
 from templates.whitepaper.documents.pages import HtmlElement
 from templates.whitepaper.documents.word_numbering import ITEM
 
-_EDGE = re.compile(rf"(?P<kind>{OWN}|{END})_(?P<snapshot>[0-9a-f]*)_\d+")
-_MARKED = re.compile(r"\d+|\[.*\]")
+_REGION_BOOKMARK = re.compile(
+    rf"(?P<kind>{REGION_START}|{REGION_END})_(?P<snapshot>[0-9a-f]*)_\d+"
+)
+_NOTE_MARK = re.compile(r"\d+|\[.*\]")
 _NO_LETTER = re.compile(r"[\W_]+")
 _SLASH = re.compile(r"/(?=>\))")
-_CITES = re.compile(r"#((?:foot|end)note-\d+)")
-_LEADS_BACK = re.compile(r"#(?:foot|end)note-ref-\d+")
+_NOTE_LINK = re.compile(r"#((?:foot|end)note-\d+)")
+_BACKLINK = re.compile(r"#(?:foot|end)note-ref-\d+")
 _NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
 # Private-use placeholders for what rich text has no span for. They are replaced once
 # the Markdown is written.
@@ -37,17 +39,17 @@ _SUP, _SUB, _NOTE = "\U000f0000\U000f0001", "\U000f0002\U000f0003", "\U000f0004"
 _END_OF_NOTE = "\U000f0005"
 _RECORD = "\U000f0006\U000f0007"
 _REFERENCE = re.compile(f"{_RECORD[0]}([PRDM]-[0-9]+){_RECORD[1]}")
-_SHOWN = "\U000f0008"
-_SHOWN_AT = re.compile(f"{_SHOWN}([0-9]+){_SHOWN}")
+_IMAGE = "\U000f0008"
+_IMAGE_INDEX = re.compile(f"{_IMAGE}([0-9]+){_IMAGE}")
 _HTML = str.maketrans(
     {_SUP[0]: "<sup>", _SUP[1]: "</sup>", _SUB[0]: "<sub>", _SUB[1]: "</sub>"}
 )
 INLINE_FOOTNOTE = re.compile(f"{_NOTE}([^{_END_OF_NOTE}]*){_END_OF_NOTE}")
-_ATTACHED = re.compile(f"[{_NOTE}{_SHOWN}].*?[{_END_OF_NOTE}{_SHOWN}]")
-_LEFT = dict.fromkeys(map(ord, _RECORD))
+_ATTACHED = re.compile(f"[{_NOTE}{_IMAGE}].*?[{_END_OF_NOTE}{_IMAGE}]")
+_STRIP_RECORD_MARKS = dict.fromkeys(map(ord, _RECORD))
 _STYLES = {"strong": "bold", "em": "italic", "s": "strike", "code": "code"}
 _NOT_PLAIN = {"img", "sup", "sub", "s"}
-_DEEPEST_HEADING = 6
+_MAX_HEADING_LEVEL = 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,9 +126,9 @@ class WordHtmlReader:
                 self.losses.append(Loss(LossKind.ENDNOTE, _plain_text(note)))
         blocks: list[WordBlock] = []
         start, regions = 0, []
-        for elements in _grouped(self.root):
-            for boundary in filter(None, map(_edge, _links(elements))):
-                if boundary == OWN:
+        for elements in _group_lists(self.root):
+            for boundary in filter(None, map(_region_boundary, _links(elements))):
+                if boundary == REGION_START:
                     start = len(blocks)
                 else:
                     regions.append((start, len(blocks)))
@@ -152,14 +154,16 @@ class WordHtmlReader:
         if "~~" not in text and (words := " ".join(struck).strip()):
             self.losses.append(Loss(LossKind.STRUCK, words))
         text = INLINE_FOOTNOTE.sub(self._note, text).translate(_HTML)
-        text = _SHOWN_AT.sub(lambda match: self.pictures[int(match[1])], text)
-        names = [_comment(link) for link in _links(blocks)]
+        text = _IMAGE_INDEX.sub(lambda match: self.pictures[int(match[1])], text)
+        names = [_comment_id(link) for link in _links(blocks)]
         return WordBlock(
-            text=_REFERENCE.sub(_record_link, text).translate(_LEFT),
+            text=_REFERENCE.sub(_record_link, text).translate(_STRIP_RECORD_MARKS),
             letters=letters("".join(chain.from_iterable(map(_words, blocks)))),
             level=level,
             role=first.kind,
-            comments=tuple(self.comments[name] for name in names if name in self.comments),
+            comments=tuple(
+                self.comments[name] for name in names if name in self.comments
+            ),
         )
 
     def _note(self, match: re.Match[str]) -> str:
@@ -265,7 +269,7 @@ class WordHtmlReader:
     def _cited_note(self, element: HtmlElement) -> str:
         """Return the footnote that a reference cites, for the first time or again."""
         target = element.attributes.get("href", "")
-        if note := _cites(element):
+        if note := _note_id(element):
             self.cited[element.text().strip("[]")] = note
         elif target.startswith("#") and any(element.find("sup")):
             # Some editors drop the target of a repeated citation but keep its number.
@@ -277,9 +281,11 @@ class WordHtmlReader:
         if not name:
             return ""
         self.pictures.append(f"![{markdown_inline(alt or 'Picture')}]({name})")
-        return f"{_SHOWN}{len(self.pictures) - 1}{_SHOWN}"
+        return f"{_IMAGE}{len(self.pictures) - 1}{_IMAGE}"
 
-    def _styled_spans(self, child: HtmlElement, styles: dict[str, Any]) -> Iterator[TextSpan]:
+    def _styled_spans(
+        self, child: HtmlElement, styles: dict[str, Any]
+    ) -> Iterator[TextSpan]:
         extra: dict[str, Any] = (
             {_STYLES[child.tag]: True} if child.tag in _STYLES else {}
         )
@@ -302,11 +308,11 @@ def _heading(level: int, spans: Iterable[TextSpan]) -> str:
     line = _inline(_unbold(spans)).replace("\\\n", " ")
     words = _ATTACHED.sub("", line).strip()
     # A section heading is level two in Markdown and level one in Word.
-    heading = f"{'#' * min(level + 1, _DEEPEST_HEADING)} {words}" if words else ""
+    heading = f"{'#' * min(level + 1, _MAX_HEADING_LEVEL)} {words}" if words else ""
     return f"{heading}\n\n{''.join(_ATTACHED.findall(line))}".strip()
 
 
-def _grouped(root: HtmlElement) -> Iterator[list[HtmlElement]]:
+def _group_lists(root: HtmlElement) -> Iterator[list[HtmlElement]]:
     """Yield each block separately, but the items of a list together."""
     group, first = list[HtmlElement](), None
     for block in root.elements():
@@ -355,13 +361,13 @@ def _links(blocks: Iterable[HtmlElement]) -> Iterator[HtmlElement]:
     return chain.from_iterable(block.find("a") for block in blocks)
 
 
-def _edge(anchor: HtmlElement) -> str:
-    match = _EDGE.fullmatch(anchor.anchor)
+def _region_boundary(anchor: HtmlElement) -> str:
+    match = _REGION_BOOKMARK.fullmatch(anchor.anchor)
     return match["kind"] if match else ""
 
 
-def _cites(element: HtmlElement) -> str:
-    match = _CITES.fullmatch(element.attributes.get("href", ""))
+def _note_id(element: HtmlElement) -> str:
+    match = _NOTE_LINK.fullmatch(element.attributes.get("href", ""))
     return match[1] if match else ""
 
 
@@ -369,7 +375,7 @@ def _is_link(element: HtmlElement) -> bool:
     return element.attributes.get("href", "#")[:1] not in {"#", ""}
 
 
-def _comment(anchor: HtmlElement) -> str:
+def _comment_id(anchor: HtmlElement) -> str:
     name = anchor.attributes.get("href", "").removeprefix("#comment-")
     return name if name.isdigit() else ""
 
@@ -377,7 +383,7 @@ def _comment(anchor: HtmlElement) -> str:
 def _is_added_by_mammoth(element: HtmlElement) -> bool:
     """Whether mammoth added the element: a comment mark or a footnote backlink."""
     target = element.attributes.get("href", "")
-    return bool(_comment(element) or _LEADS_BACK.fullmatch(target))
+    return bool(_comment_id(element) or _BACKLINK.fullmatch(target))
 
 
 def _record_link(match: re.Match[str]) -> str:
@@ -409,7 +415,7 @@ def _words(element: HtmlElement) -> Iterator[str]:
     for child in element.children:
         if isinstance(child, str):
             yield ITEM.sub("", child)
-        elif child.tag == "sup" and _MARKED.fullmatch(child.text()):
+        elif child.tag == "sup" and _NOTE_MARK.fullmatch(child.text()):
             continue
         elif not _is_added_by_mammoth(child):
             yield from _words(child)

@@ -21,9 +21,9 @@ from templates.whitepaper.documents.word_package import (
     add,
     child,
     is_on,
+    make_run,
     number,
     replace_element,
-    run_of,
     text_of,
     value,
 )
@@ -40,8 +40,8 @@ _SHOWS_INSTRUCTION = re.compile(r"\s*(?:EQ|SYMBOL|MACROBUTTON|GOTOBUTTON)\s")
 _SYMBOL_FONTS = {"Symbol", "Webdings", "Wingdings", "Wingdings 2", "Wingdings 3"}
 # Word adds a grid column wherever the borders of two rows are slightly misaligned.
 _SLIVER_TWIPS = 200
-_MOST_COLUMNS = 63  # Word's own limit
-_CROPPED = 2000  # thousandths of a per cent
+_MAX_COLUMNS = 63  # Word's own limit
+_CROP_THRESHOLD = 2000  # thousandths of a per cent
 
 
 def simplified_docx(data: bytes) -> bytes:
@@ -196,12 +196,12 @@ def _flatten_drawings(story: Xml, package: WordPackage) -> Iterator[Loss]:
 
 
 def _is_cropped(margins: Xml) -> bool:
-    return any(number(margin) > _CROPPED for margin in margins.attrib.values())
+    return any(number(margin) > _CROP_THRESHOLD for margin in margins.attrib.values())
 
 
 def _paragraph(sibling: Xml, text: str) -> Xml:
     paragraph = sibling.makeelement(f"{W}p")
-    paragraph.append(run_of(sibling, text))
+    paragraph.append(make_run(sibling, text))
     return paragraph
 
 
@@ -226,7 +226,7 @@ def _write_equations(story: Xml) -> Iterator[Loss]:
             text = equation_text(equation)
             is_inline = next(equation.iterancestors(f"{W}p"), None) is not None
             replace_element(
-                equation, (run_of if is_inline else _paragraph)(story, text)
+                equation, (make_run if is_inline else _paragraph)(story, text)
             )
             yield Loss(LossKind.EQUATION, text)
 
@@ -285,7 +285,7 @@ def _rewrite_runs(story: Xml, package: WordPackage) -> None:
         text = "".join(map(text_of, base)) + "".join(
             f"({text_of(part)})" for part in above
         )
-        replace_element(ruby, *run_of(story, text))
+        replace_element(ruby, *make_run(story, text))
     for element in [*story.iter(f"{W}cr", f"{W}ptab", f"{W}br")]:
         # Without a space, the words on both sides of a page break would be joined.
         is_space = element.tag == f"{W}ptab" or element.get(f"{W}type") in {
@@ -325,7 +325,7 @@ def _write_symbols(run: Xml, font: str) -> None:
             attributes = {f"{W}font": font, f"{W}char": f"{code:04X}"}
             is_symbol = " " < chr(code) <= "\xff"
             elements += [run.makeelement(f"{W}sym", attributes)] * is_symbol
-            elements += [] if is_symbol else run_of(run, chr(code))
+            elements += [] if is_symbol else make_run(run, chr(code))
         replace_element(text, *elements)
 
 
@@ -376,13 +376,13 @@ def _normalise_row(
     def columns(start: int, span: int) -> int:
         return span - sum(0 < w < _SLIVER_TWIPS for w in widths[start : start + span])
 
-    at = min(number(value(row, "trPr", "gridBefore")), _MOST_COLUMNS)
+    at = min(number(value(row, "trPr", "gridBefore")), _MAX_COLUMNS)
     cells = _unwrapped_children(row, "tc")
     row[:] = [row.makeelement(f"{W}tc") for _ in range(columns(0, at))] + cells
     extents = set[tuple[int, int]]()
     for cell in cells:
         merged = child(cell, "tcPr", "gridSpan")
-        span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MOST_COLUMNS)
+        span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MAX_COLUMNS)
         if merged is not None:
             merged.reset(VAL, str(max(columns(at, span), 1)))
         extent, at = (at, at + span), at + span

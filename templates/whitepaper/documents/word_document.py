@@ -49,14 +49,14 @@ _SIZES = {1: 20, 2: 15, 3: 12.5, 4: 11.5, 5: 11}
 _SMALL = '<w:sz w:val="18"/>'
 _SUPERSCRIPT = '<w:vertAlign w:val="superscript"/>'
 _BULLETS_ID, _NUMBERS_ID = 900, 901
-_BULLET_SIGNS = "•◦▪"
+_BULLET_CHARS = "•◦▪"
 # A field that Word fills in: its start, with the instruction, and its end.
 _FIELD = (
     '<w:r><w:fldChar w:fldCharType="begin"{}/></w:r>'
     '<w:r><w:instrText xml:space="preserve"> {} </w:instrText></w:r>'
     '<w:r><w:fldChar w:fldCharType="separate"/></w:r>'
 )
-_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
+_FIELD_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
 _PAGE_BREAK = '<w:p><w:r><w:br w:type="page"/></w:r></w:p>'
 _NOTES = (
     '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>'
@@ -79,7 +79,10 @@ class WordDocumentBuilder:
 
     def write(self, content: PageContent) -> None:
         """Write the cover, table of contents, body and footnotes."""
-        front_matter, builder = self.front_matter, NodeBuilder(parse_html(content.editable))
+        front_matter, builder = (
+            self.front_matter,
+            NodeBuilder(parse_html(content.editable)),
+        )
         title, lines = builder.cover(content.header)
         text = self.writer.blocks(builder.body())
         first = [
@@ -123,14 +126,14 @@ class WordDocumentBuilder:
         filled = _markup(part.element).replace(_BODY, _BODY + markup, 1)
         part._element = parse_xml(filled)  # noqa: SLF001 - parts have no other way in
         self.document = part.document
-        _link(part, self.writer.links)
+        _add_links(part, self.writer.links)
 
     def _add_notes(self) -> None:
         markup = _NOTES.format(namespaces=NAMESPACES, notes="".join(self.writer.notes))
         name, main = PackURI("/word/footnotes.xml"), self.document.part
         part = Part(name, _FOOTNOTES, markup.encode(), main.package)
         main.relate_to(part, f"{_RELATIONSHIP}footnotes")
-        _link(part, self.writer.note_links)
+        _add_links(part, self.writer.note_links)
 
     def _draw(self, name: str, alt: str) -> str:
         """Return the markup for an image, no wider than the text."""
@@ -157,9 +160,13 @@ class WordDocumentBuilder:
         section.different_first_page_header_footer = True
         section.header.paragraphs[0].text = self.front_matter.title or UNTITLED
         line, page = section.footer.paragraphs[0], _FIELD.format("", "PAGE")
-        for element in _element(f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_END}</w:p>"):
+        for element in _element(
+            f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_FIELD_END}</w:p>"
+        ):
             line._p.append(element)  # noqa: SLF001 - fields have no other way in
-        line.add_run(f" · {self.front_matter.footer}" if self.front_matter.footer else "")
+        line.add_run(
+            f" · {self.front_matter.footer}" if self.front_matter.footer else ""
+        )
 
     def _set_properties(self) -> None:
         front_matter, properties = self.front_matter, self.document.core_properties
@@ -195,7 +202,7 @@ def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
     ] or [""]
     levels = [level for level, _, _ in headings if level <= depth] or [1]
     entries[0] = begin + entries[0]
-    entries[-1] += _END
+    entries[-1] += _FIELD_END
     lines = [
         _styled(f"TOC{level}", entry)
         for level, entry in zip(levels, entries, strict=True)
@@ -222,7 +229,7 @@ def _apply_layout(document: Any, language: str) -> None:
 
 def _number_lists(document: Any, starts: list[int]) -> None:
     """Add one bullet list definition, and a numbered one for each start value."""
-    definitions = [_abstract(_BULLETS_ID), _abstract(_NUMBERS_ID)]
+    definitions = [_abstract_numbering(_BULLETS_ID), _abstract_numbering(_NUMBERS_ID)]
     for list_id, start in enumerate([None, *starts], BULLETS):
         kind = _BULLETS_ID if start is None else _NUMBERS_ID
         overrides = "".join(
@@ -266,22 +273,24 @@ def _custom_styles() -> list[str]:
     muted = f'<w:color w:val="{_MUTED}"/>'
     link = f'<w:color w:val="{ACCENT}"/><w:u w:val="single"/>'
     return [
-        _paragraph(BOX, "Box", BOX_SHAPE),
-        _paragraph(BOX_FACTS, "Box Facts", BOX_SHAPE, muted + _SMALL),
-        _paragraph("CoverLine", "Cover Line", "", muted),
-        _paragraph("Listing", "Listing", shade, monospace),
-        _paragraph("TableText", "Table Text", small, _SMALL),
-        _paragraph("FootnoteText", "footnote text", small, _SMALL, custom=0),
+        _paragraph_style(BOX, "Box", BOX_SHAPE),
+        _paragraph_style(BOX_FACTS, "Box Facts", BOX_SHAPE, muted + _SMALL),
+        _paragraph_style("CoverLine", "Cover Line", "", muted),
+        _paragraph_style("Listing", "Listing", shade, monospace),
+        _paragraph_style("TableText", "Table Text", small, _SMALL),
+        _paragraph_style("FootnoteText", "footnote text", small, _SMALL, custom=0),
         *(
-            _paragraph(f"TOC{level}", f"toc {level}", contents.format(indent), custom=0)
+            _paragraph_style(
+                f"TOC{level}", f"toc {level}", contents.format(indent), custom=0
+            )
             for level, indent in ((1, 0), (2, 280), (3, 560))
         ),
-        _character("Hyperlink", "Hyperlink", link),
-        _character("FootnoteReference", "footnote reference", _SUPERSCRIPT),
+        _character_style("Hyperlink", "Hyperlink", link),
+        _character_style("FootnoteReference", "footnote reference", _SUPERSCRIPT),
     ]
 
 
-def _paragraph(
+def _paragraph_style(
     element_id: str, name: str, shape: str, text: str = "", custom: int = 1
 ) -> str:
     return (
@@ -291,14 +300,14 @@ def _paragraph(
     )
 
 
-def _character(element_id: str, name: str, text: str) -> str:
+def _character_style(element_id: str, name: str, text: str) -> str:
     return (
         f'<w:style {{}} w:type="character" w:styleId="{element_id}">'
         f'<w:name w:val="{name}"/><w:rPr>{text}</w:rPr></w:style>'
     )
 
 
-def _abstract(element_id: int) -> str:
+def _abstract_numbering(element_id: int) -> str:
     levels = "".join(
         _level(at, is_bullets=element_id == _BULLETS_ID) for at in range(9)
     )
@@ -310,7 +319,7 @@ def _abstract(element_id: int) -> str:
 
 def _level(level: int, *, is_bullets: bool) -> str:
     form = "bullet" if is_bullets else "decimal"
-    bullet = _BULLET_SIGNS[level % len(_BULLET_SIGNS)]
+    bullet = _BULLET_CHARS[level % len(_BULLET_CHARS)]
     text = bullet if is_bullets else f"%{level + 1}."
     indent = (level + 1) * 360
     return (
@@ -328,7 +337,7 @@ def _markup(element: Any) -> str:
     return str(import_module("lxml.etree").tostring(element, encoding="unicode"))
 
 
-def _link(part: Any, links: Mapping[str, str]) -> None:
+def _add_links(part: Any, links: Mapping[str, str]) -> None:
     kind = f"{_RELATIONSHIP}hyperlink"
     for address, name in links.items():
         part.rels.add_relationship(kind, address, name, is_external=True)

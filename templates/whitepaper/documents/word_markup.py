@@ -7,7 +7,7 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 from xml.sax.saxutils import escape
 
-from templates.whitepaper.documents.nodes import END, OWN, Node
+from templates.whitepaper.documents.nodes import REGION_END, REGION_START, Node
 from templates.whitepaper.documents.pages import ACCENT
 
 NAMESPACES = (
@@ -18,13 +18,13 @@ BULLETS = 1
 BOX, BOX_FACTS = "Box", "BoxFacts"
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
-_EDGES = {"own": OWN, "own.end": END}
+_BOUNDARIES = {"own": REGION_START, "own.end": REGION_END}
 # The first two footnote ids belong to the separator lines.
 _FIRST_NOTE = 2
 # XML 1.0 forbids these characters, even when escaped.
 _FORBIDDEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _NUMBER = re.compile(r".*\D")
-_IN_ADDRESS = ":/?#[]@!$&'()*+,;=%-._~"
+_URL_SAFE = ":/?#[]@!$&'()*+,;=%-._~"
 # In the order that Word's schema requires.
 _MARKS = {
     "link": '<w:rStyle w:val="Hyperlink"/>',
@@ -35,7 +35,7 @@ _MARKS = {
     "sup": '<w:vertAlign w:val="superscript"/>',
     "sub": '<w:vertAlign w:val="subscript"/>',
 }
-_DEEPEST_LIST = 8
+_MAX_LIST_LEVEL = 8
 _LINE = 'w:val="single" w:sz="4" w:space="0" w:color="C9D1DD"'
 
 _RULE = f"<w:p><w:pPr><w:pBdr><w:bottom {_LINE}/></w:pBdr></w:pPr></w:p>"
@@ -43,7 +43,7 @@ _LINE_BREAK = "<w:r><w:br/></w:r>"
 
 Draw = Callable[[str, str], str]
 Marks = frozenset[str]
-_NONE: Marks = frozenset()
+_NO_MARKS: Marks = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,7 +120,7 @@ class WordWriter:
             context = replace(context, is_first=False) if context.is_first else context
         return "".join(parts)
 
-    def line(self, nodes: Sequence[Node], marks: Marks = _NONE) -> str:
+    def line(self, nodes: Sequence[Node], marks: Marks = _NO_MARKS) -> str:
         """Render inline nodes."""
         return "".join(
             _run(node, marks)
@@ -132,7 +132,7 @@ class WordWriter:
     def bookmark_name(self, anchor: str) -> str:
         """Return the bookmark name for an id; Word allows 40 letters and digits."""
         number = len(self.names) + 1
-        boundary = _EDGES.get(anchor.partition(":")[0])
+        boundary = _BOUNDARIES.get(anchor.partition(":")[0])
         name = f"{boundary}_{self.snapshot}_{number}" if boundary else f"place{number}"
         return self.names.setdefault(anchor, name)
 
@@ -147,7 +147,7 @@ class WordWriter:
 
     def _paragraph(self, context: ParagraphContext, words: list[Node]) -> str:
         first = words[0] if words else ""
-        if first[:1] == ["anchor"] and first[1].partition(":")[0] in _EDGES:
+        if first[:1] == ["anchor"] and first[1].partition(":")[0] in _BOUNDARIES:
             return self.bookmark(first[1])  # between two paragraphs
         return _paragraph_xml(self.line(words), context)
 
@@ -178,7 +178,7 @@ class WordWriter:
     def _list(
         self, context: ParagraphContext, list_id: int, items: list[list[Node]]
     ) -> str:
-        level = min(context.level + 1, _DEEPEST_LIST)
+        level = min(context.level + 1, _MAX_LIST_LEVEL)
         inside = ParagraphContext("ListParagraph", list_id, level, is_first=True)
         return "".join(self._item(item, inside) for item in items)
 
@@ -191,7 +191,7 @@ class WordWriter:
         return self.blocks([first, *blocks[1:]], context)
 
     def _listing(self, _: ParagraphContext, text: str) -> str:
-        lines = [_run(line, _NONE) for line in text.split("\n")]
+        lines = [_run(line, _NO_MARKS) for line in text.split("\n")]
         return _paragraph_xml(_LINE_BREAK.join(lines), ParagraphContext("Listing"))
 
     def _table(self, _: ParagraphContext, *rest: Any) -> str:
@@ -200,7 +200,9 @@ class WordWriter:
         percent = [round(5000 * share / sum(shares)) for share in shares]
         grid = "".join(f'<w:gridCol w:w="{round(width * 1.85)}"/>' for width in percent)
 
-        def row(nodes: list[list[Node]], marks: Marks = _NONE, kind: str = "") -> str:
+        def row(
+            nodes: list[list[Node]], marks: Marks = _NO_MARKS, kind: str = ""
+        ) -> str:
             inside = "".join(
                 f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/></w:tcPr>'
                 f'<w:p><w:pPr><w:pStyle w:val="TableText"/><w:jc w:val="{alignment}"/>'
@@ -297,5 +299,5 @@ def _safe_url(url: str) -> str | None:
     except ValueError:
         return None
     if parts.scheme == "mailto" or parts.netloc:
-        return quote(url, safe=_IN_ADDRESS)
+        return quote(url, safe=_URL_SAFE)
     return None

@@ -14,16 +14,18 @@ from templates.whitepaper.documents.word_package import (
     Xml,
     add,
     child,
+    make_run,
     number,
-    run_of,
     text_of,
     value,
 )
 
-_EDGE = "\U000f0009"
-ITEM = re.compile(f"{_EDGE}(?P<level>[0-8])(?P<label>[^{_EDGE}]*){_EDGE}")
+_DELIMITER = "\U000f0009"
+ITEM = re.compile(
+    f"{_DELIMITER}(?P<level>[0-8])(?P<label>[^{_DELIMITER}]*){_DELIMITER}"
+)
 _HEADING = re.compile(r"heading ?([1-9])", re.IGNORECASE)
-_BODY_LEVEL, _DEEPEST_HEADING = 9, 6
+_BODY_LEVEL, _MAX_HEADING_LEVEL = 9, 6
 _LEVELS = 9
 _PLACEHOLDER = re.compile(r"%([1-9])")
 _WORD = re.compile(r"[^\W\d_ivxIVX]{2}")
@@ -34,8 +36,10 @@ _ROMAN = dict(
         strict=True,
     )
 )
-_KNOWN = {"bullet", "none", "decimal", "decimalZero"}
-_KNOWN |= {case + kind for case in ("lower", "upper") for kind in ("Letter", "Roman")}
+_SUPPORTED_FORMATS = {"bullet", "none", "decimal", "decimalZero"}
+_SUPPORTED_FORMATS |= {
+    case + kind for case in ("lower", "upper") for kind in ("Letter", "Roman")
+}
 
 
 def write_labels(package: WordPackage) -> Iterator[Loss]:
@@ -47,18 +51,20 @@ def write_labels(package: WordPackage) -> Iterator[Loss]:
                 continue
             item, heading = lists.count(paragraph), _heading_level(paragraph, package)
             level, label, form = item or (0, "", "none")
-            if form not in _KNOWN:
+            if form not in _SUPPORTED_FORMATS:
                 yield Loss(LossKind.NUMBERING, f"{label} {text_of(paragraph)}")
             if heading:
                 properties.clear()
                 add(properties, "pStyle", f"Heading{heading}")
                 if _WORD.search(label):  # "Annex A" is part of the title
-                    properties.addnext(run_of(story, f"{label} "))
+                    properties.addnext(make_run(story, f"{label} "))
                 elif label and text_of(paragraph):
                     yield Loss(LossKind.HEADING_NUMBER, f"{label} {text_of(paragraph)}")
             elif label or form == "bullet":
                 properties.clear()
-                properties.addnext(run_of(story, f"{_EDGE}{level}{label}{_EDGE}"))
+                properties.addnext(
+                    make_run(story, f"{_DELIMITER}{level}{label}{_DELIMITER}")
+                )
     for part in package.parts("numbering"):
         del part[:]
 
@@ -71,10 +77,10 @@ def _heading_level(paragraph: Xml, package: WordPackage) -> int:
         if name.lower().startswith(("toc", "title", "subtitle")):
             return 0
         if match := _HEADING.fullmatch(name):
-            return min(int(match[1]), _DEEPEST_HEADING)
+            return min(int(match[1]), _MAX_HEADING_LEVEL)
         if (outline := value(source, "pPr", "outlineLvl")) is not None:
             level = number(outline, _BODY_LEVEL)
-            return min(level + 1, _DEEPEST_HEADING) if level < _BODY_LEVEL else 0
+            return min(level + 1, _MAX_HEADING_LEVEL) if level < _BODY_LEVEL else 0
     return 0
 
 
@@ -119,7 +125,7 @@ class _ListCounter:
             other = self._level(list_id, at := int(match[1]) - 1)
             count = counters.setdefault(at, number(value(other, "start"), 1))
             is_legal = child(definition, "isLgl") is not None
-            return _formatted(count, "decimal" if is_legal else _format(other))
+            return _format_number(count, "decimal" if is_legal else _format(other))
 
         form, text = (
             _format(definition),
@@ -171,7 +177,7 @@ def _format(level: Xml | None) -> str:
     return value(level, "numFmt") or "decimal"
 
 
-def _formatted(count: int, form: str) -> str:
+def _format_number(count: int, form: str) -> str:
     text = {"none": "", "decimalZero": f"{count:02}"}.get(form, str(count))
     if form.endswith("Letter") and 0 < count < max(_ROMAN):
         times, letter = divmod(count - 1, len(ascii_lowercase))

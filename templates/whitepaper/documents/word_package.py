@@ -144,7 +144,7 @@ def add(parent: Xml, name: str, val: str | None = None) -> Xml:
     return element
 
 
-def run_of(sibling: Xml, text: str) -> Xml:
+def make_run(sibling: Xml, text: str) -> Xml:
     """Return a new run of plain text for the document that ``sibling`` is in."""
     run = sibling.makeelement(f"{W}r")
     add(run, "t").text = text

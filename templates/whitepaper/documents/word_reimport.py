@@ -12,11 +12,11 @@ from itertools import count
 
 from markdown_it.token import Token
 
-from bot.domain.common.text import shortened
+from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.diff import DiffRange, pair_paragraphs
 from bot.domain.whitepaper.losses import Loss, LossKind
-from bot.domain.whitepaper.markers import Region, split, with_bodies
+from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.pasted_text import as_markdown
 from bot.domain.whitepaper.reimport import GeneratedEdit, is_prompt, without_prompt
 from templates.whitepaper.documents.handwritten import (
@@ -38,14 +38,14 @@ from templates.whitepaper.documents.word_reader import (
 
 _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
 _UNKNOWN_AUTHOR = "Someone"
-_CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
-_ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
-_SIDES = re.compile(r"\|[ :|-]+\|")
+_FOOTNOTE_REFERENCE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
+_NON_TEXT = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
+_ALIGNMENT_ROW = re.compile(r"\|[ :|-]+\|")
 _PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
 _NEW_NOTE = "note"
-_NOTE_SIGNS = re.compile(r"[\s\\*_<>/]+")
+_NOTE_MARKUP = re.compile(r"[\s\\*_<>/]+")
 _DIGITS = re.compile(r"\d+")
-_EXCERPT = 60
+_EXCERPT_LIMIT = 60
 # The original edition as parsed from Word, and its chart names by alt text.
 OriginalEdition = tuple[WordText, Mapping[str, str]]
 
@@ -110,14 +110,16 @@ def apply_word_edits(
         else:
             edits.changed[span.start] = new
     locations, bodies = _locations(markdown, old), {}
-    regions = [part for part in split(markdown) if isinstance(part, Region)]
+    regions = [part for part in split_regions(markdown) if isinstance(part, Region)]
     for region, (start, end) in zip(regions, base.regions, strict=True):
         locations[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
         if start == end and start and is_prompt(prompt := old[start - 1].text):
             answer = "\n\n".join(edits.pop_range(start - 1, end).texts(0, 1))
             text = label_footnotes(without_prompt(answer, prompt))
         else:
-            text = _apply_edits(region.body, old[start:end], edits.pop_range(start, end))
+            text = _apply_edits(
+                region.body, old[start:end], edits.pop_range(start, end)
+            )
         bodies[region.key] = text if text or start < end else region.body
     notes = [
         replace(
@@ -230,7 +232,9 @@ def suggestions(
 
 
 def _excerpt(block: WordBlock) -> str:
-    return shortened(" ".join(_as_comment_text([block]).lstrip("#").split()), _EXCERPT)
+    return shorten(
+        " ".join(_as_comment_text([block]).lstrip("#").split()), _EXCERPT_LIMIT
+    )
 
 
 def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
@@ -327,7 +331,7 @@ def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
 def _keep_alignment(before: Sequence[str], text: str) -> list[str]:
     """Split a text into lines, keeping a table's original column alignment."""
     lines = text.split("\n")
-    is_table = len(before) > 1 and _SIDES.fullmatch(before[1]) is not None
+    is_table = len(before) > 1 and _ALIGNMENT_ROW.fullmatch(before[1]) is not None
     if is_table and len(lines) > 1 and lines[1].count("|") == before[1].count("|"):
         lines[1] = before[1]
     return lines
@@ -346,7 +350,9 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
         while words and at < len(blocks) and not blocks[at].letters:
             at += 1  # an image
         first, remaining = at, words
-        while remaining and at < len(blocks) and remaining.startswith(blocks[at].letters):
+        while (
+            remaining and at < len(blocks) and remaining.startswith(blocks[at].letters)
+        ):
             remaining = remaining.removeprefix(blocks[at].letters)
             at += 1
         if remaining:
@@ -359,7 +365,9 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
     notes = {
         letters(match["text"] or "") for match in FOOTNOTE_DEFINITION.finditer(body)
     }
-    return spans if all(block.letters in {"", *notes} for block in blocks[at:]) else None
+    return (
+        spans if all(block.letters in {"", *notes} for block in blocks[at:]) else None
+    )
 
 
 def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
@@ -371,7 +379,7 @@ def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
             line_range, words = (token.map[0], token.map[1]), []
         words += _token_texts(token)
         if token.level == 0 and token.nesting <= 0:
-            yield *line_range, letters(_ASIDE.sub("", "".join(words)))
+            yield *line_range, letters(_NON_TEXT.sub("", "".join(words)))
 
 
 def _token_texts(token: Token) -> Iterator[str]:
@@ -423,8 +431,8 @@ def label_footnotes(text: str, body: str = "", blocks: Sequence[WordBlock] = ())
         return f"[^{labels[match[1]]}]"
 
     text = INLINE_FOOTNOTE.sub(to_reference, text)
-    before = {match["label"] for match in _CITED.finditer(body)}
-    uncited = before - {match["label"] for match in _CITED.finditer(text)}
+    before = {match["label"] for match in _FOOTNOTE_REFERENCE.finditer(body)}
+    uncited = before - {match["label"] for match in _FOOTNOTE_REFERENCE.finditer(text)}
     text = FOOTNOTE_DEFINITION.sub(
         lambda match: "" if match["label"] in uncited else match[0], text
     )
@@ -433,4 +441,4 @@ def label_footnotes(text: str, body: str = "", blocks: Sequence[WordBlock] = ())
 
 
 def _note_words(text: str) -> str:
-    return _NOTE_SIGNS.sub("", text)
+    return _NOTE_MARKUP.sub("", text)

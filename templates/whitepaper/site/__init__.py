@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bot.domain.practices.images import LOGO, Picture, name_of
+from bot.domain.practices.images import LOGO, Picture, image_name
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.editions import PublicationKind, by_country
 from templates.common import words as common_words
@@ -63,7 +63,7 @@ def files(
             box=box,
             text=texts[box.number],
             links=publications.public_links(box),
-            picture=images.get(name_of(box.number)),
+            picture=images.get(image_name(box.number)),
             **values,
         )
     encoded = {name: text.encode() for name, text in pages.items()}

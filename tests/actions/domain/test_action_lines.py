@@ -14,7 +14,7 @@ NAMES = {"U2": "cluster manager"}
 
 
 def read(text):
-    return drafts.read(text, clusters=(HEALTH, PORTO), names=NAMES)
+    return drafts.parse_line(text, clusters=(HEALTH, PORTO), names=NAMES)
 
 
 @pytest.mark.parametrize(
@@ -121,6 +121,6 @@ def test_mentioned_user_ids_are_distinct():
 def test_any_title_is_preserved(title):
     """Slack escapes its markup characters; everything else arrives as typed."""
     expected = normalise_line(title)
-    line = drafts.read(f"<@U1> do {title}", clusters=(HEALTH,), names=NAMES)
+    line = drafts.parse_line(f"<@U1> do {title}", clusters=(HEALTH,), names=NAMES)
 
     assert line.title == normalise_line(f"do {expected}")

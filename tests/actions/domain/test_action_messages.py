@@ -81,13 +81,13 @@ def test_next_meeting_is_relative_to_message_date():
     assert missing.found.reading == PastDate(day=then, words="by the next meeting")
 
 
-SAID = (
+PHRASES = (
     *("by Friday", "Friday", "by tomorrow", "by 03/04", "by 20 November", "by March"),
     *("in two weeks", "by 31 April", "by the end of the month", "last year"),
 )
 
 
-@given(phrase=st.sampled_from(SAID), later=st.integers(0, 800))
+@given(phrase=st.sampled_from(PHRASES), later=st.integers(0, 800))
 def test_parsed_date_is_never_in_past(phrase, later):
     match = read(f"Send the figures {phrase}", later=later).found
     today = WRITTEN + timedelta(days=later)
@@ -99,7 +99,7 @@ def test_parsed_date_is_never_in_past(phrase, later):
     assert match.whole == f"Send the figures {phrase}"
 
 
-def a_message(text):
+def make_message(text):
     return {"text": text, "ts": "1795046400.000100", "user": "U1"}
 
 
@@ -107,7 +107,7 @@ def test_parse_message_takes_leading_mentions_and_first_line():
     text = "<@U2>\n\nSend it to <@U3>\nThanks &amp; bye"
 
     message = parse_message(
-        a_message(text), names={"U2": "a <b> | c"}.get, permalink=""
+        make_message(text), names={"U2": "a <b> | c"}.get, permalink=""
     )
 
     assert message.line == "<@U2|a b c> Send it to <@U3|U3>"
@@ -122,4 +122,4 @@ def test_parse_message_takes_leading_mentions_and_first_line():
 @pytest.mark.parametrize("text", ["", "  \n ", None])
 def test_message_without_text_is_rejected(text):
     with pytest.raises(InvalidInputError):
-        parse_message(a_message(text), names={}.get)
+        parse_message(make_message(text), names={}.get)

@@ -15,7 +15,7 @@ from bot.domain.group.models import PersonState, Sig, SigState
 from bot.domain.overview import digests
 from bot.domain.whitepaper import Section, SectionMode
 
-from support.factories import a_member
+from support.factories import make_member
 
 ZONES = (
     *("Europe/Brussels", "Europe/Lisbon", "America/New_York", "Asia/Kolkata"),
@@ -49,7 +49,7 @@ def make_task(**changes):
 
 
 def make_owner(zone="Europe/Brussels", **person):
-    member = a_member(OWNER, Role.MEMBER, CLUSTER, zone=zone)
+    member = make_member(OWNER, Role.MEMBER, CLUSTER, zone=zone)
     return replace(member, person=replace(member.person, **person))
 
 
@@ -59,7 +59,7 @@ def reminder_times(task, member=None, sig=None):
     zone = sig.zone_for(member.person.zone)
     return [
         due.due_at.astimezone(zone).replace(tzinfo=None)
-        for due in reminders.reminders(task, member, sig)
+        for due in reminders.plan_reminders(task, member, sig)
     ]
 
 
@@ -114,8 +114,8 @@ def test_key_depends_on_action_due_date_and_recipient():
     def keys(**changes):
         reader = changes.pop("reader", OWNER)
         task = make_task(**({"owner_person_id": reader} | changes))
-        member = a_member(reader, zone="UTC")
-        return {due.key for due in reminders.reminders(task, member, Sig())}
+        member = make_member(reader, zone="UTC")
+        return {due.key for due in reminders.plan_reminders(task, member, Sig())}
 
     assert keys() == keys()
     assert not keys() & keys(due_on=DUE + timedelta(days=1))
@@ -131,7 +131,9 @@ def test_key_depends_on_action_due_date_and_recipient():
 def test_reminder_is_never_due_in_quiet_hours(due_on, zone, start, end):
     sig = Sig(quiet_from=start, quiet_until=end)
 
-    planned = list(reminders.reminders(make_task(due_on=due_on), make_owner(zone), sig))
+    planned = list(
+        reminders.plan_reminders(make_task(due_on=due_on), make_owner(zone), sig)
+    )
 
     tz = ZoneInfo(zone)
     assert len(planned) == 2
@@ -144,7 +146,9 @@ def test_reminder_is_never_due_in_quiet_hours(due_on, zone, start, end):
 
 
 def test_reminder_expires_when_quiet_hours_start():
-    planned = reminders.reminders(make_task(), make_owner(), Sig(quiet_from=time(18)))
+    planned = reminders.plan_reminders(
+        make_task(), make_owner(), Sig(quiet_from=time(18))
+    )
 
     ends = [due.not_after.astimezone(ZoneInfo("Europe/Brussels")) for due in planned]
     assert [f"{end:%F %R}" for end in ends] == [
@@ -155,9 +159,9 @@ def test_reminder_expires_when_quiet_hours_start():
 
 def test_owning_cluster_representatives_are_reminded():
     task = make_task(owner_person_id=None, owner_cluster_id=CLUSTER)
-    delegate = a_member(1, Role.ALTERNATE, CLUSTER)
-    other = a_member(2, Role.MEMBER, 8)
-    guest = a_member(4, Role.EXTERNAL, CLUSTER)
+    delegate = make_member(1, Role.ALTERNATE, CLUSTER)
+    other = make_member(2, Role.MEMBER, 8)
+    guest = make_member(4, Role.EXTERNAL, CLUSTER)
     unowned = make_task(owner_person_id=None)
 
     assert reminders.owners(task, [delegate, other, guest]) == (delegate,)
@@ -176,7 +180,7 @@ def test_unknown_zone_falls_back_to_group_zone():
     member = make_owner("Nowhere/Atall")
     sig = Sig(zone="Asia/Kolkata")
 
-    first = next(reminders.reminders(make_task(), member, sig))
+    first = next(reminders.plan_reminders(make_task(), member, sig))
 
     assert first.due_at.astimezone(ZoneInfo("Asia/Kolkata")).time() == time(9)
 
@@ -185,7 +189,7 @@ def test_unknown_zone_falls_back_to_group_zone():
 def test_digest_is_due_monday_or_tuesday_outside_quiet_hours(now, zone, start, end):
     sig = Sig(id=2, quiet_from=start, quiet_until=end)
 
-    digest = reminders.digest(make_owner(zone), sig, now)
+    digest = reminders.plan_digest(make_owner(zone), sig, now)
 
     assert digest is not None
     local = digest.due_at.astimezone(ZoneInfo(zone))
@@ -208,7 +212,7 @@ def test_at_most_one_digest_per_week(start, ticks):
     now, sent = start, {}
     for minutes, zone, is_running in ticks:
         now += timedelta(minutes=minutes)
-        digest = reminders.digest(make_owner(zone), Sig(id=2), now)
+        digest = reminders.plan_digest(make_owner(zone), Sig(id=2), now)
         # Outbox keys are unique, so a digest is never sent twice.
         if is_running and digest.due_at <= now:
             sent.setdefault(digest.key, now.astimezone(ZoneInfo(zone)))
@@ -235,7 +239,7 @@ def test_late_digest_is_sent_until_tuesday_evening(now, due):
     tz = ZoneInfo("Europe/Brussels")
     moment = datetime.fromisoformat(now).replace(tzinfo=tz)
 
-    digest = reminders.digest(make_owner(), Sig(), moment)
+    digest = reminders.plan_digest(make_owner(), Sig(), moment)
 
     assert f"{digest.due_at.astimezone(tz):%F %R}" == due
 
@@ -302,6 +306,8 @@ def test_digest_lists_unwritten_sections_due_soon():
     ("step", "day"), [(ReminderStep.SOON, 30), (ReminderStep.TODAY, 3)]
 )
 def test_key_contains_step_and_day(step, day):
-    keys = [due.key for due in reminders.reminders(make_task(), make_owner(), Sig())]
+    keys = [
+        due.key for due in reminders.plan_reminders(make_task(), make_owner(), Sig())
+    ]
 
     assert any(f":{step}:" in key and f"-{day:02}:" in key for key in keys)

@@ -102,9 +102,9 @@ def test_done_records_date_person_and_evidence():
 def test_snooze_cannot_outlast_due_date():
     action = make_action()
 
-    snoozed = action_rules.snoozed(action, action.due_on, today=TODAY)
+    snoozed = action_rules.snooze(action, action.due_on, today=TODAY)
     with pytest.raises(InvalidInputError) as caught:
-        action_rules.snoozed(action, action.due_on + timedelta(days=1), today=TODAY)
+        action_rules.snooze(action, action.due_on + timedelta(days=1), today=TODAY)
 
     assert snoozed.snoozed_until == action.due_on
     assert "is due on 1 December 2026" in caught.value.fields["until"]
@@ -116,8 +116,8 @@ def test_snoozing_overdue_action_requires_moving_due_date():
     until = TODAY + timedelta(days=3)
 
     with pytest.raises(InvalidInputError, match="was due on 20 November 2026"):
-        action_rules.snoozed(late, until, today=TODAY)
-    moved = action_rules.snoozed(late, until, today=TODAY, moves_due=True)
+        action_rules.snooze(late, until, today=TODAY)
+    moved = action_rules.snooze(late, until, today=TODAY, moves_due=True)
 
     assert (moved.due_on, moved.snoozed_until) == (until, until)
 
@@ -125,7 +125,7 @@ def test_snoozing_overdue_action_requires_moving_due_date():
 @pytest.mark.parametrize("days", [0, -1, 400])
 def test_snooze_date_must_be_within_next_year(days):
     with pytest.raises(InvalidInputError):
-        action_rules.snoozed(
+        action_rules.snooze(
             make_action(due_on=None), TODAY + timedelta(days), today=TODAY
         )
 
@@ -133,17 +133,17 @@ def test_snooze_date_must_be_within_next_year(days):
 def test_earlier_due_date_clears_snooze():
     action = make_action(snoozed_until=TODAY + timedelta(days=8))
 
-    moved = action_rules.due(action, TODAY + timedelta(days=5), today=TODAY)
+    moved = action_rules.set_due_date(action, TODAY + timedelta(days=5), today=TODAY)
 
     assert moved.snoozed_until is None
     with pytest.raises(InvalidInputError, match="That date has passed"):
-        action_rules.due(action, TODAY - timedelta(days=1), today=TODAY)
+        action_rules.set_due_date(action, TODAY - timedelta(days=1), today=TODAY)
 
 
 def test_new_owner_is_removed_from_co_owners():
     action = make_action(co_owners=("cl-dk", "chair"))
 
-    reassigned = action_rules.assigned(action, "cl-dk")
+    reassigned = action_rules.assign(action, "cl-dk")
 
     assert (reassigned.owner, reassigned.co_owners) == ("cl-dk", ("chair",))
 
@@ -152,11 +152,11 @@ def test_finished_action_cannot_be_snoozed_moved_or_assigned():
     for status in sorted(FINISHED):
         finished = with_status(status)
         with pytest.raises(InvalidTransitionError):
-            action_rules.snoozed(finished, TODAY + timedelta(days=1), today=TODAY)
+            action_rules.snooze(finished, TODAY + timedelta(days=1), today=TODAY)
         with pytest.raises(InvalidTransitionError):
-            action_rules.due(finished, TODAY, today=TODAY)
+            action_rules.set_due_date(finished, TODAY, today=TODAY)
         with pytest.raises(InvalidTransitionError):
-            action_rules.assigned(finished, "cl-dk")
+            action_rules.assign(finished, "cl-dk")
 
 
 DAYS = st.integers(-5, 30).map(lambda days: TODAY + timedelta(days=days))
@@ -172,11 +172,11 @@ def apply_step(action, step, today):
     """Apply one generated step to an action item."""
     match step:
         case ("snooze", until, moves):
-            return action_rules.snoozed(action, until, today=today, moves_due=moves)
+            return action_rules.snooze(action, until, today=today, moves_due=moves)
         case ("due", day):
-            return action_rules.due(action, day, today=today)
+            return action_rules.set_due_date(action, day, today=today)
         case ("assign", owner):
-            return action_rules.assigned(action, owner)
+            return action_rules.assign(action, owner)
         case (event, text):
             return action_rules.apply_event(
                 action, event, today=today, by=7, words=text

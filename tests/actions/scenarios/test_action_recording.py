@@ -5,8 +5,14 @@ from sqlmodel import select
 
 from storage.tables import ActionItemRow
 
-from support.scenarios_forms import fill, seen, typed_in
-from support.scenarios_meetings import CHANNEL, in_channel, posted, say, seated
+from support.scenarios_forms import field_text, fill, messages_with
+from support.scenarios_meetings import (
+    CHANNEL,
+    in_channel,
+    posted,
+    run_command,
+    seed_meeting,
+)
 
 PROMPT = "Is this right?"
 # The dates typed in these tests must be in the future.
@@ -15,7 +21,7 @@ pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 
 @pytest.fixture
 def people(slack, convenor):
-    return seated(slack, convenor)
+    return seed_meeting(slack, convenor)
 
 
 def action_rows(convenor):
@@ -24,7 +30,7 @@ def action_rows(convenor):
 
 
 def preview(slack, person, line):
-    return say(slack, person, "/action", line, PROMPT)
+    return run_command(slack, person, "/action", line, PROMPT)
 
 
 def labels(message):
@@ -45,13 +51,13 @@ def test_previewed_action_is_saved_or_discarded(slack, convenor, people):
     assert labels(message) == ["Save", "Edit", "Discard"]
 
     member.press(message, "Save")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved as *A-1*"))
 
     assert "Friday 3 December 2027" in posted(slack, member, "*A-1* send it").text
     second = preview(slack, member, "start the survey by 3 December 2027")
     assert "*Action:* start the survey" in second.text
     member.press(second, "Discard")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Nothing was saved"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Nothing was saved"))
     assert len(action_rows(convenor)) == 1
     assert slack.complaints == []
 
@@ -68,12 +74,12 @@ def test_ambiguous_date_offers_one_button_per_reading(slack, convenor, people):
     ]
     member.press(message, "Edit")
     form = wait_for_modal(slack, member)
-    assert typed_in(form, "title") == "send the figures by 03/04/2027"
+    assert field_text(form, "title") == "send the figures by 03/04/2027"
     assert "read “by 03/04/2027” as a date" in str(form["blocks"][0])
     member.close_view()
 
     member.press(message, "Save, due Saturday 3 April 2027")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved as *A-1*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved as *A-1*"))
 
     (action,) = action_rows(convenor)
     assert (action.title, f"{action.due_on}") == ("send the figures", "2027-04-03")
@@ -86,7 +92,7 @@ def test_owner_outside_group_is_flagged(slack, convenor, people):
     assert labels(message)[0] == "Save without an owner"
 
     member.press(message, "Edit")
-    assert typed_in(wait_for_modal(slack, member), "title") == "send the list"
+    assert field_text(wait_for_modal(slack, member), "title") == "send the list"
     response = member.submit()
     assert "isn't in the group" in response.errors["owner"]
     fill(slack, member, {"owner": "UOTHER", "cluster": "ee"})
@@ -96,7 +102,7 @@ def test_owner_outside_group_is_flagged(slack, convenor, people):
     slack.wait_until(lambda: in_channel(member, "Tallinn Health Cluster"))
 
     member.press(message, "Save without an owner")
-    slack.wait_until(lambda: seen(member, CHANNEL, "already been saved"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "already been saved"))
     assert len(action_rows(convenor)) == 1
 
 
@@ -117,7 +123,7 @@ def test_line_without_title_opens_form(slack, convenor, people):
         },
     )
     assert "has passed" in member.submit().errors["due_on"]
-    assert typed_in(member.view, "title") == "Book a room"
+    assert field_text(member.view, "title") == "Book a room"
     fill(slack, member, {"due_on": "2099-11-15"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: in_channel(member, "Book a room"))
@@ -128,9 +134,9 @@ def test_overlong_title_is_kept_as_detail(slack, convenor, people):
     member, long = people[0], "send the figures " * 20
     assert member.command("/action", f"@other {long}", channel=CHANNEL).ok
     form = wait_for_modal(slack, member)
-    assert typed_in(form, "detail") == long.strip()
-    assert len(typed_in(form, "title")) <= 200
+    assert field_text(form, "detail") == long.strip()
+    assert len(field_text(form, "title")) <= 200
     member.close_view()
     longer = "send the figures " * 300
-    answer = say(slack, member, "/action", longer, "too long for an action")
+    answer = run_command(slack, member, "/action", longer, "too long for an action")
     assert str(answer.blocks).count("figures") == 300

@@ -10,9 +10,9 @@ from storage.group import members, sigs
 from storage.group.directory import directory
 
 from support.clocks import Clock
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.groups import TEAM
-from support.reminder_group import act
+from support.reminder_group import add_action as act
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
@@ -145,7 +145,7 @@ def test_meeting_reminder_lists_open_actions(slack, convenor, clock, member):
     meeting_day = datetime(2026, 11, 26, 14)  # noqa: DTZ001 - wall time
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        meeting = a_meeting(meeting_day)
+        meeting = make_meeting(meeting_day)
         scheduling_commands.create(
             UnitOfWork(session=session, sig=sig, now=clock()), meeting
         )

@@ -10,16 +10,16 @@ from bot.domain.group.models import Sig
 from storage.group import sigs
 from storage.tables import ActionItemRow
 
-from support.groups import TEAM, seat
-from support.scenarios_forms import fill, typed_in
-from support.scenarios_meetings import CHANNEL, say, seated
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import field_text, fill
+from support.scenarios_meetings import CHANNEL, run_command, seed_meeting
 
 TEXT = "@other send the figures to Riga\nThe ministry waits for them."
 
 
 @pytest.fixture
 def people(slack, convenor):
-    return seated(slack, convenor)
+    return seed_meeting(slack, convenor)
 
 
 def action_rows(convenor):
@@ -39,8 +39,8 @@ def test_message_is_saved_once_across_users(slack, convenor, people):
     message = other.say(CHANNEL, TEXT)
 
     view = run_shortcut(slack, member, message, "'text': 'Action'")
-    assert typed_in(view, "title") == "send the figures to Riga"
-    assert "The ministry waits" in typed_in(view, "detail")
+    assert field_text(view, "title") == "send the figures to Riga"
+    assert "The ministry waits" in field_text(view, "detail")
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
     second = run_shortcut(slack, other, message, "already been saved as *A-1*")
@@ -50,7 +50,7 @@ def test_message_is_saved_once_across_users(slack, convenor, people):
     assert row.owner_person_id == row.said_by_id
     assert "send the figures to Riga" in str(second)
     other.close_view()
-    card = say(slack, member, "/action", "show A-1", "send the figures")
+    card = run_command(slack, member, "/action", "show A-1", "send the figures")
     assert "this message> from <@UOTHER>" in str(card.blocks)
     assert slack.complaints == []
 
@@ -61,9 +61,9 @@ def test_due_date_in_message_prefills_form(slack, convenor, people):
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
     view = run_shortcut(slack, member, message, "” as the due date")
-    assert typed_in(view, "title") == "Please send the figures"
+    assert field_text(view, "title") == "Please send the figures"
     assert "2026-11-27" in str(view["blocks"])
-    assert typed_in(view, "detail") == "Please send the figures by Friday"
+    assert field_text(view, "detail") == "Please send the figures by Friday"
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
 
@@ -79,7 +79,7 @@ def test_todays_weekday_name_is_ambiguous(slack, convenor, people):
     message = other.say(CHANNEL, "Please send the figures by Friday")
 
     view = run_shortcut(slack, member, message, "select it below")
-    assert typed_in(view, "title") == "Please send the figures by Friday"
+    assert field_text(view, "title") == "Please send the figures by Friday"
     fill(slack, member, {"due_on": "2026-12-25", "title": "Please send the figures"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
@@ -94,7 +94,7 @@ def test_ambiguous_date_is_not_prefilled(slack, convenor, people):
     message = other.say(CHANNEL, "Ask @member for the list by 03/04")
 
     view = run_shortcut(slack, member, message, "select it below")
-    assert typed_in(view, "title") == "Ask @member for the list by 03/04"
+    assert field_text(view, "title") == "Ask @member for the list by 03/04"
     assert "initial_date" not in str(view["blocks"])
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
@@ -136,7 +136,7 @@ def test_mention_only_message_asks_for_title(slack, convenor, people):
 
     view = run_shortcut(slack, member, message, "This message only mentions a person")
 
-    assert not typed_in(view, "title")
+    assert not field_text(view, "title")
     fill(slack, member, {"title": "Book the room"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
@@ -147,7 +147,7 @@ def test_member_of_two_groups_selects_group(slack, convenor, people):
     with convenor.deps.db.begin() as session:
         added = sigs.add(session, Sig(name="Second group"))
         sigs.bind(session, added.id, team_id=TEAM, channel_id="CELSE")
-    seat(convenor.deps.db, "CELSE", "UMEMBER", Role.MEMBER)
+    assign_role(convenor.deps.db, "CELSE", "UMEMBER", Role.MEMBER)
     slack.workspace.add_channel(id="CTHIRD", members=["UMEMBER"])
     message = member.say("CTHIRD", "Find a room by 19 February 2031")
 
@@ -155,7 +155,7 @@ def test_member_of_two_groups_selects_group(slack, convenor, people):
     fill(slack, member, {"group": "Second group"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: "'text': 'Action'" in str(member.view))
-    assert typed_in(member.view, "detail") == "Find a room by 19 February 2031"
+    assert field_text(member.view, "detail") == "Find a room by 19 February 2031"
     assert member.submit().errors == {}
     slack.wait_until(lambda: action_rows(convenor))
 

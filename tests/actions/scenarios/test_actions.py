@@ -8,17 +8,17 @@ from sqlmodel import select
 from storage.group import sigs
 from storage.tables import ActionItemRow
 
-from support.action_group import many
+from support.action_group import add_many_actions
 from support.clocks import Clock
 from support.groups import TEAM
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 from support.scenarios_meetings import (
     CHANNEL,
-    a_planned_meeting,
+    add_meeting_now,
     mark_present,
     posted,
-    say,
-    seated,
+    run_command,
+    seed_meeting,
 )
 
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
@@ -34,7 +34,7 @@ def clock():
 
 @pytest.fixture
 def people(slack, convenor):
-    return seated(slack, convenor)
+    return seed_meeting(slack, convenor)
 
 
 def action_rows(convenor):
@@ -48,15 +48,17 @@ def dms(person, words):
 
 def create_action(slack, person, line):
     """Create an action item with `/action` and save its preview."""
-    message = say(slack, person, "/action", line, "Is this right?")
-    before = len(seen(person, CHANNEL, "Saved as"))
+    message = run_command(slack, person, "/action", line, "Is this right?")
+    before = len(messages_with(person, CHANNEL, "Saved as"))
     person.press(message, "Save")
-    slack.wait_until(lambda: len(seen(person, CHANNEL, "Saved as")) > before)
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, "Saved as")) > before)
 
 
 def test_action_lifecycle_across_two_meetings(slack, convenor, clock, people):
     member, other, chair, meeting = people
-    say(slack, chair, "/meeting", "start", "I've opened a thread in the channel")
+    run_command(
+        slack, chair, "/meeting", "start", "I've opened a thread in the channel"
+    )
     mark_present(convenor, meeting)
     assert chair.command("/decision", "We ask the ministry.", channel=CHANNEL).ok
     slack.wait_until(lambda: chair.view is not None)
@@ -70,8 +72,10 @@ def test_action_lifecycle_across_two_meetings(slack, convenor, clock, people):
     member.fill({"due_on": str(DUE)})
     assert member.submit().errors == {}
     posted(slack, member, "write the letter")
-    say(slack, member, "/action", "link A-1 D-1", "A-1 is now linked to M-1, D-1")
-    say(slack, chair, "/meeting", "end", "has ended")
+    run_command(
+        slack, member, "/action", "link A-1 D-1", "A-1 is now linked to M-1, D-1"
+    )
+    run_command(slack, chair, "/meeting", "end", "has ended")
     complete_from_reminder(slack, convenor, clock, member)
     assert_links_shown(slack, member)
     assert_reported_once(slack, convenor, clock, chair)
@@ -88,12 +92,12 @@ def complete_from_reminder(slack, convenor, clock, member):
 
 
 def assert_links_shown(slack, member):
-    card = say(slack, member, "/action", "show A-1", "A-1 (done")
+    card = run_command(slack, member, "/action", "show A-1", "A-1 (done")
     for words in ("From meeting *M-1*", "Decision *D-1*", "this message"):
         assert words in str(card.blocks)
-    decision = say(slack, member, "/decision", "show D-1", "D-1 (adopted)")
+    decision = run_command(slack, member, "/decision", "show D-1", "D-1 (adopted)")
     assert "*A-1* write the letter" in str(decision.blocks)
-    meeting = say(slack, member, "/meeting", "show M-1", "M-1")
+    meeting = run_command(slack, member, "/meeting", "show M-1", "M-1")
     assert "from D-1" in str(meeting.blocks)
     assert "*D-1* We ask the ministry." in str(meeting.blocks)
 
@@ -102,17 +106,19 @@ def assert_reported_once(slack, convenor, clock, chair):
     clock.moment = START + timedelta(days=28)
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-    a_planned_meeting(convenor.deps.db, sig.id, clock.moment)
-    agenda = say(slack, chair, "/meeting", "agenda M-2", "Review of actions")
+    add_meeting_now(convenor.deps.db, sig.id, clock.moment)
+    agenda = run_command(slack, chair, "/meeting", "agenda M-2", "Review of actions")
     assert "Completed since the last meeting" in str(agenda.blocks)
-    say(slack, chair, "/meeting", "start M-2", "I've opened a thread in the channel")
-    say(slack, chair, "/meeting", "end M-2", "has ended")
+    run_command(
+        slack, chair, "/meeting", "start M-2", "I've opened a thread in the channel"
+    )
+    run_command(slack, chair, "/meeting", "end M-2", "has ended")
     skeleton = posted(slack, chair, "recorded so far")
     assert "*A-1* write the letter" in str(skeleton.blocks)
-    a_planned_meeting(
+    add_meeting_now(
         convenor.deps.db, sig.id, clock.moment + timedelta(days=28), title="Third"
     )
-    later = say(slack, chair, "/meeting", "agenda M-3", "Third")
+    later = run_command(slack, chair, "/meeting", "agenda M-3", "Third")
     assert "write the letter" not in str(later.blocks)
 
 
@@ -120,8 +126,8 @@ def test_status_changes_by_command_and_button(slack, convenor, people):
     member, other, chair, _ = people
     create_action(slack, member, "@member write the letter by 3 December 2026")
 
-    say(slack, member, "/action", "start A-1", "A-1 is now in progress")
-    say(
+    run_command(slack, member, "/action", "start A-1", "A-1 is now in progress")
+    run_command(
         slack,
         member,
         "/action",
@@ -129,38 +135,46 @@ def test_status_changes_by_command_and_button(slack, convenor, people):
         "A-1 has been marked as blocked",
     )
     slack.wait_until(lambda: dms(chair, "marked *A-1* as blocked: No data yet"))
-    card = say(slack, member, "/action", "show A-1", "A-1 (blocked)")
+    card = run_command(slack, member, "/action", "show A-1", "A-1 (blocked)")
     member.press(card, "Unblock")
-    slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is open again"))
-    say(slack, member, "/action", "due A-1 10 December 2026", "A-1 is now due 10 Dec")
-    say(
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "A-1 is open again"))
+    run_command(
+        slack, member, "/action", "due A-1 10 December 2026", "A-1 is now due 10 Dec"
+    )
+    run_command(
         slack,
         member,
         "/action",
         "snooze A-1 1 December 2026",
         "Reminders for A-1 are snoozed",
     )
-    say(
+    run_command(
         slack,
         member,
         "/action",
         "snooze A-1 24 December 2026",
         "can't be snoozed until",
     )
-    say(slack, other, "/action", "done A-1", "A-1 is assigned to someone else")
-    done = say(slack, chair, "/action", "done A-1 https://example.org/x", "is done.")
+    run_command(slack, other, "/action", "done A-1", "A-1 is assigned to someone else")
+    done = run_command(
+        slack, chair, "/action", "done A-1 https://example.org/x", "is done."
+    )
     slack.wait_until(lambda: dms(member, "marked *A-1* as done"))
-    say(
+    run_command(
         slack, member, "/action", "done A-1", "already been marked as done by <@UCHAIR>"
     )
     chair.press(done, "Undo")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "A-1 is open again"))
-    say(slack, member, "/action", "cancel A-1 Not needed", "A-1 has been cancelled")
-    say(slack, member, "/action", "reopen A-1", "A-1 is open again")
-    say(slack, member, "/action", "assign A-1 @other", "is now assigned to <@UOTHER>")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "A-1 is open again"))
+    run_command(
+        slack, member, "/action", "cancel A-1 Not needed", "A-1 has been cancelled"
+    )
+    run_command(slack, member, "/action", "reopen A-1", "A-1 is open again")
+    run_command(
+        slack, member, "/action", "assign A-1 @other", "is now assigned to <@UOTHER>"
+    )
     slack.wait_until(lambda: dms(other, "assigned *A-1* to you"))
-    say(slack, member, "/action", "mine", "Your actions: none")
-    message = say(slack, other, "/action", "mine", "Your actions: 1")
+    run_command(slack, member, "/action", "mine", "Your actions: none")
+    message = run_command(slack, other, "/action", "mine", "Your actions: 1")
     assert "write the letter" in str(message.blocks)
     assert slack.complaints == []
 
@@ -168,7 +182,7 @@ def test_status_changes_by_command_and_button(slack, convenor, people):
 def test_edit_modals_report_field_errors(slack, convenor, people):
     member = people[0]
     create_action(slack, member, "@member write the letter by 3 December 2026")
-    card = say(slack, member, "/action", "show A-1", "A-1 (open)")
+    card = run_command(slack, member, "/action", "show A-1", "A-1 (open)")
 
     member.press(card, "Snooze")
     slack.wait_until(lambda: member.view is not None)
@@ -176,7 +190,7 @@ def test_edit_modals_report_field_errors(slack, convenor, people):
     assert "can't be snoozed until" in member.submit().errors["until"]
     member.fill({"due": ["moves"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "That's also its due date"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "That's also its due date"))
     member.press(card, "Edit links")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"decision": "D-9"})
@@ -189,34 +203,38 @@ def test_edit_modals_report_field_errors(slack, convenor, people):
     assert "isn't in the group" in member.submit().errors["owner"]
     member.fill({"owner": "UOTHER"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is now assigned to <@UOTHER>"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "is now assigned to <@UOTHER>")
+    )
     assert slack.complaints == []
 
 
 def test_unowned_action_is_flagged_and_can_be_taken(slack, convenor, people):
     member, other, *_ = people
     create_action(slack, member, "write the letter")
-    listing = say(slack, other, "/action", "list", "Open actions: 1")
+    listing = run_command(slack, other, "/action", "list", "Open actions: 1")
     assert ":warning: needs an owner" in str(listing.blocks)
 
     other.press(listing, "View")
-    slack.wait_until(lambda: seen(other, CHANNEL, "A-1 (open)"))
-    other.press(seen(other, CHANNEL, "A-1 (open)")[-1], "Assign to me")
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "A-1 (open)"))
+    other.press(messages_with(other, CHANNEL, "A-1 (open)")[-1], "Assign to me")
 
-    slack.wait_until(lambda: seen(other, CHANNEL, "A-1 is now assigned to you"))
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "A-1 is now assigned to you")
+    )
     assert slack.complaints == []
 
 
 def test_long_list_is_paged_with_its_filter(slack, convenor, people):
     member = people[0]
-    many(convenor, "UMEMBER", 200)
+    add_many_actions(convenor, "UMEMBER", 200)
 
-    page = say(slack, member, "/action", "mine", "Your actions: 200")
+    page = run_command(slack, member, "/action", "mine", "Your actions: 200")
     for first in (11, 21, 31):
         member.press(page, "Next")
         words = f"actions: 200*, {first} to {first + 9}"
-        slack.wait_until(lambda words=words: seen(member, CHANNEL, words))
-        (page,) = seen(member, CHANNEL, words)
+        slack.wait_until(lambda words=words: messages_with(member, CHANNEL, words))
+        (page,) = messages_with(member, CHANNEL, words)
 
     assert len(page.blocks) <= 50
     assert slack.complaints == []
@@ -226,7 +244,7 @@ def test_export_is_sent_by_direct_message(slack, convenor, people):
     member = people[0]
     create_action(slack, member, "@member =1+1 by 3 December 2026")
 
-    say(slack, member, "/action", "export", "files in a direct message")
+    run_command(slack, member, "/action", "export", "files in a direct message")
     slack.wait_until(lambda: dms(member, "as CSV and JSON"))
 
     assert slack.complaints == []

@@ -8,13 +8,13 @@ import pytest
 from bot.domain.actions.drafts import SourceMessage
 from bot.services.actions import creation
 
-from support.action_group import TODAY, an_office
+from support.action_group import TODAY, make_action_fixture
 from support.factories import NOW
 
 
 @pytest.fixture
 def group(database):
-    return an_office(database)
+    return make_action_fixture(database)
 
 
 def draft_from(group, line, *, text=None, days_ago=0, **changes):

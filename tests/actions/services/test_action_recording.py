@@ -18,14 +18,14 @@ from storage.common import outbox
 from storage.group import members
 
 from support.factories import NOW
-from support.held_meeting import a_hall
+from support.held_meeting import make_meeting_group
 
 TOMORROW = NOW.date() + timedelta(days=1)
 
 
 @pytest.fixture
 def group(database):
-    return a_hall(database)
+    return make_meeting_group(database)
 
 
 def interpret(group, text, name="member"):

@@ -18,16 +18,16 @@ from storage.group import members, sigs
 from support.groups import remove_membership
 from support.reminder_group import (
     START,
-    a_group,
-    act,
+    add_action,
+    add_group,
+    add_member,
     change,
     deliver,
-    everything,
-    join,
-    move,
-    pass_by,
+    outbox_rows,
     planned,
+    run_between,
     text_of,
+    update_person,
 )
 
 # Three days before is a Saturday, so the first reminder comes on Friday.
@@ -38,24 +38,24 @@ BOTH = [("UOWNER", "2026-11-20 08:00"), ("UOWNER", "2026-11-24 08:00")]
 
 @pytest.fixture
 def sig(database):
-    return a_group(database)
+    return add_group(database)
 
 
 @pytest.fixture
 def owner(database, sig):
-    return join(database, sig, "UOWNER")
+    return add_member(database, sig, "UOWNER")
 
 
 def test_action_has_two_reminders(database, sig, owner):
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
 
     assert planned(database) == sorted(BOTH, key=lambda row: row[1])
 
 
 def test_planning_is_idempotent(database, sig, owner):
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
     action_jobs.plan_all(database, lambda: START)
-    before = everything(database)
+    before = outbox_rows(database)
 
     for _ in range(3):
         action_jobs.plan_all(database, lambda: START)
@@ -63,15 +63,15 @@ def test_planning_is_idempotent(database, sig, owner):
             action_jobs.replan(UnitOfWork(session=session, sig=sig, now=START))
             action_jobs.replan(UnitOfWork(session=session, sig=sig, now=START), [1])
 
-    assert everything(database) == before
+    assert outbox_rows(database) == before
 
 
 def test_distant_action_is_planned_when_due_date_nears(database, sig, owner):
-    act(database, sig, owner, DUE + timedelta(days=14))
+    add_action(database, sig, owner, DUE + timedelta(days=14))
     assert planned(database) == []
 
     end, step = START + timedelta(days=22), timedelta(days=1)
-    sent = pass_by(database, START, end, step=step)
+    sent = run_between(database, START, end, step=step)
 
     reminders = [day for day, _, post in sent if "*A reminder about" in text_of(post)]
     assert reminders == ["2026-12-04 12:00", "2026-12-08 12:00"]
@@ -88,7 +88,7 @@ def test_distant_action_is_planned_when_due_date_nears(database, sig, owner):
     ],
 )
 def test_reminders_are_cancelled_and_revived_with_action(database, sig, owner, changes):
-    action = act(database, sig, owner, DUE)
+    action = add_action(database, sig, owner, DUE)
 
     changed = change(database, sig, action, **changes)
 
@@ -99,7 +99,7 @@ def test_reminders_are_cancelled_and_revived_with_action(database, sig, owner, c
 
 
 def test_new_due_date_replans_reminders(database, sig, owner):
-    action = act(database, sig, owner, DUE)
+    action = add_action(database, sig, owner, DUE)
 
     change(database, sig, action, due_on=DUE + timedelta(days=1))
 
@@ -110,7 +110,7 @@ def test_new_due_date_replans_reminders(database, sig, owner):
 
 
 def test_snooze_drops_earlier_reminder(database, sig, owner):
-    action = act(database, sig, owner, DUE)
+    action = add_action(database, sig, owner, DUE)
 
     change(database, sig, action, snoozed_until=DUE)
 
@@ -118,19 +118,19 @@ def test_snooze_drops_earlier_reminder(database, sig, owner):
 
 
 def test_owning_cluster_representatives_are_reminded(database, sig):
-    join(database, sig, "UVOICE", country="EE")
-    join(database, sig, "USECOND", Role.ALTERNATE, country="EE")
-    join(database, sig, "UELSE", country="DK")
+    add_member(database, sig, "UVOICE", country="EE")
+    add_member(database, sig, "USECOND", Role.ALTERNATE, country="EE")
+    add_member(database, sig, "UELSE", country="DK")
 
-    act(database, sig, "cl-ee", DUE)
+    add_action(database, sig, "cl-ee", DUE)
 
     assert {user_id for user_id, _ in planned(database)} == {"UVOICE", "USECOND"}
 
 
 def test_reminders_use_recipients_zone(database, sig, owner):
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
 
-    move(database, "UOWNER", zone="America/New_York")
+    update_person(database, "UOWNER", zone="America/New_York")
     action_jobs.plan_all(database, lambda: START)
 
     assert [day for _, day in planned(database)] == [
@@ -145,7 +145,7 @@ def test_reminders_avoid_quiet_hours(database, sig, owner):
         quiet = replace(stored, quiet_from=time(17), quiet_until=time(10))
         changed = sigs.save(session, quiet)
 
-    act(database, changed, owner, DUE)
+    add_action(database, changed, owner, DUE)
 
     assert [day for _, day in planned(database)] == [
         "2026-11-20 09:00",
@@ -157,8 +157,8 @@ def test_reminders_avoid_quiet_hours(database, sig, owner):
 def test_former_member_is_not_reminded(database, sig, reason):
     external = {"expires_on": date(2026, 11, 25)} if reason == "over" else {}
     role = Role.EXTERNAL if reason == "over" else Role.MEMBER
-    key = join(database, sig, "UOWNER", role, **external)
-    act(database, sig, key, DUE)
+    key = add_member(database, sig, "UOWNER", role, **external)
+    add_action(database, sig, key, DUE)
 
     with database.begin() as session:
         person = members.find_person(session, sig.team_id, "UOWNER")
@@ -179,22 +179,22 @@ def test_former_member_is_not_reminded(database, sig, reason):
 
 def test_reminder_is_cancelled_if_done_before_sending(database, sig, owner):
     """The action changes after planning, so the outbox row is still pending."""
-    action = act(database, sig, owner, DUE)
+    action = add_action(database, sig, owner, DUE)
     with database.begin() as session:
         stored = actions.find(session, sig.id, action.number)
         done = replace(stored, status=ActionStatus.DONE, done_on=date(2026, 11, 20))
         actions.change(session, sig.id, done)
 
     assert deliver(database, datetime(2026, 11, 20, 9, tzinfo=ZoneInfo("UTC"))) == []
-    states = {state for _, _, state, _, _ in everything(database)}
+    states = {state for _, _, state, _, _ in outbox_rows(database)}
     assert MessageState.CANCELLED in states
 
 
 def test_overdue_action_appears_only_in_digest(database, sig, owner):
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
 
     end, step = START + timedelta(days=20), timedelta(days=1)
-    sent = pass_by(database, START, end, step=step)
+    sent = run_between(database, START, end, step=step)
 
     headlines = [(day[:10], text_of(post).splitlines()[0]) for day, _, post in sent]
     assert [day for day, line in headlines if "A reminder about" in line] == [
@@ -209,7 +209,7 @@ def test_overdue_action_appears_only_in_digest(database, sig, owner):
 
 
 def test_delivered_reminder_is_refreshed_after_change(database, sig, owner):
-    action = act(database, sig, owner, DUE)
+    action = add_action(database, sig, owner, DUE)
     friday = START + timedelta(days=2)
     ((_, before),) = deliver(database, friday)
 
@@ -226,7 +226,7 @@ def test_delivered_reminder_is_refreshed_after_change(database, sig, owner):
 
 def test_claimed_reminder_is_not_resent_after_crash(database, sig, owner):
     """The row stays claimed until its lease expires and it is looked up in Slack."""
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
     friday = START + timedelta(days=2)
 
     (first,) = deliver(database, friday, dies=True)
@@ -236,12 +236,12 @@ def test_claimed_reminder_is_not_resent_after_crash(database, sig, owner):
 
     assert first[0] == "UOWNER"
     assert deliver(database, friday) == []
-    states = [state for _, _, state, _, _ in everything(database)]
+    states = [state for _, _, state, _, _ in outbox_rows(database)]
     assert states.count(MessageState.CLAIMED) == 1
 
 
 def test_missed_reminder_is_not_sent_at_night(database, sig, owner):
-    act(database, sig, owner, DUE)
+    add_action(database, sig, owner, DUE)
     at_night = datetime(2026, 11, 20, 22, tzinfo=ZoneInfo("UTC"))
 
     assert deliver(database, at_night) == []

@@ -19,24 +19,24 @@ from bot.services.scheduling import agendas
 from storage.group import clusters as cluster_rows
 from templates.minutes.document import generate
 
-from support.action_group import Office, days
+from support.action_group import ActionFixture, days
 from support.factories import NOW
 from support.groups import TEAM
-from support.scenarios_meetings import a_planned_meeting
+from support.scenarios_meetings import add_meeting_now
 
 CARRIED, TO_ASSIGN = "actions_carried", "actions_to_assign"
 
 
 @pytest.fixture
 def group(database):
-    return Office(database)
+    return ActionFixture(database)
 
 
 def hold(group, number):
     """Hold a meeting four weeks after the previous one."""
     group.meeting.moment = NOW + timedelta(weeks=4 * (number - 1))
     if number > 1:
-        a_planned_meeting(group.database, group.sig.id, group.meeting.moment)
+        add_meeting_now(group.database, group.sig.id, group.meeting.moment)
     group.meeting.number = number
     group.meeting.start()
     return group.meeting.end()
@@ -64,7 +64,7 @@ def test_second_carry_over_alerts_chair_once(group):
     group.add("Done in time", due_on=days(3))
 
     hold(group, 1)
-    group.do(action_commands.done, "member", number=2)
+    group.do(action_commands.complete, "member", number=2)
     assert (group.read(1).carried, group.messages(CARRIED)) == (1, [])
     hold(group, 2)
     assert group.read(1).carried == 2
@@ -76,7 +76,7 @@ def test_second_carry_over_alerts_chair_once(group):
     assert "A-1" in str(posts["UCHAIR"].blocks[1].to_dict())
     assert len(group.messages(CARRIED)) == 1
     assert group.read(1).carried == 3
-    a_planned_meeting(group.database, group.sig.id, NOW + timedelta(weeks=16))
+    add_meeting_now(group.database, group.sig.id, NOW + timedelta(weeks=16))
     assert [item.carried for item in action_review(group, 4).actions] == [3]
 
 
@@ -112,8 +112,8 @@ def test_done_action_is_reported_once(group):
     group.add()
     hold(group, 1)
     group.meeting.moment += timedelta(days=2)
-    group.do(action_commands.done, "member", number=1, evidence="See the list")
-    a_planned_meeting(group.database, group.sig.id, NOW + timedelta(weeks=4))
+    group.do(action_commands.complete, "member", number=1, evidence="See the list")
+    add_meeting_now(group.database, group.sig.id, NOW + timedelta(weeks=4))
 
     assert [item.ref for item in action_review(group, 2).done] == ["A-1"]
     group.meeting.number = 2
@@ -126,7 +126,7 @@ def test_done_action_is_reported_once(group):
     text = minutes_text(group)
     assert "## Completed since the last meeting" in text
     assert "See the list" in text
-    a_planned_meeting(group.database, group.sig.id, NOW + timedelta(weeks=8))
+    add_meeting_now(group.database, group.sig.id, NOW + timedelta(weeks=8))
     assert action_review(group, 3) is None
 
 
@@ -137,7 +137,7 @@ def minutes_text(group):
 def test_action_done_before_last_meeting_is_not_reported(group):
     hold(group, 1)
     group.add(status=ActionStatus.DONE, done_on=days(-40))
-    a_planned_meeting(group.database, group.sig.id, NOW + timedelta(weeks=4))
+    add_meeting_now(group.database, group.sig.id, NOW + timedelta(weeks=4))
 
     assert action_review(group, 2) is None
 
@@ -162,8 +162,8 @@ def test_deactivated_owner_alerts_chair_once(group):
     group.add()
     event = AccountEvent(team_id=TEAM, user_id="UMEMBER", is_deactivated=True)
 
-    members.account_changed(group.database, group.meeting.clock, event)
-    members.account_changed(group.database, group.meeting.clock, event)
+    members.apply_account_event(group.database, group.meeting.clock, event)
+    members.apply_account_event(group.database, group.meeting.clock, event)
 
     assert list(rendered(group, TO_ASSIGN)) == ["UCHAIR"]
 
@@ -180,7 +180,7 @@ def test_alert_is_dropped_once_action_is_done(group):
     group.add()
     group.do(members.leave, "member")
 
-    group.do(action_commands.done, "chair", number=1)
+    group.do(action_commands.complete, "chair", number=1)
 
     assert rendered(group, TO_ASSIGN) == {"UCHAIR": None}
 

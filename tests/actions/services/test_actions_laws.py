@@ -16,13 +16,13 @@ from bot.services.actions import commands as action_commands
 from storage.group import members
 from storage.tables import AuditEventRow, OutboxRow
 
-from support.action_group import Office, days
-from support.groups import a_caller
+from support.action_group import ActionFixture, days
+from support.groups import add_caller
 
 NAMES = ("chair", "editor", "member", "colleague", "other", "observer", "guest")
 ALLOWED = {"chair", "editor", "member"}
 STEPS = {
-    "done": (action_commands.done, {}),
+    "done": (action_commands.complete, {}),
     "start": (action_commands.start, {}),
     "reopen": (action_commands.reopen, {}),
     "block": (action_commands.block, {"reason": "No data"}),
@@ -35,7 +35,7 @@ STEPS = {
 
 @pytest.fixture
 def group(database):
-    return Office(database)
+    return ActionFixture(database)
 
 
 def count(group, table):
@@ -76,8 +76,8 @@ def test_invariants_hold_after_any_commands(group, said):
 def test_repeated_done_is_noop(group):
     group.add()
 
-    first = group.do(action_commands.done, "member", number=1)
-    second = group.do(action_commands.done, "member", number=1)
+    first = group.do(action_commands.complete, "member", number=1)
+    second = group.do(action_commands.complete, "member", number=1)
 
     assert (first.is_new, second.is_new, second.by) == (True, False, "you")
     assert group.read().version == 2
@@ -86,7 +86,7 @@ def test_repeated_done_is_noop(group):
 def test_assigning_guest_notifies_sponsor(group):
     group.add()
     cluster = group.meeting.people["member"].actor.cluster_id
-    a_caller(
+    add_caller(
         group.database, group.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
     )
 

@@ -8,7 +8,7 @@ from datetime import datetime
 import pytest
 
 from bot.domain.actions import ActionStatus
-from bot.domain.actions.lists import ActionFilter, read_filter
+from bot.domain.actions.lists import ActionFilter, parse_filter
 from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -27,21 +27,23 @@ from storage.group import sigs
 from storage.group.directory import directory
 from templates.actions.formatting import line
 
-from support.action_group import Office, days
+from support.action_group import ActionFixture, days
 from support.exchange_files import CORPUS
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 
 
 @pytest.fixture
 def group(database):
-    return Office(database)
+    return ActionFixture(database)
 
 
 def test_second_done_reports_first_actor(group):
     group.add()
 
-    first = group.do(action_commands.done, "member", number=1, evidence="See the list")
-    second = group.do(action_commands.done, "chair", number=1)
+    first = group.do(
+        action_commands.complete, "member", number=1, evidence="See the list"
+    )
+    second = group.do(action_commands.complete, "chair", number=1)
 
     assert first.is_new
     assert not second.is_new
@@ -56,7 +58,7 @@ def test_change_by_other_notifies_owner_and_creator(group):
     editor = group.meeting.people["editor"].person.id
     group.add(recorded_by=editor)
 
-    group.do(action_commands.done, "chair", number=1)
+    group.do(action_commands.complete, "chair", number=1)
     group.do(action_commands.reopen, "chair", number=1)
     group.do(action_commands.block, "chair", number=1, reason="No figures yet")
 
@@ -71,7 +73,7 @@ def test_only_owner_and_managers_can_update(group):
     group.add()
 
     with pytest.raises(NotAllowedError, match="A-1 is assigned to someone else"):
-        group.do(action_commands.done, "other", number=1)
+        group.do(action_commands.complete, "other", number=1)
 
     assert group.read().status is ActionStatus.OPEN
     for name in ("editor", "chair"):
@@ -86,7 +88,7 @@ def test_owning_cluster_members_can_update(group):
 
     group.do(action_commands.start, "colleague", number=1)
     with pytest.raises(NotAllowedError):
-        group.do(action_commands.done, "other", number=1)
+        group.do(action_commands.complete, "other", number=1)
 
     assert group.read().status is ActionStatus.IN_PROGRESS
 
@@ -96,11 +98,13 @@ def test_guest_sees_and_updates_only_own_actions(group):
     group.add("Review it", owner="guest")
 
     with pytest.raises(NotAllowedError, match="A-1 isn't one of your actions"):
-        group.do(action_commands.done, "guest", number=1)
+        group.do(action_commands.complete, "guest", number=1)
     with pytest.raises(NotAllowedError):
         group.do(action_queries.show, "guest", reference="A-1")
-    listing = group.do(action_queries.listed, "guest", filters=read_filter("all"))
-    group.do(action_commands.done, "guest", number=2)
+    listing = group.do(
+        action_queries.list_actions, "guest", filters=parse_filter("all")
+    )
+    group.do(action_commands.complete, "guest", number=2)
 
     assert [v.action.ref for v in listing.found] == ["A-2"]
     assert group.read(2).status is ActionStatus.DONE
@@ -109,7 +113,7 @@ def test_guest_sees_and_updates_only_own_actions(group):
 def test_unowned_action_can_be_taken_once(group):
     group.add(owner=None)
     with pytest.raises(NotAllowedError, match="no owner yet"):
-        group.do(action_commands.done, "other", number=1)
+        group.do(action_commands.complete, "other", number=1)
 
     group.do(assignments.assign_to_self, "other", number=1)
 
@@ -194,9 +198,13 @@ def test_list_is_sorted_by_due_date_and_counts_gaps(group):
     group.add("Of others", owner="other", due_on=days(1))
     group.add("Over", status=ActionStatus.DONE, done_on=days(-1))
 
-    all_open = group.do(action_queries.listed, "member", filters=read_filter(""))
-    late = group.do(action_queries.listed, "member", filters=read_filter("overdue"))
-    own = group.do(action_queries.listed, "member", filters=ActionFilter(is_mine=True))
+    all_open = group.do(action_queries.list_actions, "member", filters=parse_filter(""))
+    late = group.do(
+        action_queries.list_actions, "member", filters=parse_filter("overdue")
+    )
+    own = group.do(
+        action_queries.list_actions, "member", filters=ActionFilter(is_mine=True)
+    )
 
     assert [v.action.title for v in all_open.found] == [
         "Late",
@@ -213,19 +221,23 @@ def test_list_is_sorted_by_due_date_and_counts_gaps(group):
 
 def test_unknown_filter_word_is_rejected(group):
     with pytest.raises(InvalidInputError, match="“lately”"):
-        group.do(action_queries.listed, "member", filters=read_filter("open lately"))
+        group.do(
+            action_queries.list_actions, "member", filters=parse_filter("open lately")
+        )
 
 
 def test_filter_by_unknown_meeting_raises(group):
     assert (
         group.do(
-            action_queries.listed, "chair", filters=read_filter("meeting M-1")
+            action_queries.list_actions, "chair", filters=parse_filter("meeting M-1")
         ).found
         == ()
     )
 
     with pytest.raises(NotFoundError, match="M-99"):
-        group.do(action_queries.listed, "chair", filters=read_filter("meeting M-99"))
+        group.do(
+            action_queries.list_actions, "chair", filters=parse_filter("meeting M-99")
+        )
 
 
 def test_link_and_unlink(group):
@@ -284,10 +296,10 @@ def test_action_of_other_group_is_not_found(group):
     group.add()
     with group.database.begin() as session:
         elsewhere = sigs.add(session, Sig(name="Elsewhere"))
-    stranger = a_caller(group.database, elsewhere, Role.CHAIR)
+    stranger = add_caller(group.database, elsewhere, Role.CHAIR)
 
     for use_case in (
-        action_commands.done,
+        action_commands.complete,
         action_commands.reopen,
         assignments.assign_to_self,
     ):
@@ -300,14 +312,14 @@ def test_action_of_other_group_is_not_found(group):
 def test_sample_group_matches_expected_counts(database):
     expected = json.loads(CORPUS.read_text("utf-8"))["expected"]
     day = datetime.fromisoformat(f"{expected['as_of']}T12:00:00+00:00")
-    sig = the_sample_group(database)
-    caller = a_caller(database, sig, Role.CHAIR)
+    sig = import_sample_group(database)
+    caller = add_caller(database, sig, Role.CHAIR)
 
-    views = action_queries.listed(
-        database, lambda: day, caller=caller, filters=read_filter("all")
+    views = action_queries.list_actions(
+        database, lambda: day, caller=caller, filters=parse_filter("all")
     ).actions
-    late = action_queries.listed(
-        database, lambda: day, caller=caller, filters=read_filter("overdue")
+    late = action_queries.list_actions(
+        database, lambda: day, caller=caller, filters=parse_filter("overdue")
     ).actions
 
     def keys(predicate, among=views):

@@ -89,7 +89,7 @@ def test_group_form_metadata_fits_any_message(text, name):
         permalink="https://slack.example.org/archives/C1/p1795046400000100",
     )
 
-    view = previews.which_group(GROUPS, message, source="message:T1:C1:1.1").to_dict()
+    view = previews.group_form(GROUPS, message, source="message:T1:C1:1.1").to_dict()
 
     playground_validation.check_view(view, kind="modal")
     restored = previews.read_group(view).message
@@ -108,6 +108,6 @@ def test_short_message_round_trips_through_group_form():
         permalink="https://slack.example.org/p1",
     )
 
-    view = previews.which_group(GROUPS, message, source="message:1").to_dict()
+    view = previews.group_form(GROUPS, message, source="message:1").to_dict()
 
     assert previews.read_group(view).message == message

@@ -16,8 +16,8 @@ from templates.actions import reminders as action_views
 from templates.common.messages import Post
 from templates.overview import digests
 
-from support.factories import a_practice
-from support.factories_meetings import a_meeting
+from support.factories import make_practice
+from support.factories_meetings import make_meeting
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 TODAY = date(2026, 11, 23)
@@ -99,8 +99,8 @@ def largest_digest(text):
         today=TODAY,
         actions=tuple(make_view(n, title=text, due_on=TODAY) for n in range(10)),
         more=190,
-        reviews=(a_practice(number=1),) * 9,
-        meeting=replace(a_meeting(), number=4, title=text),
+        reviews=(make_practice(number=1),) * 9,
+        meeting=replace(make_meeting(), number=4, title=text),
         sections=tuple(
             Section(
                 key=f"s{n}",
@@ -162,7 +162,7 @@ def test_open_actions_fit_and_omit_owners():
             for n in range(60)
         )
         summary = OpenActions(actions=actions, today=TODAY)
-        posts.append(action_views.with_open_work(Post(text="Reminder"), summary))
+        posts.append(action_views.with_open_actions(Post(text="Reminder"), summary))
 
     assert_slack_shows_text(posts=posts)
     for post in posts:

@@ -14,7 +14,7 @@ from bot.domain.actions.lists import (
     ActionList,
     ActionStatusFilter,
     EscalatedActions,
-    read_filter,
+    parse_filter,
 )
 from bot.domain.actions.rules import (
     ActionChange,
@@ -26,7 +26,7 @@ from templates.actions import cards, confirmations, edit_modals, files, reminder
 from templates.common.messages import Post
 from templates.common.text import utf16_length
 
-from support.meeting_group import a_meeting
+from support.meeting_group import make_meeting
 
 TODAY = date(2026, 11, 21)
 HOSTILE = "=HYPERLINK(1) <!channel> <@U1> *bold* & <https://bank.example|here>"
@@ -58,7 +58,7 @@ def all_posts(view):
     )
     yield cards.detail_card(ActionDetails(view=view, today=TODAY, may_update=False))
     for confirm in (
-        *(confirmations.changed, confirmations.assigned),
+        *(confirmations.status_changed, confirmations.assigned),
         *(
             confirmations.taken,
             confirmations.due_date_changed,
@@ -74,7 +74,7 @@ def all_posts(view):
         )
     yield reminders.to_assign(EscalatedActions(actions=[view] * 20, today=TODAY))
     escalated = EscalatedActions(
-        meeting=a_meeting().ref, actions=[view] * 20, today=TODAY
+        meeting=make_meeting().ref, actions=[view] * 20, today=TODAY
     )
     yield reminders.carried_over(escalated)
     yield cards.listing(make_list([view] * 11))
@@ -154,7 +154,7 @@ def test_paging_value_fits_with_long_filter(char):
 def test_filter_round_trips_through_text(status, meeting, cluster):
     filters = ActionFilter(status=status, meeting=meeting, cluster=cluster)
 
-    assert read_filter(filters.as_text) == filters
+    assert parse_filter(filters.as_text) == filters
 
 
 def test_csv_escapes_formulas():

@@ -22,7 +22,7 @@ from support.due_dates import (
     ALL,
     APIA,
     BRUSSELS,
-    FOUND,
+    IN_SENTENCES,
     MEETING,
     NEW_YORK,
     TALLINN,
@@ -39,7 +39,7 @@ def read(phrase, now=WEDNESDAY, zone=BRUSSELS):
     return dates.read(phrase, DateContext(day=today, next_meeting=MEETING))
 
 
-def said(reading):
+def describe(reading):
     """Return a reading in the notation of the test tables."""
     match reading:
         case ExactDate(day=day):
@@ -60,14 +60,14 @@ def test_phrase_corpus_is_large_and_unique():
 
 @pytest.mark.parametrize(("zone", "now", "phrase", "expected"), ALL)
 def test_phrase_is_parsed_in_writers_zone(zone, now, phrase, expected):
-    assert said(read(phrase, now, zone)) == expected
+    assert describe(read(phrase, now, zone)) == expected
 
 
 @pytest.mark.parametrize(("zone", "now", "phrase", "expected"), table(WITH_HOURS))
 def test_time_of_day_is_flagged(zone, now, phrase, expected):
     reading = read(phrase, now, zone)
 
-    assert said(reading) == expected
+    assert describe(reading) == expected
     assert reading.has_hour
 
 
@@ -78,13 +78,13 @@ def test_next_meeting_is_no_date_without_meeting():
     assert read("the next meeting") is None
 
 
-@pytest.mark.parametrize("row", FOUND.strip().splitlines())
+@pytest.mark.parametrize("row", IN_SENTENCES.strip().splitlines())
 def test_find_splits_line_into_title_and_date(row):
     line, title, expected = (part.strip() for part in row.split("|"))
 
     match = dates.find(line, DateContext(day=date(2027, 2, 10), next_meeting=MEETING))
 
-    assert (match.title, said(match.reading)) == (title or line, expected)
+    assert (match.title, describe(match.reading)) == (title or line, expected)
     assert match.whole == line
 
 
@@ -103,15 +103,15 @@ def test_typed_lines_are_parsed_or_flagged_ambiguous(row):
     now = DateContext(day=date(2026, 12, 18), next_meeting=date(2027, 1, 14))
     match = dates.find(line, now)
 
-    assert (match.title, said(match.reading)) == (title or line, expected)
+    assert (match.title, describe(match.reading)) == (title or line, expected)
 
 
-HALF = 180  # days ahead that need no year
+HALF_YEAR = 180  # days ahead that need no year
 TODAY = st.dates(date(1990, 1, 1), date(2100, 12, 31))
-SPOKEN = st.sampled_from([row[2] for row in ALL])
+PHRASES = st.sampled_from([row[2] for row in ALL])
 TEXT = st.one_of(
     st.text(max_size=60),
-    st.lists(st.one_of(SPOKEN, st.text(max_size=8)), max_size=4).map(" ".join),
+    st.lists(st.one_of(PHRASES, st.text(max_size=8)), max_size=4).map(" ".join),
 )
 
 
@@ -139,7 +139,7 @@ def test_title_before_date_is_unchanged(title, today):
     assert match.whole.startswith(match.title)
 
 
-@given(SPOKEN, TODAY)
+@given(PHRASES, TODAY)
 def test_readings_are_never_in_past_unless_marked(phrase, today):
     reading = dates.read(phrase, DateContext(day=today))
 
@@ -157,7 +157,7 @@ def test_readings_are_never_in_past_unless_marked(phrase, today):
 def test_formatted_dates_round_trip(today, ahead):
     day = today + timedelta(days=ahead)
     texts = [long_date(day), meetings.day(day), day.isoformat(), f"{day:%d.%m.%Y}"]
-    if ahead < HALF:
+    if ahead < HALF_YEAR:
         texts += [f"{day:%A %-d %B}", f"{day:%-d %B}"]
 
     readings = {dates.read(f"by {text}", DateContext(day=today)) for text in texts}
@@ -168,12 +168,12 @@ def test_formatted_dates_round_trip(today, ahead):
 
 @given(st.text(max_size=200), TODAY)
 def test_read_accepts_any_text(text, today):
-    assert said(dates.read(text, DateContext(day=today)))
+    assert describe(dates.read(text, DateContext(day=today)))
 
 
 def test_iso_date_is_same_in_every_zone():
     for zone in (BRUSSELS, NEW_YORK, APIA, TALLINN):
-        assert said(read("by 2027-02-19", zone=zone)) == "2027-02-19"
+        assert describe(read("by 2027-02-19", zone=zone)) == "2027-02-19"
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from bot.domain.practices.offline_form import read
 from support.filled_forms import QUESTIONS, as_markdown, as_table
 
 # By country: the code pages of Windows, Mac and older programs, and sample texts.
-SAVED = {
+SAMPLES = {
     "Poland": (
         "cp1250 mac-latin2 cp852 iso8859-2",
         "Zdalna opieka kardiologiczna w Łodzi",
@@ -62,16 +62,18 @@ RARE = {"mac-latin2", "cp850", "cp852"}
 
 
 @pytest.mark.parametrize("write", [as_markdown, as_table])
-@pytest.mark.parametrize("country", SAVED)
+@pytest.mark.parametrize("country", SAMPLES)
 def test_form_decodes_alike_in_every_encoding(country, write):
-    pages, title, summary = SAVED[country]
+    pages, title, summary = SAMPLES[country]
     form = write({"title": title, "summary": summary, "country": country})
     name = "form.md" if write is as_markdown else "form.csv"
 
     for encoding in (*pages.split(), *UNICODE):
         data = form.encode(encoding, "replace")
         result = read(name, data, QUESTIONS)
-        if result.encodings and encoding in RARE:  # ambiguous, but the right one is offered
+        if (
+            result.encodings and encoding in RARE
+        ):  # ambiguous, but the right one is offered
             assert encoding in {candidate.page for candidate in result.encodings}
             result = read(name, data, QUESTIONS, page=encoding)
 

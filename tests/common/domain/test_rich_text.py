@@ -53,7 +53,7 @@ def test_any_text_parses_and_round_trips(text):
     assert from_markdown(to_markdown(document)) == document
 
 
-def a_section(*elements):
+def make_section(*elements):
     return {"type": "rich_text_section", "elements": list(elements)}
 
 
@@ -61,7 +61,7 @@ def test_slack_message_converts_to_markdown():
     message = {
         "type": "rich_text",
         "elements": [
-            a_section(
+            make_section(
                 {"type": "text", "text": "Ask "},
                 {"type": "user", "user_id": "U1"},
                 {"type": "text", "text": " about "},
@@ -74,13 +74,13 @@ def test_slack_message_converts_to_markdown():
                 "type": "rich_text_list",
                 "style": "ordered",
                 "indent": 0,
-                "elements": [a_section({"type": "text", "text": "one"})],
+                "elements": [make_section({"type": "text", "text": "one"})],
             },
             {
                 "type": "rich_text_list",
                 "style": "bullet",
                 "indent": 1,
-                "elements": [a_section({"type": "text", "text": "a_b"})],
+                "elements": [make_section({"type": "text", "text": "a_b"})],
             },
             {
                 "type": "rich_text_preformatted",
@@ -120,7 +120,7 @@ def test_unsupported_markdown_is_simplified(source, expected):
 def test_custom_emoji_and_unknown_mentions_have_fallback_text():
     message = {
         "elements": [
-            a_section(
+            make_section(
                 {"type": "emoji", "name": "our-logo"},
                 {"type": "user", "user_id": "U9"},
                 {"type": "channel", "channel_id": "C9"},

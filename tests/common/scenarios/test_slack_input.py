@@ -16,15 +16,15 @@ from templates.common.forms import read_values
 from templates.common.messages import info_modal
 
 from support.groups import TEAM
-from support.meeting_group import group_in, plan
+from support.meeting_group import add_meeting, load_group
 from support.processes import wait_for
-from support.scenarios_forms import answer_welcome, seen
+from support.scenarios_forms import messages_with, submit_welcome
 from who_may.walking import dump
 
 CHANNEL = "CSIG"
 
 
-def record(slack, person, title):
+def add_action(slack, person, title):
     person.command("/action", "", channel=CHANNEL)
     slack.wait_until(lambda: person.view)
     person.fill({"title": title})
@@ -40,7 +40,7 @@ def statuses(convenor):
 )
 def test_pasted_command_is_normalised(slack, convenor, text):
     chair = slack.person("UCHAIR")
-    record(slack, chair, "Send the figures")
+    add_action(slack, chair, "Send the figures")
 
     chair.command("/action", text, channel=CHANNEL, pasted=True)
 
@@ -52,7 +52,7 @@ def test_pasted_command_is_normalised_over_http(slack, settings, start, clock):
     signed = type(settings.slack_bot_token)(secret)
     convenor = start(settings.model_copy(update={"slack_signing_secret": signed}))
     chair, channel = slack.person("UCHAIR"), slack.workspace.channels[CHANNEL]
-    record(slack, chair, "Send the figures")
+    add_action(slack, chair, "Send the figures")
     body = urlencode(
         payloads.command(
             slack.site, chair.user, channel, name="/action", text="done\u00a0A-1"
@@ -75,7 +75,9 @@ def test_autolinked_domains_and_phones_stay_as_typed(slack, convenor):
     chair.command("/action", title, channel=CHANNEL)
 
     assert "<http://clusters.eu|" in slack.deliveries[-1].payload["text"]
-    (preview,) = slack.wait_until(lambda: seen(chair, CHANNEL, "update clusters"))
+    (preview,) = slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "update clusters")
+    )
     assert "http:" not in json.dumps(preview.blocks)
     assert "tel:" not in json.dumps(preview.blocks)
 
@@ -125,7 +127,7 @@ def test_first_command_replaces_welcome_modal(slack, convenor):
     newcomer.command("/action", "", channel=CHANNEL)
     welcome = slack.wait_until(lambda: newcomer.view)
 
-    answer_welcome(newcomer)
+    submit_welcome(newcomer)
 
     assert newcomer.view["callback_id"] == "action_new"
     assert newcomer.view["id"] == welcome["id"]
@@ -134,7 +136,7 @@ def test_first_command_replaces_welcome_modal(slack, convenor):
 
 def test_submission_trigger_opens_no_modal(slack, convenor):
     chair = slack.person("UCHAIR")
-    record(slack, chair, "Send the figures")
+    add_action(slack, chair, "Send the figures")
     sent = [
         delivery.payload for delivery in slack.deliveries if "view" in delivery.payload
     ][-1]
@@ -151,7 +153,7 @@ def test_submission_trigger_opens_no_modal(slack, convenor):
 
 def test_move_command_converts_time_zone(slack, convenor):
     db, chair = convenor.deps.db, slack.person("UCHAIR")
-    plan(db, group_in(db, CHANNEL).id)
+    add_meeting(db, load_group(db, CHANNEL).id)
 
     chair.command("/meeting", "move M-1 to 14 January 14:00 EET", channel=CHANNEL)
 
@@ -168,8 +170,8 @@ def test_grid_member_is_recognised_under_any_team_id(slack, convenor, team_id):
 
     member.command("/action", "list", channel=CHANNEL)
     slack.wait_until(lambda: member.view)
-    answer_welcome(member)
-    record(slack, member, "Send the figures")
+    submit_welcome(member)
+    add_action(slack, member, "Send the figures")
 
     people = dump(convenor.deps.db)["person"]
     assert [row.team_id for row in people if row.user_id == "WGRID"] == [TEAM]
@@ -182,4 +184,6 @@ def test_sister_workspace_user_is_outsider(slack, convenor):
 
     outsider.say(CHANNEL, "@convenor next meeting")
 
-    slack.wait_until(lambda: seen(outsider, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(
+        lambda: messages_with(outsider, CHANNEL, "Guests need an invitation")
+    )

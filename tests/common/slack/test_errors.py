@@ -33,7 +33,7 @@ def convenor(slack, sqlite_url):
     built.close()
 
 
-def a_submission(**view):
+def make_submission(**view):
     return {
         "type": "view_submission",
         "team": {"id": "T1"},
@@ -58,7 +58,7 @@ def dispatch(convenor, body):
 
 
 def test_errors_for_absent_fields_go_to_first_input(convenor):
-    response = dispatch(convenor, a_submission())
+    response = dispatch(convenor, make_submission())
 
     errors = json.loads(response.body)["errors"]
     assert list(errors) == ["title"]
@@ -68,7 +68,7 @@ def test_errors_for_absent_fields_go_to_first_input(convenor):
 
 @pytest.mark.parametrize("metadata", ["no json", "[]"])
 def test_unexpected_error_shows_logged_error_id(convenor, caplog, metadata):
-    response = dispatch(convenor, a_submission(private_metadata=metadata))
+    response = dispatch(convenor, make_submission(private_metadata=metadata))
 
     (message,) = json.loads(response.body)["errors"].values()
     assert "Sorry, something went wrong." in message
@@ -78,7 +78,7 @@ def test_unexpected_error_shows_logged_error_id(convenor, caplog, metadata):
 
 
 def test_view_without_inputs_is_closed_on_error(convenor):
-    response = dispatch(convenor, a_submission(blocks=[]))
+    response = dispatch(convenor, make_submission(blocks=[]))
 
     assert (response.status, response.body) == (200, "")
 

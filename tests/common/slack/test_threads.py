@@ -22,24 +22,24 @@ from playground.kit import client_of
 CHANNEL, PRIVATE = "CSIG", "CPRIVATE"
 
 
-def a_form(args, title="First"):
+def make_form(args, title="First"):
     channel = (args.body.get("channel") or {}).get("id") or CHANNEL
     state = RecordModalState(nonce="n", channel=channel, record_id=1)
     return modal("form", state, [section("A form")], title=title, submit="Send")
 
 
-def bind(app):
+def register(app):
     on = Listeners(app, permissions_of=lambda _: None)
     on.action("say", handler=lambda args: reply(args, sentence("Answered.")))
     on.action("turn", handler=lambda args: reply(args, sentence("Next."), instead=True))
-    on.action("open", handler=lambda args: open_view(args, a_form(args)))
-    on.action("again", handler=lambda args: update_view(args, a_form(args, "Again")))
+    on.action("open", handler=lambda args: open_view(args, make_form(args)))
+    on.action("again", handler=lambda args: update_view(args, make_form(args, "Again")))
 
     def on_submit(args):
         if args.body["view"]["title"]["text"] == "Second":
             args.ack()
         else:
-            args.ack(response_action="update", view=a_form(args, "Second"))
+            args.ack(response_action="update", view=make_form(args, "Second"))
 
     def after_ack(args):
         if args.body["view"]["title"]["text"] == "Second":
@@ -69,7 +69,7 @@ def slack():
             app = bolt.create_app(
                 settings, SingleWorkspace(client_of(playground)), pool
             )
-            bind(app)
+            register(app)
             connection = SocketConnection(
                 app,
                 app_token=playground.app_token,
@@ -94,7 +94,7 @@ def buttons():
     return Post(text="Press", blocks=[ActionsBlock(elements=elements)]).arguments()
 
 
-def posted(slack, client, channel, *, in_thread=True):
+def post_buttons(slack, client, channel, *, in_thread=True):
     """Post a message with buttons; return it as a member sees it, and its thread."""
     thread = None
     if in_thread:
@@ -104,7 +104,7 @@ def posted(slack, client, channel, *, in_thread=True):
     return next(m for m in person.messages(channel) if m.ts == ts), thread
 
 
-def answer(slack, text, channel=CHANNEL):
+def wait_for_reply(slack, text, channel=CHANNEL):
     """Wait for a new reply to the member, and return it."""
 
     def find():
@@ -119,18 +119,18 @@ def answer(slack, text, channel=CHANNEL):
 
 @pytest.mark.parametrize("in_thread", [True, False])
 def test_reply_goes_to_buttons_thread(slack, client, in_thread):
-    message, thread = posted(slack, client, CHANNEL, in_thread=in_thread)
+    message, thread = post_buttons(slack, client, CHANNEL, in_thread=in_thread)
 
     slack.person("U1").press(message, "say")
 
-    response = answer(slack, "Answered.")
+    response = wait_for_reply(slack, "Answered.")
     assert response.thread_ts == thread
     assert response.ephemeral
     assert all(m.ts != response.ts for m in slack.person("U2").messages(CHANNEL))
 
 
 def test_button_in_ephemeral_thread_message_replies_in_thread(slack, client):
-    _, thread = posted(slack, client, CHANNEL)
+    _, thread = post_buttons(slack, client, CHANNEL)
     client.chat_postEphemeral(
         channel=CHANNEL,
         user="U1",
@@ -141,11 +141,11 @@ def test_button_in_ephemeral_thread_message_replies_in_thread(slack, client):
 
     slack.person("U1").press(slack.person("U1").messages(CHANNEL)[-1], "say")
 
-    assert answer(slack, "Answered.").thread_ts == thread
+    assert wait_for_reply(slack, "Answered.").thread_ts == thread
 
 
 def test_pagination_in_thread_replaces_message(slack, client):
-    _, thread = posted(slack, client, CHANNEL)
+    _, thread = post_buttons(slack, client, CHANNEL)
     client.chat_postEphemeral(
         channel=CHANNEL,
         user="U1",
@@ -157,12 +157,12 @@ def test_pagination_in_thread_replaces_message(slack, client):
 
     slack.person("U1").press(message, "turn")
 
-    assert answer(slack, "Next.").ts == message.ts
+    assert wait_for_reply(slack, "Next.").ts == message.ts
 
 
 def test_multi_step_form_keeps_thread(slack, client):
     person = slack.person("U1")
-    message, thread = posted(slack, client, CHANNEL)
+    message, thread = post_buttons(slack, client, CHANNEL)
 
     person.press(message, "open")
     slack.wait_until(lambda: person.view is not None)
@@ -170,35 +170,35 @@ def test_multi_step_form_keeps_thread(slack, client):
     assert person.view["title"]["text"] == "Second"
     person.submit()
 
-    assert answer(slack, "Sent.").thread_ts == thread
+    assert wait_for_reply(slack, "Sent.").thread_ts == thread
 
 
 def test_reply_falls_back_when_bot_is_not_in_channel(slack, client):
     workspace = slack.workspace
     workspace.channels[PRIVATE].members.append(slack.bot_user_id)
-    message, _ = posted(slack, client, PRIVATE)
+    message, _ = post_buttons(slack, client, PRIVATE)
     workspace.channels[PRIVATE].members.remove(slack.bot_user_id)
 
     slack.person("U1").press(message, "say")
 
-    assert answer(slack, "Answered.", PRIVATE).ephemeral
+    assert wait_for_reply(slack, "Answered.", PRIVATE).ephemeral
 
 
 def test_direct_message_reply_is_not_ephemeral(slack, client):
-    message, _ = posted(slack, client, slack.workspace.direct_channel("U1").id)
+    message, _ = post_buttons(slack, client, slack.workspace.direct_channel("U1").id)
 
     slack.person("U1").press(message, "say")
 
-    answer(slack, "Answered.", message.channel)
+    wait_for_reply(slack, "Answered.", message.channel)
     calls = [call for call in slack.calls if call.method == "chat.postEphemeral"]
     assert all(call.args["channel"] != message.channel for call in calls)
 
 
 @pytest.mark.parametrize("error", ["restricted_action", "nobody_has_heard_of_it"])
 def test_reply_falls_back_when_thread_post_fails(slack, client, error):
-    message, _ = posted(slack, client, CHANNEL)
+    message, _ = post_buttons(slack, client, CHANNEL)
     slack.faults.refuse(error, method="chat.postEphemeral")
 
     slack.person("U1").press(message, "say")
 
-    assert answer(slack, "Answered.").thread_ts is None
+    assert wait_for_reply(slack, "Answered.").thread_ts is None

@@ -30,7 +30,7 @@ def long_timeouts(monkeypatch):
     monkeypatch.setattr("storage.common.engines.BUSY_MILLISECONDS", 20_000)
 
 
-class _ChangedMindError(Exception):
+class _RollbackError(Exception):
     pass
 
 
@@ -43,21 +43,23 @@ def submit(database, sig_id, nonce, *, fail=False):
         number = sigs.next_number(session, sig_id, RecordKind.PRACTICE)
         practices.submit(session, draft.submit(number, NOW), nonce)
         if fail:
-            raise _ChangedMindError
+            raise _RollbackError
 
 
 def all_numbers(database, sig_id):
     with database.read() as session:
-        return [practice.number for practice in practices.numbered(session, sig_id)]
+        return [
+            practice.number for practice in practices.list_numbered(session, sig_id)
+        ]
 
 
-def a_sig(database):
+def add_group(database):
     with database.begin() as session:
         return sigs.add(session, Sig()).id
 
 
 def test_numbers_are_per_kind_and_group(database):
-    one, other = a_sig(database), a_sig(database)
+    one, other = add_group(database), add_group(database)
 
     with database.begin() as session:
         numbers = [
@@ -71,8 +73,8 @@ def test_numbers_are_per_kind_and_group(database):
 
 
 def test_rolled_back_number_is_reused(database):
-    sig_id = a_sig(database)
-    with pytest.raises(_ChangedMindError):
+    sig_id = add_group(database)
+    with pytest.raises(_RollbackError):
         submit(database, sig_id, "first", fail=True)
 
     submit(database, sig_id, "second")
@@ -80,7 +82,7 @@ def test_rolled_back_number_is_reused(database):
     assert all_numbers(database, sig_id) == [1]
 
 
-def submit_patiently(database, sig_id, nonce, *, fail):
+def submit_with_retries(database, sig_id, nonce, *, fail):
     """Submit, and retry while the database is busy."""
     for _ in range(10):
         with suppress(NotSavedError):
@@ -89,7 +91,7 @@ def submit_patiently(database, sig_id, nonce, *, fail):
 
 
 def test_concurrent_submissions_leave_no_gaps(database):
-    sig_id = a_sig(database)
+    sig_id = add_group(database)
     start = threading.Barrier(50)
     unexpected = []
 
@@ -97,8 +99,8 @@ def test_concurrent_submissions_leave_no_gaps(database):
         fails = index % 5 == 0
         try:
             start.wait()
-            submit_patiently(database, sig_id, f"n{index}", fail=fails)
-        except _ChangedMindError:
+            submit_with_retries(database, sig_id, f"n{index}", fail=fails)
+        except _RollbackError:
             pass
         except Exception as error:  # noqa: BLE001 - reported by the assertion
             unexpected.append(error)
@@ -114,7 +116,7 @@ def test_concurrent_submissions_leave_no_gaps(database):
 
 
 def test_concurrent_duplicate_submissions_create_one_practice(database):
-    sig_id = a_sig(database)
+    sig_id = add_group(database)
     with database.begin() as session:
         draft = Practice(sig_id=sig_id, content=PracticeContent(title="Once"))
         practices.add_draft(session, draft, "the nonce")
@@ -160,12 +162,12 @@ database.close()
 
 def test_two_processes_share_sqlite_file_without_gaps(sqlite_url):
     database = open_database(sqlite_url)
-    sig_id = a_sig(database)
+    sig_id = add_group(database)
 
     processes = [
         subprocess.Popen(  # noqa: S603
             [sys.executable, "-c", _SCRIPT, str(ROOT), sqlite_url, str(sig_id), name],
-            env=os.environ | moments.handed_over(),
+            env=os.environ | moments.subprocess_environment(),
             stderr=subprocess.PIPE,
             text=True,
         )

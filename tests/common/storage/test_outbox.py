@@ -23,7 +23,7 @@ def sig(database):
         return sigs.add(session, Sig())
 
 
-def a_message(sig, key="k1", **changes):
+def make_message(sig, key="k1", **changes):
     values = {
         "key": key,
         "kind": MessageKind.PRACTICE_SUBMITTED,
@@ -52,7 +52,7 @@ def by_key(database, key="k1"):
 
 
 def test_key_cannot_be_reused_after_sending(database, sig):
-    first = enqueue(database, a_message(sig))
+    first = enqueue(database, make_message(sig))
     message = claim(database)
     with database.begin() as session:
         outbox.confirm(
@@ -60,11 +60,11 @@ def test_key_cannot_be_reused_after_sending(database, sig):
         )
 
     assert first
-    assert not enqueue(database, a_message(sig))
+    assert not enqueue(database, make_message(sig))
 
 
 def test_claim_returns_complete_message(database, sig):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
 
     message = claim(database)
 
@@ -85,7 +85,7 @@ def test_claim_returns_complete_message(database, sig):
 
 
 def test_message_is_not_claimed_before_due(database, sig):
-    enqueue(database, a_message(sig, due_at=NOW + timedelta(seconds=1)))
+    enqueue(database, make_message(sig, due_at=NOW + timedelta(seconds=1)))
 
     assert claim(database) is None
     assert claim(database, NOW + timedelta(seconds=1)) is not None
@@ -94,7 +94,7 @@ def test_message_is_not_claimed_before_due(database, sig):
 def test_oldest_due_message_is_claimed_first(database, sig):
     for minutes in (1, 3, 2):
         due_at = NOW - timedelta(minutes=minutes)
-        enqueue(database, a_message(sig, f"k{minutes}", due_at=due_at))
+        enqueue(database, make_message(sig, f"k{minutes}", due_at=due_at))
 
     keys = [claim(database).key for _ in range(3)]
 
@@ -102,14 +102,14 @@ def test_oldest_due_message_is_claimed_first(database, sig):
 
 
 def test_leased_message_is_not_claimed_again(database, sig):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     claim(database)
 
     assert claim(database, NOW + LEASE, "w2") is None
 
 
 def test_expired_lease_is_claimed_as_uncertain(database, sig):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     first = claim(database)
     later = NOW + LEASE + timedelta(seconds=1)
 
@@ -123,7 +123,7 @@ def test_expired_lease_is_claimed_as_uncertain(database, sig):
 
 
 def test_only_lease_holder_can_update_message(database, sig):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     first = claim(database)
     second = claim(database, NOW + LEASE + timedelta(seconds=1), "w2")
 
@@ -149,7 +149,7 @@ def test_only_lease_holder_can_update_message(database, sig):
 
 
 def test_released_message_is_retried_as_certain(database, sig):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     message = claim(database)
     retry_at = NOW + timedelta(seconds=30)
     with database.begin() as session:
@@ -168,7 +168,7 @@ def test_released_message_is_retried_as_certain(database, sig):
     "state", [MessageState.MISSED, MessageState.CANCELLED, MessageState.FAILED]
 )
 def test_finish_stores_reason(database, sig, state):
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     message = claim(database)
     with database.begin() as session:
         outbox.finish(session, message, state=state, worker="w1", reason="is_archived")
@@ -181,8 +181,8 @@ def test_finish_stores_reason(database, sig, state):
 
 
 def test_only_pending_messages_are_cancelled(database, sig):
-    enqueue(database, a_message(sig, "k1"))
-    enqueue(database, a_message(sig, "k2", due_at=NOW + timedelta(days=1)))
+    enqueue(database, make_message(sig, "k1"))
+    enqueue(database, make_message(sig, "k2", due_at=NOW + timedelta(days=1)))
     claim(database)
     with database.begin() as session:
         results = [outbox.cancel(session, key, reason="gone") for key in ("k1", "k2")]
@@ -193,8 +193,8 @@ def test_only_pending_messages_are_cancelled(database, sig):
 def test_overdue_since_returns_oldest_unsent(database, sig):
     with database.read() as session:
         none = outbox.overdue_since(session)
-    enqueue(database, a_message(sig, "k1", due_at=NOW + timedelta(hours=1)))
-    enqueue(database, a_message(sig, "k2", due_at=NOW - timedelta(hours=1)))
+    enqueue(database, make_message(sig, "k1", due_at=NOW + timedelta(hours=1)))
+    enqueue(database, make_message(sig, "k2", due_at=NOW - timedelta(hours=1)))
     with database.read() as session:
         oldest = outbox.overdue_since(session)
     message = claim(database)
@@ -211,8 +211,8 @@ def test_messages_are_filtered_by_group(database, sig):
     with database.begin() as session:
         other = sigs.add(session, Sig())
     for index in range(3):
-        enqueue(database, a_message(sig, f"k{index}"))
-    enqueue(database, a_message(other, "other"))
+        enqueue(database, make_message(sig, f"k{index}"))
+    enqueue(database, make_message(other, "other"))
     claim(database)
 
     with database.read() as session:
@@ -226,7 +226,7 @@ def test_messages_are_filtered_by_group(database, sig):
 
 def test_concurrent_workers_claim_distinct_messages(database, sig):
     for index in range(40):
-        enqueue(database, a_message(sig, f"k{index}"))
+        enqueue(database, make_message(sig, f"k{index}"))
     claimed, start = [], threading.Barrier(8)
 
     def work(worker):
@@ -249,7 +249,7 @@ def test_postgresql_claims_skip_locked_rows(postgresql_url):
     with database.begin() as session:
         sig = sigs.add(session, Sig())
     for key in ("k1", "k2"):
-        enqueue(database, a_message(sig, key))
+        enqueue(database, make_message(sig, key))
 
     with database.begin() as one, database.begin() as other:
         first = outbox.claim(one, NOW, LEASE, "w1")
@@ -266,7 +266,7 @@ def test_claim_uses_partial_index(database, sig):
         if statement.startswith("UPDATE outbox"):
             seen.append((statement, parameters))
 
-    enqueue(database, a_message(sig))
+    enqueue(database, make_message(sig))
     with database.begin() as session:
         connection = session.connection()
         if not database.is_sqlite:

@@ -12,11 +12,11 @@ from support.rich_text_strategies import BLOCKS
 ALLOWED = {"p", "br", "ul", "ol", "li", "em", "strong", "a", "blockquote"}
 
 
-def typed(document):
+def source_text(document):
     return "".join("".join(block.text for block in document).split())
 
 
-def seen(page):
+def page_text(page):
     return "".join(page.text.split()).replace("\u200b", "")
 
 
@@ -30,7 +30,7 @@ def test_all_text_is_rendered_with_allowed_tags_only(reader, blocks):
 
     assert set(page.elements) - set(frame.elements) <= ALLOWED
     assert len(page.headings) == len(frame.headings)
-    assert typed(document) in seen(page)
+    assert source_text(document) in page_text(page)
 
 
 def test_lists_links_and_bold_are_preserved():

@@ -30,15 +30,15 @@ from templates.common.text import (
 
 from support.factories_paper import load
 
-SIGNS = "\\`*_{}[]|~^$<>&#+-=:%!@().1 \nabé\u00a0"
-awkward = st.text(st.sampled_from(SIGNS)) | st.text()
+SPECIALS = "\\`*_{}[]|~^$<>&#+-=:%!@().1 \nabé\u00a0"
+awkward = st.text(st.sampled_from(SPECIALS)) | st.text()
 FIELDS = (
     *("title", "title_original", "summary", "problem", "description"),
     *("stakeholders", "resources", "evidence", "difficulties", "transfer"),
 )
 
 
-def readers(source):
+def render(source):
     """Return the HTML from two different Markdown parsers."""
     extensions = ["tables", "footnotes", "attr_list", "def_list", "abbr", "sane_lists"]
     return [
@@ -69,7 +69,7 @@ def words(page):
 @example("<!-- comment")
 @example("&copy; &#35;")
 def test_escaped_block_renders_as_plain_text(text):
-    for page in readers(f"Before.\n\n{markdown_block(text)}\n\nAfter."):
+    for page in render(f"Before.\n\n{markdown_block(text)}\n\nAfter."):
         tags = set(re.findall(r"<(/?\w+)", page))
         assert tags <= {"p", "/p", "br"}
         assert words(
@@ -84,7 +84,7 @@ def test_escaped_block_renders_as_plain_text(text):
 def test_escaped_heading_renders_as_plain_text(text):
     source = f"### P-1: {markdown_inline(text)}x {{#p-1}}\n\nAfter."
 
-    for page in readers(source):
+    for page in render(source):
         heading = re.search(r"<h3[^>]*>(.*?)</h3>", page, re.DOTALL)
         result = words(heading[1]).removesuffix("{#p-1}").strip()
         assert result == f"P-1: {normalise_line(text)}x"
@@ -97,7 +97,7 @@ def test_escaped_cells_keep_table_structure(cells):
     head = "| h " * len(cells) + "|"
     rule = "| --- " * len(cells) + "|"
 
-    for page in readers(f"{head}\n{rule}\n{row}\n"):
+    for page in render(f"{head}\n{rule}\n{row}\n"):
         rendered = re.findall(r"<td>(.*?)</td>", page, re.DOTALL)
         assert [words(cell) for cell in rendered] == [
             normalise_line(cell) for cell in cells
@@ -148,7 +148,7 @@ def test_mrkdwn_neutralises_control_sequences(text):
     assert not re.search("@(here|channel|everyone)", result, re.IGNORECASE)
 
 
-@given(st.text(st.sampled_from(SIGNS)))
+@given(st.text(st.sampled_from(SPECIALS)))
 def test_mrkdwn_round_trips_when_pasted_back(text):
     assert normalise(html.unescape(mrkdwn(text))) == normalise(
         html.unescape(text.replace("&", "&amp;"))
@@ -264,13 +264,13 @@ def test_unsafe_url_is_not_linked(url):
     assert "<" not in markdown_link(url)
 
 
-@given(st.text(st.sampled_from(SIGNS + "/?'\"")))
+@given(st.text(st.sampled_from(SPECIALS + "/?'\"")))
 @example("?a=1&copy;=2&amp;x=%20%")
 def test_url_cannot_escape_its_link(rest):
     url = f"https://a.example/{rest}"
 
     assert not re.search(r"[\s<>\"`|{}\\^\[\]]", safe_url(url))
-    for page in readers(f"{markdown_link(url)}\n"):
+    for page in render(f"{markdown_link(url)}\n"):
         assert set(re.findall(r"<(\w+)", page)) <= {"p", "a"}
         targets = re.findall(r'href="([^"]*)"', page)
         assert [unquote(html.unescape(target)) for target in targets] == [

@@ -165,19 +165,19 @@ def test_invalid_proposal_reports_field_error(changes, field, message):
     proposal = make_proposal(**changes)
 
     with pytest.raises(InvalidInputError, match=message) as caught:
-        rules.checked(proposal, now=NOW, zone="Europe/Brussels")
+        rules.validate_proposal(proposal, now=NOW, zone="Europe/Brussels")
 
     assert set(caught.value.fields) == {field}
 
 
 def test_cluster_with_two_choices_is_rejected():
     with pytest.raises(InvalidInputError, match="Each cluster has one vote"):
-        rules.read_choices({VoteChoice.FOR: ["a", "b"], VoteChoice.AGAINST: ["b"]})
+        rules.parse_votes({VoteChoice.FOR: ["a", "b"], VoteChoice.AGAINST: ["b"]})
 
 
 def test_empty_votes_are_rejected():
     with pytest.raises(InvalidInputError, match="Select the clusters that voted"):
-        rules.read_choices({VoteChoice.FOR: [], VoteChoice.AGAINST: []})
+        rules.parse_votes({VoteChoice.FOR: [], VoteChoice.AGAINST: []})
 
 
 @pytest.mark.parametrize("text", ["P-5", "five", "D-", "-1"])

@@ -16,8 +16,8 @@ from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteCh
 from bot.services import decisions, minutes
 from storage.common import outbox
 
-from support.held_meeting import a_hall
-from support.scenarios_meetings import mark_all
+from support.held_meeting import make_meeting_group
+from support.scenarios_meetings import set_attendance
 
 CONSENSUS, RULING = DecisionKind.CONSENSUS, DecisionKind.RULING
 WRITTEN, VOTE = DecisionKind.WRITTEN, DecisionKind.VOTE
@@ -25,7 +25,7 @@ WRITTEN, VOTE = DecisionKind.WRITTEN, DecisionKind.VOTE
 
 @pytest.fixture
 def group(database):
-    group = a_hall(database)
+    group = make_meeting_group(database)
     group.start()
     return group
 
@@ -53,25 +53,25 @@ def test_consensus_is_adopted_immediately(group):
 
 @pytest.mark.parametrize(("present", "is_met"), [(1, True), (2, True)])
 def test_quorum_counts_clusters_present(group, present, is_met):
-    mark_all(group, present)
+    set_attendance(group, present)
 
     assert group.decide(kind=CONSENSUS).decision.quorum_met is is_met
 
 
 def test_consensus_requires_quorum(group):
-    mark_all(group, 1, percent=100)
+    set_attendance(group, 1, percent=100)
 
     with pytest.raises(InvalidInputError, match=r"1 of 2 cluster.* needs 2") as caught:
         group.decide(kind=CONSENSUS)
 
     assert set(caught.value.fields) == {"kind"}
-    assert group.do(decisions.listed, "member") == ()
+    assert group.do(decisions.list_decisions, "member") == ()
 
 
 def test_record_is_idempotent_on_nonce(group):
     assert group.decide() == group.decide()
 
-    assert len(group.do(decisions.listed, "member")) == 1
+    assert len(group.do(decisions.list_decisions, "member")) == 1
 
 
 def test_editor_cannot_record_ruling(group):
@@ -182,7 +182,7 @@ def pass_deadline(group, number=1):
     with group.database.read() as session:
         message = outbox.by_key(session, f"decision:{decision.id}:due")
     group.moment = message.due_at + timedelta(minutes=5)
-    return decisions.decided_for_message(group.database, message)
+    return decisions.load_result(group.database, message)
 
 
 def test_written_procedure_closes_at_deadline(group):
@@ -224,7 +224,7 @@ def test_early_close_announces_result_once(group):
         later = outbox.by_key(session, f"decision:{stored.decision.id}:due")
         now = outbox.by_key(session, f"decision:{stored.decision.id}:decided")
     assert later.state == "cancelled"
-    assert decisions.decided_for_message(group.database, now) is not None
+    assert decisions.load_result(group.database, now) is not None
 
 
 def test_superseding_links_both_decisions(group):
@@ -314,9 +314,9 @@ def test_reword_is_rejected_after_first_vote(group):
 
 
 def test_only_ruling_and_written_procedure_without_meeting(database):
-    group = a_hall(database, meeting=False)
+    group = make_meeting_group(database, meeting=False)
 
-    kinds = group.do(decisions.form, "chair").kinds
+    kinds = group.do(decisions.form_options, "chair").kinds
 
     assert kinds == (RULING, WRITTEN)
     with pytest.raises(InvalidInputError, match="No meeting is in progress"):
@@ -334,5 +334,5 @@ def test_message_of_other_group_loads_nothing(group):
         due_at=group.moment,
     )
 
-    assert decisions.for_message(group.database, message) is None
-    assert decisions.decided_for_message(group.database, message) is None
+    assert decisions.load_decision(group.database, message) is None
+    assert decisions.load_result(group.database, message) is None

@@ -9,13 +9,14 @@ from bot.domain.email.server import MailServer
 from bot.playground.server import Playground
 from bot.services.meetings import calendars
 
-from support.calendar_group import CHANNEL, Clock, a_group, a_worker
-from support.mail_server import FROM, Postbox, free_port
+from support.calendar_group import CHANNEL, Clock, make_calendar_group
+from support.calendar_group import make_worker as a_worker
+from support.mail_server import FROM, SmtpHandler, free_port
 
 
 @pytest.fixture
 def smtp():
-    return Postbox()
+    return SmtpHandler()
 
 
 @pytest.fixture
@@ -41,7 +42,7 @@ def clock():
 
 @pytest.fixture
 def group(sqlite_database, clock):
-    return a_group(sqlite_database, clock)
+    return make_calendar_group(sqlite_database, clock)
 
 
 @pytest.fixture

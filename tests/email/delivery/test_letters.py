@@ -4,10 +4,10 @@ import pytest
 
 from bot.domain.common.outbox import MessageState
 
-from support.calendar_client import Client, instants
+from support.calendar_client import CalendarClient, instants
 from support.calendar_group import Clock, in_days
 from support.groups import remove_membership
-from support.mail_server import FROM, calendar_of, rows
+from support.mail_server import FROM, calendar_of, outbox_states
 
 
 def test_invitation_has_text_and_calendar_parts(group, worker, smtp):
@@ -37,7 +37,7 @@ def test_invitation_has_text_and_calendar_parts(group, worker, smtp):
     text = data.decode().replace("\r\n ", "")
     assert "ATTENDEE;PARTSTAT=NEEDS-ACTION;ROLE=REQ-PARTICIPANT" in text
     assert ":mailto:guest@example.eu" in text
-    assert rows(group.database) == [(MessageState.SENT, None)]
+    assert outbox_states(group.database) == [(MessageState.SENT, None)]
 
 
 def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
@@ -51,7 +51,7 @@ def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
     group.cancel(meeting)
     worker.deliver_due()
 
-    client = Client()
+    client = CalendarClient()
     mails = smtp.read()
     event_counts = []
     for mail in mails:
@@ -74,7 +74,7 @@ def test_meeting_cancelled_before_delivery_sends_nothing(group, worker, smtp):
     worker.deliver_due()
 
     assert smtp.mails == []
-    assert [state for state, _ in rows(group.database)] == [
+    assert [state for state, _ in outbox_states(group.database)] == [
         MessageState.CANCELLED,
         MessageState.CANCELLED,
     ]
@@ -106,7 +106,7 @@ def test_removed_guest_gets_no_email(group, worker, smtp):
     worker.deliver_due()
 
     assert smtp.mails == []
-    assert rows(group.database)[0][0] is MessageState.CANCELLED
+    assert outbox_states(group.database)[0][0] is MessageState.CANCELLED
 
 
 def test_email_is_cancelled_without_mail_server(group, make_worker):
@@ -115,7 +115,7 @@ def test_email_is_cancelled_without_mail_server(group, make_worker):
 
     make_worker(None).deliver_due()
 
-    assert rows(group.database)[0][0] is MessageState.CANCELLED
+    assert outbox_states(group.database)[0][0] is MessageState.CANCELLED
 
 
 @pytest.mark.parametrize(

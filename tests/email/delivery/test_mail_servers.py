@@ -12,13 +12,13 @@ from aiosmtpd.smtp import AuthResult
 from sqlmodel import select
 
 from bot.delivery import NotSentError
-from bot.delivery.email import connected
+from bot.delivery.email import connect
 from bot.domain.common.outbox import MessageKind, MessageState
-from bot.domain.email.server import MailServer, read_server
+from bot.domain.email.server import MailServer, parse_server_url
 from storage.tables import OutboxRow
 
 from support.calendar_group import in_days
-from support.mail_server import NOWHERE, free_port, hang_up, rows
+from support.mail_server import UNREACHABLE, free_port, hang_up, outbox_states
 from support.paths import DATA
 
 # A test-only certificate for localhost.
@@ -28,14 +28,14 @@ PEM = DATA / "mail_server.pem"
 def test_unreachable_server_is_retried(group, make_worker, server, smtp, clock):
     group.guest()
     group.schedule()
-    make_worker(NOWHERE).deliver_due()
-    assert rows(group.database) == [(MessageState.PENDING, None)]
+    make_worker(UNREACHABLE).deliver_due()
+    assert outbox_states(group.database) == [(MessageState.PENDING, None)]
     clock.later(minutes=6)
 
     make_worker(server).deliver_due()
 
     assert len(smtp.mails) == 1
-    assert rows(group.database) == [(MessageState.SENT, None)]
+    assert outbox_states(group.database) == [(MessageState.SENT, None)]
 
 
 def test_unresponsive_server_is_tried_once_per_batch(group, make_worker):
@@ -53,7 +53,9 @@ def test_unresponsive_server_is_tried_once_per_batch(group, make_worker):
         silent.shutdown(socket.SHUT_RDWR)
 
     assert len(connections) == 1
-    assert [state for state, _ in rows(group.database)] == [MessageState.PENDING] * 3
+    assert [state for state, _ in outbox_states(group.database)] == [
+        MessageState.PENDING
+    ] * 3
 
 
 @pytest.mark.parametrize("stage", ["answers", "at_recipient"])
@@ -62,7 +64,7 @@ def test_temporary_failure_is_retried(group, worker, smtp, clock, stage):
     group.schedule()
     getattr(smtp, stage).append("451 try later")
     worker.deliver_due()
-    assert rows(group.database) == [(MessageState.PENDING, None)]
+    assert outbox_states(group.database) == [(MessageState.PENDING, None)]
     clock.later(minutes=6)
 
     worker.deliver_due()
@@ -77,7 +79,7 @@ def test_slow_server_does_not_time_out(group, worker, smtp):
 
     worker.deliver_due()
 
-    assert rows(group.database) == [(MessageState.SENT, None)]
+    assert outbox_states(group.database) == [(MessageState.SENT, None)]
 
 
 def advance_to_retry(group, clock):
@@ -98,7 +100,7 @@ def test_retries_back_off_for_days_then_notify_chair_once(
     smtp.at_recipient += ["450 come back later"] * 1000
     attempts = []
     before = len(slack.person("UCHAIR").direct_messages())
-    while rows(group.database)[0][0] is MessageState.PENDING:
+    while outbox_states(group.database)[0][0] is MessageState.PENDING:
         attempts.append(clock())
         worker.deliver_due()
         advance_to_retry(group, clock)
@@ -108,7 +110,7 @@ def test_retries_back_off_for_days_then_notify_chair_once(
     pauses = [(b - a).total_seconds() // 60 for a, b in pairwise(attempts)]
     assert pauses[:5] == [5, 15, 45, 135, 135]
     assert timedelta(days=4) < attempts[-1] - attempts[0] < timedelta(days=5)
-    assert rows(group.database)[0][0] is MessageState.FAILED
+    assert outbox_states(group.database)[0][0] is MessageState.FAILED
     (notice,) = slack.person("UCHAIR").direct_messages()[before:]
     assert "didn't accept it after several attempts" in notice.text
 
@@ -117,11 +119,11 @@ def test_retries_stop_before_meeting_starts(group, worker, smtp, clock):
     group.guest()
     meeting = group.schedule(in_days(1))
     smtp.answers += ["451 come back later"] * 1000
-    while rows(group.database)[0][0] is MessageState.PENDING:
+    while outbox_states(group.database)[0][0] is MessageState.PENDING:
         worker.deliver_due()
         advance_to_retry(group, clock)
 
-    assert rows(group.database)[0][0] is MessageState.FAILED
+    assert outbox_states(group.database)[0][0] is MessageState.FAILED
     assert timedelta() < meeting.starts_at - clock() <= timedelta(minutes=5)
 
 
@@ -144,7 +146,7 @@ def test_permanent_failure_is_reported_and_not_retried(
     worker.deliver_due()
 
     assert smtp.mails == []
-    assert rows(group.database) == [(MessageState.FAILED, reason)]
+    assert outbox_states(group.database) == [(MessageState.FAILED, reason)]
     notice = slack.person("UCHAIR").direct_messages()[-1].text
     assert f"to a guest by email couldn't be delivered: {reason}." in notice
     assert "/meeting guests" in notice
@@ -161,7 +163,7 @@ def test_email_is_not_resent_after_lost_reply(group, worker, smtp, clock):
     worker.deliver_due()
 
     assert len(smtp.mails) == 1
-    ((state, reason),) = rows(group.database)
+    ((state, reason),) = outbox_states(group.database)
     assert state is MessageState.FAILED
     assert reason == "I couldn't confirm whether the email was sent"
 
@@ -180,7 +182,7 @@ def test_email_is_not_resent_after_worker_crash(
     make_worker(server).deliver_due()
 
     assert smtp.mails == []
-    assert rows(group.database)[0][0] is MessageState.FAILED
+    assert outbox_states(group.database)[0][0] is MessageState.FAILED
 
 
 def test_password_is_used_but_hidden_from_repr(group, make_worker, smtp):
@@ -199,7 +201,7 @@ def test_password_is_used_but_hidden_from_repr(group, make_worker, smtp):
     )
     controller.start()
     address = f"smtp://group%40example.eu:p%3Aw@127.0.0.1:{controller.port}"
-    server = read_server(address)
+    server = parse_server_url(address)
     group.guest()
     group.schedule()
 
@@ -240,7 +242,7 @@ def test_email_is_sent_over_tls(group, make_worker, smtp, trusted_context, tls_s
     make_worker(tls_server, context=trusted_context).deliver_due()
 
     assert len(smtp.mails) == 1
-    assert rows(group.database) == [(MessageState.SENT, None)]
+    assert outbox_states(group.database) == [(MessageState.SENT, None)]
 
 
 def test_untrusted_certificate_blocks_delivery(group, make_worker, smtp, tls_server):
@@ -250,7 +252,7 @@ def test_untrusted_certificate_blocks_delivery(group, make_worker, smtp, tls_ser
     make_worker(tls_server).deliver_due()
 
     assert smtp.mails == []
-    assert rows(group.database) == [(MessageState.PENDING, None)]
+    assert outbox_states(group.database) == [(MessageState.PENDING, None)]
 
 
 def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, smtp):
@@ -261,7 +263,7 @@ def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, s
     make_worker(remote).deliver_due()
 
     assert smtp.mails == []
-    assert rows(group.database) == [(MessageState.PENDING, None)]
+    assert outbox_states(group.database) == [(MessageState.PENDING, None)]
 
 
 @pytest.mark.parametrize(
@@ -273,7 +275,7 @@ def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, s
     ],
 )
 def test_url_sets_port_and_tls_mode(address, port, is_implicit):
-    server = read_server(address)
+    server = parse_server_url(address)
 
     assert (server.host, server.port) == ("mail.example.eu", port)
     assert server.implicit_tls is is_implicit
@@ -291,12 +293,14 @@ def test_url_sets_port_and_tls_mode(address, port, is_implicit):
 )
 def test_invalid_url_is_rejected(address):
     with pytest.raises(ValueError, match="must look like smtps://"):
-        read_server(address)
+        parse_server_url(address)
 
 
 @pytest.mark.parametrize("password", ["a/b", "a#b", "a?b", "a@b:c", "[a]", "100%"])
 def test_password_needs_no_url_encoding(password):
-    server = read_server(f"smtps://group@example.eu:{password}@mail.example.eu:2465")
+    server = parse_server_url(
+        f"smtps://group@example.eu:{password}@mail.example.eu:2465"
+    )
 
     assert (server.user, server.password) == ("group@example.eu", password)
     assert (server.host, server.port) == ("mail.example.eu", 2465)
@@ -321,9 +325,9 @@ def test_disabled_basic_auth_is_recognised(smtp, reply, message):
         auth_require_tls=False,
     )
     controller.start()
-    server = read_server(f"smtp://group:secret@127.0.0.1:{controller.port}")
+    server = parse_server_url(f"smtp://group:secret@127.0.0.1:{controller.port}")
     try:
-        with pytest.raises(NotSentError, match=message), connected(server):
+        with pytest.raises(NotSentError, match=message), connect(server):
             pass
     finally:
         controller.stop()

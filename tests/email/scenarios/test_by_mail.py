@@ -21,13 +21,13 @@ from bot.web.middleware import PER_MINUTE
 
 from support.clocks import Clock
 from support.exchange_files import CORPUS
-from support.groups import TEAM, a_cluster
-from support.mail_server import FROM, Postbox, calendar_of, free_port
+from support.groups import TEAM, ensure_cluster
+from support.mail_server import FROM, SmtpHandler, calendar_of, free_port
 from support.processes import wait_for
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 from support.time_travel import tick
-from support.web_client import links_in, listening, served, visit
-from who_may.poll_doings import FORM
+from support.web_client import links_in, open_listener, serve_pages, visit
+from who_may.poll_doings import POLL_VALUES
 from who_may.walking import dump
 
 CHANNEL, ADDRESS = "CSIG", "office@example.org"
@@ -40,12 +40,12 @@ def clock():
 
 @pytest.fixture
 def smtp():
-    return Postbox()
+    return SmtpHandler()
 
 
 @pytest.fixture
 def port():
-    with listening() as sock:
+    with open_listener() as sock:
         yield sock
 
 
@@ -62,12 +62,12 @@ def settings(settings, smtp, port):
     server.stop()
 
 
-class Group:
+class EmailGroup:
     def __init__(self, convenor, smtp):
         self.bot, self.postbox, self.deps = convenor, smtp, convenor.deps
         origin = members.Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
         self.chair = members.find(self.deps.db, origin)
-        a_cluster(self.deps.db, self.chair.sig.id, "MT")
+        ensure_cluster(self.deps.db, self.chair.sig.id, "MT")
         (self.cluster,) = self.do(members.role_form, user_id="").clusters
 
     def do(self, use_case, **arguments):
@@ -98,18 +98,18 @@ class Group:
             "day_1": self.day(20),
             "day_2": self.day(21),
         }
-        values = FORM | days | {"title": "Monthly call"}
+        values = POLL_VALUES | days | {"title": "Monthly call"}
         return self.do(polls.open_poll, nonce=self.day(0), values=values)
 
     def ask(self, text, kind="question"):
         values = {"text": text, "until": self.day(8), "kind": kind}
-        return self.do(surveys.ask, nonce=text, values=values).call
+        return self.do(surveys.send_survey, nonce=text, values=values).call
 
 
 @pytest.fixture
 def group(convenor, smtp, port):
-    with served(convenor, port):
-        yield Group(convenor, smtp)
+    with serve_pages(convenor, port):
+        yield EmailGroup(convenor, smtp)
 
 
 @pytest.fixture
@@ -262,13 +262,15 @@ def test_unsubscribing_stops_emails(subscribed):
 
     assert len(subscribed.mails()) == 1
     assert visit(link).status == 410
-    assert subscribed.do(subscriptions.subscriptions).others == []
+    assert subscribed.do(subscriptions.list_subscriptions).others == []
 
 
 def test_guest_replies_views_and_deletes_own_data(group):
     terms = {"sponsor": str(group.cluster.id), "organisation": "Harbour hospital"}
     terms |= {"purpose": "Pharmacy", "expires_on": group.day(60)}
-    group.do(guests.invite, values=terms | {"name": "Head Pharmacist", "email": ADDRESS})
+    group.do(
+        guests.invite, values=terms | {"name": "Head Pharmacist", "email": ADDRESS}
+    )
     once = {"day": group.day(9), "time": "10:00", "repeats": "once"}
     group.do(
         creation.schedule, nonce="one", values=group.do(creation.form_defaults) | once
@@ -298,8 +300,8 @@ def test_guest_replies_views_and_deletes_own_data(group):
 def test_subscription_is_managed_in_slack(group, slack, is_own):
     chair = slack.person("UCHAIR")
     chair.command("/sig", "mail", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "weekly digest by email"))
-    (post,) = seen(chair, CHANNEL, "weekly digest by email")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "weekly digest by email"))
+    (post,) = messages_with(chair, CHANNEL, "weekly digest by email")
     chair.press(post, "Subscribe" if is_own else "Add someone without Slack")
     slack.wait_until(lambda: chair.view)
     chair.fill({} if is_own else {"name": "Office", "cluster": group.cluster.key})
@@ -310,11 +312,15 @@ def test_subscription_is_managed_in_slack(group, slack, is_own):
 
     assert visit(group.link("agree")).status == 200
     chair.command("/sig", "mail", channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "weekly digest by email")) == 2)
-    chair.press(seen(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails")
+    slack.wait_until(
+        lambda: len(messages_with(chair, CHANNEL, "weekly digest by email")) == 2
+    )
+    chair.press(
+        messages_with(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails"
+    )
     wait_for(
         lambda: (
-            not (result := group.do(subscriptions.subscriptions)).own
+            not (result := group.do(subscriptions.list_subscriptions)).own
             and not result.others
         )
     )
@@ -337,5 +343,5 @@ def test_web_server_sets_headers_limits_and_hides_routes(group, settings, clock)
 def test_doctor_checks_public_url(group, settings):
     wrong = settings.model_copy(update={"convenor_url": f"{settings.convenor_url}/no"})
 
-    assert [check.advice for check in doctor._address(settings)] == [None]
-    assert "must forward" in next(doctor._address(wrong)).advice
+    assert [check.advice for check in doctor._check_public_url(settings)] == [None]
+    assert "must forward" in next(doctor._check_public_url(wrong)).advice

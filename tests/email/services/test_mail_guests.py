@@ -14,8 +14,8 @@ from bot.services.meetings import calendars, guests
 from storage.common import outbox
 from storage.tables import MembershipRow, OutboxRow
 
-from support.calendar_group import Clock, a_group, in_days
-from support.groups import a_caller, a_cluster
+from support.calendar_group import Clock, in_days, make_calendar_group
+from support.groups import add_caller, ensure_cluster
 
 EMAIL = "pharmacy@hospital.example"
 
@@ -27,25 +27,29 @@ def clock():
 
 @pytest.fixture
 def group(database, clock):
-    return a_group(database, clock)
+    return make_calendar_group(database, clock)
 
 
 @pytest.fixture
 def clusters(group, database):
-    return [a_cluster(database, group.sig.id, country) for country in ("EE", "PT")]
+    return [ensure_cluster(database, group.sig.id, country) for country in ("EE", "PT")]
 
 
 @pytest.fixture
 def sponsor(group, database, clusters):
-    return a_caller(database, group.sig, Role.MEMBER, "UMEMBER", cluster_id=clusters[0])
+    return add_caller(
+        database, group.sig, Role.MEMBER, "UMEMBER", cluster_id=clusters[0]
+    )
 
 
 @pytest.fixture
 def other(group, database, clusters):
-    return a_caller(database, group.sig, Role.MEMBER, "UOTHER", cluster_id=clusters[1])
+    return add_caller(
+        database, group.sig, Role.MEMBER, "UOTHER", cluster_id=clusters[1]
+    )
 
 
-def typed(clusters, clock, **changes):
+def form_values(clusters, clock, **changes):
     return {
         "email": EMAIL,
         "name": "Head of the hospital pharmacy",
@@ -58,11 +62,11 @@ def typed(clusters, clock, **changes):
 
 
 def invite(group, caller, clusters, **changes):
-    values = typed(clusters, group.clock, **changes)
+    values = form_values(clusters, group.clock, **changes)
     return guests.invite(group.database, group.clock, caller=caller, values=values)
 
 
-def mails(group):
+def queued_emails(group):
     """Return the meeting id, state and due time of each queued email."""
     with group.database.read() as session:
         query = select(OutboxRow).where(
@@ -82,10 +86,10 @@ def test_new_guest_is_invited_to_announced_and_later_meetings(group, sponsor, cl
     invite(group, sponsor, clusters)
     later = group.schedule(in_days(7))
 
-    due = {meeting: due for meeting, _, due in mails(group)}
+    due = {meeting: due for meeting, _, due in queued_emails(group)}
     assert due[soon.id] == due[far.id] == now
     assert due[later.id] == now
-    assert all(state is MessageState.PENDING for _, state, _ in mails(group))
+    assert all(state is MessageState.PENDING for _, state, _ in queued_emails(group))
 
 
 def test_repeated_invitation_updates_guest_without_new_email(group, sponsor, clusters):
@@ -95,20 +99,20 @@ def test_repeated_invitation_updates_guest_without_new_email(group, sponsor, clu
     second = invite(group, sponsor, clusters, email=EMAIL.upper(), purpose="Other")
 
     assert second.person_id == first.person_id
-    assert len(mails(group)) == 1
-    (guest,) = guests.listed(group.database, group.clock, caller=sponsor).guests
+    assert len(queued_emails(group)) == 1
+    (guest,) = guests.list_guests(group.database, group.clock, caller=sponsor).guests
     assert guest.purpose == "Other"
 
 
 def test_only_sponsor_and_leaders_see_guest_address(
     group, sponsor, other, clusters, database
 ):
-    chair = a_caller(database, group.sig, Role.CHAIR, "UCHAIR")
+    chair = add_caller(database, group.sig, Role.CHAIR, "UCHAIR")
     invite(group, sponsor, clusters)
 
-    assert guests.listed(database, group.clock, caller=other).guests == ()
+    assert guests.list_guests(database, group.clock, caller=other).guests == ()
     for caller in (sponsor, chair):
-        (guest,) = guests.listed(database, group.clock, caller=caller).guests
+        (guest,) = guests.list_guests(database, group.clock, caller=caller).guests
         assert guest.email == EMAIL
 
 
@@ -122,7 +126,7 @@ def test_other_cluster_cannot_change_or_end_invitation(
     with pytest.raises(NotAllowedError):
         guests.end(database, group.clock, caller=other, person_id=guest.person_id)
 
-    assert guests.listed(database, group.clock, caller=sponsor).guests
+    assert guests.list_guests(database, group.clock, caller=sponsor).guests
 
 
 def test_ended_invitation_deletes_address_and_stops_emails(
@@ -136,11 +140,11 @@ def test_ended_invitation_deletes_address_and_stops_emails(
         rows = list(session.exec(select(MembershipRow)))
         key = f"meeting:{meeting.id}:mail:0:{guest.person_id}"
         message = outbox.by_key(session, key)
-    content = calendars.mail_for_message(database, message, now=group.clock())
+    content = calendars.load_email(database, message, now=group.clock())
 
     assert EMAIL not in repr(rows)
     assert content is None
-    assert guests.listed(database, group.clock, caller=sponsor).guests == ()
+    assert guests.list_guests(database, group.clock, caller=sponsor).guests == ()
     with pytest.raises(NotFoundError):
         guests.end(database, group.clock, caller=sponsor, person_id=guest.person_id)
 
@@ -148,7 +152,7 @@ def test_ended_invitation_deletes_address_and_stops_emails(
 def test_reinvited_guest_gets_missed_invitations(group, sponsor, clusters, database):
     meeting = group.schedule(in_days(20))
     invite(group, sponsor, clusters, meetings="M-99")
-    assert mails(group) == []
+    assert queued_emails(group) == []
 
     invite(group, sponsor, clusters)
     with database.begin() as session:
@@ -156,7 +160,7 @@ def test_reinvited_guest_gets_missed_invitations(group, sponsor, clusters, datab
             row.state = MessageState.CANCELLED
     invite(group, sponsor, clusters)
 
-    assert [(m, state) for m, state, _ in mails(group)] == [
+    assert [(m, state) for m, state, _ in queued_emails(group)] == [
         (meeting.id, MessageState.PENDING)
     ]
     assert meeting.status is MeetingStatus.SCHEDULED
@@ -191,7 +195,7 @@ def test_invalid_field_is_reported(group, sponsor, clusters, field, value):
         invite(group, sponsor, clusters, **{field: value})
 
     assert list(caught.value.fields) == [field]
-    assert mails(group) == []
+    assert queued_emails(group) == []
 
 
 @pytest.mark.parametrize(

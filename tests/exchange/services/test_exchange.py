@@ -15,24 +15,24 @@ from storage.group import sigs
 from support.exchange_files import (
     CORPUS,
     clock,
-    give,
-    prepare,
-    problems_of,
-    record,
-    take,
-    the_corpus,
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+    seed_database,
 )
 
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
 def test_corpus_round_trips_unchanged(database, corpus, tmp_path):
     exchange.import_file(database, clock, CORPUS)
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     del exported["sig"]
     assert exported == corpus
 
@@ -51,19 +51,19 @@ def test_reexport_from_empty_database_is_byte_identical(
 
 
 def test_repeated_import_reports_no_changes(database, corpus, tmp_path):
-    prepare(database, corpus)
-    before = give(database, tmp_path / "before")
+    seed_database(database, corpus)
+    before = export_json(database, tmp_path / "before")
 
     report = exchange.import_file(database, clock, CORPUS)
 
     assert report.is_empty
     assert report.lines[0].startswith("Nothing to change")
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_importing_own_export_changes_nothing(database, corpus, tmp_path):
-    prepare(database, corpus)
-    give(database, tmp_path / "out")
+    seed_database(database, corpus)
+    export_json(database, tmp_path / "out")
 
     report = exchange.import_file(database, clock, tmp_path / "out/convenor.json")
 
@@ -73,7 +73,7 @@ def test_importing_own_export_changes_nothing(database, corpus, tmp_path):
 def test_first_import_creates_group_and_counts_added_records(database, corpus):
     corpus["sig"] = {"name": "Digitalisation", "tz": "Europe/Tallinn"}
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.is_new_group
     assert (report.sig.name, report.sig.zone) == ("Digitalisation", "Europe/Tallinn")
@@ -86,16 +86,16 @@ def test_first_import_creates_group_and_counts_added_records(database, corpus):
 
 
 def test_changed_records_are_updated_and_keep_numbers(database, corpus, tmp_path):
-    prepare(database, corpus)
-    record(corpus, "practices", "P-07")["title"] = "A new title"
-    record(corpus, "action_items", "A-2021-30")["owner"] = "cl-fr"
+    seed_database(database, corpus)
+    find_record(corpus, "practices", "P-07")["title"] = "A new title"
+    find_record(corpus, "action_items", "A-2021-30")["owner"] = "cl-fr"
     corpus["clusters"][0]["members_total"] = 90
     corpus["themes"][0]["label"] = "Electronic prescriptions"
     before = corpus["white_paper"]["sections"][2]["body_md"]
     corpus["white_paper"]["sections"][2]["body_md"] = "Written anew.\n"
 
-    report = take(database, corpus)
-    exported = give(database, tmp_path / "out")
+    report = import_json(database, corpus)
+    exported = export_json(database, tmp_path / "out")
 
     assert dict(report.changed) == {
         "practices": ("P-07",),
@@ -111,13 +111,13 @@ def test_changed_records_are_updated_and_keep_numbers(database, corpus, tmp_path
     assert (older["revision"], older["body_md"]) == (1, before)
     del exported["sig"]
     assert exported == corpus
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_updated_practice_gets_new_revision(database, corpus):
-    prepare(database, corpus)
-    record(corpus, "practices", "P-07")["summary"] = "Another summary."
-    take(database, corpus)
+    seed_database(database, corpus)
+    find_record(corpus, "practices", "P-07")["summary"] = "Another summary."
+    import_json(database, corpus)
 
     with database.read() as session:
         practice = practices.get(session, 1, 7)
@@ -127,17 +127,19 @@ def test_updated_practice_gets_new_revision(database, corpus):
 
 
 def test_records_missing_from_file_are_kept(database, corpus, tmp_path):
-    prepare(database, corpus)
-    before = give(database, tmp_path / "before")
+    seed_database(database, corpus)
+    before = export_json(database, tmp_path / "before")
 
-    report = take(database, {"practices": [record(corpus, "practices", "P-03")]})
+    report = import_json(
+        database, {"practices": [find_record(corpus, "practices", "P-03")]}
+    )
 
     assert report.is_empty
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_counters_continue_after_highest_imported_number(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
     with database.begin() as session:
         numbers = {kind: sigs.next_number(session, 1, kind) for kind in RecordKind}
@@ -152,7 +154,7 @@ def test_counters_continue_after_highest_imported_number(database, corpus):
 
 
 def test_numbers_are_derived_from_identifiers(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
@@ -166,7 +168,7 @@ def test_numbers_are_derived_from_identifiers(database, corpus):
 
 
 def test_snapshot_matches_expected_corpus_figures(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     expected = corpus["expected"]
 
     with database.read() as session:
@@ -200,13 +202,13 @@ def test_unknown_keys_are_preserved_at_any_depth(database, corpus, tmp_path):
     corpus["white_paper"]["isbn"] = None
     corpus["external_stakeholders"][0]["note"] = "prefers mornings"
 
-    take(database, corpus)
+    import_json(database, corpus)
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     del exported["sig"]
     corpus["meetings"][1]["agenda"][2]["slides"] = "\u0000\ufffdx"
     assert exported == corpus
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_sig_id_is_required_with_several_groups(database, corpus, tmp_path):
@@ -215,24 +217,24 @@ def test_sig_id_is_required_with_several_groups(database, corpus, tmp_path):
         other = sigs.add(session, Sig(name="Other"))
 
     with pytest.raises(NotFoundError, match="several groups"):
-        take(database, corpus)
+        import_json(database, corpus)
     with pytest.raises(NotFoundError, match="several groups"):
         exchange.export(database, None, tmp_path / "out")
-    report = take(database, corpus, sig_id=other.id)
+    report = import_json(database, corpus, sig_id=other.id)
 
     assert report.sig.name == "Other"
     assert not report.is_new_group
-    assert len(give(database, tmp_path / "out", other.id)["practices"]) == 24
+    assert len(export_json(database, tmp_path / "out", other.id)["practices"]) == 24
 
 
 def test_number_clash_with_existing_practice_is_rejected(database, corpus):
     with database.begin() as session:
         sig = sigs.add(session, Sig())
-    take(
+    import_json(
         database,
         {
             "practices": [
-                record(corpus, "practices", "P-02")
+                find_record(corpus, "practices", "P-02")
                 | {
                     "id": "P-2",
                     "cluster": None,
@@ -245,7 +247,7 @@ def test_number_clash_with_existing_practice_is_rejected(database, corpus):
         },
     )
 
-    errors = problems_of(database, corpus)
+    errors = import_errors(database, corpus)
 
     assert sig.id == 1
     assert "practices[1] P-02: id: The number 2 belongs to P-2." in errors
@@ -254,7 +256,7 @@ def test_number_clash_with_existing_practice_is_rejected(database, corpus):
 def test_invalid_file_saves_nothing(database, corpus, tmp_path):
     corpus["recommendations"][11]["status"] = "maybe"
 
-    errors = problems_of(database, corpus)
+    errors = import_errors(database, corpus)
 
     assert len(errors) == 1
     assert errors[0].startswith("recommendations[11] R-12: status: Choose one of")
@@ -268,7 +270,7 @@ def test_invalid_file_saves_nothing(database, corpus, tmp_path):
 
 
 def test_export_keeps_other_files_in_folder(sqlite_database, corpus, tmp_path):
-    prepare(sqlite_database, corpus)
+    seed_database(sqlite_database, corpus)
     (tmp_path / "notes.txt").write_text("mine")
     (tmp_path / "convenor.json").write_text("old")
 
@@ -281,14 +283,14 @@ def test_export_keeps_other_files_in_folder(sqlite_database, corpus, tmp_path):
 
 
 def test_new_export_folder_is_private(sqlite_database, corpus, tmp_path):
-    prepare(sqlite_database, corpus)
+    seed_database(sqlite_database, corpus)
     exchange.export(sqlite_database, None, tmp_path / "a" / "b")
 
     assert (tmp_path / "a" / "b").stat().st_mode & 0o077 == 0
 
 
 def test_export_fails_if_target_is_a_file(sqlite_database, corpus, tmp_path):
-    prepare(sqlite_database, corpus)
+    seed_database(sqlite_database, corpus)
     (tmp_path / "out").write_text("in the way")
 
     with pytest.raises(ConvenorError, match="I can't write to"):

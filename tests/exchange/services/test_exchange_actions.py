@@ -9,7 +9,14 @@ from bot.domain.actions import ActionStatus
 from storage import actions, meetings
 from storage.group import members
 
-from support.exchange_files import give, prepare, problems_of, record, take, the_corpus
+from support.exchange_files import (
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+    seed_database,
+)
 
 KEY, NUMBER = "A-2021-28", 28
 LINKS = {
@@ -24,48 +31,48 @@ LINKS = {
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
-def read(database):
+def load_action(database):
     with database.read() as session:
         return actions.find(session, 1, NUMBER)
 
 
 def test_action_links_round_trip(database, corpus, tmp_path):
-    record(corpus, "action_items", KEY).update(LINKS)
-    prepare(database, corpus)
+    find_record(corpus, "action_items", KEY).update(LINKS)
+    seed_database(database, corpus)
 
-    exported = give(database, tmp_path)
-    report = take(database, exported)
+    exported = export_json(database, tmp_path)
+    report = import_json(database, exported)
 
-    assert LINKS.items() <= record(exported, "action_items", KEY).items()
+    assert LINKS.items() <= find_record(exported, "action_items", KEY).items()
     assert report.is_empty
-    action = read(database)
+    action = load_action(database)
     assert (action.practice, action.section) == (1, "introduction")
     assert action.snoozed_until == date(2021, 11, 20)
 
 
 def test_omitted_fields_are_kept_and_null_clears(database, corpus):
-    record(corpus, "action_items", KEY).update(LINKS)
-    prepare(database, corpus)
-    in_slack(database)
-    before = read(database)
+    find_record(corpus, "action_items", KEY).update(LINKS)
+    seed_database(database, corpus)
+    edit_in_slack(database)
+    before = load_action(database)
 
     for name in LINKS:
-        del record(corpus, "action_items", KEY)[name]
-    record(corpus, "action_items", KEY)["title"] = "Another title"
-    take(database, corpus)
+        del find_record(corpus, "action_items", KEY)[name]
+    find_record(corpus, "action_items", KEY)["title"] = "Another title"
+    import_json(database, corpus)
 
-    after = read(database)
+    after = load_action(database)
     assert after.title == "Another title"
     assert replace(after, title=before.title, version=before.version) == before
-    record(corpus, "action_items", KEY)["decision"] = None
-    take(database, corpus)
-    assert read(database).decision is None
+    find_record(corpus, "action_items", KEY)["decision"] = None
+    import_json(database, corpus)
+    assert load_action(database).decision is None
 
 
-def in_slack(database):
+def edit_in_slack(database):
     """Set the fields that only Slack can set."""
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
@@ -81,7 +88,7 @@ def in_slack(database):
 
 
 def test_import_does_not_reopen_action_done_in_slack(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
         done = replace(
@@ -93,9 +100,9 @@ def test_import_does_not_reopen_action_done_in_slack(database, corpus):
         )
         actions.change(session, 1, done)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
-    action = read(database)
+    action = load_action(database)
     assert (action.status, action.done_by) == (ActionStatus.DONE, chair.id)
     assert action.evidence == "See there"
     assert f"{KEY} remains done, although the file says open." in str(report)
@@ -112,8 +119,8 @@ def test_import_does_not_reopen_action_done_in_slack(database, corpus):
     ],
 )
 def test_invalid_field_is_reported_by_name(database, corpus, name, value):
-    record(corpus, "action_items", KEY)[name] = value
+    find_record(corpus, "action_items", KEY)[name] = value
 
-    problems = problems_of(database, corpus)
+    problems = import_errors(database, corpus)
 
     assert any(KEY in problem and name in problem for problem in problems)

@@ -11,7 +11,7 @@ from bot.services import exchange, matching
 from bot.services.group import clusters, members, networks, registers, setup, themes
 from bot.services.group.members import SlackAccount
 
-from support.exchange_files import give, take
+from support.exchange_files import export_json, import_json
 from support.people import Group
 
 
@@ -25,9 +25,9 @@ def chair(group):
     return group.add(Role.CHAIR, "UCHAIR", group.estonia)
 
 
-def settle(group, chair):
+def fill_forms(group, chair):
     """Fill in the group's forms with boundary values."""
-    state_settings(group, chair)
+    save_settings(group, chair)
     group.do(
         clusters.edit_basics,
         chair,
@@ -80,7 +80,7 @@ def settle(group, chair):
     )
 
 
-def state_settings(group, chair):
+def save_settings(group, chair):
     for version, text in enumerate(("First.", "Second."), start=group.sig.version):
         group.do(
             setup.save,
@@ -118,25 +118,25 @@ def invite(group, chair, user):
     )
 
 
-def state(group, chair, nonce, kind, **changes):
+def post_offer(group, chair, nonce, kind, **changes):
     values = {"theme": "ai", "text": "z" * 300, "until": date(2028, 11, 21)}
     statement = OfferInput(kind=kind, **(values | changes))
-    saved = group.do(matching.state, chair, nonce=nonce, values=statement)
+    saved = group.do(matching.create_offer, chair, nonce=nonce, values=statement)
     return saved.offer
 
 
 def test_boundary_form_values_round_trip(group, chair, second_database, tmp_path):
-    settle(group, chair)
+    fill_forms(group, chair)
     invite(group, chair, "UEXT")
-    state(group, chair, "one", OfferKind.NEED, may_print=True)
-    offer = state(group, chair, "two", OfferKind.OFFER, until=date(2026, 11, 21))
+    post_offer(group, chair, "one", OfferKind.NEED, may_print=True)
+    offer = post_offer(group, chair, "two", OfferKind.OFFER, until=date(2026, 11, 21))
     group.do(matching.close, chair, offer_id=offer.id)
 
-    exported = give(group.database, tmp_path / "first")
+    exported = export_json(group.database, tmp_path / "first")
     exchange.import_file(second_database, group.clock, tmp_path / "first/convenor.json")
 
-    assert give(second_database, tmp_path / "second") == exported
-    assert take(group.database, exported).is_empty
+    assert export_json(second_database, tmp_path / "second") == exported
+    assert import_json(group.database, exported).is_empty
     assert [item["text"] for item in exported["sig"]["objectives_history"]] == [
         "First.",
         "Second.",
@@ -152,23 +152,23 @@ def test_boundary_form_values_round_trip(group, chair, second_database, tmp_path
 def test_request_without_theme_round_trips_after_themes_are_added(
     group, chair, second_database, tmp_path
 ):
-    state(group, chair, "one", OfferKind.NEED, theme=None)
+    post_offer(group, chair, "one", OfferKind.NEED, theme=None)
     group.do(themes.add, chair, nonce="t", typed={"label": "AI"})
 
-    exported = give(group.database, tmp_path / "first")
-    take(second_database, exported)
+    exported = export_json(group.database, tmp_path / "first")
+    import_json(second_database, exported)
 
-    assert give(second_database, tmp_path / "second") == exported
+    assert export_json(second_database, tmp_path / "second") == exported
 
 
 def test_expired_guests_and_offers_can_be_imported(
     group, chair, second_database, tmp_path
 ):
     invite(group, chair, "UEXT")
-    state(group, chair, "one", OfferKind.NEED, theme=None)
-    exported = give(group.database, tmp_path / "first")
+    post_offer(group, chair, "one", OfferKind.NEED, theme=None)
+    exported = export_json(group.database, tmp_path / "first")
     group.clock.moment = group.clock.moment.replace(year=2031)
 
     exchange.import_file(second_database, group.clock, tmp_path / "first/convenor.json")
 
-    assert give(second_database, tmp_path / "second") == exported
+    assert export_json(second_database, tmp_path / "second") == exported

@@ -15,15 +15,21 @@ from bot.services import exchange
 from storage import matching
 from storage.group import clusters, members, networks, sigs
 
-from support.exchange_files import clock, give, prepare, record, take
+from support.exchange_files import (
+    clock,
+    export_json,
+    find_record,
+    import_json,
+    seed_database,
+)
 from support.exchange_full import (
-    EXTERNAL,
+    GUEST,
     NEED,
     OFFER,
     PROFILE,
     RELATION,
     SETTINGS,
-    the_full_group,
+    full_group,
 )
 from support.paths import DATA
 
@@ -36,25 +42,25 @@ HOSTILE = [
 
 @pytest.fixture
 def group():
-    return the_full_group()
+    return full_group()
 
 
 def test_every_field_round_trips(database, group, tmp_path):
-    prepare(database, group)
+    seed_database(database, group)
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
 
     assert exported["sig"] == SETTINGS
-    assert PROFILE.items() <= record(exported, "clusters", "cl-ee").items()
+    assert PROFILE.items() <= find_record(exported, "clusters", "cl-ee").items()
     assert RELATION.items() <= exported["networks"][0].items()
     assert exported["themes"] == group["themes"]
-    assert record(exported, "members", "ext-hta") == EXTERNAL | {"credit": []}
+    assert find_record(exported, "members", "ext-hta") == GUEST | {"credit": []}
     assert exported["offers"] == [OFFER, NEED]
 
 
 def test_full_group_sets_every_field(database, group):
     """Ensure that a field added later is also added to the exchange format."""
-    prepare(database, group)
+    seed_database(database, group)
 
     with database.read() as session:
         cluster = clusters.clusters(session, 1)[0]
@@ -80,7 +86,7 @@ def test_full_group_sets_every_field(database, group):
 def test_reexport_from_empty_database_is_byte_identical(
     database, second_database, group, tmp_path
 ):
-    prepare(database, group)
+    seed_database(database, group)
     first = exchange.export(database, None, tmp_path / "first")
     exchange.import_file(second_database, clock, tmp_path / "first/convenor.json")
     second = exchange.export(second_database, None, tmp_path / "second")
@@ -91,16 +97,16 @@ def test_reexport_from_empty_database_is_byte_identical(
 
 
 def test_repeated_import_changes_nothing(database, group, tmp_path):
-    prepare(database, group)
-    exported = give(database, tmp_path / "out")
+    seed_database(database, group)
+    exported = export_json(database, tmp_path / "out")
 
-    assert take(database, group).is_empty
-    assert take(database, exported).is_empty
-    assert take(database, exported).doubts == ()
+    assert import_json(database, group).is_empty
+    assert import_json(database, exported).is_empty
+    assert import_json(database, exported).doubts == ()
 
 
 def test_person_references_are_resolved_by_key(database, group):
-    prepare(database, group)
+    seed_database(database, group)
 
     with database.read() as session:
         manager = members.find_person(session, "T0HOME", "U0EE")
@@ -123,9 +129,9 @@ def test_person_references_are_resolved_by_key(database, group):
 def test_csv_export_includes_profile_columns_and_escapes_formulas(
     sqlite_database, group, tmp_path
 ):
-    record(group, "clusters", "cl-ee")["acronym"] = "=1+1"
+    find_record(group, "clusters", "cl-ee")["acronym"] = "=1+1"
     group["offers"][1]["text"] = "@SUM(A1)"
-    take(sqlite_database, group)
+    import_json(sqlite_database, group)
     exchange.export(sqlite_database, None, tmp_path)
 
     def rows(name):
@@ -236,7 +242,7 @@ GROUPS = st.fixed_dictionaries(
 )
 
 
-def a_file(values):
+def make_file(values):
     """Return a small exchange file built from the generated values."""
     member = {"id": "m", "role": "member", "name": "m", "cluster": "c"}
     return {
@@ -258,28 +264,28 @@ def test_any_valid_file_round_trips_between_groups(database, tmp_path, drawn):
     with database.begin() as session:
         source, target = (sigs.add(session, Sig()).id for _ in range(2))
 
-    take(database, a_file(drawn), sig_id=source)
-    first = give(database, tmp_path / "one", source)
-    take(database, first, sig_id=target)
+    import_json(database, make_file(drawn), sig_id=source)
+    first = export_json(database, tmp_path / "one", source)
+    import_json(database, first, sig_id=target)
 
-    assert give(database, tmp_path / "two", target) == first
-    assert take(database, first, sig_id=source).is_empty
+    assert export_json(database, tmp_path / "two", target) == first
+    assert import_json(database, first, sig_id=source).is_empty
 
 
 def test_unknown_group_keys_are_preserved(database, tmp_path):
     file = {"sig": {"name": "Digital health", "motto": "Together"}, "colour": "blue"}
-    take(database, file)
+    import_json(database, file)
 
-    assert take(database, file).is_empty
-    take(database, {"themes": [], "colour": "red"})
-    exported = give(database, tmp_path)
+    assert import_json(database, file).is_empty
+    import_json(database, {"themes": [], "colour": "red"})
+    exported = export_json(database, tmp_path)
     assert (exported["sig"]["motto"], exported["colour"]) == ("Together", "red")
 
 
 def test_explicit_default_in_series_is_not_a_change(database, group):
     group["meeting_series"][1]["replaces"] = None
-    prepare(database, group)
+    seed_database(database, group)
 
-    report = take(database, {"meeting_series": group["meeting_series"]})
+    report = import_json(database, {"meeting_series": group["meeting_series"]})
 
     assert (report.is_empty, report.doubts) == (True, ())

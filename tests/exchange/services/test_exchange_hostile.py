@@ -16,11 +16,24 @@ from bot.domain.group.models import Sig
 from bot.services import exchange
 from storage.group import sigs
 
-from support.exchange_broken import BROKEN, BROKEN_LIFE
-from support.exchange_broken_parts import PARTS, breaking
-from support.exchange_files import clock, give, problems_of, record, take, the_corpus
-from support.exchange_full import the_full_group
-from support.exchange_small import AT, a_position, held, talk, the_small_group
+from support.exchange_broken import BROKEN, BROKEN_FORM_FIELDS
+from support.exchange_broken_parts import BROKEN_PARTS, part_case
+from support.exchange_files import (
+    clock,
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+)
+from support.exchange_full import full_group
+from support.exchange_small import (
+    AT,
+    make_position,
+    small_group,
+    with_comments,
+    with_minutes,
+)
 from support.paths import DATA
 
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))
@@ -29,15 +42,15 @@ LISTS = {
     "recommendation": "recommendations",
     "action": "action_items",
 }
-BLOCKS = {"practice.description", "recommendation.statement"}
+MULTILINE_FIELDS = {"practice.description", "recommendation.statement"}
 
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
-def placed(corpus, entry, without=()):
+def insert_inputs(corpus, entry, without=()):
     """Insert an entry's inputs into the corpus and return their locations."""
     locations, used = [], {}
     for item in entry["inputs"]:
@@ -52,12 +65,14 @@ def placed(corpus, entry, without=()):
         is_command = item["source"] == "command"
         value = decode_slack(item["value"]) if is_command else item["value"]
         target_record[field] = value
-        stored = normalise(value) if target in BLOCKS else normalise_line(value)
+        stored = (
+            normalise(value) if target in MULTILINE_FIELDS else normalise_line(value)
+        )
         locations.append((kind, index, field, stored))
     return locations
 
 
-def look_up(exported, location):
+def value_at(exported, location):
     kind, index, field, _ = location
     return (
         exported["white_paper"]
@@ -72,24 +87,24 @@ def test_hostile_text_round_trips_as_plain_text(database, corpus, tmp_path, entr
     if rejected or entry["disposition"] == "reject":
         names = {name.split(".")[1] for name in rejected}
         hostile = json.loads(json.dumps(corpus))
-        placed(hostile, entry)
-        errors = problems_of(database, hostile)
+        insert_inputs(hostile, entry)
+        errors = import_errors(database, hostile)
         assert {problem.split(": ")[1] for problem in errors} == names
-    locations = placed(corpus, entry, without=rejected)
+    locations = insert_inputs(corpus, entry, without=rejected)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
     out = tmp_path / "some/where/out"
     before = files_below(tmp_path)
     paths = exchange.export(database, None, out)
 
     exported = json.loads((out / "convenor.json").read_text("utf-8"))
     for location in locations:
-        assert look_up(exported, location) == location[3]
+        assert value_at(exported, location) == location[3]
         assert without_guard(cell_of(out, location)) == without_guard(location[3])
     check_files(entry, paths, out)
     assert files_below(tmp_path) - before == set(paths)
     assert bool(report.doubts) == entry["checks"].get("duplicate_warning", False)
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def files_below(folder):
@@ -137,7 +152,7 @@ def test_csv_export_escapes_formulas(sqlite_database, corpus, tmp_path):
         "organisation": "@SUM(A1)",
         "links": ["https://example.org/a,=b"],
     }
-    take(sqlite_database, corpus)
+    import_json(sqlite_database, corpus)
     exchange.export(sqlite_database, None, tmp_path / "out")
 
     text = (tmp_path / "out/practices.csv").read_text("utf-8")
@@ -159,7 +174,7 @@ def test_markdown_export_escapes_hostile_titles(sqlite_database, corpus, tmp_pat
     ]
     for practice, title in zip(corpus["practices"], titles, strict=False):
         practice["title"] = title
-    take(sqlite_database, corpus)
+    import_json(sqlite_database, corpus)
     exchange.export(sqlite_database, None, tmp_path / "out")
 
     text = (tmp_path / "out/convenor.md").read_text("utf-8")
@@ -194,7 +209,7 @@ def test_markdown_export_escapes_hostile_titles(sqlite_database, corpus, tmp_pat
     ],
 )
 def test_non_exchange_file_gives_single_error(sqlite_database, data, expected):
-    errors = problems_of(sqlite_database, data)
+    errors = import_errors(sqlite_database, data)
 
     assert len(errors) == 1
     assert expected in errors[0]
@@ -202,10 +217,10 @@ def test_non_exchange_file_gives_single_error(sqlite_database, data, expected):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
 def test_import_accepts_bom_utf16_and_crlf(sqlite_database, corpus, encoding):
-    take(sqlite_database, corpus)
+    import_json(sqlite_database, corpus)
     text = json.dumps(corpus, ensure_ascii=False, indent=2).replace("\n", "\r\n")
 
-    assert take(sqlite_database, text.encode(encoding)).is_empty
+    assert import_json(sqlite_database, text.encode(encoding)).is_empty
 
 
 @pytest.mark.parametrize(("corrupt", "expected"), BROKEN.values(), ids=BROKEN)
@@ -214,28 +229,30 @@ def test_errors_name_record_field_and_reason(
 ):
     corrupt(corpus)
 
-    errors = problems_of(sqlite_database, corpus)
+    errors = import_errors(sqlite_database, corpus)
 
     for reason in expected:
         assert any(problem.startswith(reason) for problem in errors), errors
 
 
-@pytest.mark.parametrize(("corrupt", "expected"), BROKEN_LIFE.values(), ids=BROKEN_LIFE)
+@pytest.mark.parametrize(
+    ("corrupt", "expected"), BROKEN_FORM_FIELDS.values(), ids=BROKEN_FORM_FIELDS
+)
 def test_fields_are_validated_like_their_forms(sqlite_database, corrupt, expected):
-    group = the_full_group()
+    group = full_group()
     corrupt(group)
 
-    (problem,) = problems_of(sqlite_database, group)
+    (problem,) = import_errors(sqlite_database, group)
 
     assert problem.startswith(expected)
 
 
 def test_duplicates_are_reported(sqlite_database):
-    group = the_full_group()
+    group = full_group()
     group["sig"]["objectives_history"][0]["revision"] = 2
     group["offers"][1]["id"] = "offer-1"
 
-    errors = problems_of(sqlite_database, group)
+    errors = import_errors(sqlite_database, group)
 
     assert errors == [
         "sig.objectives_history: Revision 2 appears twice.",
@@ -250,7 +267,7 @@ def test_all_errors_in_large_file_are_reported(sqlite_database, corpus):
         template | {"id": f"P-{number}", "title": "x" * 101 if number % 2 else "fine"}
         for number in range(1, 5001)
     ]
-    errors = problems_of(sqlite_database, corpus | {"practices": practices})
+    errors = import_errors(sqlite_database, corpus | {"practices": practices})
 
     titles = [problem for problem in errors if ": title: " in problem]
     assert len(titles) == 2500
@@ -269,19 +286,19 @@ def test_large_file_is_imported(database, corpus):
         corpus["action_items"][14] | {"id": f"A-{number}"} for number in range(1, 201)
     ]
     value = corpus | {"practices": practices, "action_items": actions}
-    report = take(database, value)
+    report = import_json(database, value)
 
     assert len(report.added["practices"]) == 1000
 
 
 def test_misspelt_field_gives_warning(sqlite_database, corpus):
-    record(corpus, "practices", "P-01")["visiblity"] = "sig_only"
+    find_record(corpus, "practices", "P-01")["visiblity"] = "sig_only"
     corpus["white_paper"]["sections"][2]["lockd"] = True
     corpus["members"] = [
         {"id": "m", "role": "member", "name": "m", "cluster": None, "expires": "x"}
     ]
 
-    report = take(sqlite_database, corpus)
+    report = import_json(sqlite_database, corpus)
 
     assert report.doubts == (
         "m: unknown field expires.",
@@ -291,9 +308,9 @@ def test_misspelt_field_gives_warning(sqlite_database, corpus):
 
 
 def test_misspelt_consent_field_is_rejected(sqlite_database, corpus):
-    record(corpus, "practices", "P-01")["consent"]["withdrawn_at"] = "2021-09-01"
+    find_record(corpus, "practices", "P-01")["consent"]["withdrawn_at"] = "2021-09-01"
 
-    errors = problems_of(sqlite_database, corpus)
+    errors = import_errors(sqlite_database, corpus)
 
     assert errors == ["practices[0] P-01: consent.withdrawn_at: Unknown field."]
 
@@ -310,7 +327,7 @@ def test_oversized_file_is_rejected(sqlite_database, tmp_path, monkeypatch):
 def test_overflowing_number_is_rejected(sqlite_database, corpus):
     data = json.dumps(corpus)[:-1] + ', "x": [1.5, -1e999]}'
 
-    errors = problems_of(sqlite_database, data.encode())
+    errors = import_errors(sqlite_database, data.encode())
 
     assert errors == ["The file isn't valid JSON: -1e999 is too large a number."]
 
@@ -342,7 +359,7 @@ def test_year_out_of_range_is_rejected(sqlite_database, corpus, part, value, whe
     corpus[part][0].pop("starts_utc", None)
     corpus[part][0][where.rpartition(" ")[2]] = value
 
-    errors = problems_of(sqlite_database, corpus)
+    errors = import_errors(sqlite_database, corpus)
 
     assert errors == [f"{where}: Enter a year from 1900 to 2200."]
 
@@ -351,7 +368,7 @@ def test_year_out_of_range_is_rejected(sqlite_database, corpus, part, value, whe
     "value", [{}, {"name": "x", "version": "1.0", "practises": []}]
 )
 def test_file_without_known_records_is_rejected(sqlite_database, value):
-    (error,) = problems_of(sqlite_database, value)
+    (error,) = import_errors(sqlite_database, value)
 
     assert error == (
         "I can't find any records in this file. Please use a file created by "
@@ -376,13 +393,13 @@ HOSTILE = [
 ]
 
 
-@pytest.mark.parametrize("case", PARTS.values(), ids=PARTS)
+@pytest.mark.parametrize("case", BROKEN_PARTS.values(), ids=BROKEN_PARTS)
 def test_errors_in_nested_records_are_reported(sqlite_database, case):
-    group = the_full_group()
-    corrupt, prefix, reason = breaking(case)
+    group = full_group()
+    corrupt, prefix, reason = part_case(case)
     corrupt(group)
 
-    errors = problems_of(sqlite_database, group)
+    errors = import_errors(sqlite_database, group)
 
     assert any(error.startswith(prefix) and reason in error for error in errors), errors
 
@@ -390,7 +407,7 @@ def test_errors_in_nested_records_are_reported(sqlite_database, case):
 def test_hostile_text_in_nested_records_round_trips(database, tmp_path):
     with database.begin() as session:
         source, target = (sigs.add(session, Sig()).id for _ in range(2))
-    file = held(talk(the_small_group()))
+    file = with_minutes(with_comments(small_group()))
     base = {"section": "methodology", "said_at": AT}
     for index, text in enumerate(HOSTILE):
         comment = base | {
@@ -403,16 +420,16 @@ def test_hostile_text_in_nested_records_round_trips(database, tmp_path):
         file["meetings"][0]["notes"].append(note)
         answer = {"revision": 1, "text": text[:600], "person": "m"}
         file["meetings"][0].setdefault("answers", []).append(answer)
-    objection = a_position("d", "object", reason="\n".join(HOSTILE)[:300])
+    objection = make_position("d", "object", reason="\n".join(HOSTILE)[:300])
     file["recommendations"][0]["rounds"][0]["positions"].append(objection)
 
-    take(database, file, sig_id=source)
-    first = give(database, tmp_path / "one", source)
-    take(database, first, sig_id=target)
+    import_json(database, file, sig_id=source)
+    first = export_json(database, tmp_path / "one", source)
+    import_json(database, first, sig_id=target)
 
-    assert give(database, tmp_path / "two", target) == first
-    assert take(database, first, sig_id=source).is_empty
-    assert take(database, file, sig_id=source).is_empty
+    assert export_json(database, tmp_path / "two", target) == first
+    assert import_json(database, first, sig_id=source).is_empty
+    assert import_json(database, file, sig_id=source).is_empty
     comments = first["white_paper"]["comments"][-len(HOSTILE) :]
     assert [item["text"] for item in comments] == [
         normalise(item[:900]) for item in HOSTILE

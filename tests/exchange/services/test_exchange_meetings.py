@@ -23,10 +23,23 @@ from storage.group import members, sigs
 from storage.meetings import agendas, decisions
 from storage.tables import ActionItemRow, AgendaItemRow, MeetingNoteRow, MinutesRow
 
-from support.exchange_files import give, prepare, problems_of, record, take, the_corpus
-from support.exchange_full import SCHEDULED, WRITTEN, the_full_group
+from support.exchange_files import (
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+    seed_database,
+)
+from support.exchange_full import MEETING_FIELDS, WRITTEN_DECISION, full_group
 from support.exchange_full_parts import COMMENTS, SERIES
-from support.exchange_small import exported, held, paper_of, talk, the_small_group
+from support.exchange_small import (
+    export_to,
+    paper_of,
+    small_group,
+    with_comments,
+    with_minutes,
+)
 
 UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
@@ -36,10 +49,10 @@ MEETING = "M-2021-12"
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
-def in_slack(database):
+def hold_in_slack(database):
     """Hold the sample's last meeting as if in Slack."""
     with database.begin() as session:
         meeting = meetings.find(session, 1, 12)
@@ -56,7 +69,7 @@ def in_slack(database):
         )
         agendas.add(session, 1, meeting, item=proposed)
         note = Note(meeting_id=meeting.id, text="Said.", agenda_item_id=first.id)
-        minutes.add(session, note, source="note-1")
+        minutes.add_note(session, note, source="note-1")
         held = replace(
             meeting,
             status=MeetingStatus.HELD,
@@ -86,7 +99,7 @@ def in_slack(database):
         decisions.add(session, 1, decision, meeting_id=meeting.id, source="decision-1")
 
 
-def as_it_is(database, number=12):
+def load_meeting(database, number=12):
     """Return a meeting and its notes, without versions, which an import may raise."""
     with database.read() as session:
         meeting = meetings.find(session, 1, number)
@@ -94,40 +107,40 @@ def as_it_is(database, number=12):
         meeting_decisions = tuple(
             replace(item, version=0) for item in meeting.decisions
         )
-        notes = minutes.of_meeting(session, meeting.id)
+        notes = minutes.list_notes(session, meeting.id)
     return replace(
         meeting, version=0, agenda=agenda, decisions=meeting_decisions
     ), notes
 
 
 def test_older_file_keeps_data_added_in_slack(database, corpus):
-    prepare(database, corpus)
-    in_slack(database)
-    before, notes = as_it_is(database)
-    record(corpus, "meetings", MEETING)["note"] = "Changed in the file."
+    seed_database(database, corpus)
+    hold_in_slack(database)
+    before, notes = load_meeting(database)
+    find_record(corpus, "meetings", MEETING)["note"] = "Changed in the file."
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.changed["meetings"] == (MEETING,)
-    after, notes_after = as_it_is(database)
+    after, notes_after = load_meeting(database)
     assert after == replace(before, note="Changed in the file.")
     assert notes_after == notes
     assert notes[0].agenda_item_id == after.agenda[0].id
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_reordered_agenda_items_are_matched_by_title(database, corpus):
-    prepare(database, corpus)
-    in_slack(database)
-    before, _ = as_it_is(database)
-    agenda = record(corpus, "meetings", MEETING)["agenda"]
+    seed_database(database, corpus)
+    hold_in_slack(database)
+    before, _ = load_meeting(database)
+    agenda = find_record(corpus, "meetings", MEETING)["agenda"]
     new = {"position": 1, "kind": "aob", "title": "Put first", "minutes": 5}
     moved = [item | {"position": item["position"] + 1} for item in agenda]
-    record(corpus, "meetings", MEETING)["agenda"] = [new, *moved]
+    find_record(corpus, "meetings", MEETING)["agenda"] = [new, *moved]
 
-    take(database, corpus)
+    import_json(database, corpus)
 
-    after, _ = as_it_is(database)
+    after, _ = load_meeting(database)
     ids = {item.title: item.id for item in after.agenda}
     assert [item.title for item in after.agenda] == [
         "Put first",
@@ -135,86 +148,86 @@ def test_reordered_agenda_items_are_matched_by_title(database, corpus):
     ]
     assert all(ids[item.title] == item.id for item in before.agenda)
     assert after.agenda[1].state is AgendaState.DONE
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_renamed_agenda_item_is_matched_by_position_and_keeps_notes(database, corpus):
-    prepare(database, corpus)
-    in_slack(database)
-    before, notes = as_it_is(database)
-    record(corpus, "meetings", MEETING)["agenda"][0]["title"] = "Another title"
-    dropped = record(corpus, "meetings", MEETING)["agenda"].pop()
+    seed_database(database, corpus)
+    hold_in_slack(database)
+    before, notes = load_meeting(database)
+    find_record(corpus, "meetings", MEETING)["agenda"][0]["title"] = "Another title"
+    dropped = find_record(corpus, "meetings", MEETING)["agenda"].pop()
 
-    take(database, corpus)
+    import_json(database, corpus)
 
-    after, notes_after = as_it_is(database)
+    after, notes_after = load_meeting(database)
     assert after.agenda[0] == replace(before.agenda[0], title="Another title")
     assert notes_after == notes
     assert dropped["title"] not in {item.title for item in after.agenda}
     assert after.agenda[-1].title == "Proposed in Slack"
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_import_corrects_attendance(database, corpus, tmp_path):
-    prepare(database, corpus)
-    attendance = record(corpus, "meetings", "M-2021-01")["attendance"]
+    seed_database(database, corpus)
+    attendance = find_record(corpus, "meetings", "M-2021-01")["attendance"]
     absentee = attendance["present"].pop()
     attendance["absent"] = [*attendance["absent"], absentee]
 
-    take(database, corpus)
+    import_json(database, corpus)
 
-    data = record(give(database, tmp_path), "meetings", "M-2021-01")
+    data = find_record(export_json(database, tmp_path), "meetings", "M-2021-01")
     assert data["attendance"] == attendance
 
 
 def test_meeting_held_in_slack_round_trips(database, second_database, corpus, tmp_path):
-    prepare(database, corpus)
-    in_slack(database)
-    data = give(database, tmp_path / "first")
+    seed_database(database, corpus)
+    hold_in_slack(database)
+    data = export_json(database, tmp_path / "first")
 
-    take(second_database, data)
+    import_json(second_database, data)
 
-    give(second_database, tmp_path / "second")
+    export_json(second_database, tmp_path / "second")
     for first in sorted((tmp_path / "first").iterdir()):
         assert first.read_bytes() == (tmp_path / "second" / first.name).read_bytes()
-    assert record(data, "meetings", MEETING)["began_at"] == "2026-11-20T09:02:07Z"
-    assert take(database, data).is_empty
+    assert find_record(data, "meetings", MEETING)["began_at"] == "2026-11-20T09:02:07Z"
+    assert import_json(database, data).is_empty
 
 
 def test_meeting_and_decision_fields_round_trip(database, tmp_path):
-    group = the_full_group()
-    record(group, "recommendations", "R-12")["decision"] = "D-21"
-    prepare(database, group)
+    group = full_group()
+    find_record(group, "recommendations", "R-12")["decision"] = "D-21"
+    seed_database(database, group)
 
-    data = give(database, tmp_path / "out")
+    data = export_json(database, tmp_path / "out")
 
     assert data["meetings"] == group["meetings"]
-    assert record(data, "meetings", MEETING).items() >= SCHEDULED.items()
-    assert data["decisions"] == [WRITTEN]
-    assert record(data, "recommendations", "R-12")["decision"] == "D-21"
-    assert take(database, data).is_empty
+    assert find_record(data, "meetings", MEETING).items() >= MEETING_FIELDS.items()
+    assert data["decisions"] == [WRITTEN_DECISION]
+    assert find_record(data, "recommendations", "R-12")["decision"] == "D-21"
+    assert import_json(database, data).is_empty
 
 
 def test_full_group_sets_every_meeting_and_decision_field(database):
     """Ensure that a field added later is also added to the exchange format."""
-    prepare(database, the_full_group())
+    seed_database(database, full_group())
 
     with database.read() as session:
         meeting = meetings.find(session, 1, 12)
         decision = meetings.find(session, 1, 1).decisions[0]
         (written,) = meetings.decisions_outside(session, 1)
-    assert _empty(meeting) == {
+    assert _empty_fields(meeting) == {
         *("decisions", "note", "moved_from"),  # set by other sample meetings
         *("series_id", "thread_channel_id", "thread_ts"),  # local ids and Slack state
     }
-    assert _empty(meeting.agenda[0]) == {
+    assert _empty_fields(meeting.agenda[0]) == {
         "practice",
     }
-    assert _empty(decision) & _empty(written) <= {"votes"}
+    assert _empty_fields(decision) & _empty_fields(written) <= {"votes"}
     assert decision.quorum_met is False
 
 
-def _empty(value):
+def _empty_fields(value):
     return {
         field.name
         for field in fields(value)
@@ -224,35 +237,37 @@ def _empty(value):
 
 
 def test_null_clears_optional_fields(database, tmp_path):
-    prepare(database, the_full_group())
-    changes = dict.fromkeys(SCHEDULED)
+    seed_database(database, full_group())
+    changes = dict.fromkeys(MEETING_FIELDS)
     item = {"position": 1, "title": "Welcome, apologies, agenda", "state": None}
 
-    take(database, {"meetings": [{"id": MEETING, "agenda": [item], **changes}]})
+    import_json(database, {"meetings": [{"id": MEETING, "agenda": [item], **changes}]})
 
-    data = record(give(database, tmp_path), "meetings", MEETING)
+    data = find_record(export_json(database, tmp_path), "meetings", MEETING)
     # Calendars identify the meeting by these two.
-    expected = {"uid": SCHEDULED["uid"], "sequence": 3}
-    assert {name: data[name] for name in SCHEDULED if data[name]} == expected
+    expected = {"uid": MEETING_FIELDS["uid"], "sequence": 3}
+    assert {name: data[name] for name in MEETING_FIELDS if data[name]} == expected
     assert data["agenda"][0]["network"] == "cebr"
     assert data["agenda"][0]["state"] is None
 
 
 def test_written_procedure_keeps_unknown_keys(database, tmp_path):
-    group = the_full_group()
+    group = full_group()
     group["decisions"][0]["colour"] = ["blue"]
-    prepare(database, group)
+    seed_database(database, group)
 
-    report = take(database, {"decisions": [{"id": "D-21", "text": "Another text."}]})
+    report = import_json(
+        database, {"decisions": [{"id": "D-21", "text": "Another text."}]}
+    )
 
     assert dict(report.changed) == {"decisions": ("D-21",)}
-    (data,) = give(database, tmp_path)["decisions"]
-    assert data == WRITTEN | {"text": "Another text.", "colour": ["blue"]}
+    (data,) = export_json(database, tmp_path)["decisions"]
+    assert data == WRITTEN_DECISION | {"text": "Another text.", "colour": ["blue"]}
 
 
 def test_csv_and_markdown_include_written_procedures(sqlite_database, tmp_path):
-    prepare(sqlite_database, the_full_group())
-    give(sqlite_database, tmp_path)
+    seed_database(sqlite_database, full_group())
+    export_json(sqlite_database, tmp_path)
 
     with (tmp_path / "decisions.csv").open(encoding="utf-8", newline="") as table:
         last = list(csv.DictReader(table))[-1]
@@ -263,10 +278,10 @@ def test_csv_and_markdown_include_written_procedures(sqlite_database, tmp_path):
 
 
 def test_older_file_does_not_reopen_decision_and_warns(database):
-    prepare(database, the_full_group())
-    older = give_decided(database)
+    seed_database(database, full_group())
+    older = adopt_written_procedure(database)
 
-    report = take(database, older)
+    report = import_json(database, older)
 
     assert report.is_empty
     assert report.doubts == ("D-21 remains adopted, although the file says proposed.",)
@@ -277,11 +292,11 @@ def test_older_file_does_not_reopen_decision_and_warns(database):
 
 
 def test_decision_moved_to_new_meeting_stays_adopted(database):
-    prepare(database, the_full_group())
+    seed_database(database, full_group())
     meeting = {"id": "M-99", "title": "Later", "starts_local": "2026-12-01T10:00"}
-    meeting |= {"status": "held", **give_decided(database)}
+    meeting |= {"status": "held", **adopt_written_procedure(database)}
 
-    report = take(database, {"meetings": [meeting]})
+    report = import_json(database, {"meetings": [meeting]})
 
     assert "D-21 remains adopted, although the file says proposed." in report.doubts
     with database.read() as session:
@@ -289,7 +304,7 @@ def test_decision_moved_to_new_meeting_stays_adopted(database):
     assert after.status is DecisionStatus.ADOPTED
 
 
-def give_decided(database):
+def adopt_written_procedure(database):
     """Adopt the written procedure, and return a file from before that."""
     with database.begin() as session:
         decision = decisions.find(session, 1, 21).decision
@@ -297,14 +312,14 @@ def give_decided(database):
             decision, status=DecisionStatus.ADOPTED, decided_on=date(2026, 11, 20)
         )
         decisions.save(session, 1, adopted)
-    return {"decisions": [WRITTEN]}
+    return {"decisions": [WRITTEN_DECISION]}
 
 
 def test_older_file_does_not_reschedule_held_meeting(database, corpus):
-    prepare(database, corpus)
-    in_slack(database)
+    seed_database(database, corpus)
+    hold_in_slack(database)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.is_empty
     assert report.doubts == (
@@ -338,20 +353,20 @@ def test_older_file_does_not_reschedule_held_meeting(database, corpus):
             "agenda[0].network: Unknown reference: nowhere.",
         ),
         (
-            {"decisions": [WRITTEN | {"id": "D-22", "quorum_met": "yes"}]},
+            {"decisions": [WRITTEN_DECISION | {"id": "D-22", "quorum_met": "yes"}]},
             "decisions[0].quorum_met: This must be true or false.",
         ),
         (
-            {"decisions": [WRITTEN | {"id": "D-22", "dissent": "x" * 2001}]},
+            {"decisions": [WRITTEN_DECISION | {"id": "D-22", "dissent": "x" * 2001}]},
             "decisions[0].dissent: That's 2001 characters; the limit is 2000.",
         ),
     ],
 )
 def test_invalid_meeting_field_is_reported(sqlite_database, change, expected):
-    group = the_full_group()
-    record(group, "meetings", MEETING).update(change)
+    group = full_group()
+    find_record(group, "meetings", MEETING).update(change)
 
-    (problem,) = problems_of(sqlite_database, group)
+    (problem,) = import_errors(sqlite_database, group)
 
     assert problem.startswith(f"meetings[11] {MEETING}: {expected}")
 
@@ -366,36 +381,36 @@ def test_invalid_meeting_field_is_reported(sqlite_database, change, expected):
     ],
 )
 def test_invalid_written_procedure_field_is_reported(sqlite_database, change, expected):
-    group = the_full_group()
+    group = full_group()
     group["decisions"][0] |= change
 
-    (problem,) = problems_of(sqlite_database, group)
+    (problem,) = import_errors(sqlite_database, group)
 
     assert problem.startswith(f"decisions[0] {group['decisions'][0]['id']}: {expected}")
 
 
 def test_invalid_quorum_is_reported(sqlite_database):
-    (problem,) = problems_of(sqlite_database, {"sig": {"quorum_percent": 101}})
+    (problem,) = import_errors(sqlite_database, {"sig": {"quorum_percent": 101}})
 
     assert problem == "sig.quorum_percent: Enter a number from 1 to 100."
 
 
 @pytest.fixture
 def file():
-    return the_small_group()
+    return small_group()
 
 
 def test_agenda_and_minutes_references_are_remapped_per_group(database, file):
     with database.begin() as session:
         first, second = (sigs.add(session, Sig()).id for _ in range(2))
-    take(database, held(file), sig_id=first)
+    import_json(database, with_minutes(file), sig_id=first)
     # A file may list agenda items in a different order from their positions.
     agenda = [{"title": "Two", "position": 2}, {"title": "One", "position": 1}]
     file["meetings"][0]["agenda"] = agenda
     file["meetings"][0]["notes"][0]["point"] = 1
     file["action_items"][0]["point"] = 2
 
-    take(database, file, sig_id=second)
+    import_json(database, file, sig_id=second)
 
     def stored(session, table, *ids):
         return [session.get_one(table, row_id) for row_id in ids]
@@ -422,17 +437,17 @@ def test_agenda_and_minutes_references_are_remapped_per_group(database, file):
 def test_existing_notes_minutes_and_ballots_are_not_overwritten(
     database, file, tmp_path
 ):
-    take(database, held(file))
-    before = exported(database, tmp_path, "before")
+    import_json(database, with_minutes(file))
+    before = export_to(database, tmp_path, "before")
     file["meetings"][0]["notes"][0]["text"] = "Another note."
     file["meetings"][0]["minutes"][0]["body_md"] = "Another text."
     file["meetings"][0]["approval"]["approved_on"] = "2026-11-11"
     file["decisions"][0]["ballots"][0]["choice"] = "against"
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     assert report.is_empty
-    assert exported(database, tmp_path, "after") == before
+    assert export_to(database, tmp_path, "after") == before
     suffix = "differs from the version in the file, which wasn't imported."
     assert report.doubts == (
         f"A version of the minutes of M-1 {suffix}",
@@ -444,18 +459,18 @@ def test_existing_notes_minutes_and_ballots_are_not_overwritten(
 def test_series_are_imported_only_if_group_has_none(database, file, tmp_path):
     file["meeting_series"] = SERIES
     file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}
-    report = take(database, file)
+    report = import_json(database, file)
     assert "  new: the meeting series" in report.lines
     assert "  unchanged: 1 record" in report.lines
-    before = exported(database, tmp_path, "before")
+    before = export_to(database, tmp_path, "before")
     assert before["meeting_series"] == SERIES
     file["meeting_series"] = [SERIES[0] | {"title": "Weekly"}]
     new = file["meetings"][0] | {"id": "M-2", "title": "Next"}
     file["meetings"].append(new | {"occurs_on": "2026-11-10"})
 
-    report = take(database, file)
+    report = import_json(database, file)
 
-    after = exported(database, tmp_path, "after")
+    after = export_to(database, tmp_path, "after")
     assert after["meeting_series"] == SERIES
     assert "series" not in after["meetings"][1]
     assert report.doubts == (
@@ -472,7 +487,7 @@ def test_two_series_meetings_on_one_day_are_rejected(database, file):
     first |= {"series": "S-1", "occurs_on": "2026-11-03"}
     file["meetings"].append(first | {"id": "M-2"})
 
-    assert problems_of(database, file) == [
+    assert import_errors(database, file) == [
         "meetings[1] M-2: occurs_on: S-1 already has a meeting on that day.",
     ]
 
@@ -494,17 +509,17 @@ def count_statements(database, function):
 
 
 def test_export_query_count_does_not_grow_with_records(database, file, tmp_path):
-    take(database, held(talk(file)))
-    baseline = count_statements(database, lambda: exported(database, tmp_path, "few"))
+    import_json(database, with_minutes(with_comments(file)))
+    baseline = count_statements(database, lambda: export_to(database, tmp_path, "few"))
     larger = copy.deepcopy(file)
     for number in range(20):
         note = {"position": number + 3, "text": "A note."}
         larger["meetings"][0]["notes"].append(note)
         comment = COMMENTS[1] | {"id": f"more-{number}"}
         paper_of(larger)["comments"].append(comment)
-    take(database, larger)
+    import_json(database, larger)
 
     assert (
-        count_statements(database, lambda: exported(database, tmp_path, "many"))
+        count_statements(database, lambda: export_to(database, tmp_path, "many"))
         == baseline
     )

@@ -15,15 +15,22 @@ from storage.common.database import open_database
 from storage.group import members, sigs
 from storage.tables import PracticeRow
 
-from support.exchange_files import give, prepare, problems_of, record, take, the_corpus
-from support.factories import NOW, a_consent, a_content, a_practice
+from support.exchange_files import (
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+    seed_database,
+)
+from support.factories import NOW, make_consent, make_content, make_practice
 from support.groups import remove_membership
 from support.processes import wait_for
 
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
 @pytest.fixture
@@ -40,28 +47,28 @@ def submit_in_slack(session, number=25, title="Made in Slack"):
         author = members.add_person(session, Person(team_id="T1", user_id="U1"))
         membership = Membership(sig_id=1, person_id=author.id, role="member")
         members.set_membership(session, membership)
-    new = a_practice(
+    new = make_practice(
         id=0,
         status="draft",
         number=None,
         author_id=author.id,
         consent=None,
-        content=a_content(title=title),
+        content=make_content(title=title),
     )
     draft = practices.add_draft(session, new, f"nonce-{number}")
     practice = practices.submit(session, draft.submit(number, NOW), f"nonce-{number}")
-    practices.set_consent(session, practice.id, author.id, a_consent())
+    practices.set_consent(session, practice.id, author.id, make_consent())
     return practice, author
 
 
 @pytest.mark.parametrize("status", ["withdrawn", "rejected", "superseded"])
 def test_older_file_does_not_undo_final_practice_status(database, corpus, status):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     ended = copy.deepcopy(corpus)
-    record(ended, "practices", "P-01")["status"] = status
-    take(database, ended)
+    find_record(ended, "practices", "P-01")["status"] = status
+    import_json(database, ended)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.is_empty
     assert len(report.doubts) == 1
@@ -102,14 +109,14 @@ def test_older_file_does_not_undo_final_practice_status(database, corpus, status
     ],
 )
 def test_later_or_stricter_consent_wins(database, corpus, stored, older):
-    record(corpus, "practices", "P-01")["consent"] |= stored
-    prepare(database, corpus)
+    find_record(corpus, "practices", "P-01")["consent"] |= stored
+    seed_database(database, corpus)
     with database.read() as session:
         before = practices.get(session, 1, 1)
-    file = the_corpus()
-    record(file, "practices", "P-01")["consent"] |= older
+    file = load_corpus()
+    find_record(file, "practices", "P-01")["consent"] |= older
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     with database.read() as session:
         after = practices.get(session, 1, 1)
@@ -119,13 +126,13 @@ def test_later_or_stricter_consent_wins(database, corpus, stored, older):
 
 
 def test_newer_consent_updates_attribution(database, corpus):
-    prepare(database, corpus)
-    consent = record(corpus, "practices", "P-01")["consent"]
+    seed_database(database, corpus)
+    consent = find_record(corpus, "practices", "P-01")["consent"]
     consent |= {"given_on": "2021-05-01", "attribution": "anonymous"}
-    take(database, corpus)
+    import_json(database, corpus)
     consent |= {"given_on": "2021-06-01", "attribution": "organisation"}
 
-    take(database, corpus)
+    import_json(database, corpus)
 
     with database.read() as session:
         after = practices.get(session, 1, 1)
@@ -136,23 +143,23 @@ def test_newer_consent_updates_attribution(database, corpus):
 def test_imported_attribution_does_not_override_later_change(
     database, second_database, corpus, tmp_path
 ):
-    practice = record(corpus, "practices", "P-01")
+    practice = find_record(corpus, "practices", "P-01")
     practice["attribution"] = "organisation"
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         before = practices.get(session, 1, 1)
         content = replace(before.content, attribution="anonymous")
         practices.revise(session, before, replace(before, content=content))
-        consent = a_consent(attribution="anonymous")
+        consent = make_consent(attribution="anonymous")
         practices.set_consent(session, before.id, before.author_id, consent)
 
-    take(second_database, give(database, tmp_path / "out"))
+    import_json(second_database, export_json(database, tmp_path / "out"))
 
     with second_database.read() as session:
         assert practices.get(session, 1, 1).content.attribution == "anonymous"
 
 
-def an_edition(**changes):
+def make_edition(**changes):
     return {
         "version": "0.1",
         "as_of": "2021-11-15",
@@ -164,39 +171,39 @@ def an_edition(**changes):
 
 
 def test_long_edition_round_trips(database, second_database, corpus, tmp_path):
-    edition = an_edition(markdown="word " * 60_000, summary="s" * 250_000)
+    edition = make_edition(markdown="word " * 60_000, summary="s" * 250_000)
     corpus["white_paper"]["editions"] = [edition]
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
-    exported = give(database, tmp_path / "one")
-    take(second_database, exported)
+    exported = export_json(database, tmp_path / "one")
+    import_json(second_database, exported)
 
-    assert give(second_database, tmp_path / "two") == exported
+    assert export_json(second_database, tmp_path / "two") == exported
 
 
 def test_conflicting_edition_gives_warning(database, corpus, tmp_path):
-    corpus["white_paper"]["editions"] = [an_edition()]
-    prepare(database, corpus)
+    corpus["white_paper"]["editions"] = [make_edition()]
+    seed_database(database, corpus)
     other = copy.deepcopy(corpus)
-    other["white_paper"]["editions"] = [an_edition(markdown="# Other\n")]
+    other["white_paper"]["editions"] = [make_edition(markdown="# Other\n")]
 
-    report = take(database, other)
+    report = import_json(database, other)
 
-    assert take(database, corpus).doubts == ()
+    assert import_json(database, corpus).doubts == ()
     assert report.doubts == (
         "Edition 0.1 differs from the one in the file, which wasn't imported.",
     )
-    exported = give(database, tmp_path / "out")
-    assert exported["white_paper"]["editions"] == [an_edition()]
+    exported = export_json(database, tmp_path / "out")
+    assert exported["white_paper"]["editions"] == [make_edition()]
 
 
 def test_older_file_does_not_replace_edited_section(database, corpus, tmp_path):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     newer = copy.deepcopy(corpus)
     newer["white_paper"]["sections"][2]["body_md"] = "Written by the editors.\n"
-    take(database, newer)
+    import_json(database, newer)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.is_empty
     assert report.doubts == (
@@ -205,20 +212,20 @@ def test_older_file_does_not_replace_edited_section(database, corpus, tmp_path):
             " file wasn't imported."
         ),
     )
-    section = give(database, tmp_path / "out")["white_paper"]["sections"][2]
+    section = export_json(database, tmp_path / "out")["white_paper"]["sections"][2]
     assert section["body_md"] == "Written by the editors.\n"
     assert section["revision"] == 2
 
 
 def test_departed_author_is_kept(database, corpus, tmp_path):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         _, author = submit_in_slack(session)
         remove_membership(session, 1, author.id)
-    exported = give(database, tmp_path / "out")
-    record(exported, "practices", "P-25")["resources"] = "Changed."
+    exported = export_json(database, tmp_path / "out")
+    find_record(exported, "practices", "P-25")["resources"] = "Changed."
 
-    report = take(database, exported)
+    report = import_json(database, exported)
 
     assert dict(report.changed) == {"practices": ("P-25",)}
     with database.read() as session:
@@ -228,10 +235,10 @@ def test_departed_author_is_kept(database, corpus, tmp_path):
 
 
 def test_null_cluster_keeps_stored_cluster(database, corpus):
-    prepare(database, corpus)
-    record(corpus, "practices", "P-01")["cluster"] = None
+    seed_database(database, corpus)
+    find_record(corpus, "practices", "P-01")["cluster"] = None
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.is_empty
     with database.read() as session:
@@ -239,14 +246,14 @@ def test_null_cluster_keeps_stored_cluster(database, corpus):
 
 
 def test_practice_created_in_slack_is_not_overwritten(database, corpus, tmp_path):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         submit_in_slack(session)
-    exported = give(database, tmp_path / "own")
-    other = copy.deepcopy(record(corpus, "practices", "P-01"))
+    exported = export_json(database, tmp_path / "own")
+    other = copy.deepcopy(find_record(corpus, "practices", "P-01"))
     corpus["practices"].append(other | {"id": "P-25", "title": "Another"})
 
-    errors = problems_of(database, corpus)
+    errors = import_errors(database, corpus)
 
     assert errors == [
         (
@@ -254,15 +261,15 @@ def test_practice_created_in_slack_is_not_overwritten(database, corpus, tmp_path
             "in this group."
         )
     ]
-    assert take(database, exported).is_empty
-    assert take(database, exported).doubts == ()
+    assert import_json(database, exported).is_empty
+    assert import_json(database, exported).doubts == ()
 
 
 def test_role_change_gives_warning(database, corpus):
     member = {"id": "m-dk", "role": "observer", "name": "m", "cluster": "cl-dk"}
-    take(database, corpus | {"members": [member]})
+    import_json(database, corpus | {"members": [member]})
 
-    report = take(database, corpus | {"members": [member | {"role": "chair"}]})
+    report = import_json(database, corpus | {"members": [member | {"role": "chair"}]})
 
     assert report.doubts == ("member m-dk: role observer -> chair",)
 
@@ -272,7 +279,7 @@ def test_concurrent_first_imports_create_one_group(database, corpus):
 
     def run():
         start.wait()
-        reports.append(take(database, {"themes": corpus["themes"]}))
+        reports.append(import_json(database, {"themes": corpus["themes"]}))
 
     threads = [threading.Thread(target=run) for _ in range(2)]
     for thread in threads:
@@ -287,13 +294,13 @@ def test_concurrent_first_imports_create_one_group(database, corpus):
 
 def test_concurrent_number_clash_raises_not_saved(postgresql_database, corpus):
     database = postgresql_database
-    prepare(database, corpus)
+    seed_database(database, corpus)
     corpus["practices"].append(corpus["practices"][0] | {"id": "P-25", "title": "New"})
     caught = []
 
     def run():
         try:
-            take(database, corpus)
+            import_json(database, corpus)
         except NotSavedError as error:
             caught.append(str(error))
 
@@ -303,7 +310,7 @@ def test_concurrent_number_clash_raises_not_saved(postgresql_database, corpus):
         session.add(row)
         session.flush()
         thread.start()
-        wait_until_one_waits(database)
+        wait_for_lock_contention(database)
     thread.join()
 
     assert len(caught) == 1
@@ -312,7 +319,7 @@ def test_concurrent_number_clash_raises_not_saved(postgresql_database, corpus):
     )
 
 
-def wait_until_one_waits(database):
+def wait_for_lock_contention(database):
     waiting = sa.text(
         "SELECT count(*) FROM pg_stat_activity "
         "WHERE wait_event_type = 'Lock' AND datname = current_database()"

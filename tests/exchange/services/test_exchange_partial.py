@@ -9,8 +9,14 @@ from bot.services import exchange
 from storage import matching
 from storage.group import members, networks, sigs, themes
 
-from support.exchange_files import give, prepare, record, take, the_corpus
-from support.exchange_full import PROFILE, RELATION, the_full_group
+from support.exchange_files import (
+    export_json,
+    find_record,
+    import_json,
+    load_corpus,
+    seed_database,
+)
+from support.exchange_full import PROFILE, RELATION, full_group
 from support.groups import remove_membership
 
 LISTS = [
@@ -21,44 +27,44 @@ LISTS = [
 
 @pytest.fixture
 def group():
-    return the_full_group()
+    return full_group()
 
 
 @pytest.fixture
 def full_db(sqlite_database):
     """A SQLite database with the full group."""
-    prepare(sqlite_database, the_full_group())
+    seed_database(sqlite_database, full_group())
     return sqlite_database
 
 
 @pytest.fixture
 def before(full_db, tmp_path):
     """The export of the full group."""
-    return give(full_db, tmp_path / "given")
+    return export_json(full_db, tmp_path / "given")
 
 
-def bare(records, by="id"):
+def only_ids(records, by="id"):
     return [{by: item[by]} for item in records]
 
 
 def test_file_with_only_ids_changes_nothing(database, group, tmp_path):
-    prepare(database, group)
-    before = give(database, tmp_path / "before")
-    file = {name: bare(before[name]) for name in LISTS}
+    seed_database(database, group)
+    before = export_json(database, tmp_path / "before")
+    file = {name: only_ids(before[name]) for name in LISTS}
     file |= {
         "sig": {},
         "sources": {key: {} for key in before["sources"]},
-        "white_paper": {"sections": bare(before["white_paper"]["sections"], "key")},
+        "white_paper": {"sections": only_ids(before["white_paper"]["sections"], "key")},
     }
     file["meetings"] = [
-        {"id": item["id"], "decisions": bare(item["decisions"])}
+        {"id": item["id"], "decisions": only_ids(item["decisions"])}
         for item in before["meetings"]
     ]
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     assert report.is_empty
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_omitting_any_key_changes_nothing(full_db, before):
@@ -71,7 +77,7 @@ def test_omitting_any_key_changes_nothing(full_db, before):
             for name, key in missing.items()
         }
 
-        assert take(full_db, file).is_empty, missing
+        assert import_json(full_db, file).is_empty, missing
 
 
 @pytest.mark.parametrize(
@@ -89,14 +95,14 @@ def test_omitting_any_key_changes_nothing(full_db, before):
 )
 def test_null_clears_field(full_db, before, tmp_path, location):
     name, key, field = location
-    assert record(before, name, key)[field] is not None
+    assert find_record(before, name, key)[field] is not None
 
-    report = take(full_db, {name: [{"id": key, field: None}]})
+    report = import_json(full_db, {name: [{"id": key, field: None}]})
 
-    after = give(full_db, tmp_path / "after")
+    after = export_json(full_db, tmp_path / "after")
     assert dict(report.changed) == {name: (key,)}
-    assert record(after, name, key).pop(field, None) is None
-    assert record(before, name, key).pop(field) is not None
+    assert find_record(after, name, key).pop(field, None) is None
+    assert find_record(before, name, key).pop(field) is not None
     assert after == before
 
 
@@ -110,46 +116,46 @@ def test_null_clears_field(full_db, before, tmp_path, location):
     ],
 )
 def test_null_setting_resets_to_default(full_db, before, tmp_path, field, default):
-    take(full_db, {"sig": {field: None}})
+    import_json(full_db, {"sig": {field: None}})
 
-    after = give(full_db, tmp_path / "after")["sig"]
+    after = export_json(full_db, tmp_path / "after")["sig"]
     del before["sig"]["objectives_history"], after["objectives_history"]
     assert after == before["sig"] | {field: default}
 
 
 def test_older_file_keeps_fields_it_lacks(database, group, tmp_path):
-    prepare(database, group)
-    before = give(database, tmp_path / "before")
-    older = the_corpus()
+    seed_database(database, group)
+    before = export_json(database, tmp_path / "before")
+    older = load_corpus()
     older["clusters"][0]["members_total"] = 99
     older["sig"] = {"name": "Another name"}
 
-    report = take(database, older)
+    report = import_json(database, older)
 
-    after = give(database, tmp_path / "after")
+    after = export_json(database, tmp_path / "after")
     assert dict(report.changed) == {"clusters": ("cl-ee",), "sig": ("sig",)}
     before["clusters"][0]["members_total"] = 99
     before["sig"]["name"] = "Another name"
     assert after == before
-    assert take(database, older).is_empty
+    assert import_json(database, older).is_empty
 
 
 def test_older_file_keeps_latest_contact_date(database, group, tmp_path):
-    prepare(database, group)
+    seed_database(database, group)
     file = {"networks": [{"id": "cebr", "last_contact_on": "2026-10-31"}]}
 
-    assert take(database, file).is_empty
+    assert import_json(database, file).is_empty
     file["networks"][0]["last_contact_on"] = "2026-11-20"
-    take(database, file)
+    import_json(database, file)
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     assert exported["networks"][0]["last_contact_on"] == "2026-11-20"
 
 
 def test_new_nuts_code_clears_region_name_and_edition(full_db, tmp_path):
-    take(full_db, {"clusters": [{"id": "cl-ee", "nuts": "EE008"}]})
+    import_json(full_db, {"clusters": [{"id": "cl-ee", "nuts": "EE008"}]})
 
-    cluster = give(full_db, tmp_path / "out")["clusters"][0]
+    cluster = export_json(full_db, tmp_path / "out")["clusters"][0]
     assert (cluster["nuts"], cluster["nuts_name"]) == ("EE008", None)
     assert "nuts_version" not in cluster
 
@@ -157,14 +163,14 @@ def test_new_nuts_code_clears_region_name_and_edition(full_db, tmp_path):
 def test_new_local_start_recomputes_utc_start(full_db, tmp_path):
     file = {"meetings": [{"id": "M-2021-01", "starts_local": "2021-01-12T16:00"}]}
 
-    take(full_db, file)
+    import_json(full_db, file)
 
-    meeting = give(full_db, tmp_path / "out")["meetings"][0]
+    meeting = export_json(full_db, tmp_path / "out")["meetings"][0]
     assert meeting["starts_utc"] == "2021-01-12T15:00Z"
 
 
 def test_import_cannot_reopen_offer_or_make_it_printable(database, group, tmp_path):
-    prepare(database, group)
+    seed_database(database, group)
     file = {
         "offers": [
             {"id": "need-1", "may_print": True, "cluster": "cl-fr"},
@@ -172,7 +178,7 @@ def test_import_cannot_reopen_offer_or_make_it_printable(database, group, tmp_pa
         ]
     }
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     assert report.is_empty
     assert report.doubts == (
@@ -182,25 +188,25 @@ def test_import_cannot_reopen_offer_or_make_it_printable(database, group, tmp_pa
 
 
 def test_import_cannot_unmerge_themes(database, group, tmp_path):
-    prepare(database, group)
+    seed_database(database, group)
 
-    report = take(database, {"themes": [{"id": "skills", "merged_into": None}]})
+    report = import_json(database, {"themes": [{"id": "skills", "merged_into": None}]})
 
     assert report.is_empty
     assert report.doubts == ("theme skills: remains merged into ai.",)
 
 
 def test_references_to_departed_members_are_kept(database, group, tmp_path):
-    prepare(database, group)
+    seed_database(database, group)
     with database.begin() as session:
         manager = members.find_person(session, "T0HOME", "U0EE")
         remove_membership(session, 1, manager.id)
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     exported["networks"][0]["next_step"] = "Write."
     exported["offers"][1]["text"] = "Who has tested it?"
-    record(exported, "members", "ext-hta")["purpose"] = "Advice"
+    find_record(exported, "members", "ext-hta")["purpose"] = "Advice"
 
-    take(database, exported)
+    import_json(database, exported)
 
     with database.read() as session:
         need = matching.first(session, 1, nonce="need-1")
@@ -216,22 +222,22 @@ def test_references_to_departed_members_are_kept(database, group, tmp_path):
 
 
 def test_replaced_objectives_are_archived(database, tmp_path):
-    first = take(database, {"sig": {"objectives": "The first text."}}).sig
+    first = import_json(database, {"sig": {"objectives": "The first text."}}).sig
 
-    take(database, {"sig": {"objectives": "The second text."}})
+    import_json(database, {"sig": {"objectives": "The second text."}})
 
     with database.read() as session:
         history = sigs.objectives(session, first.id)
     assert [item.text for item in history] == ["The first text.", "The second text."]
-    assert take(database, {"sig": {"objectives": "The second text."}}).is_empty
+    assert import_json(database, {"sig": {"objectives": "The second text."}}).is_empty
 
 
 def test_conflicting_objectives_history_gives_warning(database, group, tmp_path):
-    prepare(database, group)
-    before = give(database, tmp_path / "before")
+    seed_database(database, group)
+    before = export_json(database, tmp_path / "before")
     group["sig"]["objectives_history"][0]["text"] = "Something else."
 
-    report = take(database, group)
+    report = import_json(database, group)
 
     assert report.is_empty
     assert report.doubts == (
@@ -240,7 +246,7 @@ def test_conflicting_objectives_history_gives_warning(database, group, tmp_path)
             " which wasn't imported."
         ),
     )
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_slack_channel_state_is_neither_exported_nor_imported(
@@ -252,7 +258,7 @@ def test_slack_channel_state_is_neither_exported_nor_imported(
         membership = Membership(sig_id=sig.id, person_id=person.id, role="chair")
         members.set_membership(session, membership)
 
-    prepare(database, group)
+    seed_database(database, group)
 
     with database.read() as session:
         after = sigs.get(session, sig.id)
@@ -271,10 +277,10 @@ def test_open_offers_move_to_successor_cluster(full_db, group):
         "parts": [pair | names],
     }
 
-    take(full_db, {"successions": [merger], "offers": [group["offers"][1]]})
+    import_json(full_db, {"successions": [merger], "offers": [group["offers"][1]]})
 
     with full_db.read() as session:
         need = matching.first(session, 1, nonce="need-1")
         merged = [item for item in themes.all_themes(session, 1) if item.merged_into]
-    assert need.cluster_name == record(group, "clusters", "cl-fr")["name"]
+    assert need.cluster_name == find_record(group, "clusters", "cl-fr")["name"]
     assert [item.slug for item in merged] == ["skills"]

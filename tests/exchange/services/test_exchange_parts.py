@@ -13,45 +13,50 @@ from storage.group import directory, sigs
 from storage.tables import MeetingNoteRow
 from storage.whitepaper import comments, credit, sections
 
-from support.exchange_files import clock, take
+from support.exchange_files import clock, import_json
 from support.exchange_small import (
     LATER,
-    a_position,
-    a_round,
-    exported,
-    held,
+    export_to,
+    make_position,
+    make_revision,
+    make_round,
     paper_of,
+    small_group,
     summary_of,
-    talk,
-    text,
-    the_small_group,
+    with_comments,
+    with_minutes,
 )
 from support.groups import remove_membership
 
 
 @pytest.fixture
 def file():
-    return the_small_group()
+    return small_group()
 
 
 def test_continued_section_history_is_imported_in_full(database, file, tmp_path):
-    take(database, file)
+    import_json(database, file)
     newer = copy.deepcopy(file)
     summary_of(newer).update(
         body_md="Four.",
         revision=4,
-        revisions=[text(1, "One."), text(2, "Two."), text(3, "Three."), text(4)],
+        revisions=[
+            make_revision(1, "One."),
+            make_revision(2, "Two."),
+            make_revision(3, "Three."),
+            make_revision(4),
+        ],
     )
 
-    report = take(database, newer)
+    report = import_json(database, newer)
 
-    data = exported(database, tmp_path)
+    data = export_to(database, tmp_path)
     assert report.doubts == ()
     assert summary_of(data)["body_md"] == "Four."
     assert summary_of(data)["revisions"] == summary_of(newer)["revisions"]
-    assert take(database, newer).is_empty
+    assert import_json(database, newer).is_empty
     # The older file now adds nothing.
-    after = take(database, file)
+    after = import_json(database, file)
     assert after.is_empty
     assert after.doubts == (
         (
@@ -62,19 +67,23 @@ def test_continued_section_history_is_imported_in_full(database, file, tmp_path)
 
 
 def test_divergent_history_keeps_stored_revisions_and_warns(database, file, tmp_path):
-    take(database, file)
+    import_json(database, file)
     other = copy.deepcopy(file)
     summary_of(other).update(
         body_md="Other three.",
         revision=3,
-        revisions=[text(1, "Other one."), text(2, "Other two."), text(3)],
+        revisions=[
+            make_revision(1, "Other one."),
+            make_revision(2, "Other two."),
+            make_revision(3),
+        ],
     )
 
-    report = take(database, other)
+    report = import_json(database, other)
 
-    data = summary_of(exported(database, tmp_path))
+    data = summary_of(export_to(database, tmp_path))
     assert data["body_md"] == "Other three."
-    assert data["revisions"] == [text(1, "One."), text(2, "Two.")]
+    assert data["revisions"] == [make_revision(1, "One."), make_revision(2, "Two.")]
     (warning,) = report.doubts
     assert warning.startswith(
         "The history of executive_summary differs from the version in the file,"
@@ -83,12 +92,12 @@ def test_divergent_history_keeps_stored_revisions_and_warns(database, file, tmp_
 
 
 def test_text_edited_in_file_has_no_author(database, file, tmp_path):
-    take(database, file)
+    import_json(database, file)
     summary_of(file)["body_md"] = "Changed by hand."
 
-    report = take(database, file)
+    report = import_json(database, file)
 
-    data = summary_of(exported(database, tmp_path))
+    data = summary_of(export_to(database, tmp_path))
     assert report.doubts == ()
     assert data["revision"] == 3
     assert [item["revision"] for item in data["revisions"]] == [1, 2]
@@ -97,33 +106,33 @@ def test_text_edited_in_file_has_no_author(database, file, tmp_path):
 def test_missing_older_revisions_are_added(database, file, tmp_path):
     older = copy.deepcopy(file)
     del summary_of(older)["revisions"]
-    take(database, older)
+    import_json(database, older)
 
-    take(database, file)
+    import_json(database, file)
 
-    assert summary_of(exported(database, tmp_path))["revisions"] == [
-        text(1, "One."),
-        text(2),
+    assert summary_of(export_to(database, tmp_path))["revisions"] == [
+        make_revision(1, "One."),
+        make_revision(2),
     ]
 
 
 def test_latest_position_per_cluster_wins(database, file, tmp_path):
-    take(database, file)
+    import_json(database, file)
     other = copy.deepcopy(file)
     other["recommendations"][0]["rounds"][0]["positions"] = [
-        a_position("c", "object", "2026-10-31T08:00Z", reason="An older word."),
-        a_position("d", "live_with", LATER, person="m"),
+        make_position("c", "object", "2026-10-31T08:00Z", reason="An older word."),
+        make_position("d", "live_with", LATER, person="m"),
     ]
-    take(database, other)
-    changed = a_position("d", "object", "2026-11-03T08:00Z", reason="No.")
+    import_json(database, other)
+    changed = make_position("d", "object", "2026-11-03T08:00Z", reason="No.")
     other["recommendations"][0]["rounds"][0]["positions"] = [changed]
 
-    take(database, other)
+    import_json(database, other)
 
-    (round_,) = exported(database, tmp_path)["recommendations"][0]["rounds"]
-    assert round_["positions"] == [a_position("c", "support"), changed]
+    (round_,) = export_to(database, tmp_path)["recommendations"][0]["rounds"]
+    assert round_["positions"] == [make_position("c", "support"), changed]
     with database.read() as session:
-        (recommendation,) = recommendations.listed(session, 1)
+        (recommendation,) = recommendations.list_records(session, 1)
     assert {item.cluster: item.stance for item in recommendation.positions} == {
         "c": Stance.SUPPORT,
         "d": Stance.OBJECT,
@@ -136,14 +145,14 @@ def test_round_outcome_survives_older_file(database, file, tmp_path):
     newer["recommendations"][0] |= {
         "status": "adopted",
         "dissent": "One objected.",
-        "rounds": [a_round(ended_at=LATER)],
+        "rounds": [make_round(ended_at=LATER)],
     }
-    take(database, newer)
-    before = exported(database, tmp_path, "before")["recommendations"][0]
+    import_json(database, newer)
+    before = export_to(database, tmp_path, "before")["recommendations"][0]
 
-    report = take(database, file)
+    report = import_json(database, file)
 
-    after = exported(database, tmp_path, "after")["recommendations"][0]
+    after = export_to(database, tmp_path, "after")["recommendations"][0]
     assert (after["status"], after["dissent"]) == ("adopted", "One objected.")
     assert after["rounds"][0]["ended_at"] == before["rounds"][0]["ended_at"]
     assert report.doubts == ("R-1 remains adopted, although the file says discussed.",)
@@ -152,17 +161,17 @@ def test_round_outcome_survives_older_file(database, file, tmp_path):
 def test_comment_ids_are_remapped_in_another_group(database, file, tmp_path):
     with database.begin() as session:
         source, target = (sigs.add(session, Sig()).id for _ in range(2))
-    take(database, talk(file), sig_id=source)
-    first = exported(database, tmp_path, "one", source)
-    take(database, first, sig_id=target)
+    import_json(database, with_comments(file), sig_id=source)
+    first = export_to(database, tmp_path, "one", source)
+    import_json(database, first, sig_id=target)
 
-    assert exported(database, tmp_path, "two", target) == first
+    assert export_to(database, tmp_path, "two", target) == first
     for sig_id in (source, target):
-        assert take(database, first, sig_id=sig_id).is_empty
+        assert import_json(database, first, sig_id=sig_id).is_empty
     with database.read() as session:
         keys = directory.directory(session, target)
-        stored = comments.listed(session, target)
-        windows = {item.id: item for item in comments.windows(session, target)}
+        stored = comments.list_comments(session, target)
+        windows = {item.id: item for item in comments.list_periods(session, target)}
         (position,) = (item for item in stored if item.kind is CommentKind.POSITION)
         nonce = position_nonce(
             position.section_id,
@@ -180,18 +189,18 @@ def test_comment_ids_are_remapped_in_another_group(database, file, tmp_path):
 
 
 def test_existing_comments_are_not_overwritten(database, file, tmp_path):
-    take(database, talk(file))
-    before = exported(database, tmp_path, "before")
+    import_json(database, with_comments(file))
+    before = export_to(database, tmp_path, "before")
     paper = paper_of(file)
     paper["comments"][0] |= {"text": "Another text.", "state": "open", "answer": ""}
     paper["comment_windows"][0]["closes_at"] = "2026-12-31T22:00Z"
     paper["edited_drafts"][0]["conflicts"][0]["state"] = "open"
     paper["comments"][2]["text"] = "Another position."
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     assert report.is_empty
-    assert exported(database, tmp_path, "after") == before
+    assert export_to(database, tmp_path, "after") == before
     assert report.doubts == (
         (
             "Comment period w-1 differs from the version in the file, which "
@@ -206,35 +215,35 @@ def test_existing_comments_are_not_overwritten(database, file, tmp_path):
 
 
 def test_import_answers_open_comment(database, file, tmp_path):
-    take(database, talk(file))
+    import_json(database, with_comments(file))
     answered = {"state": "accepted", "answer": "Thank you.", "answered_by": "m"}
     paper_of(file)["comments"][1] |= answered
 
-    report = take(database, file)
+    report = import_json(database, file)
 
-    data = paper_of(exported(database, tmp_path))["comments"][1]
+    data = paper_of(export_to(database, tmp_path))["comments"][1]
     assert answered.items() <= data.items()
     assert report.doubts == ()
-    assert take(database, file).is_empty
+    assert import_json(database, file).is_empty
 
 
 def test_corrected_contributor_roles_are_kept(database, file):
     file["members"][0] |= {"credit": ["methodology"], "credit_by": "m"}
-    take(database, file)
+    import_json(database, file)
     file["members"][0]["credit"] = ["software"]
 
-    report = take(database, file)
+    report = import_json(database, file)
 
     with database.read() as session:
         (person,) = credit.contributors(session, 1)
     assert report.is_empty
     assert person.override == frozenset({"methodology"})
     assert report.doubts == ("member m: the existing contributor roles were kept.",)
-    assert take(database, {"members": [{"id": "m", "credit": None}]}).is_empty
+    assert import_json(database, {"members": [{"id": "m", "credit": None}]}).is_empty
 
 
 # Keys that files from earlier releases do not have.
-_NEWER = {
+_NEWER_KEYS = {
     *("revisions", "comment_windows", "comments", "edited_drafts", "rounds"),
     *("notes", "minutes", "answers", "approval", "ballots", "point", "carried"),
     *("author", "author_cluster", "recorded_by", "credit", "credit_by", "cast_at"),
@@ -249,53 +258,53 @@ def without_newer(value):
             name: without_newer(item)
             for name, item in value.items()
             # An agenda item's duration is also called "minutes", and is not new.
-            if name not in _NEWER or (name == "minutes" and isinstance(item, int))
+            if name not in _NEWER_KEYS or (name == "minutes" and isinstance(item, int))
         }
     return value
 
 
 def test_file_from_earlier_release_removes_nothing(database, file, tmp_path):
-    take(database, held(talk(file)))
-    before = exported(database, tmp_path, "before")
+    import_json(database, with_minutes(with_comments(file)))
+    before = export_to(database, tmp_path, "before")
     older = without_newer(before)
 
-    report = take(database, older)
+    report = import_json(database, older)
 
     assert older != before
     assert report.is_empty
     assert report.doubts == ()
-    assert exported(database, tmp_path, "after") == before
+    assert export_to(database, tmp_path, "after") == before
 
 
 def test_file_from_earlier_release_creates_group(database, file, tmp_path):
-    older = without_newer(held(talk(file)))
+    older = without_newer(with_minutes(with_comments(file)))
 
-    take(database, older)
+    import_json(database, older)
 
-    data = exported(database, tmp_path)
+    data = export_to(database, tmp_path)
     assert summary_of(data)["body_md"] == summary_of(older)["body_md"]
     assert without_newer(data) == data
 
 
 def test_departed_member_stays_author(database, file, tmp_path):
     file["recommendations"][0] |= {"author": "m", "author_cluster": "c"}
-    take(database, held(talk(file)))
+    import_json(database, with_minutes(with_comments(file)))
     with database.begin() as session:
         person_id = directory.directory(session, 1).find("m")[0]
         remove_membership(session, 1, person_id)
-    data = exported(database, tmp_path)
+    data = export_to(database, tmp_path)
     data["recommendations"][0]["title"] = "Do it now"
     summary_of(data)["title"] = "Summary"
     data["meetings"][0]["title"] = "The first"
 
-    report = take(database, data)
+    report = import_json(database, data)
 
     assert set(report.changed) == {"recommendations", "white_paper", "meetings"}
     with database.read() as session:
-        (recommendation,) = recommendations.listed(session, 1)
+        (recommendation,) = recommendations.list_records(session, 1)
         summary = sections.list_sections(session, 1)[0]
         texts = sections.revisions(session, summary.id)
-        stored = comments.listed(session, 1)
+        stored = comments.list_comments(session, 1)
         note = session.get_one(MeetingNoteRow, 1)
     assert recommendation.author_id == person_id
     assert {item.author_id for item in texts} == {person_id}
@@ -305,8 +314,11 @@ def test_departed_member_stays_author(database, file, tmp_path):
 
 def test_timestamps_keep_microseconds(database, file):
     exact = "2026-11-01T08:00:01.000002Z"
-    summary_of(file)["revisions"] = [text(1, "One.", at=exact), text(2)]
-    take(database, file)
+    summary_of(file)["revisions"] = [
+        make_revision(1, "One.", at=exact),
+        make_revision(2),
+    ]
+    import_json(database, file)
 
     with database.read() as session:
         summary = sections.list_sections(session, 1)[0]

@@ -10,12 +10,19 @@ from storage import actions, practices
 from storage.group import members, sigs
 from storage.group.directory import directory
 
-from support.exchange_files import give, prepare, problems_of, record, take, the_corpus
+from support.exchange_files import (
+    export_json,
+    find_record,
+    import_errors,
+    import_json,
+    load_corpus,
+    seed_database,
+)
 
 
 @pytest.fixture
 def corpus():
-    return the_corpus()
+    return load_corpus()
 
 
 def test_people_are_imported_with_slack_accounts(database, corpus, tmp_path):
@@ -43,7 +50,7 @@ def test_people_are_imported_with_slack_accounts(database, corpus, tmp_path):
     ]
     corpus["practices"][5]["author"] = "reviewer-dk"
 
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
     with database.read() as session:
         person = members.find_person(session, "T0HOME", "U0DK")
@@ -53,10 +60,10 @@ def test_people_are_imported_with_slack_accounts(database, corpus, tmp_path):
     assert actor.role == "reviewer"
     assert chair.key == "chair"
     assert practice.author_user_id == "U0DK"
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     del exported["sig"]
     assert exported == corpus
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_member_keyed_by_slack_account_round_trips(
@@ -72,11 +79,11 @@ def test_member_keyed_by_slack_account_round_trips(
             "slack_team_id": "T1",
         }
     ]
-    record(corpus, "action_items", "A-2021-30")["owner"] = "T1.U7"
-    prepare(database, corpus)
+    find_record(corpus, "action_items", "A-2021-30")["owner"] = "T1.U7"
+    seed_database(database, corpus)
 
-    exported = give(database, tmp_path / "out")
-    take(second_database, exported)
+    exported = export_json(database, tmp_path / "out")
+    import_json(second_database, exported)
 
     with second_database.read() as session:
         person = members.find_person(session, "T1", "U7")
@@ -88,7 +95,7 @@ def test_member_keyed_by_slack_account_round_trips(
 def test_older_file_neither_renames_nor_reactivates_people(
     database, second_database, corpus, tmp_path
 ):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
         members.link_person(session, chair.id, team_id="T1", user_id="U1")
@@ -96,9 +103,9 @@ def test_older_file_neither_renames_nor_reactivates_people(
         editor = members.members_with(session, 1, ["secretariat"])[0]
         members.save_person(session, replace(editor, state=PersonState.LEFT))
 
-    report = take(database, corpus)
-    exported = give(database, tmp_path / "one")
-    take(second_database, exported)
+    report = import_json(database, corpus)
+    exported = export_json(database, tmp_path / "one")
+    import_json(second_database, exported)
 
     assert report.is_empty
     assert exported["roles"] == [
@@ -110,29 +117,31 @@ def test_older_file_neither_renames_nor_reactivates_people(
         },
         corpus["roles"][1] | {"state": "left"},
     ]
-    assert give(second_database, tmp_path / "two") == exported
+    assert export_json(second_database, tmp_path / "two") == exported
     with second_database.read() as session:
         assert members.members_with(session, 1, ["secretariat"]) == ()
 
 
 def test_older_file_does_not_restore_withdrawn_consent(database, corpus, tmp_path):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     withdrawn = copy.deepcopy(corpus)
-    record(withdrawn, "practices", "P-05")["consent"]["withdrawn_on"] = "2021-06-01"
-    take(database, withdrawn)
+    find_record(withdrawn, "practices", "P-05")["consent"]["withdrawn_on"] = (
+        "2021-06-01"
+    )
+    import_json(database, withdrawn)
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     assert report.is_empty
-    consent = record(exported, "practices", "P-05")["consent"]
+    consent = find_record(exported, "practices", "P-05")["consent"]
     assert consent["withdrawn_on"] == "2021-06-01"
 
 
 def test_pending_revision_round_trips_with_accepted_text(
     database, second_database, corpus, tmp_path
 ):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         before = practices.get(session, 1, 3)
         content = replace(before.content, title="Newer")
@@ -140,17 +149,17 @@ def test_pending_revision_round_trips_with_accepted_text(
             session, before, replace(before, status="submitted", content=content)
         )
 
-    exported = give(database, tmp_path / "one")
-    take(second_database, exported)
+    exported = export_json(database, tmp_path / "one")
+    import_json(second_database, exported)
 
     with second_database.read() as session:
         newest = practices.get(session, 1, 3)
-        published = practices.numbered(session, 1)[2]
+        published = practices.list_numbered(session, 1)[2]
     assert (newest.content.title, newest.status) == ("Newer", "submitted")
     assert published.content.title == corpus["practices"][2]["title"]
     assert published.is_printable
-    assert give(second_database, tmp_path / "two") == exported
-    assert take(second_database, exported).is_empty
+    assert export_json(second_database, tmp_path / "two") == exported
+    assert import_json(second_database, exported).is_empty
 
 
 def test_editions_round_trip(database, second_database, corpus, tmp_path):
@@ -164,20 +173,20 @@ def test_editions_round_trip(database, second_database, corpus, tmp_path):
             "markdown": "# Paper\r\n",
         }
     ]
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
-    exported = give(database, tmp_path / "one")
-    take(second_database, exported)
+    exported = export_json(database, tmp_path / "one")
+    import_json(second_database, exported)
 
     assert exported["white_paper"]["editions"] == corpus["white_paper"]["editions"]
-    assert give(second_database, tmp_path / "two") == exported
+    assert export_json(second_database, tmp_path / "two") == exported
 
 
 def test_later_file_links_slack_account_to_role(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert dict(report.changed) == {"roles": ("chair",)}
     with database.read() as session:
@@ -186,15 +195,15 @@ def test_later_file_links_slack_account_to_role(database, corpus):
 
 def test_import_cannot_move_role_to_another_account(database, corpus, tmp_path):
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
-    prepare(database, corpus)
-    before = give(database, tmp_path / "before")
+    seed_database(database, corpus)
+    before = export_json(database, tmp_path / "before")
     corpus["roles"][0]["slack_user_id"] = "U2"
     corpus["themes"][0]["label"] = "Changed"
 
-    errors = problems_of(database, corpus)
+    errors = import_errors(database, corpus)
 
     assert errors == ["chair belongs to another Slack account."]
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_account_in_two_groups_is_one_person(database, corpus):
@@ -204,8 +213,8 @@ def test_account_in_two_groups_is_one_person(database, corpus):
         second = sigs.add(session, Sig(name="Second"))
         person = members.add_person(session, Person(team_id="T1", user_id="U1"))
 
-    take(database, corpus, sig_id=first.id)
-    take(database, corpus, sig_id=second.id)
+    import_json(database, corpus, sig_id=first.id)
+    import_json(database, corpus, sig_id=second.id)
 
     with database.read() as session:
         groups = sigs.of_person(session, "T1", "U1")
@@ -216,14 +225,14 @@ def test_account_in_two_groups_is_one_person(database, corpus):
 
 def test_account_with_another_key_is_rejected(database, corpus, tmp_path):
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
-    prepare(database, corpus)
-    before = give(database, tmp_path / "before")
+    seed_database(database, corpus)
+    before = export_json(database, tmp_path / "before")
     corpus["roles"][0]["id"] = "boss"
 
-    errors = problems_of(database, {"roles": corpus["roles"]})
+    errors = import_errors(database, {"roles": corpus["roles"]})
 
     assert errors == ["The Slack account of boss already belongs to chair."]
-    assert give(database, tmp_path / "after") == before
+    assert export_json(database, tmp_path / "after") == before
 
 
 def test_member_who_joined_in_slack_gets_key_from_file(database, corpus):
@@ -234,7 +243,7 @@ def test_member_who_joined_in_slack_gets_key_from_file(database, corpus):
         members.set_membership(session, membership)
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
 
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
     with database.read() as session:
         assert members.members_with(session, sig.id, ["chair"])[0].id == person.id
@@ -247,20 +256,20 @@ def test_import_does_not_reactivate_person_from_another_group(database, corpus):
         members.save_person(session, replace(person, state=PersonState.LEFT))
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}
 
-    prepare(database, corpus)
+    seed_database(database, corpus)
 
     with database.read() as session:
         assert members.find_person(session, "T1", "U1").state is PersonState.LEFT
-    assert take(database, corpus).is_empty
+    assert import_json(database, corpus).is_empty
 
 
 def test_moving_person_to_another_list_keeps_other_fields(database, corpus, tmp_path):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     role = corpus["roles"][0]
 
-    take(database, {"members": [{"id": "chair", "role": "editor", "name": "n"}]})
+    import_json(database, {"members": [{"id": "chair", "role": "editor", "name": "n"}]})
 
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     assert [item["id"] for item in exported["roles"]] == ["secretariat"]
     (member,) = exported["members"]
     assert (member["role"], member["cluster"]) == ("editor", role["cluster"])
@@ -270,34 +279,35 @@ def test_person_keys_are_per_group(database, corpus, tmp_path):
     with database.begin() as session:
         first, second = (sigs.add(session, Sig(name=name)).id for name in "AB")
     account = {"slack_user_id": "U1", "slack_team_id": "T1"}
-    take(database, corpus, sig_id=first)
+    import_json(database, corpus, sig_id=first)
     corpus["roles"][0] |= account
-    take(database, corpus, sig_id=first)
+    import_json(database, corpus, sig_id=first)
     other = copy.deepcopy(corpus)
     # In the second group, this person is a member and someone else is chair.
     del other["roles"][0]["slack_user_id"], other["roles"][0]["slack_team_id"]
     member = {"id": "m", "role": "member", "cluster": "cl-ee"}
     other["members"] = [member | account | {"name": "chair of the group"}]
 
-    take(database, other, sig_id=second)
+    import_json(database, other, sig_id=second)
 
     one, two = (
-        give(database, tmp_path / f"{sig_id}", sig_id) for sig_id in (first, second)
+        export_json(database, tmp_path / f"{sig_id}", sig_id)
+        for sig_id in (first, second)
     )
     assert one["roles"] == corpus["roles"]
     assert two["roles"] == other["roles"]
     assert two["members"] == other["members"]
-    assert take(database, one, sig_id=first).is_empty
-    assert take(database, two, sig_id=second).is_empty
+    assert import_json(database, one, sig_id=first).is_empty
+    assert import_json(database, two, sig_id=second).is_empty
 
 
 def test_erased_persons_key_can_be_reused(database, corpus):
-    prepare(database, corpus)
+    seed_database(database, corpus)
     with database.begin() as session:
         chair = members.members_with(session, 1, ["chair"])[0]
         members.save_person(session, replace(chair, state=PersonState.ERASED))
 
-    report = take(database, corpus)
+    report = import_json(database, corpus)
 
     assert report.added == {"roles": ("chair",)}
     with database.read() as session:
@@ -305,8 +315,8 @@ def test_erased_persons_key_can_be_reused(database, corpus):
 
 
 def test_later_file_imports_accepted_and_pending_texts(database, corpus, tmp_path):
-    prepare(database, corpus)
-    practice = record(corpus, "practices", "P-03")
+    seed_database(database, corpus)
+    practice = find_record(corpus, "practices", "P-03")
     accepted = {
         name: value
         for name, value in practice.items()
@@ -319,17 +329,17 @@ def test_later_file_imports_accepted_and_pending_texts(database, corpus, tmp_pat
         | {"title": "A text accepted elsewhere", "attribution": "organisation"},
     }
 
-    take(database, corpus)
+    import_json(database, corpus)
 
     with database.read() as session:
-        published = practices.numbered(session, 1)[2]
+        published = practices.list_numbered(session, 1)[2]
         newest = practices.get(session, 1, 3)
     assert (published.content.title, published.status) == (
         "A text accepted elsewhere",
         "accepted",
     )
     assert newest.content.title == "The newest text"
-    assert take(database, corpus).is_empty
-    exported = give(database, tmp_path / "out")
+    assert import_json(database, corpus).is_empty
+    exported = export_json(database, tmp_path / "out")
     del exported["sig"]
     assert exported == corpus

@@ -26,8 +26,8 @@ from bot.services.group.unit_of_work import UnitOfWork
 from storage import practices as practice_rows
 from storage.group import networks
 
-from support.exchange_files import clock, give, take
-from support.review_board import ACCEPT, CAST, CHANGES, DECLINE, Board
+from support.exchange_files import clock, export_json, import_json
+from support.review_board import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup
 
 FULL = {
     "title_original": "Digiretsept kõigis apteekides",
@@ -66,8 +66,8 @@ FULL = {
 
 @pytest.fixture
 def practice_group(database):
-    cast = {name: CAST[name] for name in ("chair", "author", "denmark", "portugal")}
-    return Board(database, cast=cast)
+    cast = {name: MEMBERS[name] for name in ("chair", "author", "denmark", "portugal")}
+    return ReviewGroup(database, cast=cast)
 
 
 @pytest.fixture
@@ -103,7 +103,7 @@ def group(practice_group):
     idea = practice_group.share(
         what="An idea", where="Latvia", result="Too early to say"
     )
-    practice_group.decide(practices.leave_open, "author", idea, field="transfer")
+    practice_group.decide(practices.skip_question, "author", idea, field="transfer")
     published = practice_group.submit(title="Printed")
     practice_group.decide(practices.accept, "chair", published)
     with practice_group.database.begin() as session:
@@ -116,7 +116,7 @@ def group(practice_group):
     return practice_group
 
 
-def all_of(practice_group):
+def all_practices(practice_group):
     with practice_group.database.read() as session:
         return [
             practice_rows.get(session, practice_group.sig.id, number)
@@ -126,21 +126,21 @@ def all_of(practice_group):
 
 def test_fixture_covers_every_field_and_status(group):
     """Ensure that a field added later is also added to the exchange format."""
-    stored = all_of(group)
+    stored = all_practices(group)
 
-    assert not _unused(PracticeContent, [p.content for p in stored]) - {
+    assert not _default_fields(PracticeContent, [p.content for p in stored]) - {
         *("nuts_name", "provenance"),  # set only by imports; see the sample group
     }
-    assert not _unused(Practice, stored) - {
+    assert not _default_fields(Practice, stored) - {
         *("key", "author_name"),  # set only by imports and profiles
     }
-    assert not _unused(PublicationConsent, [p.consent for p in stored if p.consent]) - {
-        "withdrawn_on"
-    }
+    assert not _default_fields(
+        PublicationConsent, [p.consent for p in stored if p.consent]
+    ) - {"withdrawn_on"}
     assert {p.status for p in stored} == set(PracticeStatus) - {PracticeStatus.DRAFT}
 
 
-def _unused(kind, values):
+def _default_fields(kind, values):
     """Return the fields that have their default in all values."""
     return {
         field.name
@@ -165,27 +165,27 @@ def test_reexport_from_empty_database_is_byte_identical(
 def test_content_consent_and_workflow_state_round_trip(
     group, second_database, tmp_path
 ):
-    take(second_database, give(group.database, tmp_path / "out"))
+    import_json(second_database, export_json(group.database, tmp_path / "out"))
 
     with second_database.read() as session:
-        moved = [practice_rows.get(session, 1, p.number) for p in all_of(group)]
-        published = practice_rows.numbered(session, 1)
+        moved = [practice_rows.get(session, 1, p.number) for p in all_practices(group)]
+        published = practice_rows.list_numbered(session, 1)
 
-    for original, copy in zip(all_of(group), moved, strict=True):
+    for original, copy in zip(all_practices(group), moved, strict=True):
         assert copy.content == original.content
         assert copy.consent == original.consent
         for name in ("status", "label", "is_ruling", "reason", "superseded_by"):
             assert getattr(copy, name) == getattr(original, name)
     with group.database.read() as session:
-        expected = practice_rows.numbered(session, group.sig.id)
+        expected = practice_rows.list_numbered(session, group.sig.id)
     assert [p.content for p in published] == [p.content for p in expected]
 
 
 def test_repeated_import_changes_nothing(group, second_database, tmp_path):
-    exported = give(group.database, tmp_path / "out")
+    exported = export_json(group.database, tmp_path / "out")
 
-    assert take(group.database, exported).is_empty
-    assert not take(second_database, exported).is_empty
-    report = take(second_database, exported)
+    assert import_json(group.database, exported).is_empty
+    assert not import_json(second_database, exported).is_empty
+    report = import_json(second_database, exported)
     assert report.is_empty
     assert report.doubts == ()

@@ -24,7 +24,7 @@ def sig(database):
     return exchange.import_file(database, clock, CORPUS).sig
 
 
-def exported(database, sig, folder):
+def export_file(database, sig, folder):
     exchange.export(database, sig.id, folder)
     return folder / exchange.JSON_NAME
 
@@ -65,7 +65,7 @@ def enrich(database, sig):
         themes.merge(session, skills, ai)
 
 
-def registers(database, sig_id):
+def load_registers(database, sig_id):
     with database.read() as session:
         return (
             clusters.clusters(session, sig_id),
@@ -78,23 +78,23 @@ def test_profiles_and_merged_themes_round_trip(
     database, second_database, sig, tmp_path
 ):
     enrich(database, sig)
-    first = exported(database, sig, tmp_path / "first")
+    first = export_file(database, sig, tmp_path / "first")
 
     moved = exchange.import_file(second_database, clock, first).sig
-    second = exported(second_database, moved, tmp_path / "second")
+    second = export_file(second_database, moved, tmp_path / "second")
 
     assert second.read_bytes() == first.read_bytes()
     by_slug = {theme["id"]: theme for theme in json.loads(first.read_text())["themes"]}
     assert by_slug["skills"]["merged_into"] == "ai"
-    (cluster, *_), _, _ = registers(second_database, moved.id)
+    (cluster, *_), _, _ = load_registers(second_database, moved.id)
     assert cluster.hubs[0] == Hub(city="Tartu", nuts="EE008")
     assert cluster.staff_fte == 2.5
 
 
 def test_older_file_keeps_register_details(database, sig, tmp_path):
-    older = exported(database, sig, tmp_path / "older")
+    older = export_file(database, sig, tmp_path / "older")
     enrich(database, sig)
-    before = registers(database, sig.id)
+    before = load_registers(database, sig.id)
     data = json.loads(older.read_text())
     data["clusters"][0]["members_total"] = 99
     data["networks"][0]["name"] = "Another name"
@@ -103,7 +103,7 @@ def test_older_file_keeps_register_details(database, sig, tmp_path):
 
     exchange.import_file(database, clock, older)
 
-    after = registers(database, sig.id)
+    after = load_registers(database, sig.id)
     old, new = before[0][0], after[0][0]
     assert new == replace(old, members_total=99, version=new.version)
     assert after[1][0] == replace(before[1][0], name="Another name")

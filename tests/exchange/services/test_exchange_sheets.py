@@ -19,19 +19,25 @@ from templates.actions import files as action_files
 from templates.imports import reimport
 from templates.practices import exports
 
-from support.exchange_files import clock, give, prepare, record, take
-from support.exchange_full import the_full_group
+from support.exchange_files import (
+    clock,
+    export_json,
+    find_record,
+    import_json,
+    seed_database,
+)
+from support.exchange_full import full_group
 
 
 @pytest.fixture
 def folder(sqlite_database, tmp_path):
     """Return the folder with the full group's export."""
-    prepare(sqlite_database, the_full_group())
+    seed_database(sqlite_database, full_group())
     exchange.export(sqlite_database, None, tmp_path / "out")
     return tmp_path / "out"
 
 
-def bring(database, file, *changes, separator=",", end="\n", name=None):
+def reimport_table(database, file, *changes, separator=",", end="\n", name=None):
     """Edit a table, save it as a spreadsheet program would, and import it."""
     text = file.read_text(encoding="utf-8")
     for old, new in changes:
@@ -51,15 +57,15 @@ def bring(database, file, *changes, separator=",", end="\n", name=None):
 def test_unedited_tables_change_nothing(sqlite_database, folder, separator, end):
     for file in sorted(folder.glob("*.csv")):
         if file.read_text(encoding="utf-8").strip():
-            report = bring(sqlite_database, file, separator=separator, end=end)
+            report = reimport_table(sqlite_database, file, separator=separator, end=end)
             assert report.is_empty, file.name
 
 
 def test_edited_cell_changes_only_its_record(sqlite_database, folder, tmp_path):
-    before = give(sqlite_database, tmp_path / "before")
+    before = export_json(sqlite_database, tmp_path / "before")
     name = before["clusters"][0]["name"]
 
-    report = bring(
+    report = reimport_table(
         sqlite_database,
         folder / "clusters.csv",
         (name, "The new name"),
@@ -67,20 +73,24 @@ def test_edited_cell_changes_only_its_record(sqlite_database, folder, tmp_path):
     )
 
     key = before["clusters"][0]["id"]
-    after = give(sqlite_database, tmp_path / "after")
+    after = export_json(sqlite_database, tmp_path / "after")
     assert report.changed == {"clusters": (key,)}
     assert after["clusters"][0] == before["clusters"][0] | {"name": "The new name"}
     assert after["practices"] == before["practices"]
 
 
 def test_edited_agenda_item_stays_in_its_meeting(sqlite_database, folder, tmp_path):
-    before = give(sqlite_database, tmp_path / "before")
+    before = export_json(sqlite_database, tmp_path / "before")
     meeting = next(item for item in before["meetings"] if item["agenda"])
     title = meeting["agenda"][0]["title"]
 
-    bring(sqlite_database, folder / "agenda_items.csv", (title, "Another point"))
+    reimport_table(
+        sqlite_database, folder / "agenda_items.csv", (title, "Another point")
+    )
 
-    after = record(give(sqlite_database, tmp_path / "after"), "meetings", meeting["id"])
+    after = find_record(
+        export_json(sqlite_database, tmp_path / "after"), "meetings", meeting["id"]
+    )
     assert after["agenda"][0]["title"] == "Another point"
     assert after["agenda"][1:] == meeting["agenda"][1:]
 
@@ -110,7 +120,7 @@ def slack_exports(sqlite_database, folder, tmp_path):
         keys = directory(session, sig.id)
         items = actions.all_actions(session, sig.id, parties=keys)
         views = common.views_of(session, sig.id, items, parties=keys)
-        stored = practice_rows.numbered(session, sig.id)
+        stored = practice_rows.list_numbered(session, sig.id)
         themes = {item.slug: item.label for item in theme_rows.themes(session, sig.id)}
     (tmp_path / "practices.csv").write_bytes(exports.to_csv(stored, themes))
     (tmp_path / "actions.csv").write_bytes(action_files.table(views, clock().date()))
@@ -143,12 +153,12 @@ def test_cli_imports_edits_to_slack_export(  # noqa: PLR0917
     row[header.index(cell[0])] = cell[1]
     with file.open("w", encoding="cp1252", errors="replace", newline="") as saved:
         csv.writer(saved, delimiter=";").writerows([header, row])
-    before = give(sqlite_database, slack_exports / "before")[list_name]
+    before = export_json(sqlite_database, slack_exports / "before")[list_name]
     args = ["import", str(file), "--yes", "--database-url", sqlite_url]
 
     assert "changed: 1 " in CliRunner().invoke(app, args).output
 
-    after = give(sqlite_database, slack_exports / "after")[list_name]
+    after = export_json(sqlite_database, slack_exports / "after")[list_name]
     (changed,) = [item for item in after if item not in before]
     assert changed[field] == value
     assert reimport.NO_CHANGES in CliRunner().invoke(app, args).output
@@ -159,13 +169,13 @@ def test_practice_export_brings_referenced_themes(
 ):
     with sqlite_database.read() as session:
         (sig,) = sigs.all_sigs(session)
-        stored = practice_rows.numbered(session, sig.id)
-    referred = practices.referred(sqlite_database, sig.id, stored)
+        stored = practice_rows.list_numbered(session, sig.id)
+    referred = practices.referenced_entries(sqlite_database, sig.id, stored)
 
-    take(second_database, exports.to_json(stored, referred))
-    report = take(sqlite_database, exports.to_json(stored, referred))
+    import_json(second_database, exports.to_json(stored, referred))
+    report = import_json(sqlite_database, exports.to_json(stored, referred))
 
-    exported = give(second_database, tmp_path / "second")
+    exported = export_json(second_database, tmp_path / "second")
     assert len(exported["practices"]) == len(stored)
     assert {item["id"] for item in exported["themes"]} >= set(stored[0].content.themes)
     assert report.is_empty

@@ -15,11 +15,11 @@ from bot.services.whitepaper import imports as whitepaper_imports
 from storage import recommendations as consensus
 from storage.whitepaper import comments, editions, sections
 
-from support.exchange_files import give, take
-from support.paper_group import a_desk
+from support.exchange_files import export_json, import_json
+from support.paper_group import seed_paper
 from support.people import Group, reload
 
-TYPED = {
+RECOMMENDATION = {
     "title": "Let vouchers cross borders",
     "statement": "Regions should let vouchers be spent elsewhere. " * 50,
     "rationale": "Small companies find partners abroad.",
@@ -32,32 +32,32 @@ TYPED = {
 
 @pytest.fixture
 def paper(database):
-    paper = a_desk(database)
+    paper = seed_paper(database)
     paper.estonian = paper.group.add(Role.MEMBER, "UEE", paper.group.estonia)
     return paper
 
 
-def later(paper, days):
+def days_from_now(paper, days):
     return (paper.group.clock() + timedelta(days=days)).date().isoformat()
 
 
-def ask_about_a_recommendation(paper):
+def open_round(paper):
     result = paper.do(
-        recommendations.propose, paper.estonian, nonce="form", values=TYPED
+        recommendations.propose, paper.estonian, nonce="form", values=RECOMMENDATION
     )
     paper.do(
         rounds.open_round,
         paper.chair,
         number=1,
         version=result.proposed.version,
-        values={"closes_on": later(paper, 20)},
+        values={"closes_on": days_from_now(paper, 20)},
     )
     objection = RoundReply(stance=Stance.OBJECT, reason="Who pays?", is_printed=True)
     paper.do(rounds.record_reply, paper.estonian, number=1, reply=objection)
 
 
-def speak_about_the_paper(paper):
-    values = {"until": later(paper, 10), "note": "Before the meeting."}
+def comment_on_paper(paper):
+    values = {"until": days_from_now(paper, 10), "note": "Before the meeting."}
     paper.do(comment_periods.open_period, paper.chair, nonce="w", values=values)
     section_id = paper.kept("introduction").id
     comment = paper.do(
@@ -67,7 +67,7 @@ def speak_about_the_paper(paper):
         nonce="c",
         values={"text": "", "proposal": "Shorter."},
     )
-    state(
+    save_position(
         paper.group,
         paper.estonian,
         section_id,
@@ -76,7 +76,7 @@ def speak_about_the_paper(paper):
     )
 
 
-def state(group, caller, section_id, text, *, version=1, consolidates=()):
+def save_position(group, caller, section_id, text, *, version=1, consolidates=()):
     return group.do(
         comment_service.save_position,
         caller,
@@ -86,20 +86,22 @@ def state(group, caller, section_id, text, *, version=1, consolidates=()):
     )
 
 
-def leave_a_conflict(paper):
+def create_conflict(paper):
     draft = paper.draft()
     paper.write("introduction", "As Slack has it.\n")
     paper.import_draft(draft.replace("Our method.", "How the file says it."))
 
 
 def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_path):
-    ask_about_a_recommendation(paper)
-    speak_about_the_paper(paper)
-    leave_a_conflict(paper)
+    open_round(paper)
+    comment_on_paper(paper)
+    create_conflict(paper)
     database, sig = paper.group.database, paper.group.sig
 
     first = exchange.export(database, None, tmp_path / "first")
-    report = take(second_database, (tmp_path / "first/convenor.json").read_bytes())
+    report = import_json(
+        second_database, (tmp_path / "first/convenor.json").read_bytes()
+    )
     second = exchange.export(second_database, None, tmp_path / "second")
 
     assert report.doubts == ()
@@ -108,7 +110,7 @@ def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_pa
     target = report.sig
     with database.read() as source, second_database.read() as moved:
         original, copy = (
-            consensus.listed(session, sig_id)[0]
+            consensus.list_records(session, sig_id)[0]
             for session, sig_id in ((source, sig.id), (moved, target.id))
         )
         (conflict,) = editions.conflicts(moved, target.id)
@@ -125,11 +127,11 @@ def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_pa
 
 
 def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
-    ask_about_a_recommendation(paper)
-    speak_about_the_paper(paper)
-    leave_a_conflict(paper)
+    open_round(paper)
+    comment_on_paper(paper)
+    create_conflict(paper)
 
-    report = take(second_database, give(paper.group.database, tmp_path))
+    report = import_json(second_database, export_json(paper.group.database, tmp_path))
 
     moved = Group.__new__(Group)
     moved.database, moved.channel = second_database, paper.group.channel
@@ -140,11 +142,11 @@ def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
     with second_database.read() as session:
         positions = [
             c
-            for c in comments.listed(session, moved.sig.id)
+            for c in comments.list_comments(session, moved.sig.id)
             if c.kind is CommentKind.POSITION
         ]
     (position,) = positions
-    changed = state(
+    changed = save_position(
         moved,
         estonian,
         position.section_id,

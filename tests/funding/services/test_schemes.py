@@ -11,12 +11,12 @@ from bot.services import exchange
 from storage import funding
 from templates.whitepaper import documents
 
-from support.exchange_files import CORPUS, the_corpus
+from support.exchange_files import CORPUS, load_corpus
 from support.factories import NOW
-from support.factories_paper import AS_OF, a_snapshot
+from support.factories_paper import AS_OF, make_snapshot
 from support.paper_readers import Page
 
-GIVEN = {
+SCHEME = {
     "id": "eic",
     "name": "EIC Accelerator",
     "country": "EE",
@@ -32,9 +32,9 @@ def clock():
     return NOW
 
 
-def in_a_file(**changes):
-    schemes = {"funding_schemes": [GIVEN | changes]}
-    return json.dumps(the_corpus() | schemes).encode()
+def import_data(**changes):
+    schemes = {"funding_schemes": [SCHEME | changes]}
+    return json.dumps(load_corpus() | schemes).encode()
 
 
 def test_funding_schemes_round_trip_through_import_and_export(database, tmp_path):
@@ -42,12 +42,12 @@ def test_funding_schemes_round_trip_through_import_and_export(database, tmp_path
     exchange.export(database, sig.id, tmp_path)
     before = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
 
-    exchange.import_file(database, clock, in_a_file())
+    exchange.import_file(database, clock, import_data())
     exchange.export(database, sig.id, tmp_path)
 
     after = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
     assert "funding_schemes" not in before
-    assert after == before | {"funding_schemes": [GIVEN]}
+    assert after == before | {"funding_schemes": [SCHEME]}
     with database.read() as session:
         (stored,) = funding.ROWS.all(session, sig.id)
     assert (stored.slug, stored.ends_on) == ("eic", date(2026, 12, 31))
@@ -68,7 +68,7 @@ def test_funding_schemes_round_trip_through_import_and_export(database, tmp_path
 )
 def test_import_rejects_invalid_funding_scheme(sqlite_database, change, message):
     with pytest.raises(ImportRejectedError) as caught:
-        exchange.import_file(sqlite_database, clock, in_a_file(**change))
+        exchange.import_file(sqlite_database, clock, import_data(**change))
 
     assert [message in problem for problem in caught.value.problems] == [True]
 
@@ -78,8 +78,8 @@ def test_paper_lists_funding_schemes_in_last_annex_only_if_any():
     other = FundingScheme(
         slug="a", name="a", country="EE", website="https://example.org"
     )
-    without = documents.build_draft(a_snapshot(), as_of=AS_OF)
-    paper = documents.build_draft(a_snapshot(schemes=(named, other)), as_of=AS_OF)
+    without = documents.build_draft(make_snapshot(), as_of=AS_OF)
+    paper = documents.build_draft(make_snapshot(schemes=(named, other)), as_of=AS_OF)
 
     assert "funding schemes" not in without.markdown
     last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]

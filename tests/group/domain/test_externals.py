@@ -14,11 +14,11 @@ from bot.domain.group import guests as rules
 from bot.domain.group.guests import InvitationTerms
 from bot.domain.group.models import Membership, Person, PersonState, Sig
 
-from support.factories import a_member
+from support.factories import make_member
 
 TODAY = date(2026, 11, 21)
 SIG = Sig(id=1, zone="Europe/Brussels")
-GIVEN = {
+VALUES = {
     "sponsor": "7",
     "organisation": " Hospital ",
     "purpose": "Advice on wards",
@@ -28,13 +28,13 @@ GIVEN = {
 }
 
 
-def read(**changes):
-    form = FormReader(GIVEN | changes)
+def read_terms(**changes):
+    form = FormReader(VALUES | changes)
     return rules.read_terms(form, sponsors={7, 8}, today=TODAY), form.problems
 
 
 def test_terms_are_parsed():
-    terms, problems = read()
+    terms, problems = read_terms()
 
     assert problems == {}
     assert terms == InvitationTerms(
@@ -45,8 +45,8 @@ def test_terms_are_parsed():
         may_submit=True,
         meetings=(4, 7),
     )
-    assert read(meetings=" ")[0].meetings is None
-    assert read(may_submit="no")[0].may_submit is False
+    assert read_terms(meetings=" ")[0].meetings is None
+    assert read_terms(may_submit="no")[0].may_submit is False
 
 
 @pytest.mark.parametrize(
@@ -66,17 +66,17 @@ def test_terms_are_parsed():
     ],
 )
 def test_invalid_terms_give_field_error(field, value):
-    assert list(read(**{field: value})[1]) == [field]
+    assert list(read_terms(**{field: value})[1]) == [field]
 
 
 @pytest.mark.parametrize("last_day", ["2026-11-21", "2028-11-21"])
 def test_earliest_and_latest_end_dates_are_accepted(last_day):
-    assert read(expires_on=last_day)[1] == {}
+    assert read_terms(expires_on=last_day)[1] == {}
 
 
 @given(st.dates(date(2020, 1, 1), date(2035, 1, 1)))
 def test_extension_is_in_future_and_within_two_years(last):
-    after = rules.extended(min(last, rules.latest_end(TODAY)), TODAY)
+    after = rules.extended_end(min(last, rules.latest_end(TODAY)), TODAY)
 
     assert TODAY < after <= rules.latest_end(TODAY)
 
@@ -94,7 +94,7 @@ def test_access_expires_after_last_day(last_day, expected):
     assert not rules.has_expired(replace(membership, role=Role.MEMBER), TODAY)
 
 
-EXTERNAL = Membership(
+GUEST = Membership(
     sig_id=1, person_id=9, role=Role.EXTERNAL, sponsor_cluster_id=7, invited_by=3
 )
 
@@ -102,42 +102,45 @@ EXTERNAL = Membership(
 @pytest.mark.parametrize(
     ("reader", "allowed"),
     [
-        pytest.param(a_member(1, Role.CHAIR), True, id="leads"),
-        pytest.param(a_member(2, Role.ALTERNATE, 7), True, id="sponsor"),
-        pytest.param(a_member(3, Role.MEMBER, 8), True, id="invited them"),
-        pytest.param(a_member(4, Role.MEMBER, 8), False, id="another cluster"),
-        pytest.param(a_member(5, Role.MEMBER), False, id="no cluster"),
+        pytest.param(make_member(1, Role.CHAIR), True, id="leads"),
+        pytest.param(make_member(2, Role.ALTERNATE, 7), True, id="sponsor"),
+        pytest.param(make_member(3, Role.MEMBER, 8), True, id="invited them"),
+        pytest.param(make_member(4, Role.MEMBER, 8), False, id="another cluster"),
+        pytest.param(make_member(5, Role.MEMBER), False, id="no cluster"),
     ],
 )
 def test_who_may_manage_guest(reader, allowed):
-    assert rules.is_sponsor(reader, EXTERNAL) is allowed
+    assert rules.is_sponsor(reader, GUEST) is allowed
     if not allowed:
         with pytest.raises(NotAllowedError, match="invited by another cluster"):
-            rules.require_sponsor(reader, EXTERNAL)
+            rules.require_sponsor(reader, GUEST)
 
 
 def test_member_without_cluster_is_not_sponsor():
-    orphan = replace(EXTERNAL, sponsor_cluster_id=None, invited_by=None)
+    orphan = replace(GUEST, sponsor_cluster_id=None, invited_by=None)
 
-    assert not rules.is_sponsor(a_member(5, Role.MEMBER), orphan)
+    assert not rules.is_sponsor(make_member(5, Role.MEMBER), orphan)
 
 
-def warned(*people):
-    return [person.id for person in rules.expiry_recipients(people, EXTERNAL)]
+def recipient_ids(*people):
+    return [person.id for person in rules.expiry_recipients(people, GUEST)]
 
 
 def test_warning_goes_to_inviter_then_sponsor_then_chairs():
-    inviter, colleague = a_member(3, Role.MEMBER, 8), a_member(2, Role.ALTERNATE, 7)
-    chair, secretariat = a_member(1, Role.CHAIR), a_member(4, Role.SECRETARIAT)
-    deactivated = a_member(3, Role.MEMBER, 8, state=PersonState.LEFT)
+    inviter, colleague = (
+        make_member(3, Role.MEMBER, 8),
+        make_member(2, Role.ALTERNATE, 7),
+    )
+    chair, secretariat = make_member(1, Role.CHAIR), make_member(4, Role.SECRETARIAT)
+    deactivated = make_member(3, Role.MEMBER, 8, state=PersonState.LEFT)
     unreachable = replace(colleague, person=Person(id=2))
 
-    assert warned(chair, colleague, inviter) == [3]
-    assert warned(chair, colleague, deactivated) == [2]
-    assert warned(chair, unreachable, deactivated) == [1]
-    assert warned(secretariat) == [4]
-    assert warned() == []
-    assert warned(a_member(3, Role.EXTERNAL), chair) == [1]
+    assert recipient_ids(chair, colleague, inviter) == [3]
+    assert recipient_ids(chair, colleague, deactivated) == [2]
+    assert recipient_ids(chair, unreachable, deactivated) == [1]
+    assert recipient_ids(secretariat) == [4]
+    assert recipient_ids() == []
+    assert recipient_ids(make_member(3, Role.EXTERNAL), chair) == [1]
 
 
 def test_warning_is_due_week_before_in_recipients_morning():

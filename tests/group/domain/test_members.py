@@ -13,19 +13,19 @@ from bot.domain.group import members as rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import PersonState
 
-from support.factories import NOW, a_member
+from support.factories import NOW, make_member
 
 ESTONIA = Cluster(id=1, key="cl-ee", name="Terviseklaster", country="EE", acronym="TK")
 
 
 def test_member_votes_before_other_roles_and_alternate():
     people = [
-        a_member(1, Role.ALTERNATE, 7),
-        a_member(2, Role.CHAIR, 7),
-        a_member(3, Role.MEMBER, 7),
-        a_member(4, Role.MEMBER, 7),
-        a_member(5, Role.ALTERNATE, 8),
-        a_member(6, Role.OBSERVER, 9),
+        make_member(1, Role.ALTERNATE, 7),
+        make_member(2, Role.CHAIR, 7),
+        make_member(3, Role.MEMBER, 7),
+        make_member(4, Role.MEMBER, 7),
+        make_member(5, Role.ALTERNATE, 8),
+        make_member(6, Role.OBSERVER, 9),
     ]
 
     assert rules.representatives(people) == {7: 3, 8: 5}
@@ -33,8 +33,8 @@ def test_member_votes_before_other_roles_and_alternate():
 
 def test_deactivated_member_does_not_vote():
     people = [
-        a_member(1, Role.MEMBER, 7, state=PersonState.LEFT),
-        a_member(2, Role.ALTERNATE, 7),
+        make_member(1, Role.MEMBER, 7, state=PersonState.LEFT),
+        make_member(2, Role.ALTERNATE, 7),
     ]
 
     assert rules.representatives(people) == {7: 2}
@@ -51,7 +51,7 @@ def test_deactivated_member_does_not_vote():
 )
 def test_each_cluster_has_one_voter_from_its_members(people):
     members = [
-        a_member(number, role, cluster, state=state)
+        make_member(number, role, cluster, state=state)
         for number, (role, cluster, state) in enumerate(people, start=1)
     ]
 
@@ -68,7 +68,7 @@ def test_each_cluster_has_one_voter_from_its_members(people):
 
 
 def test_second_person_of_cluster_becomes_alternate():
-    people = [a_member(1, Role.MEMBER, 7), a_member(2, Role.CHAIR, 8)]
+    people = [make_member(1, Role.MEMBER, 7), make_member(2, Role.CHAIR, 8)]
 
     assert rules.role_of_newcomer(people, 7) is Role.ALTERNATE
     assert rules.role_of_newcomer(people, 8) is Role.MEMBER
@@ -77,14 +77,14 @@ def test_second_person_of_cluster_becomes_alternate():
     assert rules.role_of_newcomer(deactivated, 7) is Role.MEMBER
 
 
-def step(members, person_id, role):
+def apply_change(members, person_id, role):
     """Change a role, or end the membership if it is None, where the rules allow."""
     member = next((m for m in members if m.person.id == person_id), None)
     if member is None:
         return members
     if member.place.role is Role.CHAIR and role is not Role.CHAIR:
         try:
-            rules.require_chair_left(members, person_id)
+            rules.require_another_chair(members, person_id)
         except NotAllowedError:
             return members
     others = [m for m in members if m.person.id != person_id]
@@ -101,39 +101,39 @@ def step(members, person_id, role):
     )
 )
 def test_group_always_keeps_a_chair(steps):
-    members = [a_member(1, Role.CHAIR), *(a_member(n) for n in range(2, 6))]
+    members = [make_member(1, Role.CHAIR), *(make_member(n) for n in range(2, 6))]
 
     for person_id, role in steps:
-        members = step(members, person_id, role)
+        members = apply_change(members, person_id, role)
 
         assert any(m.is_in_slack and m.place.role is Role.CHAIR for m in members)
 
 
 def test_chair_without_slack_account_does_not_count():
-    role_only = a_member(2, Role.CHAIR)
+    role_only = make_member(2, Role.CHAIR)
     role_only = replace(role_only, person=replace(role_only.person, user_id=None))
-    people = [a_member(1, Role.CHAIR), role_only]
+    people = [make_member(1, Role.CHAIR), role_only]
 
     with pytest.raises(NotAllowedError, match="appoint another one first"):
-        rules.require_chair_left(people, 1)
-    rules.require_chair_left(people, 2)
+        rules.require_another_chair(people, 1)
+    rules.require_another_chair(people, 2)
 
 
-def change(role, cluster_id=None, *, is_outside=False):
+def change_role(role, cluster_id=None, *, is_outside=False):
     return rules.with_role(
-        a_member(1, cluster_id=5).place, role, cluster_id, is_outside=is_outside
+        make_member(1, cluster_id=5).place, role, cluster_id, is_outside=is_outside
     )
 
 
 def test_non_voting_role_loses_cluster():
-    assert change(Role.OBSERVER, 5).cluster_id is None
-    assert change(Role.SECRETARIAT, 5).cluster_id is None
-    assert change(Role.REVIEWER, 5).cluster_id == 5
+    assert change_role(Role.OBSERVER, 5).cluster_id is None
+    assert change_role(Role.SECRETARIAT, 5).cluster_id is None
+    assert change_role(Role.REVIEWER, 5).cluster_id == 5
 
 
 def test_role_change_clears_guest_limits():
     membership = replace(
-        a_member(1, Role.EXTERNAL).place, may_submit=False, expires_on=NOW.date()
+        make_member(1, Role.EXTERNAL).place, may_submit=False, expires_on=NOW.date()
     )
 
     changed = rules.with_role(membership, Role.MEMBER, None, is_outside=False)
@@ -151,7 +151,7 @@ def test_role_change_clears_guest_limits():
 )
 def test_invalid_role_change_gives_field_error(field, role, options):
     with pytest.raises(InvalidInputError) as caught:
-        change(role, **options)
+        change_role(role, **options)
 
     assert list(caught.value.fields) == [field]
 
@@ -161,14 +161,14 @@ def test_invalid_role_change_gives_field_error(field, role, options):
     ["TERVISEKLASTER", "terviseklaster.", "Térviseklaster", "tk", "Тervisеklaster"],
 )
 def test_listed_cluster_is_recognised_despite_spelling(name):
-    assert rules.same_cluster(name, [ESTONIA]) == ESTONIA
+    assert rules.find_cluster(name, [ESTONIA]) == ESTONIA
 
 
 def test_proposal_is_normalised():
     form = FormReader(
         {"name": " Health  valley ", "country": "NL", "website": "x.example"}
     )
-    proposed = rules.read_proposed(form)
+    proposed = rules.read_proposed_cluster(form)
 
     assert form.problems == {}
     assert proposed == rules.ProposedCluster(
@@ -178,7 +178,7 @@ def test_proposal_is_normalised():
 
 def test_invalid_proposal_gives_field_errors():
     form = FormReader({"name": "", "country": "XX", "website": "javascript:alert(1)"})
-    rules.read_proposed(form)
+    rules.read_proposed_cluster(form)
 
     assert set(form.problems) == {"name", "country", "website"}
 
@@ -188,7 +188,7 @@ def test_invalid_proposal_gives_field_errors():
     [("", True), ("tervise", True), ("ÉSTONIA", True), ("tk est", True), ("x", False)],
 )
 def test_cluster_search_matches_name_acronym_and_country(text, matches):
-    assert bool(rules.matching([ESTONIA], text)) is matches
+    assert bool(rules.search_clusters([ESTONIA], text)) is matches
 
 
 @pytest.mark.parametrize(
@@ -202,4 +202,4 @@ def test_cluster_search_matches_name_acronym_and_country(text, matches):
     ],
 )
 def test_user_id_is_parsed_from_mention(text, account):
-    assert rules.account_in(text) == account
+    assert rules.mentioned_user(text) == account

@@ -7,7 +7,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import PersonState
 from bot.domain.group.owners import OwnerIndex
 
-from support.factories import a_member
+from support.factories import make_member
 
 CLUSTERS = (
     Cluster(id=1, key="th", name="Tallinn Health Cluster", acronym="THC", country="EE"),
@@ -17,11 +17,11 @@ CLUSTERS = (
 )
 GROUP = OwnerIndex(
     [
-        a_member(1, Role.CHAIR, 1, display_name="Anna Example"),
-        a_member(2, cluster_id=2, display_name="Piet van Proef"),
-        a_member(3, cluster_id=3, display_name="Anna Muster"),
-        a_member(4, cluster_id=4, display_name="Jörg Mustermüller"),
-        a_member(5, display_name="Gone Person", state=PersonState.LEFT),
+        make_member(1, Role.CHAIR, 1, display_name="Anna Example"),
+        make_member(2, cluster_id=2, display_name="Piet van Proef"),
+        make_member(3, cluster_id=3, display_name="Anna Muster"),
+        make_member(4, cluster_id=4, display_name="Jörg Mustermüller"),
+        make_member(5, display_name="Gone Person", state=PersonState.LEFT),
     ],
     CLUSTERS,
 )

@@ -90,7 +90,7 @@ def test_complete_profile_has_no_tips():
         members_as_of="2024-11",
     )
 
-    assert cluster_profiles.advice(full, TODAY) == ()
+    assert cluster_profiles.profile_tips(full, TODAY) == ()
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_networks_sort_by_overdue_contact_with_ended_last():
         network("also fresh", 30),
     ]
 
-    slugs = [record.slug for record in networks.ordered(records, TODAY)]
+    slugs = [record.slug for record in networks.sort_networks(records, TODAY)]
 
     assert slugs == ["never", "older", "old", "also fresh", "fresh", "over"]
 

@@ -20,7 +20,7 @@ from bot.domain.group.settings import (
     form_values,
 )
 
-ANSWERS = {
+VALUES = {
     "name": "  Digitalisation   SIG ",
     "objectives": "Share what works.\r\n\r\nSay what is missing.",
     "licence": "CC-BY-SA-4.0",
@@ -36,14 +36,14 @@ ANSWERS = {
 }
 
 
-def problems_of(**values):
+def errors_for(**values):
     with pytest.raises(InvalidInputError) as caught:
-        apply_settings(ANSWERS | values, FIELDS, to=Sig())
+        apply_settings(VALUES | values, FIELDS, to=Sig())
     return caught.value.fields
 
 
 def test_valid_values_are_applied():
-    sig = apply_settings(ANSWERS, FIELDS, to=Sig(id=3, version=4))
+    sig = apply_settings(VALUES, FIELDS, to=Sig(id=3, version=4))
 
     assert sig == Sig(
         id=3,
@@ -103,14 +103,14 @@ def test_valid_values_are_applied():
     ],
 )
 def test_invalid_value_gives_field_error(field, value, expected):
-    problems = problems_of(**{field: value})
+    problems = errors_for(**{field: value})
 
     assert list(problems) == [field]
     assert expected in problems[field]
 
 
 def test_all_errors_are_reported_together():
-    assert set(problems_of(name="", zone="Moon", language="")) == {
+    assert set(errors_for(name="", zone="Moon", language="")) == {
         "name",
         "zone",
         "language",
@@ -118,7 +118,7 @@ def test_all_errors_are_reported_together():
 
 
 def test_step_changes_only_its_fields():
-    sig = apply_settings(ANSWERS | {"zone": "Moon"}, STEPS[0], to=Sig())
+    sig = apply_settings(VALUES | {"zone": "Moon"}, STEPS[0], to=Sig())
 
     assert sig == Sig(name="Digitalisation SIG", objectives=sig.objectives)
 

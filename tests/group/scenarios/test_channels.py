@@ -14,10 +14,16 @@ from storage.common import outbox
 from storage.group import sigs as sig_rows
 from storage.tables import OutboxRow
 
-from support.scenarios_forms import seen
-from support.setup_forms import an_admin, set_up, subscribe, texts, told
+from support.scenarios_forms import messages_with
+from support.setup_forms import (
+    add_admin,
+    direct_messages_with,
+    set_up,
+    subscribe,
+    texts,
+)
 
-HOME, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
+CHANNEL, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
 
 
 @pytest.fixture
@@ -35,48 +41,52 @@ def admin(slack, convenor):
     workspace.add_channel(
         id=PRIVATE, members=["UADMIN"], private=True, bot_is_member=False
     )
-    admin = an_admin(slack)
-    set_up(slack, admin, HOME)
-    slack.wait_until(lambda: seen(admin, HOME, "has been set up in this channel"))
+    admin = add_admin(slack)
+    set_up(slack, admin, CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(admin, CHANNEL, "has been set up in this channel")
+    )
     return admin
 
 
 def test_bot_greets_new_channel_once(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
+    slack.wait_until(lambda: messages_with(admin, NEW, "I'm Convenor"))
     slack.redeliver_last()
     slack.admin.remove_bot(NEW)
     slack.admin.invite_bot(NEW).wait()
     slack.admin.invite_bot(PRIVATE)
-    slack.wait_until(lambda: seen(admin, PRIVATE, "I'm Convenor"))
+    slack.wait_until(lambda: messages_with(admin, PRIVATE, "I'm Convenor"))
 
-    assert in_all(convenor, MessageKind.BOT_GREETING) == 2
+    assert count_messages(convenor, MessageKind.BOT_GREETING) == 2
     (greeting,) = texts(admin, NEW)
     assert "A workspace admin or owner can start a group" in greeting
 
 
 def test_bot_does_not_greet_groups_own_channel(slack, convenor, admin):
-    slack.admin.remove_bot(HOME)
-    slack.wait_until(lambda: told(admin, "I'm no longer in the channel"))
+    slack.admin.remove_bot(CHANNEL)
+    slack.wait_until(
+        lambda: direct_messages_with(admin, "I'm no longer in the channel")
+    )
 
-    slack.admin.invite_bot(HOME)
-    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+    slack.admin.invite_bot(CHANNEL)
+    slack.wait_until(lambda: group_state(convenor) is SigState.ACTIVE)
 
-    assert in_all(convenor, MessageKind.BOT_GREETING) == 0
+    assert count_messages(convenor, MessageKind.BOT_GREETING) == 0
 
 
 def test_user_joining_unused_channel_triggers_no_greeting(slack, convenor, admin):
     slack.person("UGUEST").join(NEW)
 
-    assert in_all(convenor, MessageKind.BOT_GREETING) == 0
+    assert count_messages(convenor, MessageKind.BOT_GREETING) == 0
 
 
 def test_newcomer_gets_one_welcome_dm(slack, convenor, admin):
     newcomer = slack.person("UNEW")
     for name in ("UGUEST", "USTRANGER", "UNEW", "UADMIN"):
-        slack.person(name).leave(HOME)
+        slack.person(name).leave(CHANNEL)
     for name in ("UGUEST", "USTRANGER", "UADMIN", "UNEW"):
-        slack.person(name).join(HOME)
+        slack.person(name).join(CHANNEL)
     slack.redeliver_last()
 
     slack.wait_until(newcomer.direct_messages)
@@ -86,44 +96,51 @@ def test_newcomer_gets_one_welcome_dm(slack, convenor, admin):
     newcomer.press(greeting, "Start")
     slack.wait_until(lambda: newcomer.view is not None)
     assert newcomer.view["callback_id"] == "members_welcome"
-    assert in_all(convenor, MessageKind.MEMBER_GREETING) == 1
+    assert count_messages(convenor, MessageKind.MEMBER_GREETING) == 1
 
 
 def test_archived_channel_notifies_once_and_group_can_move(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "I'm Convenor"))
+    slack.wait_until(lambda: messages_with(admin, NEW, "I'm Convenor"))
 
-    slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.admin.archive(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
     slack.redeliver_last()
-    assert "type `/sig setup` in another channel" in told(admin, "has been archived")[0]
+    assert (
+        "type `/sig setup` in another channel"
+        in direct_messages_with(admin, "has been archived")[0]
+    )
 
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
-    (offer,) = seen(admin, NEW, "like to move a group here")
+    slack.wait_until(lambda: messages_with(admin, NEW, "like to move a group here"))
+    (offer,) = messages_with(admin, NEW, "like to move a group here")
     assert offer.ephemeral
     admin.press(offer, "Move here")
 
-    slack.wait_until(lambda: seen(admin, NEW, "with all its data"))
-    slack.wait_until(lambda: seen(admin, NEW, "Prevention SIG has been set up"))
-    assert home(convenor) == NEW
-    assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
+    slack.wait_until(lambda: messages_with(admin, NEW, "with all its data"))
+    slack.wait_until(
+        lambda: messages_with(admin, NEW, "Prevention SIG has been set up")
+    )
+    assert main_channel(convenor) == NEW
+    assert count_messages(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
 
 
 def test_messages_are_held_until_channel_is_unarchived(slack, convenor, admin):
-    slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "has been archived"))
-    say_again(convenor)
+    slack.admin.archive(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
+    enqueue_announcement(convenor)
 
     convenor.tick()
     assert convenor.problems() == []
-    slack.admin.unarchive(HOME)
-    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+    slack.admin.unarchive(CHANNEL)
+    slack.wait_until(lambda: group_state(convenor) is SigState.ACTIVE)
     slack.wait_until(
-        lambda: len(seen(admin, HOME, "has been set up in this channel")) == 2
+        lambda: (
+            len(messages_with(admin, CHANNEL, "has been set up in this channel")) == 2
+        )
     )
 
-    assert told(admin, "couldn't be delivered") == []
+    assert direct_messages_with(admin, "couldn't be delivered") == []
 
 
 @pytest.mark.parametrize(
@@ -136,31 +153,31 @@ def test_messages_are_held_until_channel_is_unarchived(slack, convenor, admin):
 )
 def test_lost_channel_notifies_leaders_once(slack, convenor, admin, case):
     event, expected, kind = case
-    getattr(slack.admin, event)(HOME)
+    getattr(slack.admin, event)(CHANNEL)
 
-    slack.wait_until(lambda: told(admin, expected))
+    slack.wait_until(lambda: direct_messages_with(admin, expected))
     slack.redeliver_last()
-    assert in_all(convenor, kind) == 1
-    assert state(convenor) is SigState.ARCHIVED
+    assert count_messages(convenor, kind) == 1
+    assert group_state(convenor) is SigState.ARCHIVED
     assert slack.person("UMEMBER").direct_messages() == []
 
 
 def test_out_of_order_events_end_in_current_state(slack, convenor, admin):
-    archived = slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "has been archived"))
-    slack.admin.unarchive(HOME)
-    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+    archived = slack.admin.archive(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
+    slack.admin.unarchive(CHANNEL)
+    slack.wait_until(lambda: group_state(convenor) is SigState.ACTIVE)
 
     slack.courier.redeliver(archived)
-    slack.event("channel_archive", channel=HOME).wait()
+    slack.event("channel_archive", channel=CHANNEL).wait()
 
-    assert in_all(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
-    assert state(convenor) is SigState.ACTIVE
+    assert count_messages(convenor, MessageKind.CHANNEL_ARCHIVED) == 1
+    assert group_state(convenor) is SigState.ACTIVE
 
 
 def test_group_follows_channel_id_change(slack, convenor, admin):
-    slack.admin.change_id(HOME, "CRENAMED")
-    slack.wait_until(lambda: home(convenor) == "CRENAMED")
+    slack.admin.change_id(CHANNEL, "CRENAMED")
+    slack.wait_until(lambda: main_channel(convenor) == "CRENAMED")
 
     slack.admin.rename("CRENAMED", "another-name")
     admin.command("/sig", "setup", channel="CRENAMED")
@@ -170,31 +187,35 @@ def test_group_follows_channel_id_change(slack, convenor, admin):
 
 
 def test_shared_channel_notifies_once(slack, convenor, admin):
-    slack.admin.share(HOME, with_team="TOTHER")
-    slack.wait_until(lambda: told(admin, "now shared with another workspace"))
+    slack.admin.share(CHANNEL, with_team="TOTHER")
+    slack.wait_until(
+        lambda: direct_messages_with(admin, "now shared with another workspace")
+    )
     slack.redeliver_last()
-    slack.admin.unshare(HOME, with_team="TOTHER")
+    slack.admin.unshare(CHANNEL, with_team="TOTHER")
     slack.wait_until(lambda: not group(convenor).is_shared)
 
-    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+    assert count_messages(convenor, MessageKind.CHANNEL_SHARED) == 1
 
 
 def test_slow_lookup_does_not_overwrite_newer_state(slack, convenor, admin):
     class Slow(WebClient):
         def conversations_info(self, **kwargs):
             response = super().conversations_info(**kwargs)
-            slack.admin.unshare(HOME, with_team="TOTHER")
+            slack.admin.unshare(CHANNEL, with_team="TOTHER")
             with suppress(TimeoutError):  # the event may overtake this lookup
                 slack.wait_until(lambda: not group(convenor).is_shared, 1)
             return response
 
-    slack.admin.share(HOME, with_team="TOTHER")
-    slack.wait_until(lambda: told(admin, "now shared with another workspace"))
+    slack.admin.share(CHANNEL, with_team="TOTHER")
+    slack.wait_until(
+        lambda: direct_messages_with(admin, "now shared with another workspace")
+    )
 
     client = Slow(slack.bot_token, slack.api_url)
     refresh_channels(Workspace(client, group(convenor).team_id), convenor.deps)
 
-    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+    assert count_messages(convenor, MessageKind.CHANNEL_SHARED) == 1
     slack.wait_until(lambda: not group(convenor).is_shared)
 
 
@@ -206,72 +227,74 @@ def test_setup_form_warns_of_already_shared_channel(slack, convenor, admin):
 
     assert "shared with another workspace" in str(admin.view)
     admin.submit()
-    slack.wait_until(lambda: seen(admin, "CSIG", "has been set up in this channel"))
-    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 0
+    slack.wait_until(
+        lambda: messages_with(admin, "CSIG", "has been set up in this channel")
+    )
+    assert count_messages(convenor, MessageKind.CHANNEL_SHARED) == 0
 
 
 def test_event_state_is_used_when_lookup_fails(slack, convenor, admin):
     slack.faults.refuse("internal_error", method="conversations.info")
 
-    slack.admin.archive(HOME)
+    slack.admin.archive(CHANNEL)
 
-    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
 
 
 def test_startup_catches_up_on_missed_channel_events(slack, convenor, admin, start):
     convenor.close()
-    slack.workspace.channels[HOME].archived = True
+    slack.workspace.channels[CHANNEL].archived = True
 
     restarted = start()
 
-    slack.wait_until(lambda: told(admin, "has been archived"))
-    assert state(restarted) is SigState.ARCHIVED
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
+    assert group_state(restarted) is SigState.ARCHIVED
 
 
 def test_setup_command_reactivates_group_after_missed_event(slack, convenor, admin):
-    slack.admin.remove_bot(HOME)
-    slack.wait_until(lambda: told(admin, "no longer in the channel"))
+    slack.admin.remove_bot(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "no longer in the channel"))
     slack.installation.events = set()
-    slack.admin.invite_bot(HOME)
+    slack.admin.invite_bot(CHANNEL)
 
-    admin.command("/sig", "setup", channel=HOME)
+    admin.command("/sig", "setup", channel=CHANNEL)
 
-    slack.wait_until(lambda: state(convenor) is SigState.ACTIVE)
+    slack.wait_until(lambda: group_state(convenor) is SigState.ACTIVE)
 
 
 def test_demoted_user_cannot_move_group(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
-    slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.admin.archive(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
+    slack.wait_until(lambda: messages_with(admin, NEW, "like to move a group here"))
     slack.workspace.users["UADMIN"].is_admin = False
     demote(convenor)
 
-    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
+    admin.press(messages_with(admin, NEW, "like to move a group here")[0], "Move here")
 
-    slack.wait_until(lambda: seen(admin, NEW, "can move it"))
-    assert home(convenor) == HOME
+    slack.wait_until(lambda: messages_with(admin, NEW, "can move it"))
+    assert main_channel(convenor) == CHANNEL
 
 
 def test_configured_group_stays_moved_after_restart(slack, admin, settings, start):
-    configured = settings.model_copy(update={"convenor_channel": HOME})
+    configured = settings.model_copy(update={"convenor_channel": CHANNEL})
     start(configured).close()
     slack.admin.invite_bot(NEW)
     bot = start(configured)
-    slack.admin.archive(HOME)
-    slack.wait_until(lambda: told(admin, "has been archived"))
+    slack.admin.archive(CHANNEL)
+    slack.wait_until(lambda: direct_messages_with(admin, "has been archived"))
     admin.command("/sig", "setup", channel=NEW)
-    slack.wait_until(lambda: seen(admin, NEW, "like to move a group here"))
-    admin.press(seen(admin, NEW, "like to move a group here")[0], "Move here")
-    slack.wait_until(lambda: home(bot) == NEW)
-    slack.workspace.channels[HOME].archived = False
+    slack.wait_until(lambda: messages_with(admin, NEW, "like to move a group here"))
+    admin.press(messages_with(admin, NEW, "like to move a group here")[0], "Move here")
+    slack.wait_until(lambda: main_channel(bot) == NEW)
+    slack.workspace.channels[CHANNEL].archived = False
     bot.close()
 
     restarted = start(configured)
     restarted.set_up()
 
-    assert home(restarted) == NEW
+    assert main_channel(restarted) == NEW
     assert len(groups(restarted)) == 1
 
 
@@ -285,11 +308,11 @@ def group(convenor):
     return sig
 
 
-def home(convenor):
+def main_channel(convenor):
     return group(convenor).channel_id
 
 
-def state(convenor):
+def group_state(convenor):
     return group(convenor).state
 
 
@@ -298,7 +321,7 @@ def demote(convenor):
         session.connection().exec_driver_sql("UPDATE membership SET role = 'member'")
 
 
-def say_again(convenor):
+def enqueue_announcement(convenor):
     """Enqueue another message for the channel."""
     sig, now = group(convenor), convenor.deps.clock()
     message = OutboxMessage(
@@ -306,14 +329,14 @@ def say_again(convenor):
         kind=MessageKind.GROUP_SET_UP,
         sig_id=sig.id,
         object_id=sig.id,
-        recipient=HOME,
+        recipient=CHANNEL,
         due_at=now,
     )
     with convenor.deps.db.begin() as session:
         outbox.enqueue(session, message)
 
 
-def in_all(convenor, kind):
+def count_messages(convenor, kind):
     """Wait for pending work, then count all outbox messages of a kind."""
     assert convenor.close()
     with convenor.deps.db.read() as session:

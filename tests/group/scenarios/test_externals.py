@@ -12,7 +12,14 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
 from support.clocks import Clock
-from support.scenarios_forms import STEP_1, STEP_2, ask_more, fill, seen, share
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    fill,
+    messages_with,
+    open_more_questions,
+    share_practice,
+)
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
@@ -34,13 +41,13 @@ def start(slack, start):
 
     def start_seeded():
         convenor = start()
-        settle(slack, convenor)
+        seed_group(slack, convenor)
         return convenor
 
     return start_seeded
 
 
-def settle(slack, convenor):
+def seed_group(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
         existing = cluster_rows.clusters(session, sig.id)
@@ -67,7 +74,7 @@ def invite(slack, person, user, **changes):
     return person.submit()
 
 
-def come_in(slack, guest, button):
+def accept_invitation(slack, guest, button):
     """Press an invitation button for the first time and accept the privacy notice."""
     guest.press(guest.direct_messages()[0], button)
     slack.wait_until(lambda: guest.view is not None)
@@ -80,27 +87,27 @@ def test_guest_from_other_workspace_is_invited_and_shares_practice(slack, conven
     member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "has been invited. I'll let them know")
+        lambda: messages_with(member, CHANNEL, "has been invited. I'll let them know")
     )
     slack.wait_until(guest.direct_messages)
     (invitation,) = guest.direct_messages()
     assert "by *Estonia*: Advice on wards" in invitation.text
     assert "until 8 March 2027" in invitation.text
 
-    come_in(slack, guest, "Share a practice")
+    accept_invitation(slack, guest, "Share a practice")
     slack.wait_until(lambda: guest.view is not None)
-    ask_more(slack, guest)
+    open_more_questions(slack, guest)
     guest.fill(STEP_1)
     assert guest.submit().errors == {}
     fill(slack, guest, STEP_2)
     assert guest.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
 
     with convenor.deps.db.read() as session:
         person = member_rows.find_person(session, "TOTHER", "USTRANGER")
     assert person.notice_version is not None
     guest.press(invitation, "My practices")
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Your practices: 1"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "Your practices: 1"))
     assert slack.complaints == []
 
 
@@ -108,22 +115,26 @@ def test_guest_cannot_see_members_only_content(slack, convenor):
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
     secret = {"visibility": "sig_only", "consent": ["rights", "patients"]}
     title = {"title": "Only for us"}
-    share(slack, member, channel=CHANNEL, step_1=STEP_1 | title, step_2=STEP_2 | secret)
+    share_practice(
+        slack, member, channel=CHANNEL, step_1=STEP_1 | title, step_2=STEP_2 | secret
+    )
     assert invite(slack, member, "UGUEST").errors == {}
     slack.wait_until(guest.direct_messages)
     guest.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: guest.view is not None)
     guest.submit()
-    slack.wait_until(lambda: seen(guest, CHANNEL, "No one has shared a practice"))
+    slack.wait_until(
+        lambda: messages_with(guest, CHANNEL, "No one has shared a practice")
+    )
 
     for text in ("show P-1", "edit P-1", "withdraw P-1", "accept P-1", "mine"):
         guest.command("/practice", text, channel=CHANNEL)
     for text in ("members", "members show @member", "clusters", "networks", "status"):
         guest.command("/sig", text, channel=CHANNEL)
-    guest.press(seen(guest, CHANNEL, "(members only)")[0], "Read")
-    slack.wait_until(lambda: len(seen(guest, CHANNEL, "can see")) >= 3)
+    guest.press(messages_with(guest, CHANNEL, "(members only)")[0], "Read")
+    slack.wait_until(lambda: len(messages_with(guest, CHANNEL, "can see")) >= 3)
     guest.command("/sig", "help", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "`/sig setup`"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "`/sig setup`"))
 
     assert guest.view is None
     everything = str(guest.messages(CHANNEL)) + str(guest.direct_messages())
@@ -139,7 +150,7 @@ def test_guest_without_may_submit_gets_no_share_button(slack, convenor):
     assert "Share" not in str(invitation.blocks)
 
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "invited guests can"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "invited guests can"))
 
     assert guest.view is None
 
@@ -163,12 +174,12 @@ def test_invitation_errors_keep_input(slack, convenor):
     slack.wait_until(guest.direct_messages)
     assert len(guest.direct_messages()) == 1
     member.command("/sig", "members show @guest", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Joined on"))
-    member.press(seen(member, CHANNEL, "Joined on")[0], "Edit")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Joined on"))
+    member.press(messages_with(member, CHANNEL, "Joined on")[0], "Edit")
     slack.wait_until(lambda: member.view is not None)
     fill(slack, member, {"meetings": ""})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Meetings: all"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Meetings: all"))
 
 
 def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
@@ -176,8 +187,10 @@ def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
     member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(guest.direct_messages)
-    come_in(slack, guest, "My practices")
-    slack.wait_until(lambda: seen(guest, CHANNEL, "haven't shared any practices"))
+    accept_invitation(slack, guest, "My practices")
+    slack.wait_until(
+        lambda: messages_with(guest, CHANNEL, "haven't shared any practices")
+    )
     tick(convenor)
     assert member.direct_messages() == []
     convenor.close()
@@ -194,7 +207,7 @@ def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
     assert "ends on 8 March 2027" in warning.text
     clock.moment += timedelta(days=8)
     guest.press(guest.direct_messages()[0], "My practices")
-    slack.wait_until(lambda: seen(guest, "DSTRANGER", "ended on 8 March"))
+    slack.wait_until(lambda: messages_with(guest, "DSTRANGER", "ended on 8 March"))
 
     member.press(warning, "Extend by 6 months")
     member.press(warning, "Extend by 6 months")
@@ -202,7 +215,7 @@ def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
     slack.wait_until(lambda: expected in str(member.direct_messages()))
     guest.press(guest.direct_messages()[0], "My practices")
     slack.wait_until(
-        lambda: len(seen(guest, CHANNEL, "haven't shared any practices")) == 2
+        lambda: len(messages_with(guest, CHANNEL, "haven't shared any practices")) == 2
     )
     assert slack.complaints == []
 
@@ -225,8 +238,8 @@ def test_let_expire_confirms_and_removes_buttons(slack, start, clock):
 def test_outsider_does_not_see_member_list(slack, convenor):
     stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
     chair.command("/sig", "members", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "3 people"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "3 people"))
 
-    assert seen(stranger, CHANNEL, "people") == []
+    assert messages_with(stranger, CHANNEL, "people") == []
     with convenor.deps.db.read() as session:
         assert member_rows.find_person(session, "TOTHER", "USTRANGER") is None

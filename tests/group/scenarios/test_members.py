@@ -9,7 +9,7 @@ from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
-from support.scenarios_forms import STEP_1, open_form, seen
+from support.scenarios_forms import STEP_1, messages_with, open_form
 
 CHANNEL = "CSIG"
 WELCOME = "members_welcome"
@@ -31,14 +31,14 @@ def add_clusters(slack, convenor, *names):
         ]
 
 
-def place_of(slack, convenor, user):
+def membership_of(slack, convenor, user):
     with convenor.deps.db.read() as session:
         person = member_rows.find_person(session, slack.team_id, user)
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
         return person and member_rows.any_membership(session, sig.id, person.id)
 
 
-def give(slack, convenor, user, **fields):
+def set_membership(slack, convenor, user, **fields):
     with convenor.deps.db.begin() as session:
         person = member_rows.find_person(session, slack.team_id, user)
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
@@ -46,23 +46,23 @@ def give(slack, convenor, user, **fields):
         member_rows.set_membership(session, Membership(**(values | fields)))
 
 
-def type_first(slack, person, text="", command="/practice"):
+def trigger_welcome(slack, person, text="", command="/practice"):
     assert person.command(command, text, channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
     assert person.view["callback_id"] == WELCOME
     return person.view
 
 
-def ask(slack, person, text, expected):
+def run_command(slack, person, text, expected):
     person.command("/sig", text, channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, expected))
-    return seen(person, CHANNEL, expected)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, expected))
+    return messages_with(person, CHANNEL, expected)[-1]
 
 
 def test_newcomer_joins_and_original_command_resumes(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
 
-    view = type_first(slack, newcomer, command="/action")
+    view = trigger_welcome(slack, newcomer, command="/action")
     assert "Which cluster" in str(view["blocks"])
     newcomer.press(view, "Read more")
     slack.wait_until(lambda: "Who is responsible" in str(newcomer.view))
@@ -74,10 +74,10 @@ def test_newcomer_joins_and_original_command_resumes(slack, convenor, estonia):
     slack.wait_until(lambda: newcomer.view is not None)
 
     assert newcomer.view["callback_id"] == "action_new"
-    (greeting,) = seen(newcomer, CHANNEL, "You represent *Estonia*")
+    (greeting,) = messages_with(newcomer, CHANNEL, "You represent *Estonia*")
     assert greeting.ephemeral
-    assert seen(slack.person("UMEMBER"), CHANNEL, "Welcome") == []
-    assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
+    assert messages_with(slack.person("UMEMBER"), CHANNEL, "Welcome") == []
+    assert membership_of(slack, convenor, "UNEW").cluster_id == estonia.id
     newcomer.close_view()
 
     open_form(slack, newcomer, channel=CHANNEL)
@@ -90,36 +90,38 @@ def test_privacy_notice_is_readable_without_joining(slack, convenor):
 
     newcomer.command("/sig", "privacy", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Your rights"))
-    assert place_of(slack, convenor, "UNEW") is None
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Your rights"))
+    assert membership_of(slack, convenor, "UNEW") is None
 
 
 def test_closing_welcome_does_not_join(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
-    type_first(slack, newcomer, command="/action")
+    trigger_welcome(slack, newcomer, command="/action")
     newcomer.close_view()
 
-    assert place_of(slack, convenor, "UNEW") is None
-    type_first(slack, newcomer, command="/action")
+    assert membership_of(slack, convenor, "UNEW") is None
+    trigger_welcome(slack, newcomer, command="/action")
 
 
 def test_duplicate_welcome_submission_joins_and_resumes_once(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
-    type_first(slack, newcomer, "mine")
+    trigger_welcome(slack, newcomer, "mine")
     newcomer.fill({"cluster": "Estonia"})
 
     slack.faults.duplicate_next()
     assert newcomer.submit().errors == {}
     slack.wait_until(
-        lambda: seen(newcomer, CHANNEL, "haven't shared any practices yet")
+        lambda: messages_with(newcomer, CHANNEL, "haven't shared any practices yet")
     )
     newcomer.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(newcomer, CHANNEL, "No one has shared a practice yet")
+        lambda: messages_with(newcomer, CHANNEL, "No one has shared a practice yet")
     )
 
-    assert len(seen(newcomer, CHANNEL, "You represent")) == 1
-    assert len(seen(newcomer, CHANNEL, "haven't shared any practices yet")) == 1
+    assert len(messages_with(newcomer, CHANNEL, "You represent")) == 1
+    assert (
+        len(messages_with(newcomer, CHANNEL, "haven't shared any practices yet")) == 1
+    )
 
 
 def test_button_press_resumes_after_joining(slack, convenor, estonia):
@@ -131,9 +133,9 @@ def test_button_press_resumes_after_joining(slack, convenor, estonia):
         {"evidence": "x", "transfer": "y", "consent": ["rights", "publish", "patients"]}
     )
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "has been submitted"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "has been submitted"))
 
-    newcomer.press(seen(newcomer, CHANNEL, "has been submitted")[0], "Read")
+    newcomer.press(messages_with(newcomer, CHANNEL, "has been submitted")[0], "Read")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "Latvia"})
     assert newcomer.submit().errors == {}
@@ -144,7 +146,7 @@ def test_button_press_resumes_after_joining(slack, convenor, estonia):
 
 def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
-    type_first(slack, newcomer, command="/action")
+    trigger_welcome(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     assert newcomer.submit().errors == {}
     newcomer.fill(
@@ -154,8 +156,8 @@ def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
     slack.wait_until(lambda: newcomer.view is not None)
     assert newcomer.view["callback_id"] == "action_new"
     newcomer.close_view()
-    assert seen(newcomer, CHANNEL, "I've added")
-    assert place_of(slack, convenor, "UNEW").cluster_id is not None
+    assert messages_with(newcomer, CHANNEL, "I've added")
+    assert membership_of(slack, convenor, "UNEW").cluster_id is not None
 
     slack.wait_until(chair.direct_messages)
     (request,) = chair.direct_messages()
@@ -173,7 +175,7 @@ def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
 
 def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
-    type_first(slack, newcomer, command="/action")
+    trigger_welcome(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     newcomer.submit()
     newcomer.fill({"name": "Eesti", "country": "EE"})
@@ -191,16 +193,18 @@ def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
     assert newcomer.submit().errors == {}
 
     slack.wait_until(lambda: "You represent" in str(newcomer.direct_messages()))
-    assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
+    assert membership_of(slack, convenor, "UNEW").cluster_id == estonia.id
     newcomer.command("/sig", "members cluster", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "already belong to *Estonia*"))
+    slack.wait_until(
+        lambda: messages_with(newcomer, CHANNEL, "already belong to *Estonia*")
+    )
 
 
 def test_many_clusters_use_search_field(slack, convenor):
     names = [f"Cluster {number:03}" for number in range(120)]
     add_clusters(slack, convenor, *names, "Põhjala")
     newcomer = slack.person("UNEW")
-    type_first(slack, newcomer, "mine")
+    trigger_welcome(slack, newcomer, "mine")
 
     options = newcomer.options("cluster", "pohjala")
     texts = [option["text"]["text"] for option in options]
@@ -211,7 +215,9 @@ def test_many_clusters_use_search_field(slack, convenor):
     ]
     newcomer.fill({"cluster": options[0]})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "You represent *Põhjala*"))
+    slack.wait_until(
+        lambda: messages_with(newcomer, CHANNEL, "You represent *Põhjala*")
+    )
 
 
 def test_existing_member_sees_only_updated_notice(slack, convenor, estonia):
@@ -220,15 +226,17 @@ def test_existing_member_sees_only_updated_notice(slack, convenor, estonia):
         session.connection().exec_driver_sql(
             "UPDATE person SET notice_version = '2020-01' WHERE user_id = 'UMEMBER'"
         )
-    give(slack, convenor, "UMEMBER", cluster_id=estonia.id)
+    set_membership(slack, convenor, "UMEMBER", cluster_id=estonia.id)
 
-    view = type_first(slack, member, "mine")
+    view = trigger_welcome(slack, member, "mine")
     assert "Which cluster" not in str(view)
     assert view["submit"]["text"] == "Continue"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "haven't shared any practices yet")
+    )
 
-    assert seen(member, CHANNEL, "Welcome") == []
+    assert messages_with(member, CHANNEL, "Welcome") == []
 
 
 def test_open_form_survives_notice_change(slack, convenor):
@@ -244,30 +252,32 @@ def test_open_form_survives_notice_change(slack, convenor):
 
 def test_overlong_command_must_be_repeated(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
-    type_first(slack, newcomer, f"show {'x' * 3000}")
+    trigger_welcome(slack, newcomer, f"show {'x' * 3000}")
     newcomer.fill({"cluster": "Estonia"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "too long to save"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "too long to save"))
 
 
 def test_member_list_is_ephemeral_and_shows_roles_and_votes(slack, convenor, estonia):
-    give(slack, convenor, "UMEMBER", cluster_id=estonia.id)
-    give(slack, convenor, "UOTHER", cluster_id=estonia.id, role=Role.ALTERNATE)
+    set_membership(slack, convenor, "UMEMBER", cluster_id=estonia.id)
+    set_membership(
+        slack, convenor, "UOTHER", cluster_id=estonia.id, role=Role.ALTERNATE
+    )
     member = slack.person("UMEMBER")
 
-    reply = ask(slack, member, "members", "3 people")
+    reply = run_command(slack, member, "members", "3 people")
 
     assert reply.ephemeral
     assert "*Estonia*" in reply.text
     assert "<@UMEMBER> — Member, cluster representative" in reply.text
     assert "<@UOTHER> — Alternate\n" in f"{reply.text}\n"
     assert "Change role" not in str(reply.blocks)
-    assert ask(slack, member, "members chair", "1 person")
-    assert ask(slack, member, "members zzz", "No one matches")
-    card = ask(slack, member, "members show @other", "Joined on")
+    assert run_command(slack, member, "members chair", "1 person")
+    assert run_command(slack, member, "members zzz", "No one matches")
+    card = run_command(slack, member, "members show @other", "Joined on")
     assert "Remove" not in str(card.blocks)
-    assert ask(slack, member, "members show", "Who do you mean?")
+    assert run_command(slack, member, "members show", "Who do you mean?")
 
 
 def test_member_list_pages_in_place(slack, convenor):
@@ -277,17 +287,17 @@ def test_member_list_pages_in_place(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sig_rows.by_channel(session, slack.team_id, CHANNEL)
         for number in range(20):
-            add(session, sig, slack.team_id, f"UX{number:02}")
+            add_member(session, sig, slack.team_id, f"UX{number:02}")
     member = slack.person("UMEMBER")
 
-    reply = ask(slack, member, "members", "23 people, 1 to 15")
+    reply = run_command(slack, member, "members", "23 people, 1 to 15")
     member.press(reply, "Next")
-    slack.wait_until(lambda: seen(member, CHANNEL, "16 to 23"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "16 to 23"))
 
-    assert seen(member, CHANNEL, "1 to 15") == []
+    assert messages_with(member, CHANNEL, "1 to 15") == []
 
 
-def add(session, sig, team, user):
+def add_member(session, sig, team, user):
     person = member_rows.add_person(session, Person(team_id=team, user_id=user))
     membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
     member_rows.set_membership(session, membership)
@@ -295,52 +305,64 @@ def add(session, sig, team, user):
 
 def test_chair_can_leave_after_appointing_another(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    assert ask(slack, chair, "members leave", "appoint another one first")
+    assert run_command(slack, chair, "members leave", "appoint another one first")
 
-    reply = ask(slack, chair, "members", "3 people")
+    reply = run_command(slack, chair, "members", "3 people")
     chair.press(reply, "Change role or cluster")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"person": "UMEMBER"})
     assert chair.submit().errors == {}
     chair.fill({"role": "chair", "cluster": "Estonia"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Chair"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "<@UMEMBER> now has the role *Chair")
+    )
 
-    confirmation = ask(slack, chair, "members leave", "Leave *")
+    confirmation = run_command(slack, chair, "members leave", "Leave *")
     chair.press(confirmation, "Leave group")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "You've left"))
-    assert place_of(slack, convenor, "UCHAIR") is None
-    assert place_of(slack, convenor, "UMEMBER").role is Role.CHAIR
-    assert ask(slack, member, "members remove @member", "appoint another one first")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "You've left"))
+    assert membership_of(slack, convenor, "UCHAIR") is None
+    assert membership_of(slack, convenor, "UMEMBER").role is Role.CHAIR
+    assert run_command(
+        slack, member, "members remove @member", "appoint another one first"
+    )
 
 
 def test_stale_role_form_is_rejected(slack, convenor, estonia):
     chair = slack.person("UCHAIR")
     chair.command("/sig", "members change @member", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
-    give(slack, convenor, "UMEMBER", role=Role.REVIEWER)
+    set_membership(slack, convenor, "UMEMBER", role=Role.REVIEWER)
     chair.fill({"role": "editor"})
 
     assert "Someone else has just changed" in " ".join(chair.submit().errors.values())
-    assert place_of(slack, convenor, "UMEMBER").role is Role.REVIEWER
+    assert membership_of(slack, convenor, "UMEMBER").role is Role.REVIEWER
     assert chair.view["state"]["values"]["role"]["value"]["selected_option"]
 
 
 def test_removed_member_is_blocked_until_restored(slack, convenor, estonia):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    confirmation = ask(slack, chair, "members remove @member", "Remove <@UMEMBER>")
+    confirmation = run_command(
+        slack, chair, "members remove @member", "Remove <@UMEMBER>"
+    )
     chair.press(confirmation, "Remove", confirm=False)
-    assert place_of(slack, convenor, "UMEMBER") is not None
+    assert membership_of(slack, convenor, "UMEMBER") is not None
 
     chair.press(confirmation, "Remove")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been removed from the group"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been removed from the group")
+    )
     member.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "To rejoin, please ask its chair"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "To rejoin, please ask its chair")
+    )
     assert member.view is None
 
-    chair.press(seen(chair, CHANNEL, "has been removed from the group")[0], "Undo")
+    chair.press(
+        messages_with(chair, CHANNEL, "has been removed from the group")[0], "Undo"
+    )
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "<@UMEMBER> now has the role *Member*")
+        lambda: messages_with(chair, CHANNEL, "<@UMEMBER> now has the role *Member*")
     )
     open_form(slack, member, channel=CHANNEL)
     assert member.view["callback_id"] == "practice_step_1"
@@ -358,11 +380,11 @@ def test_role_can_be_given_to_new_user_but_not_bot(slack, convenor, estonia):
     chair.fill({"role": "secretariat"})
     assert chair.submit().errors == {}
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "<@UNEW> now has the role *Secretariat*")
+        lambda: messages_with(chair, CHANNEL, "<@UNEW> now has the role *Secretariat*")
     )
 
     newcomer = slack.person("UNEW")
-    view = type_first(slack, newcomer, "mine")
+    view = trigger_welcome(slack, newcomer, "mine")
     assert "Which cluster" not in str(view)
 
 
@@ -372,13 +394,13 @@ def test_member_cannot_manage_members(slack, convenor, estonia):
     for text in ("members change @other", "members remove @other", "members change"):
         member.command("/sig", text, channel=CHANNEL)
     expected = "chair or secretariat can"
-    slack.wait_until(lambda: len(seen(member, CHANNEL, expected)) == 3)
+    slack.wait_until(lambda: len(messages_with(member, CHANNEL, expected)) == 3)
 
     assert member.view is None
 
 
 def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
-    give(slack, convenor, "UMEMBER", role=Role.SECRETARIAT)
+    set_membership(slack, convenor, "UMEMBER", role=Role.SECRETARIAT)
     secretariat = slack.person("UMEMBER")
 
     slack.admin.change_user("UCHAIR", deleted=True)
@@ -389,5 +411,5 @@ def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     assert "To appoint a new one" in notice.text
     slack.admin.change_user("UCHAIR", deleted=False)
     chair = slack.person("UCHAIR")
-    assert ask(slack, chair, "members", "3 people")
+    assert run_command(slack, chair, "members", "3 people")
     assert len(secretariat.direct_messages()) == 1

@@ -10,7 +10,7 @@ from bot.domain.group.models import Membership
 from storage.group import clusters, members, networks, sigs, themes
 
 from support.groups import TEAM
-from support.scenarios_forms import ask_more, fill, seen
+from support.scenarios_forms import fill, messages_with, open_more_questions
 
 CHANNEL = "CSIG"
 
@@ -21,8 +21,8 @@ def group(convenor):
     db = convenor.deps.db
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        own = _cluster(session, sig, "cl-ee", "Health cluster Estonia")
-        _cluster(session, sig, "cl-dk", "Life science Denmark")
+        own = _add_cluster(session, sig, "cl-ee", "Health cluster Estonia")
+        _add_cluster(session, sig, "cl-dk", "Life science Denmark")
         networks.ROWS.add(
             session,
             sig.id,
@@ -34,12 +34,12 @@ def group(convenor):
     return db
 
 
-def _cluster(session, sig, key, name, **profile):
+def _add_cluster(session, sig, key, name, **profile):
     cluster = Cluster(key=key, name=name, country=key[-2:].upper(), **profile)
     return clusters.add_cluster(session, sig.id, cluster)
 
 
-def with_role(db, user, role):
+def set_role(db, user, role):
     with db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         person = members.find_person(session, TEAM, user)
@@ -47,20 +47,20 @@ def with_role(db, user, role):
         members.set_membership(session, membership)
 
 
-def ask(slack, person, text, expected):
+def run_command(slack, person, text, expected):
     """Run a command and return the latest reply containing ``expected``."""
-    before = len(seen(person, CHANNEL, expected))
+    before = len(messages_with(person, CHANNEL, expected))
     assert person.command("/sig", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: len(seen(person, CHANNEL, expected)) > before)
-    return seen(person, CHANNEL, expected)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, expected)) > before)
+    return messages_with(person, CHANNEL, expected)[-1]
 
 
-def answer(slack, person, message, button, expected, **kwargs):
+def press_and_wait(slack, person, message, button, expected, **kwargs):
     """Press a button and return the latest reply containing ``expected``."""
-    before = len(seen(person, CHANNEL, expected))
+    before = len(messages_with(person, CHANNEL, expected))
     person.press(message, button, **kwargs)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, expected)) > before)
-    return seen(person, CHANNEL, expected)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, expected)) > before)
+    return messages_with(person, CHANNEL, expected)[-1]
 
 
 def open_form(slack, person, text):
@@ -68,12 +68,12 @@ def open_form(slack, person, text):
     slack.wait_until(lambda: person.view is not None)
 
 
-def open_by(slack, person, message, button):
+def open_with_button(slack, person, message, button):
     person.press(message, button)
     slack.wait_until(lambda: person.view is not None)
 
 
-def typed(person, name):
+def input_value(person, name):
     state = person.view["state"]["values"][name]["value"]
     return state.get("value") or state.get("selected_option", {}).get("value")
 
@@ -100,8 +100,8 @@ def test_chair_adds_cluster_and_errors_keep_input(slack, convenor):
     assert errors["nuts"] == "NUTS codes use EL for Greece: EL30."
     assert errors["zone"].endswith("Did you mean Europe/Athens?")
     assert "https://" in errors["website"]
-    assert typed(chair, "city") == "Athens"
-    assert typed(chair, "nuts") == "GR30 Attica"
+    assert input_value(chair, "city") == "Athens"
+    assert input_value(chair, "nuts") == "GR30 Attica"
 
     fill(
         slack,
@@ -114,9 +114,9 @@ def test_chair_adds_cluster_and_errors_keep_input(slack, convenor):
     assert set(chair.submit().errors) == {"members_total", "hubs"}
     fill(slack, chair, {"members_total": "82", "hubs": "Patras, EL63\nVolos"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Medtech cluster*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *Medtech cluster*"))
 
-    (card,) = seen(chair, CHANNEL, "Saved. *Medtech cluster*")
+    (card,) = messages_with(chair, CHANNEL, "Saved. *Medtech cluster*")
     assert card.ephemeral
     for expected in ("82 members", "0 people, 0 practices", "Patras, EL63; Volos"):
         assert expected in card.text
@@ -133,7 +133,7 @@ def test_duplicate_submission_adds_one_cluster(slack, convenor):
     assert chair.submit().errors == {}
 
     assert "2 of 2" in str(chair.view["blocks"][0])
-    listing = ask(slack, chair, "clusters", "*1 cluster*")
+    listing = run_command(slack, chair, "clusters", "*1 cluster*")
     assert "expects 5 to 10 clusters; there is 1" in listing.text
 
 
@@ -148,7 +148,7 @@ def test_lookalike_cluster_name_is_rejected(slack, group):
         "name": "This name is already used by Health cluster Estonia. "
         "See /sig clusters show cl-ee."
     }
-    assert "2 clusters" in ask(slack, chair, "clusters", "*2 clusters*").text
+    assert "2 clusters" in run_command(slack, chair, "clusters", "*2 clusters*").text
 
 
 def test_member_edits_only_own_cluster(slack, group):
@@ -159,15 +159,19 @@ def test_member_edits_only_own_cluster(slack, group):
     fill(slack, member, {"staff_fte": "0,3", "networks": ["sb"]})
 
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *Health cluster Estonia*"))
-    (card,) = seen(member, CHANNEL, "Saved.")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "Saved. *Health cluster Estonia*")
+    )
+    (card,) = messages_with(member, CHANNEL, "Saved.")
     assert "1 person" in card.text
     assert "ScanBalt" in card.text
     assert "at least 0.5 full-time staff" in str(card.blocks)
 
-    ask(slack, member, "clusters edit denmark", "add and edit clusters")
-    ask(slack, member, "clusters add", "add and edit clusters")
-    other_card = ask(slack, member, "clusters show cl-dk", "Life science Denmark")
+    run_command(slack, member, "clusters edit denmark", "add and edit clusters")
+    run_command(slack, member, "clusters add", "add and edit clusters")
+    other_card = run_command(
+        slack, member, "clusters show cl-dk", "Life science Denmark"
+    )
     assert "Edit" not in str(other_card.blocks)
 
 
@@ -181,14 +185,14 @@ def test_back_button_keeps_profile_input(slack, group):
     slack.wait_until(lambda: "1 of 2" in str(member.view["blocks"][0]))
     fill(slack, member, {"acronym": "HCE"})
     assert member.submit().errors == {}
-    assert typed(member, "members_total") == "12"
+    assert input_value(member, "members_total") == "12"
 
     fill(slack, member, {"members_total": "twelve"})
     member.press(member.view, "Back")
     slack.wait_until(
         lambda: "Please enter a whole number" in str(member.view["blocks"][0])
     )
-    assert typed(member, "members_total") == "twelve"
+    assert input_value(member, "members_total") == "twelve"
 
 
 def test_edit_conflict_shows_both_versions(slack, group):
@@ -203,11 +207,11 @@ def test_edit_conflict_shows_both_versions(slack, group):
 
     assert "Someone else saved this cluster" in str(chair.view["blocks"][0])
     assert "*City:* Tartu" in str(chair.view["blocks"][0])
-    assert typed(chair, "city") == "Tallinn"
+    assert input_value(chair, "city") == "Tallinn"
     assert chair.submit().errors == {}
     assert "2 of 2" in str(chair.view["blocks"][0])
     chair.close_view()
-    card = ask(slack, chair, "clusters show cl-ee", "Health cluster Estonia")
+    card = run_command(slack, chair, "clusters show cl-ee", "Health cluster Estonia")
     assert "Tallinn" in str(card.blocks)
 
 
@@ -216,16 +220,16 @@ def test_cluster_list_keeps_page_after_viewing_card(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         for number in range(60):
-            _cluster(session, sig, f"cl-{number:02}-dk", f"Cluster {number:02}")
+            _add_cluster(session, sig, f"cl-{number:02}-dk", f"Cluster {number:02}")
 
-    listing = ask(slack, chair, "clusters", "*60 clusters*, 1 to 10")
+    listing = run_command(slack, chair, "clusters", "*60 clusters*, 1 to 10")
     assert "there are 60" in listing.text
-    listing = answer(slack, chair, listing, "Next", "11 to 20")
+    listing = press_and_wait(slack, chair, listing, "Next", "11 to 20")
     assert "Cluster 19" in listing.text
-    card = answer(slack, chair, listing, "View", "*Cluster 15*", value="16")
+    card = press_and_wait(slack, chair, listing, "View", "*Cluster 15*", value="16")
     assert "Denmark" in str(card.blocks)
-    (page,) = seen(chair, CHANNEL, "11 to 20")
-    listing = answer(slack, chair, page, "Previous", "*60 clusters*, 1 to 10")
+    (page,) = messages_with(chair, CHANNEL, "11 to 20")
+    listing = press_and_wait(slack, chair, page, "Previous", "*60 clusters*, 1 to 10")
 
     assert "Previous" not in str(listing.blocks)
     assert slack.complaints == []
@@ -238,13 +242,13 @@ def test_former_clusters_are_listed_last_and_not_offered(slack, group):
         old = next(c for c in clusters.clusters(session, sig.id) if c.key == "cl-dk")
         clusters.update_cluster(session, sig.id, replace(old, status="merged"))
 
-    listing = ask(slack, chair, "clusters", "*1 cluster*")
+    listing = run_command(slack, chair, "clusters", "*1 cluster*")
     assert listing.text.endswith(
         "Denmark, Cluster organisation, former: merged into another"
     )
     other.command("/practice", "new", channel=CHANNEL)
     slack.wait_until(lambda: other.view is not None)
-    ask_more(slack, other)
+    open_more_questions(slack, other)
 
     assert "Health cluster Estonia" in str(other.view["blocks"])
     assert "Life science Denmark" not in str(other.view["blocks"])
@@ -261,45 +265,50 @@ def test_network_is_added_and_contact_logged(slack, convenor):
     assert "isn't in the group yet" in chair.submit().errors["liaison"]
     fill(slack, chair, {"liaison": "UMEMBER"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *ECHAlliance*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
-    listing = ask(slack, member, "networks", "*1 network*")
+    listing = run_command(slack, member, "networks", "*1 network*")
     assert "1 not contacted for 90 days or more." in listing.text
     assert "We are a member, <@UMEMBER> is the contact person" in listing.text
-    card = answer(slack, member, listing, "View", "*ECHAlliance*\n")
+    card = press_and_wait(slack, member, listing, "View", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
-    open_by(slack, member, card, "Log a contact")
+    open_with_button(slack, member, card, "Log a contact")
     fill(slack, member, {"day": "2100-01-01"})
     assert "in the future" in member.submit().errors["day"]
     fill(slack, member, {"day": "2020-01-01", "next_step": "Invite them in May"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *ECHAlliance*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved. *ECHAlliance*"))
 
-    listing = ask(slack, chair, "networks", "Next step: Invite them in May")
+    listing = run_command(slack, chair, "networks", "Next step: Invite them in May")
     assert "days ago (2020-01-01)" in listing.text
     assert ":hourglass:" in listing.text
     open_form(slack, chair, "networks edit echalliance")
     fill(slack, chair, {"kind": "project", "ended_on": "2021-01-01"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "ended on 2021-01-01"))
-    listing = ask(slack, chair, "networks list", "*1 network*")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "ended on 2021-01-01"))
+    listing = run_command(slack, chair, "networks list", "*1 network*")
     assert ":hourglass:" not in listing.text
 
 
 def test_theme_is_merged_and_merge_undone(slack, convenor):
     chair = slack.person("UCHAIR")
-    card = ask(slack, chair, "themes show artificial", "*Artificial intelligence*")
-    open_by(slack, chair, card, "Merge")
+    card = run_command(
+        slack, chair, "themes show artificial", "*Artificial intelligence*"
+    )
+    open_with_button(slack, chair, card, "Merge")
     fill(slack, chair, {"into": "data_sharing"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been merged into"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been merged into"))
 
-    listing = ask(slack, chair, "themes", "*13 themes*")
+    listing = run_command(slack, chair, "themes", "*13 themes*")
     assert "plus 1 merged (listed last)" in listing.text
-    (merged,) = seen(chair, CHANNEL, "has been merged into")
-    answer(slack, chair, merged, "Undo merge", "The merge has been undone.")
+    (merged,) = messages_with(chair, CHANNEL, "has been merged into")
+    press_and_wait(slack, chair, merged, "Undo merge", "The merge has been undone.")
 
-    assert "*14 themes*, 1 to 10" in ask(slack, chair, "themes", "*14 themes*").text
+    assert (
+        "*14 themes*, 1 to 10"
+        in run_command(slack, chair, "themes", "*14 themes*").text
+    )
     assert slack.complaints == []
 
 
@@ -314,25 +323,25 @@ def test_theme_is_added_renamed_moved_and_removed(slack, convenor):
         {"label": "Ethics", "description": "Who decides?", "after": "first"},
     )
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *Ethics*"))
 
-    listing = ask(slack, chair, "themes", "*15 themes*")
+    listing = run_command(slack, chair, "themes", "*15 themes*")
     assert listing.text.split("\n")[1].startswith("*Ethics* — 0 practices")
     open_form(slack, chair, "themes edit ethics")
     fill(slack, chair, {"label": "Ethics and trust"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics and trust*"))
-    card = ask(slack, chair, "themes show ethics", "*Ethics and trust*\nWho")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *Ethics and trust*"))
+    card = run_command(slack, chair, "themes show ethics", "*Ethics and trust*\nWho")
     chair.press(card, "Remove", confirm=False)
-    answer(slack, chair, card, "Remove", "*Ethics and trust* has been removed")
+    press_and_wait(slack, chair, card, "Remove", "*Ethics and trust* has been removed")
 
-    ask(slack, chair, "themes show ethics", "I can't find a theme called")
+    run_command(slack, chair, "themes show ethics", "I can't find a theme called")
 
 
 def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor):
     chair, editor = slack.person("UCHAIR"), slack.person("UOTHER")
-    with_role(convenor.deps.db, "UOTHER", Role.EDITOR)
-    ask(slack, chair, "funding", "No schemes yet.")
+    set_role(convenor.deps.db, "UOTHER", Role.EDITOR)
+    run_command(slack, chair, "funding", "No schemes yet.")
     open_form(slack, chair, "funding add")
     fill(
         slack,
@@ -350,32 +359,34 @@ def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor
         "website": "Please enter an address that starts with https://, for example "
         "https://example.org.",
     }
-    assert typed(chair, "name") == "EIC *Accelerator*"
+    assert input_value(chair, "name") == "EIC *Accelerator*"
     fill(
         slack,
         chair,
         {"ends_on": "2026-04-01", "website": "example.org", "eligible": "SMEs"},
     )
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *EIC"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *EIC"))
 
-    listing = ask(slack, editor, "funding", "*1 scheme*")
+    listing = run_command(slack, editor, "funding", "*1 scheme*")
     assert "Estonia, opens 2026-03-01, closes 2026-04-01" in listing.text
-    card = answer(slack, editor, listing, "View", "*Who can apply:* SMEs")
+    card = press_and_wait(slack, editor, listing, "View", "*Who can apply:* SMEs")
     assert "<https://example.org>" in card.text
-    open_by(slack, editor, card, "Edit")
+    open_with_button(slack, editor, card, "Edit")
     open_form(slack, chair, "schemes edit eic")
     fill(slack, chair, {"eligible": "Start-ups", "country": None})
     assert chair.submit().errors == {}
     fill(slack, editor, {"eligible": "Universities"})
     assert editor.submit().errors == {}
     assert "*Who can apply:* Start-ups" in str(editor.view["blocks"][0])
-    assert typed(editor, "eligible") == "Universities"
+    assert input_value(editor, "eligible") == "Universities"
     assert editor.submit().errors == {}
-    slack.wait_until(lambda: seen(editor, CHANNEL, "Who can apply:* Universities"))
+    slack.wait_until(
+        lambda: messages_with(editor, CHANNEL, "Who can apply:* Universities")
+    )
 
-    answer(slack, editor, card, "Remove", "has been removed.")
-    ask(slack, chair, "funding", "No schemes yet.")
+    press_and_wait(slack, editor, card, "Remove", "has been removed.")
+    run_command(slack, chair, "funding", "No schemes yet.")
     assert slack.complaints == []
 
 
@@ -390,14 +401,14 @@ def test_menus_handle_over_100_themes(slack, convenor):
     open_form(slack, chair, "themes edit t119")
     fill(slack, chair, {"after": "t3"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Theme 119*"))
-    card = ask(slack, chair, "themes show t119", "*Theme 119*")
-    open_by(slack, chair, card, "Merge")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *Theme 119*"))
+    card = run_command(slack, chair, "themes show t119", "*Theme 119*")
+    open_with_button(slack, chair, card, "Merge")
     fill(slack, chair, {"into": "t118"})
     assert chair.submit().errors == {}
     chair.command("/practice", "new", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
-    ask_more(slack, chair)
+    open_more_questions(slack, chair)
     fill(slack, chair, {"themes": ["t117", "skills"]})
 
     assert slack.complaints == []
@@ -406,17 +417,17 @@ def test_menus_handle_over_100_themes(slack, convenor):
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.MEMBER])
 def test_denied_user_is_told_who_has_permission(slack, group, role):
     other = slack.person("UOTHER")
-    with_role(group, "UOTHER", role)
+    set_role(group, "UOTHER", role)
 
-    ask(slack, other, "clusters", "*2 clusters*")
-    ask(slack, other, "clusters add", "can add and edit clusters")
-    ask(slack, other, "clusters edit cl-ee", "can add and edit clusters")
-    ask(slack, other, "networks add", "can add and edit networks")
-    ask(slack, other, "themes add", "can add, merge and rename themes")
-    ask(slack, other, "funding add", "can add, edit and remove funding schemes")
-    ask(slack, other, "themes merge ai", "can add, merge and rename themes")
+    run_command(slack, other, "clusters", "*2 clusters*")
+    run_command(slack, other, "clusters add", "can add and edit clusters")
+    run_command(slack, other, "clusters edit cl-ee", "can add and edit clusters")
+    run_command(slack, other, "networks add", "can add and edit networks")
+    run_command(slack, other, "themes add", "can add, merge and rename themes")
+    run_command(slack, other, "funding add", "can add, edit and remove funding schemes")
+    run_command(slack, other, "themes merge ai", "can add, merge and rename themes")
     if role is Role.OBSERVER:
-        ask(slack, other, "networks contact sb", "can log a contact")
+        run_command(slack, other, "networks contact sb", "can log a contact")
 
     assert other.view is None
 
@@ -425,10 +436,10 @@ def test_outsiders_button_presses_change_nothing(slack, group):
     chair, guest = slack.person("UCHAIR"), slack.person("UGUEST")
     stranger = slack.person("USTRANGER")
     messages = [
-        ask(slack, chair, "clusters", "*2 clusters*"),
-        ask(slack, chair, "clusters show cl-ee", "Health cluster Estonia*\n"),
-        ask(slack, chair, "networks show sb", "*ScanBalt*\n"),
-        ask(slack, chair, "themes show ai", "*Artificial intelligence*\n"),
+        run_command(slack, chair, "clusters", "*2 clusters*"),
+        run_command(slack, chair, "clusters show cl-ee", "Health cluster Estonia*\n"),
+        run_command(slack, chair, "networks show sb", "*ScanBalt*\n"),
+        run_command(slack, chair, "themes show ai", "*Artificial intelligence*\n"),
     ]
     refusals = 0
     for outsider in (guest, stranger):
@@ -448,12 +459,14 @@ def test_outsiders_button_presses_change_nothing(slack, group):
                             value=element.get("value"),
                         )
         slack.wait_until(
-            lambda user=outsider: seen(user, CHANNEL, "Guests need an invitation")
+            lambda user=outsider: messages_with(
+                user, CHANNEL, "Guests need an invitation"
+            )
         )
-        refusals += len(seen(outsider, CHANNEL, "Guests need an invitation"))
+        refusals += len(messages_with(outsider, CHANNEL, "Guests need an invitation"))
         assert outsider.view is None
     guest.command("/sig", "themes", channel=CHANNEL)
 
     assert refusals > 0
-    ask(slack, chair, "themes", "*14 themes*")
-    ask(slack, chair, "clusters", "*2 clusters*")
+    run_command(slack, chair, "themes", "*14 themes*")
+    run_command(slack, chair, "clusters", "*2 clusters*")

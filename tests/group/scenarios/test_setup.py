@@ -6,19 +6,19 @@ from bot.services.group.members import SlackAccount
 from bot.services.group.setup.commands import make_chair
 from storage.group import sigs as sig_rows
 
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 from support.setup_forms import (
     GROUP,
-    an_admin,
-    change,
+    add_admin,
     fill,
+    open_settings_section,
     open_setup,
     set_up,
     subscribe,
     texts,
 )
 
-CHANNEL, ELSE = "CSIG", "CELSE"
+CHANNEL, OTHER_CHANNEL = "CSIG", "CELSE"
 
 
 @pytest.fixture
@@ -30,36 +30,38 @@ def settings(settings):
 @pytest.fixture
 def admin(slack, convenor):
     subscribe(slack)
-    return an_admin(slack)
+    return add_admin(slack)
 
 
-def open_part(slack, admin, part):
+def open_section(slack, admin, part):
     """Set up a group and open one section of its settings."""
-    set_up(slack, admin, ELSE)
-    the_settings(slack, admin, ELSE)
-    change(slack, admin, part)
+    set_up(slack, admin, OTHER_CHANNEL)
+    open_settings(slack, admin, OTHER_CHANNEL)
+    open_settings_section(slack, admin, part)
 
 
 def test_admin_sets_up_group_with_only_a_name(slack, admin):
     member = slack.person("UMEMBER")
-    open_setup(slack, admin, ELSE)
+    open_setup(slack, admin, OTHER_CHANNEL)
 
     assert fill(admin, {"name": "Prevention SIG"}).errors == {}
 
-    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
+    slack.wait_until(lambda: messages_with(admin, OTHER_CHANNEL, "you're its chair"))
     slack.wait_until(
-        lambda: seen(member, ELSE, "Prevention SIG has been set up in this channel")
+        lambda: messages_with(
+            member, OTHER_CHANNEL, "Prevention SIG has been set up in this channel"
+        )
     )
-    assert seen(admin, ELSE, "you're its chair")[0].ephemeral
+    assert messages_with(admin, OTHER_CHANNEL, "you're its chair")[0].ephemeral
     assert admin.view is None
     assert slack.complaints == []
 
 
 def test_chair_sees_settings_after_setup(slack, admin):
-    set_up(slack, admin, ELSE)
-    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
+    set_up(slack, admin, OTHER_CHANNEL)
+    slack.wait_until(lambda: messages_with(admin, OTHER_CHANNEL, "you're its chair"))
 
-    settings = the_settings(slack, admin, ELSE)
+    settings = open_settings(slack, admin, OTHER_CHANNEL)
 
     assert "Share what keeps people well." in settings
     assert "Europe/Tallinn" in settings  # from the admin's Slack profile
@@ -67,7 +69,7 @@ def test_chair_sees_settings_after_setup(slack, admin):
 
 
 def test_unusual_size_is_saved_with_note(slack, admin):
-    open_part(slack, admin, 2)
+    open_section(slack, admin, 2)
 
     assert fill(admin, {"min_clusters": "3", "max_clusters": "40"}).errors == {}
 
@@ -104,7 +106,7 @@ def test_unusual_size_is_saved_with_note(slack, admin):
 )
 def test_forged_value_gives_field_error(slack, admin, forgery):
     step, field, forged, expected = forgery
-    open_part(slack, admin, step)
+    open_section(slack, admin, step)
     forge(slack, admin, field, forged)
 
     outcome = admin.submit()
@@ -114,7 +116,7 @@ def test_forged_value_gives_field_error(slack, admin, forgery):
 
 
 def test_zone_search(slack, admin):
-    open_part(slack, admin, 3)
+    open_section(slack, admin, 3)
 
     zones = [o["value"] for o in admin.options(("zone", "sig_zone"), "lis")]
 
@@ -123,23 +125,31 @@ def test_zone_search(slack, admin):
 
 
 def test_duplicate_submission_creates_one_group(slack, admin):
-    open_setup(slack, admin, ELSE)
+    open_setup(slack, admin, OTHER_CHANNEL)
     admin.fill(GROUP)
 
     slack.faults.duplicate_next()
     assert admin.submit().errors == {}
 
-    slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 2)
-    slack.wait_until(lambda: seen(admin, ELSE, "has been set up in this channel"))
+    slack.wait_until(
+        lambda: len(messages_with(admin, OTHER_CHANNEL, "you're its chair")) == 2
+    )
+    slack.wait_until(
+        lambda: messages_with(admin, OTHER_CHANNEL, "has been set up in this channel")
+    )
     slack.redeliver_last()
-    slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 3)
-    assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
+    slack.wait_until(
+        lambda: len(messages_with(admin, OTHER_CHANNEL, "you're its chair")) == 3
+    )
+    assert (
+        len(messages_with(admin, OTHER_CHANNEL, "has been set up in this channel")) == 1
+    )
 
 
 def test_second_admin_is_told_and_keeps_input(slack, admin):
-    second = an_admin(slack, "USECOND", is_admin=False, is_owner=True)
+    second = add_admin(slack, "USECOND", is_admin=False, is_owner=True)
     for person, name in ((admin, "First SIG"), (second, "Second SIG")):
-        open_setup(slack, person, ELSE)
+        open_setup(slack, person, OTHER_CHANNEL)
         person.fill(GROUP | {"name": name})
 
     assert admin.submit().errors == {}
@@ -152,19 +162,23 @@ def test_second_admin_is_told_and_keeps_input(slack, admin):
     assert "UADMIN" not in view
     assert "Change" not in view  # only leaders can change the settings
     slack.wait_until(
-        lambda: seen(admin, ELSE, "First SIG has been set up in this channel")
+        lambda: messages_with(
+            admin, OTHER_CHANNEL, "First SIG has been set up in this channel"
+        )
     )
 
 
 def test_non_admin_is_told_whom_to_ask(slack, admin):
     member = slack.person("UMEMBER")
 
-    member.command("/sig", "setup", channel=ELSE)
-    slack.wait_until(lambda: seen(member, ELSE, "Only a workspace admin or owner"))
+    member.command("/sig", "setup", channel=OTHER_CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, OTHER_CHANNEL, "Only a workspace admin or owner")
+    )
 
     assert member.view is None
-    assert "Ask one of them to type /sig setup" in texts(member, ELSE)[0]
-    assert seen(member, ELSE, "Only a workspace admin")[0].ephemeral
+    assert "Ask one of them to type /sig setup" in texts(member, OTHER_CHANNEL)[0]
+    assert messages_with(member, OTHER_CHANNEL, "Only a workspace admin")[0].ephemeral
 
 
 @pytest.mark.parametrize(
@@ -176,19 +190,21 @@ def test_non_admin_is_told_whom_to_ask(slack, admin):
     ],
 )
 def test_guests_and_members_cannot_set_up(slack, admin, fields):
-    person = an_admin(slack, "USOMEBODY", **fields)
+    person = add_admin(slack, "USOMEBODY", **fields)
 
-    person.command("/sig", "setup", channel=ELSE)
-    slack.wait_until(lambda: seen(person, ELSE, "Only a workspace admin or owner"))
+    person.command("/sig", "setup", channel=OTHER_CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(person, OTHER_CHANNEL, "Only a workspace admin or owner")
+    )
 
     assert person.view is None
 
 
 def test_admin_of_other_workspace_cannot_set_up(slack, admin):
-    stranger = an_admin(slack, "UVISITOR", team_id="TOTHER")
+    stranger = add_admin(slack, "UVISITOR", team_id="TOTHER")
     # Slack offers them no commands, but a payload can still arrive.
     slack.workspace.users["UVISITOR"].team_id = slack.team_id
-    command = stranger.command("/sig", "setup", channel=ELSE)
+    command = stranger.command("/sig", "setup", channel=OTHER_CHANNEL)
     slack.wait_until(lambda: stranger.view is not None)
     slack.workspace.users["UVISITOR"].team_id = "TOTHER"
     stranger.fill(GROUP)
@@ -200,18 +216,18 @@ def test_admin_of_other_workspace_cannot_set_up(slack, admin):
 
 
 def test_admin_rights_are_rechecked_on_submit(slack, admin):
-    open_setup(slack, admin, ELSE)
+    open_setup(slack, admin, OTHER_CHANNEL)
     admin.fill(GROUP)
     slack.workspace.users["UADMIN"].is_admin = False
 
     outcome = admin.submit()
 
     assert "Only a workspace admin or owner" in " ".join(outcome.errors.values())
-    assert typed(admin, "name") == GROUP["name"]
+    assert input_value(admin, "name") == GROUP["name"]
 
 
 def test_slack_error_keeps_input(slack, admin):
-    open_setup(slack, admin, ELSE)
+    open_setup(slack, admin, OTHER_CHANNEL)
     admin.fill(GROUP)
     slack.faults.refuse("internal_error", method="users.info")
 
@@ -219,14 +235,14 @@ def test_slack_error_keeps_input(slack, admin):
 
     assert "couldn't check your account" in " ".join(outcome.errors.values())
     assert admin.submit().errors == {}
-    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
+    slack.wait_until(lambda: messages_with(admin, OTHER_CHANNEL, "you're its chair"))
 
 
 def test_setup_in_dm_points_to_channel(slack, admin):
     admin.command("/sig", "setup")
     direct = slack.workspace.direct_channel("UADMIN").id
 
-    slack.wait_until(lambda: seen(admin, direct, "run this in the channel"))
+    slack.wait_until(lambda: messages_with(admin, direct, "run this in the channel"))
 
 
 @pytest.mark.parametrize("has_bot", [False, True])
@@ -260,24 +276,24 @@ def test_chairs_channel_must_be_private_and_include_bot(slack, admin):
     )
     shared = workspace.add_channel(id="GSHARED", members=["UADMIN"], private=True)
     shared.is_ext_shared = True
-    open_part(slack, admin, 4)
+    open_section(slack, admin, 4)
 
     errors = {}
-    for channel in ("GOUT", CHANNEL, "GSHARED", ELSE):
+    for channel in ("GOUT", CHANNEL, "GSHARED", OTHER_CHANNEL):
         admin.fill({"chairs_channel_id": channel})
         errors[channel] = admin.submit().errors.get("chairs_channel_id", "")
 
     assert "/invite @Convenor" in errors["GOUT"]
     assert "select a private one" in errors[CHANNEL]
     assert "select a private one" in errors["GSHARED"]
-    assert "select a private one" in errors[ELSE]
+    assert "select a private one" in errors[OTHER_CHANNEL]
     slack.admin.invite_bot("GOUT")
     admin.fill({"chairs_channel_id": "GOUT"})
     assert admin.submit().errors == {}
 
 
 def test_duplicate_group_name_is_rejected(slack, admin):
-    set_up(slack, admin, ELSE)
+    set_up(slack, admin, OTHER_CHANNEL)
     open_setup(slack, admin, CHANNEL)
 
     outcome = fill(admin, {"name": "prévention sig"})
@@ -286,32 +302,38 @@ def test_duplicate_group_name_is_rejected(slack, admin):
 
 
 def test_two_groups_share_workspace(slack, admin):
-    second = an_admin(slack, "USECOND")
-    set_up(slack, admin, ELSE)
+    second = add_admin(slack, "USECOND")
+    set_up(slack, admin, OTHER_CHANNEL)
     set_up(slack, second, CHANNEL, name="Other SIG")
     slack.wait_until(
-        lambda: seen(admin, ELSE, "Prevention SIG has been set up in this channel")
+        lambda: messages_with(
+            admin, OTHER_CHANNEL, "Prevention SIG has been set up in this channel"
+        )
     )
     slack.wait_until(
-        lambda: seen(admin, CHANNEL, "Other SIG has been set up in this channel")
+        lambda: messages_with(
+            admin, CHANNEL, "Other SIG has been set up in this channel"
+        )
     )
 
     admin.command("/sig", "setup", channel=CHANNEL)
-    second_view = the_settings(slack, second, CHANNEL)
+    second_view = open_settings(slack, second, CHANNEL)
 
     assert "Prevention SIG" not in second_view
     assert "Other SIG" in second_view
-    assert len(seen(admin, ELSE, "has been set up in this channel")) == 1
-    assert len(seen(admin, CHANNEL, "has been set up in this channel")) == 1
+    assert (
+        len(messages_with(admin, OTHER_CHANNEL, "has been set up in this channel")) == 1
+    )
+    assert len(messages_with(admin, CHANNEL, "has been set up in this channel")) == 1
 
 
 def test_settings_conflict_keeps_input(slack, convenor, admin):
-    second = an_admin(slack, "USECOND")
-    set_up(slack, admin, ELSE)
-    also_chair(convenor, second, ELSE)
+    second = add_admin(slack, "USECOND")
+    set_up(slack, admin, OTHER_CHANNEL)
+    add_chair(convenor, second, OTHER_CHANNEL)
     for person in (admin, second):
-        the_settings(slack, person, ELSE)
-        change(slack, person, 3)
+        open_settings(slack, person, OTHER_CHANNEL)
+        open_settings_section(slack, person, 3)
     second.fill({"quiet_from": "21:00"})
     admin.fill({"zone": "Europe/Paris"})
 
@@ -329,38 +351,40 @@ def test_settings_conflict_keeps_input(slack, convenor, admin):
 
 
 def test_member_cannot_see_settings(slack, admin):
-    set_up(slack, admin, ELSE)
+    set_up(slack, admin, OTHER_CHANNEL)
     member = slack.person("UMEMBER")
-    open_setup(slack, member, ELSE)
-    come_in(slack, member)
+    open_setup(slack, member, OTHER_CHANNEL)
+    submit_welcome(slack, member)
 
-    slack.wait_until(lambda: seen(member, ELSE, "the chair or secretariat"))
+    slack.wait_until(
+        lambda: messages_with(member, OTHER_CHANNEL, "the chair or secretariat")
+    )
     assert member.view is None
 
 
-def the_settings(slack, person, channel):
+def open_settings(slack, person, channel):
     """Open the settings, joining first if asked, and return the view as text."""
     open_setup(slack, person, channel)
-    come_in(slack, person)
+    submit_welcome(slack, person)
     slack.wait_until(lambda: person.view and person.view["title"]["text"] == "Settings")
     return str(person.view)
 
 
-def come_in(slack, person):
+def submit_welcome(slack, person):
     """Submit the welcome modal if it is open."""
     if person.view["callback_id"].startswith("members"):
         person.fill({"cluster": "I don't represent a cluster"})
         assert person.submit().errors == {}
 
 
-def also_chair(convenor, person, channel):
+def add_chair(convenor, person, channel):
     database, team_id = convenor.deps.db, convenor.deps.workspaces.team_id
     with database.begin() as session:
         sig = sig_rows.by_channel(session, team_id, channel)
         make_chair(session, sig, SlackAccount(team_id=team_id, user_id=person.id))
 
 
-def typed(person, field):
+def input_value(person, field):
     return person.view["state"]["values"][field]["value"]["value"]
 
 

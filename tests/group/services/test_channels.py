@@ -23,7 +23,7 @@ from storage.group import sigs as sig_rows
 TEAM = "T1"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 LEASE = timedelta(seconds=60)
-GONE = {
+MESSAGE_BY_STATUS = {
     ChannelStatus.ARCHIVED: MessageKind.CHANNEL_ARCHIVED,
     ChannelStatus.DELETED: MessageKind.CHANNEL_DELETED,
     ChannelStatus.LEFT: MessageKind.CHANNEL_LEFT,
@@ -50,7 +50,7 @@ def sig(database):
     return added
 
 
-def see(database, status=None, *, shared=None, channel="CSIG", team=TEAM):
+def record_state(database, status=None, *, shared=None, channel="CSIG", team=TEAM):
     setup.record_state(
         database,
         clock,
@@ -60,12 +60,12 @@ def see(database, status=None, *, shared=None, channel="CSIG", team=TEAM):
     )
 
 
-def now(database, sig):
+def reload_sig(database, sig):
     with database.read() as session:
         return sig_rows.get(session, sig.id)
 
 
-def waiting(database):
+def claim_due(database):
     """Claim and return the due messages, oldest first, as the worker would."""
     messages = []
     with database.begin() as session:
@@ -87,50 +87,50 @@ def enqueue(database, sig, key, recipient="CSIG", **changes):
         outbox.enqueue(session, replace(message, **changes))
 
 
-@pytest.mark.parametrize("status", sorted(GONE))
+@pytest.mark.parametrize("status", sorted(MESSAGE_BY_STATUS))
 def test_lost_channel_notifies_leaders_once(database, sig, status):
     for _ in range(3):
-        see(database, status, shared=False)
+        record_state(database, status, shared=False)
 
-    messages = waiting(database)
-    assert now(database, sig).state is SigState.ARCHIVED
+    messages = claim_due(database)
+    assert reload_sig(database, sig).state is SigState.ARCHIVED
     assert [m.recipient for m in messages] == ["UCHAIR", "USECRETARIAT"]
-    assert {m.kind for m in messages} == {GONE[status]}
-    assert all(setup.for_message(database, m) for m in messages)
+    assert {m.kind for m in messages} == {MESSAGE_BY_STATUS[status]}
+    assert all(setup.load_message(database, m) for m in messages)
 
 
 def test_notice_is_dropped_if_channel_returns_first(database, sig):
-    see(database, ChannelStatus.ARCHIVED)
-    see(database, ChannelStatus.OPEN)
+    record_state(database, ChannelStatus.ARCHIVED)
+    record_state(database, ChannelStatus.OPEN)
 
-    messages = waiting(database)
-    assert now(database, sig).state is SigState.ACTIVE
-    assert [setup.for_message(database, m) for m in messages] == [None, None]
+    messages = claim_due(database)
+    assert reload_sig(database, sig).state is SigState.ACTIVE
+    assert [setup.load_message(database, m) for m in messages] == [None, None]
 
 
 def test_second_loss_notifies_again(database, sig):
-    see(database, ChannelStatus.ARCHIVED)
-    see(database, ChannelStatus.OPEN)
-    waiting(database)
+    record_state(database, ChannelStatus.ARCHIVED)
+    record_state(database, ChannelStatus.OPEN)
+    claim_due(database)
 
-    see(database, ChannelStatus.LEFT)
+    record_state(database, ChannelStatus.LEFT)
 
-    assert len(waiting(database)) == 2
+    assert len(claim_due(database)) == 2
 
 
 def test_unknown_state_changes_nothing(database, sig):
-    see(database)
+    record_state(database)
 
-    assert now(database, sig) == sig
-    assert waiting(database) == []
+    assert reload_sig(database, sig) == sig
+    assert claim_due(database) == []
 
 
 def test_lost_channel_holds_only_its_own_messages(database, sig):
     enqueue(database, sig, "channel")
     enqueue(database, sig, "person", recipient="UMEMBER")
-    see(database, ChannelStatus.ARCHIVED)
+    record_state(database, ChannelStatus.ARCHIVED)
 
-    sent = [m.recipient for m in waiting(database)]
+    sent = [m.recipient for m in claim_due(database)]
     with database.read() as session:
         held = outbox.by_key(session, "channel")
         overdue = outbox.overdue_since(session)
@@ -140,14 +140,14 @@ def test_lost_channel_holds_only_its_own_messages(database, sig):
     assert held.state is MessageState.PENDING
     assert overdue == NOW  # from the claimed messages, not the held one
 
-    see(database, ChannelStatus.OPEN)
-    assert [m.key for m in waiting(database)] == ["channel"]
+    record_state(database, ChannelStatus.OPEN)
+    assert [m.key for m in claim_due(database)] == ["channel"]
 
 
 def test_held_messages_are_not_overdue(database, sig):
     enqueue(database, sig, "channel")
-    see(database, ChannelStatus.ARCHIVED)
-    waiting(database)
+    record_state(database, ChannelStatus.ARCHIVED)
+    claim_due(database)
     with database.begin() as session:
         session.connection().exec_driver_sql(
             "UPDATE outbox SET state = 'sent' WHERE recipient <> 'CSIG'"
@@ -159,15 +159,15 @@ def test_held_messages_are_not_overdue(database, sig):
 
 def test_shared_channel_notifies_leaders_once(database, sig):
     for _ in range(2):
-        see(database, ChannelStatus.OPEN, shared=True)
+        record_state(database, ChannelStatus.OPEN, shared=True)
 
-    messages = waiting(database)
-    assert now(database, sig).is_shared
+    messages = claim_due(database)
+    assert reload_sig(database, sig).is_shared
     assert [m.kind for m in messages] == [MessageKind.CHANNEL_SHARED] * 2
 
-    see(database, ChannelStatus.OPEN, shared=False)
-    assert not now(database, sig).is_shared
-    assert waiting(database) == []
+    record_state(database, ChannelStatus.OPEN, shared=False)
+    assert not reload_sig(database, sig).is_shared
+    assert claim_due(database) == []
 
 
 def test_group_and_messages_follow_channel_id_change(database, sig):
@@ -183,9 +183,9 @@ def test_group_and_messages_follow_channel_id_change(database, sig):
         setup.change_channel_id(database, clock, team_id=TEAM, old="CSIG", new="CNEW")
     setup.change_channel_id(database, clock, team_id=TEAM, old="GCHAIRS", new="CCHAIRS")
 
-    moved = now(database, sig)
+    moved = reload_sig(database, sig)
     assert (moved.channel_id, moved.chairs_channel_id) == ("CNEW", "CCHAIRS")
-    assert [m.recipient for m in waiting(database)] == ["CNEW"]
+    assert [m.recipient for m in claim_due(database)] == ["CNEW"]
     with database.read() as session:
         assert outbox.by_key(session, "sent").channel_id == "CNEW"
 
@@ -193,9 +193,9 @@ def test_group_and_messages_follow_channel_id_change(database, sig):
 def test_events_for_other_channels_or_workspaces_are_ignored(database, sig):
     setup.change_channel_id(database, clock, team_id=TEAM, old="CELSE", new="CNEW")
     setup.change_channel_id(database, clock, team_id="T2", old="CSIG", new="CNEW")
-    see(database, ChannelStatus.ARCHIVED, team="T2")
+    record_state(database, ChannelStatus.ARCHIVED, team="T2")
 
-    assert now(database, sig) == sig
+    assert reload_sig(database, sig) == sig
 
 
 @pytest.mark.parametrize(
@@ -204,25 +204,25 @@ def test_events_for_other_channels_or_workspaces_are_ignored(database, sig):
 )
 def test_unusable_or_shared_chairs_channel_is_dropped(database, sig, status, shared):
     for _ in range(2):
-        see(database, status, shared=shared, channel="GCHAIRS")
+        record_state(database, status, shared=shared, channel="GCHAIRS")
 
-    messages = waiting(database)
-    assert now(database, sig).chairs_channel_id is None
+    messages = claim_due(database)
+    assert reload_sig(database, sig).chairs_channel_id is None
     assert [m.kind for m in messages] == [MessageKind.CHAIRS_CHANNEL_LOST] * 2
-    assert now(database, sig).state is SigState.ACTIVE
+    assert reload_sig(database, sig).state is SigState.ACTIVE
 
 
 def test_usable_chairs_channel_is_kept(database, sig):
-    see(database, ChannelStatus.OPEN, shared=False, channel="GCHAIRS")
+    record_state(database, ChannelStatus.OPEN, shared=False, channel="GCHAIRS")
 
-    assert now(database, sig) == sig
+    assert reload_sig(database, sig) == sig
 
 
 def test_only_unused_channel_is_greeted_once(database, sig):
     for channel in ("CNEW", "CNEW", "CSIG", "GCHAIRS"):
         setup.greet(database, clock, team_id=TEAM, channel_id=channel)
 
-    (greeting,) = waiting(database)
+    (greeting,) = claim_due(database)
     assert (greeting.recipient, greeting.sig_id) == ("CNEW", 0)
     assert setup.is_free(database, "CNEW")
     assert not setup.is_free(database, "CSIG")

@@ -14,7 +14,7 @@ from storage.group import clusters as cluster_rows
 from storage.group import networks, sigs
 
 from support.factories import NOW
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 
 BASICS = {"name": "Medtech Attica", "country": "GR", "kind": "cluster_organisation"}
 CLUSTERS = (
@@ -45,10 +45,10 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
-def a_cluster(database, sig, key="cl-ee"):
+def get_cluster(database, sig, key="cl-ee"):
     with database.read() as session:
         stored = cluster_rows.clusters(session, sig.id)
     return next(c for c in stored if c.key == key)
@@ -146,7 +146,7 @@ def test_lookalike_name_gives_field_error(database, chair, name):
 
 
 def test_name_check_includes_local_and_former_names(database, sig, chair):
-    former = replace(a_cluster(database, sig), status=OrganisationStatus.MERGED)
+    former = replace(get_cluster(database, sig), status=OrganisationStatus.MERGED)
     with database.begin() as session:
         cluster_rows.update_cluster(session, sig.id, former)
 
@@ -245,7 +245,7 @@ def test_all_profile_fields_are_saved(database, chair):
 
 
 def test_edit_conflict_shows_both_versions_then_overwrites(database, sig, chair):
-    original = a_cluster(database, sig)
+    original = get_cluster(database, sig)
     first = edit(database, chair, original, city="Tartu")
     repeated = edit(database, chair, original, city="Tartu")
     second = edit(database, chair, original, city="Tallinn")
@@ -259,35 +259,35 @@ def test_edit_conflict_shows_both_versions_then_overwrites(database, sig, chair)
 
 
 def test_member_edits_only_own_cluster(database, sig):
-    own = a_cluster(database, sig)
-    member = a_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
+    own = get_cluster(database, sig)
+    member = add_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
 
     assert edit(database, member, own, city="Tartu").stored.city == "Tartu"
     assert clusters.own_cluster(database, clock, caller=member).may_manage
     with pytest.raises(NotAllowedError):
-        edit(database, member, a_cluster(database, sig, "cl-dk"), city="Odense")
+        edit(database, member, get_cluster(database, sig, "cl-dk"), city="Odense")
     with pytest.raises(NotAllowedError):
         add(database, member)
 
 
 def test_only_leaders_edit_former_cluster(database, sig, chair):
-    own = a_cluster(database, sig)
-    member = a_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
+    own = get_cluster(database, sig)
+    member = add_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
     with database.begin() as session:
         former = replace(own, status=OrganisationStatus.DISSOLVED)
         cluster_rows.update_cluster(session, sig.id, former)
 
     with pytest.raises(NotAllowedError):
-        edit(database, member, a_cluster(database, sig), city="Tartu")
-    edited = edit(database, chair, a_cluster(database, sig), city="Tartu").stored
+        edit(database, member, get_cluster(database, sig), city="Tartu")
+    edited = edit(database, chair, get_cluster(database, sig), city="Tartu").stored
 
     assert (edited.city, edited.status) == ("Tartu", OrganisationStatus.DISSOLVED)
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
 def test_observers_and_guests_cannot_edit(database, sig, role):
-    own = a_cluster(database, sig)
-    caller = a_caller(database, sig, role, "UWATCH", cluster_id=own.id)
+    own = get_cluster(database, sig)
+    caller = add_caller(database, sig, role, "UWATCH", cluster_id=own.id)
 
     with pytest.raises(NotAllowedError):
         edit(database, caller, own, city="Tartu")
@@ -299,7 +299,7 @@ def test_observers_and_guests_cannot_edit(database, sig, role):
 
 
 def test_cluster_of_other_group_is_not_found(database, chair, sig):
-    other = clusters_of_another_group(database, sig)
+    other = add_to_other_group(database, sig)
 
     with pytest.raises(NotFoundError):
         clusters.read(database, clock, caller=chair, record_id=other.id)
@@ -307,7 +307,7 @@ def test_cluster_of_other_group_is_not_found(database, chair, sig):
         edit(database, chair, other, city="Tartu")
 
 
-def clusters_of_another_group(database, sig):
+def add_to_other_group(database, sig):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         copy = replace(cluster_rows.clusters(session, sig.id)[0], id=0, networks=())
@@ -315,10 +315,10 @@ def clusters_of_another_group(database, sig):
 
 
 def test_card_counts_people_and_practices(database):
-    sig = the_sample_group(database)
-    chair = a_caller(database, sig, Role.CHAIR)
+    sig = import_sample_group(database)
+    chair = add_caller(database, sig, Role.CHAIR)
     before = clusters.find(database, clock, caller=chair, name="cl-ee")
-    a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=before.record.id)
+    add_caller(database, sig, Role.MEMBER, "UONE", cluster_id=before.record.id)
     card = clusters.find(database, clock, caller=chair, name="cl-ee")
 
     assert card.people == before.people + 1
@@ -399,7 +399,7 @@ def find(database):
         ):
             cluster = Cluster(key=key, name=name, country="EE", **fields)
             cluster_rows.add_cluster(session, sig.id, cluster)
-    caller = a_caller(database, sig, Role.CHAIR)
+    caller = add_caller(database, sig, Role.CHAIR)
 
     def run(name):
         return clusters.find(database, clock, caller=caller, name=name).record.key

@@ -28,17 +28,17 @@ from storage.group import themes
 TEAM = "T1"
 NOW = datetime(2026, 11, 21, 23, 30, tzinfo=UTC)
 ADMIN = Founder(team_id=TEAM, user_id="UADMIN", is_admin=True, zone="Europe/Tallinn")
-NOBODY = Founder(team_id=TEAM, user_id="UNOBODY")
-TYPED = form_values(Sig(name="Digitalisation SIG", objectives="Share what works."))
+NON_ADMIN = Founder(team_id=TEAM, user_id="UNOBODY")
+VALUES = form_values(Sig(name="Digitalisation SIG", objectives="Share what works."))
 
 
 def clock():
     return NOW
 
 
-def found(database, founder=ADMIN, channel="CSIG", **values):
+def create(database, founder=ADMIN, channel="CSIG", **values):
     return setup.create_group(
-        database, clock, founder=founder, channel_id=channel, values=TYPED | values
+        database, clock, founder=founder, channel_id=channel, values=VALUES | values
     )
 
 
@@ -77,7 +77,7 @@ def all_groups(database):
 
 
 def test_create_group_sets_chair_themes_objectives_and_announcement(database):
-    result = found(database)
+    result = create(database)
 
     assert result.is_theirs
     assert result.may_change
@@ -96,13 +96,13 @@ def test_create_group_sets_chair_themes_objectives_and_announcement(database):
 
 def test_non_admin_cannot_create_group(database):
     with pytest.raises(NotAllowedError, match="Ask one of them to type /sig setup"):
-        found(database, NOBODY)
+        create(database, NON_ADMIN)
 
     assert all_groups(database) == ()
 
 
 def test_duplicate_submission_creates_one_group(database):
-    first, second = found(database), found(database)
+    first, second = create(database), create(database)
 
     assert first == second
     assert len(all_groups(database)) == 1
@@ -113,7 +113,7 @@ def test_concurrent_admins_create_one_group(database, database_url):
 
     def attempt(number):
         founder = Founder(team_id=TEAM, user_id=f"U{number}", is_admin=True)
-        return found(others[number], founder, name=f"Group {number}")
+        return create(others[number], founder, name=f"Group {number}")
 
     with ThreadPoolExecutor(4) as pool:
         results = list(pool.map(attempt, range(4)))
@@ -127,28 +127,28 @@ def test_concurrent_admins_create_one_group(database, database_url):
 
 
 def test_second_submitter_may_edit_if_leader(database):
-    found(database)
+    create(database)
 
-    second = found(database, name="Another name")
+    second = create(database, name="Another name")
 
     assert (second.is_theirs, second.may_change) == (False, True)
     assert second.sig.name == "Digitalisation SIG"
 
 
 def test_group_names_are_unique_per_workspace(database):
-    found(database)
+    create(database)
     with pytest.raises(InvalidInputError) as caught:
-        found(database, channel="COTHER", name="DIGITÁLISATION  sig")
+        create(database, channel="COTHER", name="DIGITÁLISATION  sig")
 
     assert "called Digitalisation SIG in this workspace" in caught.value.fields["name"]
-    assert found(database, channel="COTHER", name="Prevention SIG").is_theirs
+    assert create(database, channel="COTHER", name="Prevention SIG").is_theirs
     assert len(all_groups(database)) == 2
 
 
 def test_workspaces_may_reuse_group_name(database):
     other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
 
-    first, second = found(database), found(database, other_admin)
+    first, second = create(database), create(database, other_admin)
 
     assert first.sig.id != second.sig.id
     assert first.sig.name == second.sig.name
@@ -159,7 +159,7 @@ def test_workspaces_may_reuse_group_name(database):
 
 def test_invalid_values_create_no_group(database):
     with pytest.raises(InvalidInputError) as caught:
-        found(database, zone="Moon", holiday_countries=("EL",))
+        create(database, zone="Moon", holiday_countries=("EL",))
 
     assert set(caught.value.fields) == {"zone", "holiday_countries"}
     assert all_groups(database) == ()
@@ -167,16 +167,16 @@ def test_invalid_values_create_no_group(database):
 
 @pytest.mark.parametrize("channel", ["CSIG", "COTHER"])
 def test_chairs_channel_cannot_be_a_main_channel(database, channel):
-    found(database, channel="COTHER", name="Other")
+    create(database, channel="COTHER", name="Other")
 
     with pytest.raises(InvalidInputError) as caught:
-        found(database, chairs_channel_id=channel)
+        create(database, chairs_channel_id=channel)
 
     assert "This is a group's main channel." in caught.value.fields["chairs_channel_id"]
 
 
 def test_only_leaders_change_settings(database):
-    sig = found(database).sig
+    sig = create(database).sig
     give_role(database, sig, "USECRETARIAT", Role.SECRETARIAT)
     give_role(database, sig, "UMEMBER", Role.MEMBER)
 
@@ -196,13 +196,13 @@ def test_only_leaders_change_settings(database):
 
 
 def test_stale_save_is_rejected(database):
-    found(database)
+    create(database)
     chair = caller(database)
     save(database, chair, 1, zone="Europe/Lisbon")
 
     with pytest.raises(StaleVersionError, match="Your changes are still here"):
         save(database, chair, 1, zone="Europe/Paris")
-    stored = setup.conflict(
+    stored = setup.find_conflict(
         database,
         clock,
         caller=chair,
@@ -216,7 +216,7 @@ def test_stale_save_is_rejected(database):
 
 
 def test_repeated_save_is_not_a_conflict(database):
-    found(database)
+    create(database)
     chair = caller(database)
     values = {"zone": "Europe/Lisbon"}
 
@@ -224,7 +224,7 @@ def test_repeated_save_is_not_a_conflict(database):
 
     assert first == second
     assert (
-        setup.conflict(
+        setup.find_conflict(
             database, clock, caller=chair, version=1, values=values, fields=["zone"]
         )
         is None
@@ -232,7 +232,7 @@ def test_repeated_save_is_not_a_conflict(database):
 
 
 def test_only_one_concurrent_save_succeeds(database, database_url):
-    found(database)
+    create(database)
     chair = caller(database)
     others = [open_database(database_url) for _ in range(4)]
 
@@ -253,7 +253,7 @@ def test_only_one_concurrent_save_succeeds(database, database_url):
 
 
 def test_objectives_history_is_kept_with_dates(database):
-    found(database)
+    create(database)
     chair = caller(database)
 
     save(database, chair, 1, objectives="Say what is missing.")
@@ -266,7 +266,7 @@ def test_objectives_history_is_kept_with_dates(database):
 
 
 def test_replaced_imported_objectives_are_archived(database):
-    sig = found(database, objectives="").sig
+    sig = create(database, objectives="").sig
     with database.begin() as session:
         sig_rows.save(session, replace(sig, objectives="From a file"))
     before = setup.read(database, clock, caller=caller(database))
@@ -283,7 +283,7 @@ def test_replaced_imported_objectives_are_archived(database):
 
 
 def test_move_redirects_pending_messages(database):
-    sig = found(database).sig
+    sig = create(database).sig
     lose_channel(database, sig)
 
     moved = setup.move(database, clock, founder=ADMIN, sig_id=sig.id, channel_id="CNEW")
@@ -301,7 +301,7 @@ def test_move_redirects_pending_messages(database):
 
 
 def test_only_admins_and_leaders_can_move_group(database):
-    sig = found(database).sig
+    sig = create(database).sig
     give_role(database, sig, "USECRETARIAT", Role.SECRETARIAT)
     give_role(database, sig, "UMEMBER", Role.MEMBER)
     lose_channel(database, sig)
@@ -312,7 +312,7 @@ def test_only_admins_and_leaders_can_move_group(database):
 
     offered = [
         [item.id for item in setup.movable_groups(database, clock, founder=founder)]
-        for founder in (ADMIN, secretariat, member, NOBODY)
+        for founder in (ADMIN, secretariat, member, NON_ADMIN)
     ]
 
     assert offered == [[sig.id], [sig.id], [], []]
@@ -322,7 +322,7 @@ def test_only_admins_and_leaders_can_move_group(database):
 
 def test_group_of_other_workspace_cannot_be_moved(database):
     other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
-    sig = found(database).sig
+    sig = create(database).sig
     lose_channel(database, sig)
 
     assert setup.movable_groups(database, clock, founder=other_admin) == ()
@@ -333,7 +333,7 @@ def test_group_of_other_workspace_cannot_be_moved(database):
 
 
 def test_group_with_working_channel_cannot_be_moved(database):
-    sig = found(database).sig
+    sig = create(database).sig
 
     assert setup.movable_groups(database, clock, founder=ADMIN) == ()
     with pytest.raises(
@@ -343,8 +343,8 @@ def test_group_with_working_channel_cannot_be_moved(database):
 
 
 def test_group_cannot_move_to_used_channel(database):
-    first = found(database).sig
-    found(database, channel="COTHER", name="Other")
+    first = create(database).sig
+    create(database, channel="COTHER", name="Other")
     lose_channel(database, first)
 
     with pytest.raises(
@@ -381,7 +381,7 @@ def test_admin_takes_over_leaderless_group(database):
     )
     assert setup.is_leaderless(database, sig.id)
     with pytest.raises(NotAllowedError, match="Group has no chair at the moment"):
-        setup.take_over(database, clock, founder=NOBODY, channel_id="CSIG")
+        setup.take_over(database, clock, founder=NON_ADMIN, channel_id="CSIG")
 
     for _ in range(2):
         setup.take_over(database, clock, founder=ADMIN, channel_id="CSIG")
@@ -401,6 +401,6 @@ def test_deactivated_founder_is_reactivated(database):
         deactivated = Person(team_id=TEAM, user_id="UADMIN", state=PersonState.LEFT)
         member_rows.add_person(session, deactivated)
 
-    found(database)
+    create(database)
 
     assert caller(database).person.state is PersonState.ACTIVE

@@ -54,7 +54,7 @@ def test_guests_outsiders_and_bots_cannot_join_uninvited(profile):
 
 
 def test_newcomer_is_asked_for_cluster_and_shown_notice_once(group, chair):
-    welcome = members.arrival(group.database, group.origin("UNEW"))
+    welcome = members.load_welcome(group.database, group.origin("UNEW"))
 
     assert (welcome.is_new, welcome.asks_cluster, welcome.shows_notice) == (True,) * 3
     assert welcome.clusters == (group.estonia, group.latvia)
@@ -62,7 +62,7 @@ def test_newcomer_is_asked_for_cluster_and_shown_notice_once(group, chair):
 
     joined = group.join("UNEW", zone="Europe/Tallinn", cluster_id=group.estonia.id)
 
-    welcome = members.arrival(group.database, group.origin("UNEW"))
+    welcome = members.load_welcome(group.database, group.origin("UNEW"))
     assert (welcome.is_new, welcome.asks_cluster, welcome.shows_notice) == (False,) * 3
     assert welcome.cluster == group.estonia
     caller = group.find("UNEW")
@@ -117,7 +117,7 @@ def test_second_person_of_cluster_joins_as_alternate(group):
 def test_existing_member_keeps_role_and_cluster(group):
     existing = group.add(Role.EDITOR, "UEDIT", group.latvia)
     assert not existing.has_seen_notice
-    welcome = members.arrival(group.database, group.origin("UEDIT"))
+    welcome = members.load_welcome(group.database, group.origin("UEDIT"))
     assert (welcome.is_new, welcome.asks_cluster) == (False, False)
 
     joined = group.join("UEDIT", cluster_id=group.estonia.id)
@@ -140,7 +140,7 @@ def test_existing_member_keeps_role_and_cluster(group):
 def test_only_voting_roles_are_asked_for_cluster(group, role, expected):
     group.add(role, "UKNOWN")
 
-    welcome = members.arrival(group.database, group.origin("UKNOWN"))
+    welcome = members.load_welcome(group.database, group.origin("UKNOWN"))
 
     assert welcome.asks_cluster is expected
 
@@ -175,7 +175,7 @@ def test_outsider_cannot_join_by_form(group):
     with pytest.raises(NotAllowedError):
         members.join(group.database, group.clock, origin, nonce="n")
     with pytest.raises(NotAllowedError):
-        members.arrival(group.database, origin)
+        members.load_welcome(group.database, origin)
 
 
 def test_same_user_id_in_other_workspace_is_different_person(group):
@@ -263,7 +263,7 @@ def test_only_leaders_manage_members(group, chair, role):
     with pytest.raises(NotAllowedError):
         group.do(members.role_form, caller, user_id="UCHAIR")
     with pytest.raises(NotAllowedError):
-        group.do(members.to_remove, caller, person_id=chair.person.id)
+        group.do(members.get_removable, caller, person_id=chair.person.id)
 
 
 def test_last_chair_cannot_leave_or_be_removed(group, chair):
@@ -272,11 +272,11 @@ def test_last_chair_cannot_leave_or_be_removed(group, chair):
     with pytest.raises(NotAllowedError, match="appoint another one first"):
         group.do(members.leave, chair)
     with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
-        group.do(members.require_leavable, chair)
+        group.do(members.require_can_leave, chair)
     with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.do(members.remove, secretariat, person_id=chair.person.id)
     with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
-        group.do(members.to_remove, secretariat, person_id=chair.person.id)
+        group.do(members.get_removable, secretariat, person_id=chair.person.id)
     with pytest.raises(NotAllowedError, match="A group needs at least one chair"):
         group.change(secretariat, "UCHAIR", Role.MEMBER)
 
@@ -317,7 +317,7 @@ def test_removed_member_returns_only_by_restore(group, chair):
     with pytest.raises(
         NotAllowedError, match="You're no longer a member of Digitalisation"
     ):
-        members.arrival(group.database, group.origin("UMEMBER"))
+        members.load_welcome(group.database, group.origin("UMEMBER"))
     with pytest.raises(NotAllowedError):
         group.join("UMEMBER", cluster_id=group.estonia.id)
 
@@ -347,7 +347,7 @@ def test_members_of_other_group_are_not_found(group, chair, database):
     stranger = other.add(Role.MEMBER, "UOTHER")
     index = stranger.person.id
 
-    for use_case in (members.remove, members.member_card, members.to_remove):
+    for use_case in (members.remove, members.member_card, members.get_removable):
         with pytest.raises(NotFoundError):
             group.do(use_case, chair, person_id=index)
     with pytest.raises(NotFoundError):
@@ -383,7 +383,7 @@ def account_event(group, user, team=TEAM, **fields):
     fields = AccountEvent(
         **({"team_id": team, "user_id": user, "is_deactivated": False} | fields)
     )
-    members.account_changed(group.database, group.clock, fields)
+    members.apply_account_event(group.database, group.clock, fields)
 
 
 def vacancy_notices(group):
@@ -391,7 +391,7 @@ def vacancy_notices(group):
     for row in group.messages("chair_gone"):
         with group.database.read() as session:
             message = by_key(session, row.key)
-        vacancy = members.chairless_for_message(group.database, message)
+        vacancy = members.load_vacancy_message(group.database, message)
         notices.append((row.recipient, vacancy and vacancy.can_appoint))
     return notices
 

@@ -22,8 +22,8 @@ from storage.common.outbox import by_key
 from support.groups import TEAM
 from support.people import Group, reload
 
-LAST = date(2027, 3, 8)
-WARNED = datetime(2027, 3, 1, 8, tzinfo=UTC)  # 09:00 in Brussels
+LAST_DAY = date(2027, 3, 8)
+WARNING_DUE = datetime(2027, 3, 1, 8, tzinfo=UTC)  # 09:00 in Brussels
 
 
 @pytest.fixture
@@ -46,7 +46,7 @@ def invite(group, caller, user="UEXT", *, team="TOTHER", version=0, **changes):
         "sponsor": str(group.estonia.id),
         "organisation": "Hospital",
         "purpose": "Advice",
-        "expires_on": LAST.isoformat(),
+        "expires_on": LAST_DAY.isoformat(),
         "meetings": "",
         "may_submit": "yes",
     }
@@ -85,7 +85,7 @@ def test_member_invites_guest_for_own_cluster(group, estonia):
 
     membership = entry.member.place
     assert (entry.sponsor, entry.organisation) == (group.estonia, "Hospital")
-    assert (membership.expires_on, membership.meetings) == (LAST, (4,))
+    assert (membership.expires_on, membership.meetings) == (LAST_DAY, (4,))
     assert membership.invited_by == estonia.person.id
     caller = group.find("UEXT", "TOTHER")
     assert caller.person.team_id == "TOTHER"
@@ -100,7 +100,7 @@ def test_invite_is_idempotent(group, estonia):
 
     assert first == second
     assert len(group.messages("external_invited")) == 1
-    assert warnings(group) == [("UEE", WARNED)]
+    assert warnings(group) == [("UEE", WARNING_DUE)]
 
 
 def test_only_leaders_choose_sponsor(group, estonia, chair):
@@ -112,7 +112,10 @@ def test_only_leaders_choose_sponsor(group, estonia, chair):
     assert entry.sponsor == group.latvia
     form = group.do(members.invitation_form, estonia)
     assert form.sponsors == (group.estonia,)
-    assert (form.default_end, form.latest_end) == (date(2027, 5, 21), date(2028, 11, 21))
+    assert (form.default_end, form.latest_end) == (
+        date(2027, 5, 21),
+        date(2028, 11, 21),
+    )
 
 
 def test_member_without_cluster_cannot_invite(group, database):
@@ -141,7 +144,7 @@ def test_only_leaders_can_reinvite_removed_guest(group, estonia, chair):
     ):
         invite(group, estonia)
     group.clock.moment += timedelta(seconds=1)
-    assert invite(group, chair).member.place.expires_on == LAST
+    assert invite(group, chair).member.place.expires_on == LAST_DAY
 
 
 def test_other_cluster_cannot_change_invitation(group, estonia):
@@ -155,9 +158,9 @@ def test_other_cluster_cannot_change_invitation(group, estonia):
     with pytest.raises(NotAllowedError):
         group.do(members.invitation_form, latvia, person_id=person_id)
     with pytest.raises(NotAllowedError):
-        group.do(members.extend, latvia, person_id=person_id, seen=LAST)
+        group.do(members.extend, latvia, person_id=person_id, seen=LAST_DAY)
     with pytest.raises(NotAllowedError):
-        group.do(members.let_end, latvia, person_id=person_id)
+        group.do(members.let_expire, latvia, person_id=person_id)
 
     changed = invite(group, estonia, purpose="More advice", version=1)
     assert changed.member.place.purpose == "More advice"
@@ -168,12 +171,12 @@ def test_other_cluster_cannot_change_invitation(group, estonia):
 
 def test_warning_is_replanned_with_end_date(group, estonia):
     invite(group, estonia)
-    later = LAST + timedelta(days=10)
+    later = LAST_DAY + timedelta(days=10)
 
     invite(group, estonia, expires_on=later.isoformat(), version=1)
-    assert warnings(group) == [("UEE", WARNED + timedelta(days=10))]
-    invite(group, estonia, expires_on=LAST.isoformat(), version=2)
-    assert warnings(group) == [("UEE", WARNED)]
+    assert warnings(group) == [("UEE", WARNING_DUE + timedelta(days=10))]
+    invite(group, estonia, expires_on=LAST_DAY.isoformat(), version=2)
+    assert warnings(group) == [("UEE", WARNING_DUE)]
 
 
 def test_warning_recipient_follows_membership_changes(group, estonia, chair):
@@ -191,7 +194,7 @@ def test_warning_recipient_follows_membership_changes(group, estonia, chair):
 
 def test_next_recipient_is_warned_if_inviter_leaves_in_last_week(group, estonia, chair):
     invite(group, estonia)
-    group.clock.moment = WARNED + timedelta(hours=1)
+    group.clock.moment = WARNING_DUE + timedelta(hours=1)
 
     group.do(members.leave, estonia)
 
@@ -200,7 +203,7 @@ def test_next_recipient_is_warned_if_inviter_leaves_in_last_week(group, estonia,
 
 def test_sent_warning_is_not_repeated_to_new_recipient(group, estonia, chair):
     invite(group, estonia)
-    group.clock.moment = WARNED
+    group.clock.moment = WARNING_DUE
     send(group)
 
     group.do(members.leave, estonia)
@@ -224,22 +227,22 @@ def test_obsolete_guest_messages_are_dropped(group, estonia, chair):
     with group.database.read() as session:
         message = by_key(session, group.messages("external_ending")[0].key)
 
-    notice = members.ending_for_message(group.database, message)
+    notice = members.load_expiry_message(group.database, message)
     assert notice.entry.member.person == person
-    group.do(members.extend, estonia, person_id=person.id, seen=LAST)
-    assert members.ending_for_message(group.database, message) is None
+    group.do(members.extend, estonia, person_id=person.id, seen=LAST_DAY)
+    assert members.load_expiry_message(group.database, message) is None
     with group.database.read() as session:
         invited = by_key(session, group.messages("external_invited")[0].key)
-    assert members.invitation_for_message(group.database, invited).sig == group.sig
+    assert members.load_invitation_message(group.database, invited).sig == group.sig
     group.do(members.remove, chair, person_id=person.id)
-    assert members.invitation_for_message(group.database, invited) is None
+    assert members.load_invitation_message(group.database, invited) is None
 
 
 def test_extend_adds_six_months_once(group, estonia):
     person_id = invite(group, estonia).member.person.id
 
-    first = group.do(members.extend, estonia, person_id=person_id, seen=LAST)
-    second = group.do(members.extend, estonia, person_id=person_id, seen=LAST)
+    first = group.do(members.extend, estonia, person_id=person_id, seen=LAST_DAY)
+    second = group.do(members.extend, estonia, person_id=person_id, seen=LAST_DAY)
 
     assert first.member.place.expires_on == date(2027, 9, 8)
     assert second == first
@@ -249,9 +252,9 @@ def test_extend_adds_six_months_once(group, estonia):
 def test_let_expire_is_only_audited(group, estonia):
     person_id = invite(group, estonia).member.person.id
 
-    entry = group.do(members.let_end, estonia, person_id=person_id)
+    entry = group.do(members.let_expire, estonia, person_id=person_id)
 
-    assert entry.member.place.expires_on == LAST
+    assert entry.member.place.expires_on == LAST_DAY
     assert group.log()[-1] == "let_end"
 
 
@@ -264,33 +267,33 @@ def test_access_expires_and_resumes_on_extension(group, estonia):
 
     with pytest.raises(NotAllowedError, match="ended on 8 March 2027"):
         members.require_permission(group.clock, guest, submit)
-    group.do(members.extend, estonia, person_id=person_id, seen=LAST)
+    group.do(members.extend, estonia, person_id=person_id, seen=LAST_DAY)
     members.require_permission(group.clock, reload(group, guest), submit)
 
 
 def test_guest_use_cases_reject_members(group, estonia, chair):
     for use_case, kwargs in (
-        (members.extend, {"seen": LAST}),
-        (members.let_end, {}),
+        (members.extend, {"seen": LAST_DAY}),
+        (members.let_expire, {}),
         (members.invitation_form, {}),
     ):
         with pytest.raises(NotFoundError):
             group.do(use_case, estonia, person_id=chair.person.id, **kwargs)
 
 
-def hear(group, user, team=TEAM, **fields):
+def account_event(group, user, team=TEAM, **fields):
     fields = AccountEvent(
         **({"team_id": team, "user_id": user, "is_deactivated": False} | fields)
     )
-    members.account_changed(group.database, group.clock, fields)
+    members.apply_account_event(group.database, group.clock, fields)
 
 
 def test_warning_moves_on_when_inviter_is_deactivated(group, estonia, chair):
     invite(group, estonia)
 
-    hear(group, "UEE", is_deactivated=True)
+    account_event(group, "UEE", is_deactivated=True)
     assert [user for user, _ in warnings(group)] == ["UCHAIR"]
-    hear(group, "UEE")
+    account_event(group, "UEE")
     assert [user for user, _ in warnings(group)] == ["UEE"]
 
 

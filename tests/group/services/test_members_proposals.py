@@ -38,17 +38,17 @@ def secretariat(group, chair):
     return group.add(Role.SECRETARIAT, "USEC")
 
 
-def question(group, recipient):
+def request_for(group, recipient):
     return next(
         row for row in group.messages("cluster_proposed") if row.recipient == recipient
     )
 
 
-def news(group, kind, number=0):
+def load_notice(group, kind, number=0):
     row = group.messages(kind)[number]
     with group.database.read() as session:
         message = by_key(session, row.key)
-    return members.proposal_for_message(group.database, message)
+    return members.load_proposal_message(group.database, message)
 
 
 def decide(group, use_case, caller, proposal_id=1, version=1):
@@ -62,7 +62,10 @@ def test_proposal_admits_newcomer_and_notifies_leaders(group, secretariat):
     assert joined.caller.actor.role is Role.MEMBER
     recipients = [row.recipient for row in group.messages("cluster_proposed")]
     assert recipients == ["UCHAIR", "USEC"]
-    assert news(group, "cluster_proposed").proposal.cluster.name == "Health Lithuania"
+    assert (
+        load_notice(group, "cluster_proposed").proposal.cluster.name
+        == "Health Lithuania"
+    )
     assert group.log() == ["added", "joined", "saw_notice"]
     assert joined.caller.actor.cluster_id == joined.cluster.id
     assert without_vote(group) == {joined.cluster.id}
@@ -157,9 +160,11 @@ def test_accept_grants_vote_and_notifies_proposer(group, secretariat):
     assert reload(group, newcomer).actor.cluster_id == first.cluster.id
     (message,) = group.messages("cluster_proposal_decided")
     assert message.recipient == "UNEW"
-    assert news(group, "cluster_proposal_decided").has_vote
-    assert news(group, "cluster_proposed") is None
-    assert news(group, "cluster_proposal_refresh").decided_by == secretariat.person
+    assert load_notice(group, "cluster_proposal_decided").has_vote
+    assert load_notice(group, "cluster_proposed") is None
+    assert (
+        load_notice(group, "cluster_proposal_refresh").decided_by == secretariat.person
+    )
     with group.database.read() as session:
         names = [c.name for c in cluster_rows.clusters(session, group.sig.id)]
     assert names == ["Estonia", "Latvia", "Health Lithuania"]
@@ -172,7 +177,7 @@ def test_refresh_message_finds_original_request(group, secretariat):
     for row in group.messages("cluster_proposal_refresh"):
         with group.database.read() as session:
             message = by_key(session, row.key)
-        original = members.question_of(group.database, message)
+        original = members.load_original_request(group.database, message)
         assert (original.kind, original.recipient) == (
             "cluster_proposed",
             row.recipient,
@@ -243,7 +248,7 @@ def test_vice_chair_is_asked_without_chair_or_secretariat(group):
     group.add(Role.VICE_CHAIR, "UVICE")
     group.join("UNEW", proposed=LITHUANIA)
 
-    assert question(group, "UVICE").kind == "cluster_proposed"
+    assert request_for(group, "UVICE").kind == "cluster_proposed"
 
 
 def test_accept_keeps_proposers_later_cluster_choice(group, secretariat, chair):

@@ -15,7 +15,7 @@ from storage.group import networks as network_rows
 from storage.group import sigs
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 
 DETAILS = {"name": "ScanBalt", "kind": "network", "relation": "liaison"}
 TODAY = NOW.date()
@@ -34,7 +34,7 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    return add_caller(database, sig, Role.CHAIR, "UCHAIR")
 
 
 def add(database, caller, nonce="n", **values):
@@ -60,7 +60,7 @@ def edit(database, caller, network, **values):
     )
 
 
-def note(database, caller, network, *, day=TODAY, step="", version=None):
+def log_contact(database, caller, network, *, day=TODAY, step="", version=None):
     return networks.log_contact(
         database,
         clock,
@@ -72,7 +72,7 @@ def note(database, caller, network, *, day=TODAY, step="", version=None):
 
 
 def test_editor_adds_network_with_liaison(database, sig, chair):
-    editor = a_caller(database, sig, Role.EDITOR, "UEDITOR")
+    editor = add_caller(database, sig, Role.EDITOR, "UEDITOR")
 
     added = add(
         database,
@@ -128,7 +128,7 @@ def test_lookalike_name_is_rejected(database, chair):
     ],
 )
 def test_liaison_must_be_non_guest_member(database, sig, chair, user, expected):
-    a_caller(database, sig, Role.EXTERNAL, "UEXT")
+    add_caller(database, sig, Role.EXTERNAL, "UEXT")
 
     with pytest.raises(InvalidInputError) as caught:
         add(database, chair, liaison=user)
@@ -143,7 +143,7 @@ def test_liaison_must_be_non_guest_member(database, sig, chair, user, expected):
 
 
 def test_liaison_without_account_is_kept_until_replaced(database, sig, chair):
-    role_only = a_caller(database, sig, Role.MEMBER, user=None).person.id
+    role_only = add_caller(database, sig, Role.MEMBER, user=None).person.id
     with database.begin() as session:
         network = network_rows.ROWS.add(
             session,
@@ -168,10 +168,10 @@ def test_liaison_without_account_is_kept_until_replaced(database, sig, chair):
 
 def test_member_logs_contact_but_cannot_edit(database, sig, chair):
     network = add(database, chair)
-    member = a_caller(database, sig, Role.MEMBER, "UMEMBER")
+    member = add_caller(database, sig, Role.MEMBER, "UMEMBER")
 
-    logged = note(database, member, network, step="Meet in May").stored
-    repeated = note(database, member, network, step="Meet in May").stored
+    logged = log_contact(database, member, network, step="Meet in May").stored
+    repeated = log_contact(database, member, network, step="Meet in May").stored
     card = registers.read(
         database, clock, register=networks.REGISTER, caller=member, record_id=network.id
     )
@@ -185,13 +185,13 @@ def test_member_logs_contact_but_cannot_edit(database, sig, chair):
 
 def test_next_step_conflict_shows_both_versions(database, sig, chair):
     network = add(database, chair, next_step="Nothing yet")
-    note(database, chair, network, step="Call them")
+    log_contact(database, chair, network, step="Call them")
 
-    second = note(database, chair, network, step="Write to them")
+    second = log_contact(database, chair, network, step="Write to them")
 
     assert second.stored.next_step == "Call them"
     assert second.typed.next_step == "Write to them"
-    third = note(database, chair, network, step="Write to them", version=2)
+    third = log_contact(database, chair, network, step="Write to them", version=2)
     assert third.stored.next_step == "Write to them"
 
 
@@ -210,18 +210,18 @@ def test_future_contact_date_is_rejected(database, chair):
     network = add(database, chair)
 
     with pytest.raises(InvalidInputError, match="That date is in the future"):
-        note(database, chair, network, day=TODAY + timedelta(days=1))
+        log_contact(database, chair, network, day=TODAY + timedelta(days=1))
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
 def test_observers_and_guests_cannot_edit(database, sig, chair, role):
     network = add(database, chair)
-    caller = a_caller(database, sig, role, "UWATCH")
+    caller = add_caller(database, sig, role, "UWATCH")
 
     for attempt in (
         lambda: add(database, caller, "x", name="Another"),
         lambda: edit(database, caller, network, name="Another"),
-        lambda: note(database, caller, network),
+        lambda: log_contact(database, caller, network),
     ):
         with pytest.raises(NotAllowedError):
             attempt()
@@ -260,4 +260,4 @@ def test_network_of_other_group_is_not_found(database, chair):
     with pytest.raises(NotFoundError):
         edit(database, chair, network, name="Ours")
     with pytest.raises(NotFoundError):
-        note(database, chair, network)
+        log_contact(database, chair, network)

@@ -22,7 +22,7 @@ def set_up(database, channel="CSIG", chairs=("UCHAIR",)):
     return setup.set_up(database, channel_id=channel, chairs=chairs, **SETTINGS)
 
 
-def everything(database):
+def groups_and_chairs(database):
     with database.read() as session:
         sigs = sig_rows.all_sigs(session)
         chairs = [
@@ -38,7 +38,7 @@ def test_repeated_set_up_only_adds_new_chairs(database):
     repeated = set_up(database, chairs=("UCHAIR", "USECOND"))
 
     assert repeated == first
-    assert everything(database) == ([("Group", "CSIG")], ["UCHAIR", "USECOND"])
+    assert groups_and_chairs(database) == ([("Group", "CSIG")], ["UCHAIR", "USECOND"])
     with database.read() as session:
         assert len(themes.themes(session, first.id)) == 14
 
@@ -52,7 +52,7 @@ def test_chair_who_stepped_down_is_not_reinstated(database):
 
     set_up(database, chairs=("UCHAIR", "USECOND"))
 
-    assert everything(database)[1] == ["USECOND"]
+    assert groups_and_chairs(database)[1] == ["USECOND"]
 
 
 def test_group_without_chair_gets_configured_chairs(database):
@@ -63,7 +63,7 @@ def test_group_without_chair_gets_configured_chairs(database):
 
     set_up(database)
 
-    assert everything(database)[1] == ["UCHAIR"]
+    assert groups_and_chairs(database)[1] == ["UCHAIR"]
 
 
 def test_concurrent_starts_create_one_group(database, database_url):
@@ -74,7 +74,7 @@ def test_concurrent_starts_create_one_group(database, database_url):
         db.close()
 
     assert len(ids) == 1
-    assert everything(database) == ([("Group", "CSIG")], ["UCHAIR"])
+    assert groups_and_chairs(database) == ([("Group", "CSIG")], ["UCHAIR"])
 
 
 def test_imported_group_gets_configured_channel(database):
@@ -82,14 +82,14 @@ def test_imported_group_gets_configured_channel(database):
         imported = sig_rows.add(session, Sig(name="Imported"))
 
     assert set_up(database).id == imported.id
-    assert everything(database)[0] == [("Imported", "CSIG")]
+    assert groups_and_chairs(database)[0] == [("Imported", "CSIG")]
 
 
 def test_only_group_follows_configured_channel_and_logs_it(database, caplog):
     first = set_up(database)
 
     assert set_up(database, channel="CNEW").id == first.id
-    assert everything(database)[0] == [("Group", "CNEW")]
+    assert groups_and_chairs(database)[0] == [("Group", "CNEW")]
     assert "moves from channel CSIG to CNEW" in caplog.text
 
 
@@ -99,7 +99,7 @@ def test_group_moved_in_slack_stays_there(database):
         sig_rows.bind(session, first.id, team_id="T1", channel_id="CMOVED")
 
     assert set_up(database).id == first.id
-    assert everything(database)[0] == [("Group", "CMOVED")]
+    assert groups_and_chairs(database)[0] == [("Group", "CMOVED")]
 
 
 def test_group_set_up_in_slack_is_not_moved(database):
@@ -109,7 +109,10 @@ def test_group_set_up_in_slack_is_not_moved(database):
 
     set_up(database)
 
-    assert everything(database)[0] == [("Set up in Slack", "CHERE"), ("Group", "CSIG")]
+    assert groups_and_chairs(database)[0] == [
+        ("Set up in Slack", "CHERE"),
+        ("Group", "CSIG"),
+    ]
 
 
 def test_initially_shared_channel_is_recorded(database):
@@ -122,11 +125,11 @@ def test_initially_shared_channel_is_recorded(database):
 
 def test_id_is_required_with_several_groups(database):
     with pytest.raises(NotFoundError, match="There is no group yet"):
-        setup.only(database)
+        setup.get_or_only(database)
     with database.begin() as session:
         one, two = (sig_rows.add(session, Sig(name=name)) for name in ("One", "Two"))
 
     with pytest.raises(NotFoundError, match=r"1 \(One\), 2 \(Two\)"):
-        setup.only(database)
-    assert setup.only(database, two.id) == two
+        setup.get_or_only(database)
+    assert setup.get_or_only(database, two.id) == two
     assert one != two

@@ -26,8 +26,8 @@ from storage.group import themes as theme_rows
 from storage.tables import OfferRow, ThemeRow
 
 from support.exchange_files import CORPUS
-from support.factories import NOW, a_content, a_practice
-from support.groups import TEAM, a_caller
+from support.factories import NOW, make_content, make_practice
+from support.groups import TEAM, add_caller
 
 
 def clock():
@@ -44,7 +44,7 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    return add_caller(database, sig, Role.CHAIR, "UCHAIR")
 
 
 def theme(database, sig, slug):
@@ -53,14 +53,14 @@ def theme(database, sig, slug):
     return next(t for t in stored if t.slug == slug)
 
 
-def share(database, sig, number, *slugs, status="submitted"):
+def add_practice(database, sig, number, *slugs, status="submitted"):
     """Store a practice with these themes and return it."""
-    draft = a_practice(
+    draft = make_practice(
         id=0,
         sig_id=sig.id,
         number=None,
         status="draft",
-        content=a_content(themes=slugs),
+        content=make_content(themes=slugs),
         consent=None,
         author_id=None,
     )
@@ -79,7 +79,7 @@ def themes_of(database, practice):
 
 
 def order(database, caller):
-    return [t.slug for t in themes.listed(database, clock, caller=caller)]
+    return [t.slug for t in themes.list_themes(database, clock, caller=caller)]
 
 
 def add(database, caller, nonce="n", **values):
@@ -134,7 +134,7 @@ def test_lookalike_name_is_rejected_even_if_merged(database, sig, chair):
 
 
 def test_renaming_keeps_practice_links(database, sig, chair):
-    practice = share(database, sig, 1, "ai")
+    practice = add_practice(database, sig, 1, "ai")
 
     edited = edit(
         database, chair, theme(database, sig, "ai"), label="Learning machines"
@@ -178,11 +178,11 @@ def test_edit_conflict_shows_both_versions(database, sig, chair):
 
 
 def test_merge_moves_references_and_can_be_undone(database, sig, chair):
-    first = share(database, sig, 1, "ai")
-    both = share(database, sig, 2, "ai", "skills", "data_sharing")
-    draft = share(database, sig, 3, "telehealth", "ai", status="draft")
-    _advise(database, sig, "ai")
-    offer_id = _offer(database, sig, theme(database, sig, "ai"))
+    first = add_practice(database, sig, 1, "ai")
+    both = add_practice(database, sig, 2, "ai", "skills", "data_sharing")
+    draft = add_practice(database, sig, 3, "telehealth", "ai", status="draft")
+    _add_recommendation(database, sig, "ai")
+    offer_id = _add_offer(database, sig, theme(database, sig, "ai"))
 
     card = merge(database, chair, sig, "ai", "data_sharing")
 
@@ -211,7 +211,7 @@ def test_merge_moves_references_and_can_be_undone(database, sig, chair):
 
 
 def test_merge_and_undo_are_idempotent(database, sig, chair):
-    practice = share(database, sig, 1, "ai")
+    practice = add_practice(database, sig, 1, "ai")
 
     assert merge(database, chair, sig, "ai", "skills") == merge(
         database, chair, sig, "ai", "skills"
@@ -224,13 +224,13 @@ def test_merged_slug_resolves_to_successor(database, sig, chair):
     merge(database, chair, sig, "ai", "skills")
     merge(database, chair, sig, "skills", "funding")
 
-    late = share(database, sig, 1, "ai", "skills", "prevention")
+    late = add_practice(database, sig, 1, "ai", "skills", "prevention")
 
     assert themes_of(database, late) == ("funding", "prevention")
 
 
 def test_merged_theme_is_not_a_chapter_or_option(database, sig, chair):
-    share(database, sig, 1, "ai")
+    add_practice(database, sig, 1, "ai")
     merge(database, chair, sig, "ai", "skills")
 
     with database.read() as session:
@@ -239,12 +239,12 @@ def test_merged_theme_is_not_a_chapter_or_option(database, sig, chair):
     chapters = [group.theme.slug for group in document.themes if group.theme]
     assert "ai" not in chapters
     assert len(chapters) == len(DEFAULT_THEMES) - 1
-    offered = practices.choices(database, clock, chair).themes
+    offered = practices.form_options(database, clock, chair).themes
     assert "ai" not in {t.slug for t in offered}
 
 
 def test_undo_is_blocked_after_practice_edit(database, sig, chair):
-    practice = share(database, sig, 1, "ai")
+    practice = add_practice(database, sig, 1, "ai")
     merge(database, chair, sig, "ai", "skills")
     with database.begin() as session:
         current = practice_rows.by_id(session, practice.id)
@@ -284,7 +284,7 @@ def test_invalid_merge_target_is_rejected(database, sig, chair, into):
 
 
 def test_only_unused_theme_can_be_removed(database, sig, chair):
-    share(database, sig, 1, "ai", status="draft")
+    add_practice(database, sig, 1, "ai", status="draft")
     merge(database, chair, sig, "skills", "funding")
     unused = theme(database, sig, "prevention")
 
@@ -301,8 +301,8 @@ def test_last_theme_cannot_be_removed(database, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Small"))
         theme_rows.ensure_themes(session, other.id, DEFAULT_THEMES[:1])
-    leader = a_caller(database, other, Role.CHAIR, "ULEADER")
-    (last,) = themes.listed(database, clock, caller=leader)
+    leader = add_caller(database, other, Role.CHAIR, "ULEADER")
+    (last,) = themes.list_themes(database, clock, caller=leader)
 
     with pytest.raises(InvalidTransitionError, match="last theme"):
         themes.remove(database, clock, caller=leader, record_id=last.id)
@@ -311,7 +311,7 @@ def test_last_theme_cannot_be_removed(database, chair):
 def test_older_import_does_not_undo_merge(database, tmp_path):
     exported = tmp_path / "before"
     first = exchange.import_file(database, clock, CORPUS).sig
-    leader = a_caller(database, first, Role.CHAIR, "ULEADER")
+    leader = add_caller(database, first, Role.CHAIR, "ULEADER")
     exchange.export(database, first.id, exported)
     merge(database, leader, first, "skills", "funding")
 
@@ -324,7 +324,7 @@ def test_older_import_does_not_undo_merge(database, tmp_path):
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.OBSERVER, Role.EXTERNAL])
 def test_non_editors_cannot_change_themes(database, sig, chair, role):
-    caller = a_caller(database, sig, role, "UWATCH")
+    caller = add_caller(database, sig, role, "UWATCH")
     ai = theme(database, sig, "ai")
 
     for attempt in (
@@ -361,7 +361,7 @@ def test_theme_of_other_group_is_not_found(database, sig, chair):
             attempt()
 
 
-def _advise(database, sig, slug):
+def _add_recommendation(database, sig, slug):
     recommendation = Recommendation(
         number=1,
         title="Share",
@@ -374,7 +374,7 @@ def _advise(database, sig, slug):
         recommendations.save(session, sig.id, [recommendation])
 
 
-def _offer(database, sig, topic):
+def _add_offer(database, sig, topic):
     with database.begin() as session:
         cluster = clusters.add_cluster(
             session, sig.id, Cluster(key="cl-x", name="X", country="DK")

@@ -25,7 +25,7 @@ _SIG = {
     "max_clusters": 10,
     "version": 1,
 }
-_PLACE = {
+_MEMBERSHIP = {
     "role": "member",
     "purpose": "",
     "may_submit": True,
@@ -48,22 +48,22 @@ def fill(connection):
     for number, key in enumerate(("chair", "chair", "guest", None), start=1):
         add("person", id=number, key=key, display_name="", state="active", version=1)
     for sig_id, person_id in ((1, 1), (1, 2), (1, 3), (1, 4), (2, 2)):
-        add("membership", sig_id=sig_id, person_id=person_id, **_PLACE)
+        add("membership", sig_id=sig_id, person_id=person_id, **_MEMBERSHIP)
 
 
 def test_upgrade_copies_person_keys_to_memberships(tmp_path):
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
-    check_names_after_upgrade(url)
+    check_keys_after_upgrade(url)
 
 
 def test_upgrade_copies_person_keys_on_postgresql(postgresql_server):
     from support import postgres  # noqa: PLC0415 - beside the tests
 
     with postgres.new_database(postgresql_server) as url:
-        check_names_after_upgrade(url)
+        check_keys_after_upgrade(url)
 
 
-def check_names_after_upgrade(url):
+def check_keys_after_upgrade(url):
     migrate.upgrade(url, "0001")
     name = url.replace("postgresql://", "postgresql+psycopg://")
     engine = sa.create_engine(name, poolclass=sa.NullPool)

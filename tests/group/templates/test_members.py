@@ -25,29 +25,29 @@ from templates.group import labels as group_labels
 from templates.group import member_modals, members
 from templates.overview import privacy
 
-from support.factories import a_member
+from support.factories import make_member
 
-NASTY = "<!channel> & *bold* <https://evil.example|x>"
-SIG = Sig(id=1, name=NASTY, channel_id="C1")
-CLUSTER = Cluster(id=7, key="x", name=NASTY * 3, country="EE")
+HOSTILE = "<!channel> & *bold* <https://evil.example|x>"
+SIG = Sig(id=1, name=HOSTILE, channel_id="C1")
+CLUSTER = Cluster(id=7, key="x", name=HOSTILE * 3, country="EE")
 
 
-def an_entry(number=1, role=Role.MEMBER, **changes):
-    member = a_member(number, role, 7)
-    limits = {"purpose": NASTY, "expires_on": date(2027, 3, 8), "meetings": (4,)}
+def make_entry(number=1, role=Role.MEMBER, **changes):
+    member = make_member(number, role, 7)
+    limits = {"purpose": HOSTILE, "expires_on": date(2027, 3, 8), "meetings": (4,)}
     if role is Role.EXTERNAL:
         member = replace(member, place=replace(member.place, **limits))
-    values = {"member": member, "organisation": NASTY * 4, "sponsor": CLUSTER}
+    values = {"member": member, "organisation": HOSTILE * 4, "sponsor": CLUSTER}
     return MemberEntry(**(values | changes))
 
 
-def view_of(view):
+def validated(view):
     return (
         playground_validation.check_view(view.to_dict(), kind="modal") or view.to_dict()
     )
 
 
-def is_harmless(post):
+def is_escaped(post):
     text = post.text + str([block.to_dict() for block in post.blocks])
     return "<!channel>" not in text and "<https://evil" not in text
 
@@ -62,28 +62,28 @@ def test_welcome_is_valid_for_any_number_of_clusters(number, chairs):
     clusters = [replace(CLUSTER, id=n + 1) for n in range(number)]
     state = member_modals.MemberModalState(sig_id=1, asked={"command": "/practice"})
 
-    view = view_of(
+    view = validated(
         member_modals.welcome(
-            state, group=NASTY, clusters=clusters, chairs=chairs, is_new=bool(number)
+            state, group=HOSTILE, clusters=clusters, chairs=chairs, is_new=bool(number)
         )
     )
 
     sections = [b["text"]["text"] for b in view["blocks"] if b["type"] == "section"]
     assert "<!channel>" not in str(sections)
-    assert member_modals.read_about(view) == state
+    assert member_modals.read_state(view) == state
 
 
 def test_overlong_pending_request_is_stored_as_empty():
     state = member_modals.MemberModalState(sig_id=1, asked={"text": "x" * 5000})
 
-    view = view_of(member_modals.not_listed(state))
+    view = validated(member_modals.not_listed(state))
 
-    assert member_modals.read_about(view).asked == {}
+    assert member_modals.read_state(view).asked == {}
 
 
 def test_privacy_notice_covers_required_topics():
     parts = privacy.privacy_texts.notice(
-        "Group", personal_data.uses(), RetentionPeriods()
+        "Group", personal_data.categories_by_purpose(), RetentionPeriods()
     )
     text = privacy.notice(parts, [Person(id=1, user_id="U1")]).text
 
@@ -114,14 +114,16 @@ def test_privacy_notice_covers_required_topics():
 def test_cluster_selection_is_parsed(value, expected):
     state = {"cluster": {"value": {"selected_option": {"value": value}}}}
 
-    assert member_modals.read_chosen({"state": {"values": state}}) == expected
-    assert member_modals.read_chosen({}) == member_modals.ClusterSelection()
+    assert member_modals.read_selection({"state": {"values": state}}) == expected
+    assert member_modals.read_selection({}) == member_modals.ClusterSelection()
 
 
 @pytest.mark.parametrize("offset", [0, 15, 30, 999])
 def test_list_page_with_long_names_is_valid_and_escaped(offset):
     entries = tuple(
-        an_entry(number, Role.EXTERNAL if number > 20 else Role.MEMBER, cluster=CLUSTER)
+        make_entry(
+            number, Role.EXTERNAL if number > 20 else Role.MEMBER, cluster=CLUSTER
+        )
         for number in range(1, 40)
     )
     roster = Roster(entries=entries, may_manage=True, may_invite=True)
@@ -132,7 +134,7 @@ def test_list_page_with_long_names_is_valid_and_escaped(offset):
     playground_validation.check_blocks(blocks)
     lines = str(blocks).count("• ")
     assert lines == min(15, 39 - min(offset, 30))
-    assert is_harmless(post)
+    assert is_escaped(post)
 
 
 def test_empty_list_explains_how_to_see_everyone():
@@ -142,7 +144,7 @@ def test_empty_list_explains_how_to_see_everyone():
 
 
 def test_card_buttons_follow_permissions():
-    member, guest = an_entry(), an_entry(2, Role.EXTERNAL)
+    member, guest = make_entry(), make_entry(2, Role.EXTERNAL)
 
     def buttons(card):
         blocks = [block.to_dict() for block in members.card(card).blocks]
@@ -152,11 +154,11 @@ def test_card_buttons_follow_permissions():
     assert buttons(MemberCard(entry=member, may_invite=True)) == []
     assert buttons(MemberCard(entry=member, may_manage=True)) == ["Edit", "Remove"]
     assert buttons(MemberCard(entry=guest, may_invite=True)) == ["Edit"]
-    assert is_harmless(members.card(MemberCard(entry=guest, may_manage=True)))
+    assert is_escaped(members.card(MemberCard(entry=guest, may_manage=True)))
 
 
 def test_member_without_account_is_shown_by_role():
-    role_only = an_entry()
+    role_only = make_entry()
     role_only = replace(
         role_only,
         member=replace(role_only.member, person=Person(id=1)),
@@ -169,7 +171,7 @@ def test_member_without_account_is_shown_by_role():
 
 def test_guests_without_account_are_shown_by_affiliation_not_name():
     def guest(number, **changes):
-        entry = an_entry(number, Role.EXTERNAL, **changes)
+        entry = make_entry(number, Role.EXTERNAL, **changes)
         person = Person(id=number, display_name="Somebody's name")
         membership = replace(entry.member.place, expires_on=None)
         member = replace(entry.member, person=person, place=membership)
@@ -199,7 +201,7 @@ def test_guests_without_account_are_shown_by_affiliation_not_name():
 
 
 def test_guest_with_account_is_shown_with_affiliation():
-    entry = an_entry(2, Role.EXTERNAL, organisation="Hospital", kind="care_provider")
+    entry = make_entry(2, Role.EXTERNAL, organisation="Hospital", kind="care_provider")
     entry = replace(entry, sponsor=replace(CLUSTER, name="Estonia"))
     roster = Roster(entries=(entry,), may_manage=False, may_invite=False)
 
@@ -225,7 +227,7 @@ def test_welcome_heading_includes_group_name(name):
     assert text.startswith(f"*Welcome to {name}.* ")
 
 
-@pytest.mark.parametrize("entry", [None, an_entry(), an_entry(role=Role.EXTERNAL)])
+@pytest.mark.parametrize("entry", [None, make_entry(), make_entry(role=Role.EXTERNAL)])
 @pytest.mark.parametrize("number", [0, 1, 100, 101])
 def test_member_modals_are_valid_and_keep_state(entry, number):
     clusters = tuple(replace(CLUSTER, id=n + 1) for n in range(number))
@@ -244,12 +246,12 @@ def test_member_modals_are_valid_and_keep_state(entry, number):
         member_modals.change(state, entry=entry, clusters=clusters),
         member_modals.invite(state, form),
     ):
-        assert member_modals.read_about(view_of(view)) == state
+        assert member_modals.read_state(validated(view)) == state
 
 
-def a_proposal(state):
+def make_notice(state):
     proposed = ProposedCluster(
-        name=NASTY, country="LT", website="https://x.example/<!channel>"
+        name=HOSTILE, country="LT", website="https://x.example/<!channel>"
     )
     proposal = ClusterProposal(
         id=2, sig_id=1, person_id=1, cluster=proposed, state=state
@@ -266,18 +268,18 @@ def a_proposal(state):
 
 @pytest.mark.parametrize("state", ProposalState)
 def test_proposal_messages_are_escaped(state):
-    notice = a_proposal(state)
+    notice = make_notice(state)
 
     for view in (members.proposed, members.decided, members.decided_for_actor):
         post = view(notice)
         playground_validation.check_blocks([b.to_dict() for b in post.blocks])
-        assert is_harmless(post)
+        assert is_escaped(post)
     blocks = str([block.to_dict() for block in members.proposed(notice).blocks])
     assert ("Confirm cluster" in blocks) is (state is ProposalState.OPEN)
 
 
 def test_guest_messages_are_escaped():
-    guest = GuestNotice(sig=SIG, entry=an_entry(9, Role.EXTERNAL))
+    guest = GuestNotice(sig=SIG, entry=make_entry(9, Role.EXTERNAL))
 
     for post in (
         members.invited(guest),
@@ -287,7 +289,7 @@ def test_guest_messages_are_escaped():
         members.confirm_leaving(SIG),
     ):
         playground_validation.check_blocks([b.to_dict() for b in post.blocks])
-        assert is_harmless(post)
+        assert is_escaped(post)
 
 
 def test_button_values_are_parsed():

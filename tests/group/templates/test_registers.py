@@ -16,7 +16,7 @@ from templates.group import clusters, networks, themes
 
 HOSTILE = "<!channel> <@U1|x> *b* & <https://evil.example|bank>"
 TODAY = date(2026, 11, 21)
-ABOUT = RecordModalState(nonce="n", channel="C1", record_id=1)
+STATE = RecordModalState(nonce="n", channel="C1", record_id=1)
 
 
 def long(limit):
@@ -87,23 +87,27 @@ POSTS = {
     "removed": themes.removed(THEME),
 }
 OTHER = Cluster(id=1, key="cl-x", name="X", country="DK")
-FULLEST = Theme(id=1, slug="t", label="&" * 75, position=1, description="&" * 500)
+LONGEST_ESCAPED = Theme(
+    id=1, slug="t", label="&" * 75, position=1, description="&" * 500
+)
 VIEWS = {
-    "basics": clusters.basics(ABOUT, EditResult(unsaved=CLUSTER, stored=OTHER)),
-    "basics-other": clusters.basics(ABOUT, EditResult(unsaved=OTHER, stored=CLUSTER)),
+    "basics": clusters.basics(STATE, EditResult(unsaved=CLUSTER, stored=OTHER)),
+    "basics-other": clusters.basics(STATE, EditResult(unsaved=OTHER, stored=CLUSTER)),
     "profile": clusters.profile(
-        ABOUT, EditResult(unsaved=CLUSTER, stored=OTHER), [NETWORK]
+        STATE, EditResult(unsaved=CLUSTER, stored=OTHER), [NETWORK]
     ),
     "profile-other": clusters.profile(
-        ABOUT, EditResult(unsaved=OTHER, stored=CLUSTER), []
+        STATE, EditResult(unsaved=OTHER, stored=CLUSTER), []
     ),
-    "details": networks.details(ABOUT, EditResult(unsaved=NETWORK, stored=NETWORK), "U1"),
-    "contact": networks.contact(ABOUT, EditResult(stored=NETWORK), TODAY),
-    "theme": themes.form(ABOUT, EditResult(unsaved=THEME, stored=THEME), [THEME]),
+    "details": networks.details(
+        STATE, EditResult(unsaved=NETWORK, stored=NETWORK), "U1"
+    ),
+    "contact": networks.contact(STATE, EditResult(stored=NETWORK), TODAY),
+    "theme": themes.form(STATE, EditResult(unsaved=THEME, stored=THEME), [THEME]),
     "theme-longest": themes.form(
-        ABOUT, EditResult(unsaved=THEME, stored=FULLEST), [THEME]
+        STATE, EditResult(unsaved=THEME, stored=LONGEST_ESCAPED), [THEME]
     ),
-    "merge": themes.merge_form(ABOUT, THEME_CARD, [THEME, ANOTHER]),
+    "merge": themes.merge_form(STATE, THEME_CARD, [THEME, ANOTHER]),
 }
 
 
@@ -159,7 +163,7 @@ def test_form_is_within_limits_and_escaped(name):
 def test_form_state_round_trips():
     view = VIEWS["basics"].to_dict()
 
-    assert forms.RecordModalState.read(view) == ABOUT
+    assert forms.RecordModalState.read(view) == STATE
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ LONGEST = Sig(
 SHORT = form_values(Sig(name="Digitalisation SIG", objectives="Share what works."))
 
 
-def shown(view):
+def validated(view):
     """Return a view's payload after validating it as Slack would."""
     body = view.to_dict()
     playground_validation.check_view(body, kind="modal")
@@ -42,7 +42,7 @@ def shown(view):
 
 
 def test_setup_asks_for_name_and_objectives_with_privacy_notice():
-    body = shown(group_modals.setup(SettingsModalState(channel="C1", typed=SHORT)))
+    body = validated(group_modals.setup(SettingsModalState(channel="C1", typed=SHORT)))
 
     inputs = [block for block in body["blocks"] if block["type"] == "input"]
     optional = {block["block_id"]: block["optional"] for block in inputs}
@@ -55,7 +55,7 @@ def test_longest_settings_fit_in_edit_modal(step):
     state = SettingsModalState(
         channel="C1", step=step, typed=form_values(LONGEST), version=12
     )
-    body = shown(
+    body = validated(
         group_modals.settings(
             state, warning=group_messages.conflict_warning(LONGEST, step)
         )
@@ -66,7 +66,9 @@ def test_longest_settings_fit_in_edit_modal(step):
 
 
 def test_overview_escapes_longest_settings():
-    body = shown(group_messages.overview(LONGEST, objectives_since=date(2026, 3, 1)))
+    body = validated(
+        group_messages.overview(LONGEST, objectives_since=date(2026, 3, 1))
+    )
 
     assert "(since 1 March 2026)" in str(body)
     assert "<!channel>" not in str(body)
@@ -76,14 +78,14 @@ def test_overview_escapes_longest_settings():
 
 
 def test_objectives_heading_without_date_is_well_formed():
-    body = shown(group_messages.overview(LONGEST))
+    body = validated(group_messages.overview(LONGEST))
 
     assert "*Objectives:* " in str(body)
 
 
 def test_already_set_up_repeats_unsaved_input():
     values = form_values(LONGEST) | {"name": "Mine & <!here>"}
-    body = shown(
+    body = validated(
         group_messages.already_set_up(
             Sig(name="Theirs", channel_id="C1"), values, may_change=True
         )
@@ -99,7 +101,9 @@ def test_already_set_up_omits_identical_input():
     sig = Sig(name="Same", channel_id="C1")
 
     assert "Your entries" not in str(
-        shown(group_messages.already_set_up(sig, form_values(sig), may_change=False))
+        validated(
+            group_messages.already_set_up(sig, form_values(sig), may_change=False)
+        )
     )
 
 

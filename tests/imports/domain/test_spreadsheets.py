@@ -14,17 +14,25 @@ from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.uploads import spreadsheets, workbooks
 from templates.practices import offline_form
 
-from support.sample_tables import bytes_of, examples, read, saved, tables_of, workbook
+from support.sample_tables import (
+    bytes_of,
+    detect,
+    examples,
+    tables_of,
+    to_file,
+    workbook,
+)
 
 PRACTICES = [["Title", "Country", "Results"], ["Ward", "Malta", "Fewer visits"]]
 ACTIONS = [["Action", "Owner", "Due"], ["Write to Bern", "chair", "15.3.2027"]]
-ASKED = offline_form.questions(())
+QUESTIONS = offline_form.questions(())
 
 
 def practices_in(data):
     (table,) = tables_of(data)
     return [
-        RowReader(table, row, date(2026, 11, 24)).practice(ASKED) for row in table.rows
+        RowReader(table, row, date(2026, 11, 24)).practice(QUESTIONS)
+        for row in table.rows
     ]
 
 
@@ -34,7 +42,7 @@ def practices_in(data):
 def test_95_percent_of_columns_and_rows_are_matched(name):
     columns, rows = [], []
     for example in examples(name):
-        kind, fields, titles = read(example)
+        kind, fields, titles = detect(example)
         assert kind == example["kind"], example["name"]
         columns += [a == b for a, b in zip(fields, example["columns"], strict=False)]
         rows += [title.strip() in titles for title in example["titles"]]
@@ -52,7 +60,7 @@ def test_values_are_parsed_and_unparsed_text_is_kept(fmt):
         ["A", "Czech Republic", "Mar-21", "15/03/2022", "1.200.000,00 €", ""],
         ["B", "The Netherlands", "soon", "01/02/2023", "", "It rained all year"],
     ]
-    first, second = practices_in(saved(rows, fmt))
+    first, second = practices_in(to_file(rows, fmt))
 
     assert (first.country, first.start, first.end) == ("CZ", "2021-03", "2022-03-15")
     assert (first.funding.total, first.funding.currency) == (1_200_000, "EUR")
@@ -92,12 +100,12 @@ def test_excel_formulas_merged_cells_hidden_rows_and_dates():
     ],
 )
 def test_two_tables_on_one_sheet_are_detected(rows):
-    tables = [(t.kind, t.column("title")) for t in tables_of(saved(rows, "xlsx"))]
+    tables = [(t.kind, t.column("title")) for t in tables_of(to_file(rows, "xlsx"))]
 
     assert tables == [("practices", ["Ward"]), ("actions", ["Write to Bern"])]
 
 
-def packed(content):
+def zip_with_sheet(content):
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as file:
         file.writestr("xl/worksheets/sheet1.xml", content)
@@ -108,12 +116,12 @@ def packed(content):
     ("make", "message"),
     [
         (lambda: b"\xd0\xcf\x11\xe0" + bytes(99), "without a password"),
-        (lambda: saved(PRACTICES, "xlsx")[:900], "can't open"),
-        (lambda: packed("nothing"), "can't open"),
-        (lambda: packed(bytes(11_000_000)), "too large"),
-        (lambda: packed('<mergeCell ref="A1:XFD999999"/>'), "in parts"),
+        (lambda: to_file(PRACTICES, "xlsx")[:900], "can't open"),
+        (lambda: zip_with_sheet("nothing"), "can't open"),
+        (lambda: zip_with_sheet(bytes(11_000_000)), "too large"),
+        (lambda: zip_with_sheet('<mergeCell ref="A1:XFD999999"/>'), "in parts"),
         (
-            lambda: saved(PRACTICES + PRACTICES[1:] * 600, "pasted"),
+            lambda: to_file(PRACTICES + PRACTICES[1:] * 600, "pasted"),
             "This table has 601 rows, but I can only read 500 at a time",
         ),
     ],
@@ -132,7 +140,7 @@ def test_unreadable_file_raises_with_reason(make, message):
 def test_any_row_is_parsed_or_reported_as_skipped(row):
     head = ["Title", "Country", "Start", "Budget", "Stage", "Links"]
     usual = [["Ward", "Malta", "2021", "9000 €", "Pilot", "example.org"]] * 3
-    data = saved([head, *usual, [f"a {row[0]}", *row[1:]]], "pasted")
+    data = to_file([head, *usual, [f"a {row[0]}", *row[1:]]], "pasted")
 
     assert len(practices_in(data)) + len(tables_of(data)[0].left) == 4
 
@@ -192,6 +200,6 @@ def test_time_range_suffix_applies_to_start(cell, hours):
 )
 def test_machine_formatted_dates_and_amounts(start, budget):
     rows = [["Title", "Start", "Budget (EUR)"], ["Ward", start, budget]]
-    (practice,) = practices_in(saved(rows, "pasted"))
+    (practice,) = practices_in(to_file(rows, "pasted"))
 
     assert (practice.start, practice.funding.total) == ("2021-03-15", 45_000)

@@ -14,12 +14,12 @@ from templates.practices import offline_form
 from templates.whitepaper import imports
 
 from support.clocks import Clock
-from support.groups import seat
-from support.meeting_group import group_in, plan
+from support.groups import assign_role
+from support.meeting_group import add_meeting, load_group
 from support.printed_paper import photo
 from support.processes import wait_for
-from support.sample_tables import bytes_of, saved
-from support.scenarios_forms import seen, share
+from support.sample_tables import bytes_of, to_file
+from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import files
 from support.time_travel import tick
 from who_may.walking import dump
@@ -37,12 +37,12 @@ def chair(slack, convenor):
     return slack.person("UCHAIR")
 
 
-def said(slack, person, words, trigger):
+def await_reply(slack, person, words, trigger):
     """Run ``trigger`` and return the new message that contains ``words``."""
 
     def matching():
         direct = [m for m in person.direct_messages() if words in m.text]
-        return direct + seen(person, CHANNEL, words)
+        return direct + messages_with(person, CHANNEL, words)
 
     before = len(matching())
     trigger()
@@ -50,31 +50,33 @@ def said(slack, person, words, trigger):
     return matching()[-1]
 
 
-def bring(slack, person, name, data, words="read as"):
+def upload(slack, person, name, data, words="read as"):
     channel = slack.workspace.direct_channel(person.id).id
-    return said(slack, person, words, lambda: person.upload(channel, name, data))
+    return await_reply(slack, person, words, lambda: person.upload(channel, name, data))
 
 
 def command(slack, person, line, words):
     name, _, text = line.partition(" ")
-    return said(
+    return await_reply(
         slack, person, words, lambda: person.command(name, text, channel=CHANNEL)
     )
 
 
 def save(slack, person, post):
-    return said(slack, person, "Saved:", lambda: person.press(post, "spreadsheet_take"))
+    return await_reply(
+        slack, person, "Saved:", lambda: person.press(post, "spreadsheet_take")
+    )
 
 
 def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
     db = convenor.deps.db
-    seat(db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     with db.read() as session:
         (cluster,) = clusters.clusters(session, 1)
     rows = [["Our list"], [], ["Cluster", "Project", "Results"]]
     rows += [[cluster.name, "Ward <!channel>", "Fewer"], ["Nowhere", "Bus", "More"]]
 
-    post = bring(slack, chair, "list.xlsx", saved(rows, "xlsx"))
+    post = upload(slack, chair, "list.xlsx", to_file(rows, "xlsx"))
     assert "Row 5: Cluster “Nowhere”" in post.text
     assert "<!channel>" not in str(post.blocks)
     assert dump(db)["practice"] == []
@@ -82,7 +84,7 @@ def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
 
     assert {row.cluster_id for row in dump(db)["practice"]} == {cluster.id, None}
     slack.wait_until(lambda: "Ward" in str(slack.person("UMEMBER").direct_messages()))
-    repeat = bring(slack, chair, "list.csv", saved(rows, "csv;cp1252"))
+    repeat = upload(slack, chair, "list.csv", to_file(rows, "csv;cp1252"))
     assert repeat.text.count("already exists") == 2
     assert slack.complaints == []
 
@@ -114,7 +116,7 @@ def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
 )
 def test_pasted_table_skips_invalid_row(slack, convenor, text, table, words):
     chair, channel = slack.person("UCHAIR"), slack.workspace.direct_channel("UCHAIR").id
-    post = said(slack, chair, "read as", lambda: chair.say(channel, text))
+    post = await_reply(slack, chair, "read as", lambda: chair.say(channel, text))
 
     assert words in post.text
     assert "Row 3" in post.text.partition("Skipped")[2]
@@ -123,11 +125,13 @@ def test_pasted_table_skips_invalid_row(slack, convenor, text, table, words):
 
 
 def test_expired_plan_is_previewed_again_before_saving(slack, convenor, chair):
-    post = bring(slack, chair, "a.csv", b"Task;Due\nWrite;15.3.2027")
+    post = upload(slack, chair, "a.csv", b"Task;Due\nWrite;15.3.2027")
     with convenor.deps.db.begin() as session:
         form_drafts.delete_before(session, convenor.deps.clock() + timedelta(days=1))
 
-    post = said(slack, chair, "out of date", lambda: chair.press(post, "Save 1 row"))
+    post = await_reply(
+        slack, chair, "out of date", lambda: chair.press(post, "Save 1 row")
+    )
 
     assert dump(convenor.deps.db)["action_item"] == []
     assert "1 row" in save(slack, chair, post).text
@@ -135,7 +139,7 @@ def test_expired_plan_is_previewed_again_before_saving(slack, convenor, chair):
 
 def test_long_preview_is_available_as_file(slack, convenor, chair):
     rows = "".join(f"\nWrite report {at};15.3.2027" for at in range(30))
-    post = bring(slack, chair, "a.csv", f"Task;Due{rows}".encode())
+    post = upload(slack, chair, "a.csv", f"Task;Due{rows}".encode())
 
     chair.press(post, "Show full preview")
 
@@ -146,7 +150,9 @@ def test_long_preview_is_available_as_file(slack, convenor, chair):
 
 
 def test_member_cannot_import_meetings(slack, convenor):
-    post = bring(slack, slack.person("UMEMBER"), "a.csv", b"Date;Time\n15.3.2027;10:00")
+    post = upload(
+        slack, slack.person("UMEMBER"), "a.csv", b"Date;Time\n15.3.2027;10:00"
+    )
 
     assert "Please ask your chair" in post.text
     assert "spreadsheet_take" not in str(post.blocks)
@@ -156,13 +162,13 @@ def test_column_mapping_is_corrected_in_modal(slack, convenor, chair):
     chair.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)
     chair.fill({"pasted": "Project;Country;Upshot\nWard;Malta;Fewer"})
-    chair.press(said(slack, chair, "“Upshot”", chair.submit), "Change columns")
+    chair.press(await_reply(slack, chair, "“Upshot”", chair.submit), "Change columns")
     slack.wait_until(lambda: chair.view)
     chair.fill({"2": "title"})
     assert [*chair.submit().errors] == ["2"]
     chair.fill({"2": "evidence"})
 
-    save(slack, chair, said(slack, chair, "Upshot → evidence", chair.submit))
+    save(slack, chair, await_reply(slack, chair, "Upshot → evidence", chair.submit))
 
     assert [row.evidence for row in dump(convenor.deps.db)["practice_revision"]] == [
         "Fewer"
@@ -184,9 +190,9 @@ def test_form_is_imported_from_word_and_excel(slack, convenor, chair, fmt):
         text = offline_form.table(questions).decode("utf-8-sig")
         rows = [*csv.reader(io.StringIO(text), delimiter=";")]
         rows[1][2] = "Home ward"
-        data = saved(rows, fmt)
+        data = to_file(rows, fmt)
 
-    post = bring(slack, chair, "form.docx", data, "form.docx")
+    post = upload(slack, chair, "form.docx", data, "form.docx")
     chair.press(post, "practice_import_take")
 
     wait_for(lambda: dump(convenor.deps.db)["practice_revision"])
@@ -195,7 +201,7 @@ def test_form_is_imported_from_word_and_excel(slack, convenor, chair, fmt):
 
 def test_practice_image_appears_in_booklet_and_is_removable(slack, convenor, chair):
     member = slack.person("UMEMBER")
-    share(slack, member, channel=CHANNEL)
+    share_practice(slack, member, channel=CHANNEL)
     command(slack, chair, "/whitepaper draft booklet", "nothing to include yet")
     command(slack, chair, "/practice accept P-1 good", "accepted")
     for data, words in (
@@ -205,7 +211,7 @@ def test_practice_image_appears_in_booklet_and_is_removable(slack, convenor, cha
         member.command("/practice", "picture P-1", channel=CHANNEL)
         slack.wait_until(lambda: member.view)
         member.fill({"file": [member.new_file("ward.jpg", data)], "alt": "A ward"})
-        said(slack, member, words, member.submit)
+        await_reply(slack, member, words, member.submit)
 
     command(slack, chair, "/whitepaper draft booklet", "*Booklet of practices*")
 
@@ -221,7 +227,7 @@ def test_practice_image_appears_in_booklet_and_is_removable(slack, convenor, cha
 
 def test_word_import_adds_image_and_suggestion_for_author(slack, convenor, chair):
     member = slack.person("UMEMBER")
-    share(slack, member, channel=CHANNEL)
+    share_practice(slack, member, channel=CHANNEL)
     command(slack, chair, "/practice accept P-1 good", "accepted")
     command(slack, chair, "/whitepaper draft", "*Edition")
     (file,) = (f for f in files(chair) if f.name.endswith(".docx"))
@@ -232,8 +238,8 @@ def test_word_import_adds_image_and_suggestion_for_author(slack, convenor, chair
     heading = [p for p in document.paragraphs if p.text == "Summary"][-1]
     heading.insert_paragraph_before().add_run().add_picture(io.BytesIO(photo()))
 
-    post = bring(slack, chair, file.name, bytes_of(document), file.name)
-    notice = said(
+    post = upload(slack, chair, file.name, bytes_of(document), file.name)
+    notice = await_reply(
         slack,
         member,
         "has a suggestion for",
@@ -254,7 +260,7 @@ def test_canvas_is_created_once_and_kept_current(slack, convenor, chair, clock):
         command(slack, chair, "/sig page", "in a tab at the top")
     (canvas,) = canvases.values()
 
-    plan(db, group_in(db, CHANNEL).id, title="Board ![](@UCHAIR)")
+    add_meeting(db, load_group(db, CHANNEL).id, title="Board ![](@UCHAIR)")
     tick(convenor)
     assert "Tuesday 1 December 2026" in canvas["markdown"]
     assert "![](" not in canvas["markdown"]

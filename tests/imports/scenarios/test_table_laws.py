@@ -11,17 +11,17 @@ from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
 from bot.services.group import setup
-from bot.services.imports.spreadsheets import apply_plan, for_operator
+from bot.services.imports.spreadsheets import apply_plan, operator_caller
 from bot.uploads import spreadsheets
 from templates.imports.spreadsheets import plain_text
 
 from support.clocks import Clock
-from support.meeting_group import plan as plan_meeting
-from support.sample_tables import bytes_of, saved, workbook
+from support.meeting_group import add_meeting as plan_meeting
+from support.sample_tables import bytes_of, to_file, workbook
 from who_may.walking import dump
 
 SEEDS = range(8)
-WAYS = ["xlsx", "docx", "csv;", "csv,", "tsv utf-16", "markdown"]
+FORMATS = ["xlsx", "docx", "csv;", "csv,", "tsv utf-16", "markdown"]
 MODES = {"online": "online", "in_person": "in person", "hybrid": "hybrid"}
 
 
@@ -30,10 +30,10 @@ def clock():
     return Clock()
 
 
-def imported(convenor, data, meanwhile=lambda: None):
+def run_import(convenor, data, meanwhile=lambda: None):
     """Preview a file, store the plan as Slack does, save it, and return the preview."""
     db, clock = convenor.deps.given
-    chair = for_operator(db, setup.only(db, None), None)
+    chair = operator_caller(db, setup.get_or_only(db, None), None)
     plan = spreadsheets.plan(db, clock, chair, data)
     stored = spreadsheets.to_json(plan)
     meanwhile()
@@ -42,24 +42,24 @@ def imported(convenor, data, meanwhile=lambda: None):
     return plain_text(plan)
 
 
-def part(preview, heading):
+def section_lines(preview, heading):
     sections = re.findall(rf"(?m)^{heading}\n((?:  .*\n?)*)", preview)
     return [line.strip() for text in sections for line in text.splitlines()]
 
 
-def a_day(random):
+def random_day(random):
     day = date(2027, 2, 1) + timedelta(random.randrange(300))
     serial = str((day - date(1899, 12, 30)).days)
     formats = (f"{day}", f"{day:%d.%m.%Y}", f"{day:%-d %B %Y}", f"{day:%a %d/%m/%Y}")
     return random.choice([*formats, *formats, serial, "soon"])
 
 
-def a_meeting(random, at):
+def random_meeting(random, at):
     hour = random.randrange(7, 16)
     times = ["{}:00", "{}:30-17:00", "{}:00 UTC", "{}h", "{}:15 UK time", "{}:00 tbc"]
     return [
         random.choice([f"Call {at}", f"Board {at}", ""]),
-        a_day(random),
+        random_day(random),
         random.choice(times).format(hour),
         random.choice(["", "", "30 min", "2 h"]),
         random.choice(["", "", "Ghent", "online", "Tartu and Teams"]),
@@ -67,7 +67,7 @@ def a_meeting(random, at):
     ]
 
 
-def in_words(meeting):
+def describe(meeting):
     start = datetime.fromisoformat(meeting.starts_local)
     facts = (
         f"{meeting.title}: {start:%-d %B %Y, %H:%M} Brussels time",
@@ -77,11 +77,11 @@ def in_words(meeting):
     return ", ".join(filter(None, facts))
 
 
-def an_action(random, at):
+def random_action(random, at):
     return [
         f"Write report {at}",
         random.choice(["Chair", "", "Somebody else"]),
-        random.choice([a_day(random), "tomorrow", "next week", ""]),
+        random.choice([random_day(random), "tomorrow", "next week", ""]),
         random.choice(["", "open", "done", "waiting"]),
     ]
 
@@ -90,29 +90,31 @@ def an_action(random, at):
 def test_meetings_are_saved_as_previewed(convenor, clock, seed):
     random, db = Random(seed), convenor.deps.db
     rows = [["Meeting", "Date", "Time", "Duration", "Place", "Link"]]
-    rows += [a_meeting(random, at) for at in range(12)]
+    rows += [random_meeting(random, at) for at in range(12)]
 
     def meanwhile():
-        plan_meeting(db, setup.only(db, None).id, title="Other", place="Elsewhere")
+        plan_meeting(
+            db, setup.get_or_only(db, None).id, title="Other", place="Elsewhere"
+        )
         clock.later(days=1)
 
-    preview = imported(convenor, saved(rows, random.choice(WAYS)), meanwhile)
+    preview = run_import(convenor, to_file(rows, random.choice(FORMATS)), meanwhile)
 
-    stored = [in_words(row) for row in dump(db)["meeting"] if row.title != "Other"]
+    stored = [describe(row) for row in dump(db)["meeting"] if row.title != "Other"]
     assert stored
-    assert sorted(stored) == sorted(part(preview, "Will be saved"))
+    assert sorted(stored) == sorted(section_lines(preview, "Will be saved"))
 
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_actions_are_saved_as_previewed(convenor, clock, seed):
     random = Random(seed)
     rows = [["Action", "Owner", "Due", "Status"]]
-    rows += [an_action(random, at) for at in range(12)]
+    rows += [random_action(random, at) for at in range(12)]
 
-    data = saved(rows, random.choice(WAYS))
-    preview = imported(convenor, data, lambda: clock.later(days=1))
+    data = to_file(rows, random.choice(FORMATS))
+    preview = run_import(convenor, data, lambda: clock.later(days=1))
 
-    lines = part(preview, "Will be saved")
+    lines = section_lines(preview, "Will be saved")
     stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda row: row.number)
     assert stored
     for line, item in zip(lines, stored, strict=True):
@@ -156,7 +158,7 @@ TABLES = {
 WORD = re.compile(r"qz[a-p]{4}")
 
 
-def a_table(random, kind, word):
+def random_table(random, kind, word):
     columns = [*TABLES[kind].items()]
     extra = random.choices(["Xq", "Xq", ""], k=random.randrange(3))
     columns += [(heading, ["", "Something about {}"]) for heading in extra]
@@ -192,19 +194,23 @@ def test_every_word_is_saved_or_reported(convenor, kind, seed):
     def word():
         return "qz" + "".join(random.choices("abcdefghijklmnop", k=4))
 
-    rows, head = a_table(random, kind, word)
+    rows, head = random_table(random, kind, word)
     fmt = random.choice(["xlsx", "xlsx", "csv;", "docx"])
     is_excel = fmt == "xlsx"
     data = (
-        with_excel_features(random, rows, head, word) if is_excel else saved(rows, fmt)
+        with_excel_features(random, rows, head, word)
+        if is_excel
+        else to_file(rows, fmt)
     )
 
-    preview = imported(convenor, data)
+    preview = run_import(convenor, data)
 
     stored = str(dump(convenor.deps.db))
-    reported = " ".join([*part(preview, "Please check"), *part(preview, "Skipped")])
-    skipped = "\n".join(part(preview, "Skipped"))
-    assert len(part(preview, "Will be saved")) > 1
+    reported = " ".join(
+        [*section_lines(preview, "Please check"), *section_lines(preview, "Skipped")]
+    )
+    skipped = "\n".join(section_lines(preview, "Skipped"))
+    assert len(section_lines(preview, "Will be saved")) > 1
     assert ("Cell comments were skipped" in preview) is is_excel
     for number, row in enumerate(rows, start=1):
         for at, cell in enumerate(row):

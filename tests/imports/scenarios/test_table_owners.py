@@ -10,7 +10,7 @@ from storage import actions
 from storage.group import sigs
 from templates.actions.files import COLUMNS
 
-from support.groups import TEAM, seat
+from support.groups import TEAM, assign_role
 
 CHANNEL = "CSIG"
 NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UNEW": "Anna Kairys"}
@@ -21,7 +21,7 @@ def send(slack, convenor):
     """Return a function that uploads a table as the chair and returns its preview."""
     for (user, name), country in zip(NAMES.items(), ("EE", "PT", "LT"), strict=True):
         slack.workspace.users[user].real_name = name
-        seat(convenor.deps.db, CHANNEL, user, Role.MEMBER, country)
+        assign_role(convenor.deps.db, CHANNEL, user, Role.MEMBER, country)
     chair = slack.person("UCHAIR")
 
     def upload(columns, rows, answer):

@@ -14,12 +14,12 @@ from bot import cli
 from bot.domain.common import tables
 from bot.domain.common.errors import InvalidInputError
 from bot.services.group import setup
-from bot.services.imports.spreadsheets import apply_plan, for_operator
+from bot.services.imports.spreadsheets import apply_plan, operator_caller
 from bot.uploads import spreadsheets, workbooks
 from templates.imports.spreadsheets import plain_text
 
 from support.clocks import Clock
-from support.sample_tables import bytes_of, saved, workbook
+from support.sample_tables import bytes_of, to_file, workbook
 
 OUTLOOK = (
     "Subject,Start Date,Start Time,End Date,End Time,All day event,Reminder on/off,"
@@ -39,7 +39,7 @@ def clock():
 @pytest.fixture
 def chair(convenor):
     db = convenor.deps.db
-    return for_operator(db, setup.only(db, None), None)
+    return operator_caller(db, setup.get_or_only(db, None), None)
 
 
 @pytest.fixture
@@ -171,7 +171,7 @@ def test_word_table_with_form_headings_is_a_table(plan):
     rows = [["Title", "Summary", "Problem", "Description", "Country"]]
     rows += [[title, "Short", "Far", "Long", "Malta"] for title in ("Ward", "Bus")]
 
-    _, data = workbooks.to_original_format("list.docx", saved(rows, "docx"))
+    _, data = workbooks.to_original_format("list.docx", to_file(rows, "docx"))
 
     assert [row.practice.title for row in plan(data).rows()] == ["Ward", "Bus"]
 
@@ -190,10 +190,16 @@ def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
     clock.later(minutes=5)
 
     assert (
-        apply_plan(*convenor.deps.given, chair, plan=result, since=started).importable_count == 1
+        apply_plan(
+            *convenor.deps.given, chair, plan=result, since=started
+        ).importable_count
+        == 1
     )
     assert (
-        apply_plan(*convenor.deps.given, chair, plan=result, since=clock()).importable_count == 0
+        apply_plan(
+            *convenor.deps.given, chair, plan=result, since=clock()
+        ).importable_count
+        == 0
     )
     assert apply_plan(*convenor.deps.given, chair, plan=result).importable_count == 0
 
@@ -226,7 +232,7 @@ def test_cli_import(convenor, database_url, tmp_path, content, expected):
 
 def test_paper_containing_table_is_not_a_table():
     document = docx.Document(
-        BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
+        BytesIO(to_file([["Title", "Country"], ["Ward", "Malta"]], "docx"))
     )
     assert workbooks.is_table(bytes_of(document))
     for heading in ("Summary", "Recommendations"):
@@ -238,7 +244,7 @@ def test_paper_containing_table_is_not_a_table():
 
 def test_hidden_word_text_is_skipped_and_reported(plan):
     document = docx.Document(
-        BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
+        BytesIO(to_file([["Title", "Country"], ["Ward", "Malta"]], "docx"))
     )
     document.tables[0].cell(1, 0).paragraphs[0].add_run(" internal").font.hidden = True
 

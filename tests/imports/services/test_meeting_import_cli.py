@@ -11,7 +11,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.meetings import MinutesStatus
 from storage import actions, meetings
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.people import Group
 
 NOTES = """Monthly call, 10 March 2026
@@ -25,7 +25,7 @@ Actions:
 - All: fill in the survey
 - Zora to book the room
 """
-FOUND = {
+EXPECTED = {
     "meeting": "M-1",
     "present": ["Estonia", "Zora Quill"],
     "decisions": [{"text": "The fee stays", "selected": True}],
@@ -47,7 +47,7 @@ def group(sqlite_database):
     group.add(Role.CHAIR, "UCHAIR")
     with sqlite_database.begin() as session:
         for start in ("2026-03-10T14:00", "2099-01-13T14:00"):
-            meeting = a_meeting(datetime.fromisoformat(start))
+            meeting = make_meeting(datetime.fromisoformat(start))
             meetings.add(session, group.sig.id, meeting)
     return group
 
@@ -73,7 +73,7 @@ def stored(group, load, *args):
 def test_json_output_saves_nothing(group, run, options):
     result = run(NOTES, "--json", *options)
 
-    assert json.loads(result.stdout) == FOUND
+    assert json.loads(result.stdout) == EXPECTED
     assert stored(group, actions.all_actions) == ()
 
 
@@ -130,7 +130,7 @@ def test_dry_run_works_without_group(run, tmp_path):
 
     output = json.loads(run(NOTES, "--dry-run", "--json", url=url).stdout)
 
-    assert (output["meeting"], output["present"]) == (None, FOUND["present"])
+    assert (output["meeting"], output["present"]) == (None, EXPECTED["present"])
     assert [action["owner"] for action in output["actions"]][:3] == [
         "Estonia",
         "All",

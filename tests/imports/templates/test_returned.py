@@ -17,7 +17,7 @@ from templates.imports import reimport
 from templates.practices import exports as practice_files
 from templates.practices import offline_form
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 
 TODAY = date(2026, 12, 18)
 PARTIES = {"cl-pl": "Klaster Łódź", "cl-ee": "Connected Health Cluster"}
@@ -38,11 +38,11 @@ ACTIONS = [
     ActionView(action=ActionItem(number=5, title="Ask Évora", version=2), action_id=5),
 ]
 PRACTICES = [
-    a_practice(
+    make_practice(
         number=7,
         key="P-7",
         revision=2,
-        content=a_content(
+        content=make_content(
             title="Zdalne badania w Łodzi",
             start="2024-03",
             themes=("telehealth", "skills"),
@@ -51,21 +51,23 @@ PRACTICES = [
             formatted=("problem",),
         ),
     ),
-    a_practice(number=9, key="P-9", content=a_content(title="Élan", country="FR")),
+    make_practice(
+        number=9, key="P-9", content=make_content(title="Élan", country="FR")
+    ),
 ]
 
 
-def of_actions(data):
+def read_actions(data):
     return action_files.read(data, ACTIONS, PARTIES, today=TODAY)
 
 
-def of_practices(data):
+def read_practices(data):
     return practice_files.read(data, PRACTICES, DEFAULT_THEMES)
 
 
 TABLES = {
-    "actions": (of_actions, action_files.table(ACTIONS, TODAY)),
-    "practices": (of_practices, practice_files.to_csv(PRACTICES, THEMES)),
+    "actions": (read_actions, action_files.table(ACTIONS, TODAY)),
+    "practices": (read_practices, practice_files.to_csv(PRACTICES, THEMES)),
 }
 
 
@@ -76,20 +78,20 @@ def rows(data):
     return list(csv.reader(io.StringIO(data.decode("utf-8-sig"), newline="")))
 
 
-def saved(table, encoding="utf-8-sig", **dialect):
+def to_csv(table, encoding="utf-8-sig", **dialect):
     text = io.StringIO()
     csv.writer(text, **dialect).writerows(table)
     return text.getvalue().encode(encoding)
 
 
-def typed(data, row, column, text):
+def with_cell(data, row, column, text):
     """Return the table's rows with one cell edited."""
     table = rows(data)
     table[row][table[0].index(column)] = text
     return table
 
 
-def as_excel_shows_dates(table):
+def with_excel_dates(table):
     def format_cell(cell):
         try:
             return f"{date.fromisoformat(cell):%d/%m/%Y}"
@@ -99,27 +101,27 @@ def as_excel_shows_dates(table):
     return [list(map(format_cell, row)) for row in table]
 
 
-WAYS = {
+VARIANTS = {
     "as it is": lambda data: data,
-    "semicolons": lambda data: saved(rows(data), delimiter=";"),
-    "unicode text": lambda data: saved(rows(data), "utf-16", delimiter="\t"),
-    "windows in warsaw": lambda data: saved(rows(data), "cp1250", delimiter=";"),
-    "columns the other way round": lambda data: saved([r[::-1] for r in rows(data)]),
-    "a title above": lambda data: saved([["Our list"], [], *rows(data)]),
-    "another order": lambda data: saved([rows(data)[0], *rows(data)[:0:-1]]),
-    "dates of a spreadsheet": lambda data: saved(as_excel_shows_dates(rows(data))),
-    "on its side": lambda data: saved(zip(*rows(data), strict=True)),
-    "fewer rows and columns": lambda data: saved([r[:4] for r in rows(data)[:2]]),
+    "semicolons": lambda data: to_csv(rows(data), delimiter=";"),
+    "unicode text": lambda data: to_csv(rows(data), "utf-16", delimiter="\t"),
+    "windows in warsaw": lambda data: to_csv(rows(data), "cp1250", delimiter=";"),
+    "columns the other way round": lambda data: to_csv([r[::-1] for r in rows(data)]),
+    "a title above": lambda data: to_csv([["Our list"], [], *rows(data)]),
+    "another order": lambda data: to_csv([rows(data)[0], *rows(data)[:0:-1]]),
+    "dates of a spreadsheet": lambda data: to_csv(with_excel_dates(rows(data))),
+    "on its side": lambda data: to_csv(zip(*rows(data), strict=True)),
+    "fewer rows and columns": lambda data: to_csv([r[:4] for r in rows(data)[:2]]),
 }
 
 
-@pytest.mark.parametrize("variant", WAYS)
+@pytest.mark.parametrize("variant", VARIANTS)
 @pytest.mark.parametrize("kind", TABLES)
 def test_unedited_export_has_no_changes(kind, variant):
     read, data = TABLES[kind]
 
-    assert variant == "on its side" or is_table(WAYS[variant](data), COLUMNS[kind])
-    result = read(WAYS[variant](data))
+    assert variant == "on its side" or is_table(VARIANTS[variant](data), COLUMNS[kind])
+    result = read(VARIANTS[variant](data))
 
     assert (result.changes, result.problems, result.notes) == ([], [], [])
     assert "has no changes to import" in reimport.plain_text("a.csv", result)
@@ -140,7 +142,7 @@ def test_unedited_export_has_no_changes(kind, variant):
     ],
 )
 def test_edited_cell_changes_action(column, text, values):
-    result = of_actions(saved(typed(TABLES["actions"][1], 1, column, text)))
+    result = read_actions(to_csv(with_cell(TABLES["actions"][1], 1, column, text)))
 
     assert result.problems == []
     (change,) = result.changes
@@ -172,9 +174,9 @@ def test_edited_cell_changes_action(column, text, values):
     ],
 )
 def test_edited_cell_changes_practice(column, text, values):
-    table = typed(TABLES["practices"][1], 1, column, text)
+    table = with_cell(TABLES["practices"][1], 1, column, text)
 
-    result = of_practices(saved(table, "cp1250", delimiter=";"))
+    result = read_practices(to_csv(table, "cp1250", delimiter=";"))
 
     assert result.problems == []
     (change,) = result.changes
@@ -194,7 +196,7 @@ def test_row_without_reference_is_new_record():
     new = {"What": "Call Riga", "Due": "15.01.2027", "Title": "Ring", "Country": "LV"}
     for read, data in TABLES.values():
         table = rows(data)
-        result = read(saved([*table, [new.get(name, "") for name in table[0]]]))
+        result = read(to_csv([*table, [new.get(name, "") for name in table[0]]]))
 
         assert result.problems == []
         (change,) = result.changes
@@ -216,7 +218,7 @@ def test_row_without_reference_is_new_record():
 def test_invalid_cell_is_reported_with_position(kind, column, text, message):
     read, data = TABLES[kind]
 
-    (problem,) = read(saved(typed(data, 1, column, text))).problems
+    (problem,) = read(to_csv(with_cell(data, 1, column, text))).problems
 
     assert message in str(problem)
 
@@ -227,17 +229,19 @@ def test_invalid_cell_is_reported_with_position(kind, column, text, message):
 )
 def test_concurrent_edit_is_not_overwritten(kind, name, change):
     read, data = TABLES[kind]
-    table = typed(data, 1, *change)
+    table = with_cell(data, 1, *change)
     table[1][-1] = "1"
 
-    result = read(saved(table))
+    result = read(to_csv(table))
 
     assert (result.changes, result.problems) == ([], [])
     assert result.notes[0].startswith(f"{name} has changed since this spreadsheet was")
 
 
 def test_read_only_column_edit_is_reported():
-    result = of_practices(saved(typed(TABLES["practices"][1], 1, "State", "accepted!")))
+    result = read_practices(
+        to_csv(with_cell(TABLES["practices"][1], 1, "State", "accepted!"))
+    )
 
     assert result.changes == []
     assert result.notes == [
@@ -258,21 +262,21 @@ def test_read_only_column_edit_is_reported():
 )
 def test_malformed_table_is_rejected(change, message):
     with pytest.raises(InvalidInputError, match=message):
-        of_actions(saved(change(rows(TABLES["actions"][1]))))
+        read_actions(to_csv(change(rows(TABLES["actions"][1]))))
 
 
 def test_edit_is_detected_in_reformatted_table():
-    table = typed(TABLES["actions"][1], 1, "Due", "15 January 2027")
-    data = saved([row[::-1] for row in table], "utf-16", delimiter="\t")
-    (change,) = of_actions(data).changes
+    table = with_cell(TABLES["actions"][1], 1, "Due", "15 January 2027")
+    data = to_csv([row[::-1] for row in table], "utf-16", delimiter="\t")
+    (change,) = read_actions(data).changes
     assert change.values == {"due_on": date(2027, 1, 15)}
 
-    table = typed(TABLES["practices"][1], 1, "Country", "Czech Republic")
+    table = with_cell(TABLES["practices"][1], 1, "Country", "Czech Republic")
     indexes = [table[0].index(name) for name in ("Practice", "Title", "Country")]
     fewer = [[row[i] for i in indexes] for row in table]
-    (change,) = of_practices(saved(fewer, "cp1250", delimiter=";")).changes
+    (change,) = read_practices(to_csv(fewer, "cp1250", delimiter=";")).changes
     assert change.values["content"] == replace(PRACTICES[0].content, country="CZ")
 
-    table = typed(TABLES["actions"][1], 2, "State", "in progress")
-    (change,) = of_actions(saved(as_excel_shows_dates(table), delimiter=";")).changes
+    table = with_cell(TABLES["actions"][1], 2, "State", "in progress")
+    (change,) = read_actions(to_csv(with_excel_dates(table), delimiter=";")).changes
     assert change.values == {"status": ActionStatus.IN_PROGRESS}

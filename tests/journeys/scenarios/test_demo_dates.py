@@ -16,8 +16,8 @@ WEEKS = st.integers(-52 * 10, 52 * 60)
 DAYS = st.dates(date(1990, 1, 1), date(2090, 12, 31))
 LOCAL = re.compile(r"\d{4}-\d\d-\d\d(T\d\d:\d\d)?", re.ASCII)
 # Dates outside the group's own calendar, which are not shifted.
-FACTS = {"start", "valid_as_of", "as_of"}
-INSTANT = "starts_utc"
+UNSHIFTED_KEYS = {"start", "valid_as_of", "as_of"}
+UTC_KEY = "starts_utc"
 
 
 def leaves(value, path=()):
@@ -37,7 +37,9 @@ def dates(value):
     return {
         path: datetime.fromisoformat(leaf)
         for path, leaf in leaves(value)
-        if isinstance(leaf, str) and LOCAL.fullmatch(leaf) and path[-1] not in FACTS
+        if isinstance(leaf, str)
+        and LOCAL.fullmatch(leaf)
+        and path[-1] not in UNSHIFTED_KEYS
     }
 
 
@@ -68,7 +70,7 @@ def test_shift_preserves_order_weekdays_times_and_intervals(weeks):
 @given(weeks=WEEKS)
 def test_shift_keeps_meeting_local_time_across_dst(weeks):
     for meeting in shift_dates(GROUP, weeks)["meetings"]:
-        instant = datetime.fromisoformat(meeting[INSTANT])
+        instant = datetime.fromisoformat(meeting[UTC_KEY])
         local = instant.astimezone(zone_of(meeting["tz"]))
 
         assert instant.tzinfo == UTC
@@ -80,7 +82,7 @@ def test_shift_changes_only_dates(weeks):
     before, after = dict(leaves(GROUP)), dict(leaves(shift_dates(GROUP, weeks)))
     changed = {path for path in before if before[path] != after[path]}
 
-    allowed = {path for path in before if path[-1] == INSTANT} | dates(GROUP).keys()
+    allowed = {path for path in before if path[-1] == UTC_KEY} | dates(GROUP).keys()
     assert after.keys() == before.keys()
     assert changed <= allowed
 

@@ -14,7 +14,7 @@ from bot.cli.story import SimulatedClock
 from support.paths import DATA
 
 # After a deliberate change of wording, `UPDATE_GOLDEN=1` rewrites this file.
-TOLD = DATA / "demo_story.txt"
+GOLDEN = DATA / "demo_story.txt"
 # A Thursday; the clocks change before the next meeting.
 NOW = datetime(2026, 3, 26, 9, tzinfo=UTC)
 
@@ -41,8 +41,8 @@ def output(folder):
 
 def test_walkthrough_matches_golden_output(output):
     if os.environ.get("UPDATE_GOLDEN"):
-        TOLD.write_text(f"{output}\n", "utf-8")
-    assert output == TOLD.read_text("utf-8").strip()
+        GOLDEN.write_text(f"{output}\n", "utf-8")
+    assert output == GOLDEN.read_text("utf-8").strip()
 
 
 def test_walkthrough_continues_in_kept_folder(output, folder):

@@ -30,23 +30,28 @@ from templates.imports import spreadsheets, uploads
 from templates.overview import conversation, search
 
 from support import every_message
-from support.scenarios_buttons import CHANNEL, Floor, Pressed, bare_view
+from support.scenarios_buttons import (
+    CHANNEL,
+    ButtonPress,
+    InteractionHarness,
+    bare_view,
+)
 from who_may import walking
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import Scene, clock
 
-GUESTS = (
+GUEST_REFUSAL = (
     "Guests need an invitation from a member cluster, so please ask the group's "
     "chair. You're still welcome to post in the channel."
 )
-_OF_TABLES = (
+_TABLE_ACTIONS = (
     spreadsheets.SAVE,
     spreadsheets.COLUMNS,
     spreadsheets.FULL,
     *(f"{spreadsheets.READ_AS}{kind}" for kind in columns.TableKind),
 )
 _POLITE = (
-    GUESTS,
+    GUEST_REFUSAL,
     "You're no longer in this group.",
     "You haven't joined a group yet.",
     "You're not in a group yet.",
@@ -65,14 +70,14 @@ _POLITE = (
 # cluster.
 OPEN_MENUS = {"sig_zone", "members_cluster_search"}
 # Going back in a form shows only the form's own state. The privacy notice is public.
-OWN_FORM = {"sig_setup_back", "privacy_read"}
+OPEN_ACTIONS = {"sig_setup_back", "privacy_read"}
 # These reply with files and have no buttons.
 SLOW = (
     *("/sig report", "/practice export", "/action export"),
     *("/practice accept", "/whitepaper"),
 )
 STRANGER, VISITOR = "USTRANGER", "UVISITOR"
-BOTH = pytest.mark.parametrize("who", [STRANGER, VISITOR])
+for_outsiders = pytest.mark.parametrize("who", [STRANGER, VISITOR])
 
 
 @pytest.fixture(scope="module")
@@ -81,11 +86,11 @@ def group_file(migrated_sqlite, tmp_path_factory):
     path = tmp_path_factory.mktemp("floor") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
-    scene = build(Scene(database), "Group")
+    scene = seed_scene(Scene(database), "Group")
     with database.begin() as session:
         sig = sigs.get(session, scene.sig.id)
         sigs.save(session, replace(sig, is_shared=True))
-    every_message.tell_all(scene)
+    every_message.mark_all_sent(scene)
     database.close()  # checkpoint, so that the file can be copied
     scene.database = open_database(f"sqlite:///{path}", clock=clock)
     yield path, scene
@@ -107,21 +112,21 @@ def harness(group_file, posts):
     """A bot that has posted every kind of message where outsiders can click it."""
     path, scene = group_file
     with Playground(commands=list(helps.COMMANDS)) as slack:
-        _people(slack, scene)
+        _add_users(slack, scene)
         convenor = composition.build(_settings(slack, path), clock=clock)
         convenor.start()
         slack.wait_for_bot()
-        harness = Floor(slack, convenor, scene)
+        harness = InteractionHarness(slack, convenor, scene)
         for post in posts:
             harness.post(post)
-        for name, lines in _typed(scene).items():
+        for name, lines in _commands_by_user(scene).items():
             harness.type_as(name, lines)
         harness.settle()
         yield harness
         convenor.close()
 
 
-def _typed(scene):
+def _commands_by_user(scene):
     """Return, by user, commands whose replies together show every button."""
     ref = {
         name: f"P-{scene.ids.number_of[getattr(scene.ids, name)]}"
@@ -175,28 +180,28 @@ def _typed(scene):
     }
 
 
-_OF_HOME = (
+_HOME_ACTIONS = (
     *buttons.COMMANDS,
     *(buttons.START, buttons.HELP, buttons.MORE, checklist.INVITE),
     *(f"{conversation.IN_GROUP}_{number}" for number in range(20)),
 )
 
 
-_OF_MEETINGS = (
+_MEETING_ACTIONS = (
     *("notes_add", "minutes_waive", "meeting_not_held", "meeting_was_held"),
     "meeting_link",
 )
-_OF_NOTES = (
+_NOTES_ACTIONS = (
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),
     *("discard", "forward", "review"),
 )
-_OF_RECOMMENDATIONS = (
+_RECOMMENDATION_ACTIONS = (
     *("edit", "ask", "end", "adopt", "reject", "merge", "supersede", "reopen"),
     *("say_support", "say_live_with", "say_object", "open"),
 )
 
 
-def _forged(sig_id):
+def _unseen_buttons(sig_id):
     """Return payloads for buttons that a small group never shows, such as paging."""
     form = bare_view("forged", g=sig_id)
     values = {
@@ -228,7 +233,7 @@ def _forged(sig_id):
         "privacy_erase": f'{{"g": {sig_id}, "p": 1, "n": []}}',
         "home_before": "actions:0",
         "home_after": "actions:10",
-        **dict.fromkeys(_OF_HOME, f'{{"g": {sig_id}, "a": "M-1"}}'),
+        **dict.fromkeys(_HOME_ACTIONS, f'{{"g": {sig_id}, "a": "M-1"}}'),
         **dict.fromkeys(
             ("search_page_before", "search_page_after", "search_everything"),
             f'{{"g": {sig_id}, "q": "health", "o": 10}}',
@@ -241,7 +246,7 @@ def _forged(sig_id):
             (
                 "practice_import_take",
                 "table_take",
-                *_OF_TABLES,
+                *_TABLE_ACTIONS,
                 "practice_import_read_as_0",
                 "practice_import_read_as_1",
             ),
@@ -256,8 +261,8 @@ def _forged(sig_id):
         **dict.fromkeys(
             (*uploads.GROUPS, *uploads.KINDS, uploads.OTHER), f"{sig_id}:F1:::"
         ),
-        **dict.fromkeys(_OF_MEETINGS, f"{sig_id}:1"),
-        **{f"notes_{name}": f"{sig_id}:draft{sig_id}:0" for name in _OF_NOTES},
+        **dict.fromkeys(_MEETING_ACTIONS, f"{sig_id}:1"),
+        **{f"notes_{name}": f"{sig_id}:draft{sig_id}:0" for name in _NOTES_ACTIONS},
         **{
             f"whitepaper_{name}": f'{{"i": 1, "g": {sig_id}}}'
             for name in ("import_take", "import_discard", "import_remark", "settle")
@@ -265,7 +270,7 @@ def _forged(sig_id):
         "edition_publish": f'{{"g": {sig_id}}}',
         **{
             f"recommendation_{name}": f'{{"r": 1, "g": {sig_id}}}'
-            for name in _OF_RECOMMENDATIONS
+            for name in _RECOMMENDATION_ACTIONS
         },
         "meeting_page_before": "coming:0",
         "meeting_page_after": "coming:10",
@@ -308,9 +313,9 @@ def _forged(sig_id):
         *("practice_compare_before", "practice_compare_after"),
     )
     return (
-        {name: [Pressed(value)] for name, value in values.items()}
-        | {name: [Pressed("1")] for name in numbers}
-        | {name: [Pressed("1", form)] for name in in_forms}
+        {name: [ButtonPress(value)] for name, value in values.items()}
+        | {name: [ButtonPress("1")] for name in numbers}
+        | {name: [ButtonPress("1", form)] for name in in_forms}
     )
 
 
@@ -319,7 +324,7 @@ def assert_polite(sentence, where):
     assert sentence.startswith(_POLITE), f"{where}: {sentence}"
 
 
-def _people(slack, scene):
+def _add_users(slack, scene):
     workspace = slack.workspace
     with scene.database.read() as session:
         user_ids = [row.user_id for row in session.exec(select(PersonRow))]
@@ -349,7 +354,7 @@ def nothing_changes(harness):
     """Check that no test in this file changes a row or opens a form."""
     before = walking.dump(harness.scene.database)
     yield
-    assert walking.changed(before, walking.dump(harness.scene.database)) == []
+    assert walking.changed_tables(before, walking.dump(harness.scene.database)) == []
     assert harness.opened_forms({STRANGER, VISITOR}) == []
 
 
@@ -357,7 +362,7 @@ def test_examples_cover_every_message_kind():
     assert every_message.covered() == set(MessageKind) - CARRIER_KINDS
 
 
-@BOTH
+@for_outsiders
 def test_outsider_cannot_use_posted_buttons(harness, who):
     person = harness.slack.person(who)
     buttons = list(harness.pressable(person))
@@ -368,20 +373,20 @@ def test_outsider_cannot_use_posted_buttons(harness, who):
         replies = harness.told(
             person, partial(person.press, message, action_id, **selector)
         )
-        assert replies == [GUESTS], action_id
+        assert replies == [GUEST_REFUSAL], action_id
 
     action_ids = {element["action_id"] for _, _, element in buttons}
     assert action_ids >= {"practice_read", "introduction_yes", "members_cluster_add"}
 
 
-@BOTH
+@for_outsiders
 def test_outsider_cannot_use_members_only_buttons(harness, who):
     person, seen = harness.slack.person(who), harness.buttons()
-    forged = _forged(harness.scene.sig.id)
+    forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
     payloads = {
         key: seen.get(key) or forged.get(key.partition(":")[0])
-        for key in sorted(harness.listeners.actions.keys() - OWN_FORM)
+        for key in sorted(harness.listeners.actions.keys() - OPEN_ACTIONS)
     }
     unknown = [key for key, presses in payloads.items() if not presses]
     assert not unknown, "write in _forged what these buttons carry"
@@ -392,7 +397,7 @@ def test_outsider_cannot_use_members_only_buttons(harness, who):
                 assert_polite(sentence, action_id)
 
 
-@BOTH
+@for_outsiders
 def test_outsider_cannot_submit_forms(harness, who):
     person, views = harness.slack.person(who), harness.views()
     for callback_id in harness.listeners.views:
@@ -415,7 +420,7 @@ def test_menus_have_no_options_for_outsider(harness):
         assert not values or action_id in OPEN_MENUS, (action_id, values)
 
 
-@BOTH
+@for_outsiders
 def test_outsider_cannot_use_commands(harness, who):
     person = harness.slack.person(who)
     for name, command in harness.listeners.commands.items():
@@ -425,7 +430,7 @@ def test_outsider_cannot_use_commands(harness, who):
                 assert_polite(sentence, f"{name} {text}")
 
 
-@BOTH
+@for_outsiders
 def test_outsider_cannot_use_shortcuts(harness, who):
     person = harness.slack.person(who)
     for callback_id in harness.listeners.shortcuts:

@@ -13,12 +13,12 @@ from bot.cli.demo_group import CHANNEL
 from bot.cli.story import SimulatedClock
 from bot.domain.common.clock import system_clock
 
-MOST_PRESSES = 3
-MOST_FIELDS = 3
+MAX_CLICKS = 3
+MAX_FIELDS = 3
 SCREEN = "*Next meeting:*"
 
 
-class Hand:
+class CountingUser:
     """Acts as a user and counts their clicks and the fields that they fill in."""
 
     def __init__(self, stage, user_id):
@@ -78,7 +78,7 @@ def answer_a_poll(user):
     user.send("Thank you", **{first["label"]["text"]: "Yes"})
 
 
-def say_yes_to_a_meeting(user):
+def accept_invitation(user):
     user.press(user.type("/sig", SCREEN), "Attending", "You're attending")
 
 
@@ -86,11 +86,11 @@ def find_a_practice(user):
     user.type("/practice find prescriptions", "P-")
 
 
-def see_what_i_owe(user):
+def view_my_tasks(user):
     user.type("/sig", "*Needs your attention*")
 
 
-def say_that_it_is_done(user):
+def complete_action(user):
     user.press(user.type("/sig", SCREEN), "Done", "is done")
 
 
@@ -101,12 +101,12 @@ def schedule_the_monthly_call(user):
     user.send("has been scheduled")
 
 
-def ask_for_a_date(user):
+def start_poll(user):
     user.type("/meeting poll")
     user.send("*Poll 2: Board*", **{"Meeting title": "Board"})
 
 
-def call_for_practices(user):
+def send_survey(user):
     user.type("/sig ask practices about remote monitoring")
     user.send()
     user.send("*Survey for all clusters:*")
@@ -119,13 +119,13 @@ def draft_the_paper(user):
 TASKS = {
     share_an_idea: "UFRANCE",
     answer_a_poll: "UFRANCE",
-    say_yes_to_a_meeting: "UDENMARK",
+    accept_invitation: "UDENMARK",
     find_a_practice: "UDENMARK",
-    see_what_i_owe: "USECRETARIAT",
-    say_that_it_is_done: "USECRETARIAT",
+    view_my_tasks: "USECRETARIAT",
+    complete_action: "USECRETARIAT",
     schedule_the_monthly_call: "UCHAIR",
-    ask_for_a_date: "UCHAIR",
-    call_for_practices: "UCHAIR",
+    start_poll: "UCHAIR",
+    send_survey: "UCHAIR",
     draft_the_paper: "UCHAIR",
 }
 
@@ -139,12 +139,12 @@ def stage(tmp_path_factory):
 
 @pytest.mark.parametrize("task", TASKS, ids=lambda task: task.__name__)
 def test_task_needs_at_most_three_clicks_and_fields(stage, task):
-    user = Hand(stage, TASKS[task])
+    user = CountingUser(stage, TASKS[task])
 
     task(user)
 
     print(  # noqa: T201 - for whoever asks with -s
         f"{task.__name__:26} {user.presses} presses, {user.fields} fields"
     )
-    assert user.presses <= MOST_PRESSES
-    assert user.fields <= MOST_FIELDS
+    assert user.presses <= MAX_CLICKS
+    assert user.fields <= MAX_FIELDS

@@ -12,10 +12,10 @@ from bot.cli import demo, first_day
 from bot.cli.story import SimulatedClock
 from bot.domain.common.clock import system_clock
 
-from support.scenarios_forms import asked_in, typed_in
+from support.scenarios_forms import field_text, input_names
 
 CHANNEL = "CSIG"
-PRINT = {"publish": ["publish"]}
+PUBLISH = {"publish": ["publish"]}
 SECTIONS = (
     ("Challenge", "Patients travelled an hour for a ten-minute check."),
     ("Solution", "Home nurses film the wound while a specialist joins by video."),
@@ -53,7 +53,7 @@ def slides(title, place):
     return data.getvalue()
 
 
-class Day:
+class FirstDay:
     """Drives the users of an empty workspace."""
 
     def __init__(self, stage):
@@ -102,9 +102,10 @@ class Day:
     def share_file(self, person, name, data, title):
         person.upload(self.direct(person), name, data)
         person.press(
-            self.direct_message(person, "looks like a practice", title), "Check and share"
+            self.direct_message(person, "looks like a practice", title),
+            "Check and share",
         )
-        self.submit(person, "practice_idea", PRINT)
+        self.submit(person, "practice_idea", PUBLISH)
 
     def share(self, person, title):
         self.type(person, "/practice")
@@ -113,7 +114,7 @@ class Day:
             "what": "We call people.",
             "result": "Fewer come back.",
         }
-        self.submit(person, "practice_idea", values | PRINT)
+        self.submit(person, "practice_idea", values | PUBLISH)
 
     def paper(self, *passages):
         def drafts():
@@ -131,7 +132,7 @@ class Day:
 @pytest.fixture
 def empty(tmp_path):
     with demo.running_empty(tmp_path, clock=SimulatedClock(system_clock)) as stage:
-        yield Day(stage)
+        yield FirstDay(stage)
         assert stage.slack.complaints == []
 
 
@@ -172,7 +173,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
 
     day.type(day.bruno, "/practice")
     form = day.form(day.bruno, "practice_idea")
-    assert asked_in(form) == ["title", "what", "where", "result", "publish"]
+    assert input_names(form) == ["title", "what", "where", "result", "publish"]
     assert not form["state"]["values"]["publish"]["value"]["selected_options"]
     values = {
         "title": in_form,
@@ -180,11 +181,11 @@ def test_practices_from_five_sources_reach_first_draft(empty):
         "where": places[in_form],
         "result": "Good",
     }
-    day.submit(day.bruno, "practice_idea", values | PRINT)
+    day.submit(day.bruno, "practice_idea", values | PUBLISH)
     lines = (pasted, f"Location: {places[pasted]}", *map("\n".join, SECTIONS))
     day.clara.say(day.direct(day.clara), "\n".join(lines))
     day.clara.press(day.told(day.clara, "looks like a practice"), "Check and share")
-    day.submit(day.clara, "practice_idea", PRINT)
+    day.submit(day.clara, "practice_idea", PUBLISH)
     for person, name, make, title in (
         (day.david, "wounds.docx", word_file, in_word),
         (day.clara, "nurses.pdf", pdf_file, in_pdf),
@@ -244,9 +245,9 @@ def test_command_text_prefills_form_untruncated(day):
     day.type(day.bruno, "/practice", f"Review of medication at home\n{story}")
 
     form = day.form(day.bruno, "practice_idea")
-    assert typed_in(form, "title") == "Review of medication at home"
-    assert typed_in(form, "what") == story
-    assert typed_in(form, "where") == "Portugal"
+    assert field_text(form, "title") == "Review of medication at home"
+    assert field_text(form, "what") == story
+    assert field_text(form, "where") == "Portugal"
 
 
 def test_pasted_link_becomes_practice_link(day):
@@ -267,7 +268,7 @@ def test_unclear_text_prompts_question_and_is_kept(day):
     assert "white paper" not in str(question.blocks)  # members may not import one
     day.bruno.press(question, "A practice")
 
-    assert typed_in(day.form(day.bruno, "practice_idea"), "what") == UNCLEAR
+    assert field_text(day.form(day.bruno, "practice_idea"), "what") == UNCLEAR
 
 
 @pytest.mark.parametrize("is_file", [True, False])

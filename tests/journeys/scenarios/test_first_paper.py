@@ -2,19 +2,19 @@
 
 from bot.domain.common.permissions import Role
 
-from support.groups import seat
-from support.scenarios_forms import seen, share
+from support.groups import assign_role
+from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft
 
 SENTENCE = "Regions should let vouchers be spent abroad."
 
 
-def answer(slack, person, words, channel=CHANNEL):
-    slack.wait_until(lambda: seen(person, channel, words))
-    return seen(person, channel, words)[-1]
+def wait_for_message(slack, person, words, channel=CHANNEL):
+    slack.wait_until(lambda: messages_with(person, channel, words))
+    return messages_with(person, channel, words)[-1]
 
 
-def opened(slack, person):
+def form_values(slack, person):
     """Wait for a form and return the initial values of its fields."""
     slack.wait_until(lambda: person.view is not None)
     inputs = (b for b in person.view["blocks"] if b["type"] == "input")
@@ -26,11 +26,11 @@ def save(person, **values):
     assert person.submit().errors == {}
 
 
-def with_a_practice(slack):
+def accept_practice(slack):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    share(slack, member, channel=CHANNEL)
+    share_practice(slack, member, channel=CHANNEL)
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    answer(slack, chair, "has been accepted")
+    wait_for_message(slack, chair, "has been accepted")
     return chair
 
 
@@ -42,18 +42,18 @@ def test_draft_is_one_message_and_check_sets_title(slack, convenor):
     chair = slack.person("UCHAIR")
     draft(slack, chair)
 
-    message = answer(slack, chair, "*Edition 0.1*")
+    message = wait_for_message(slack, chair, "*Edition 0.1*")
     thread = [m for m in chair.messages(CHANNEL) if m.thread_ts == message.ts]
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert [suffixes(m) for m in thread if m.ts != message.ts] == [["html"]]
-    assert not seen(chair, CHANNEL, "Creating a draft")
+    assert not messages_with(chair, CHANNEL, "Creating a draft")
 
-    check = answer(slack, chair, "Editor's check")
+    check = wait_for_message(slack, chair, "Editor's check")
     assert check.ephemeral
     chair.press(check, "Set title")
-    assert "hite paper" in opened(slack, chair)["title"]
+    assert "hite paper" in form_values(slack, chair)["title"]
     save(chair, title="Care that travels", subtitle="Lessons", contact="a@example.org")
-    answer(slack, chair, "Care that travels")
+    wait_for_message(slack, chair, "Care that travels")
 
     paper = draft(slack, chair)["md"]
     assert "# Care that travels {#title-page}\n\nLessons\n" in paper
@@ -62,15 +62,15 @@ def test_draft_is_one_message_and_check_sets_title(slack, convenor):
 
 
 def test_summary_and_theme_editors_start_from_generated_text(slack, convenor):
-    chair = with_a_practice(slack)
+    chair = accept_practice(slack)
     draft(slack, chair)
 
-    chair.press(answer(slack, chair, "Editor's check"), "Write summary")
-    start = opened(slack, chair)["body"]
+    chair.press(wait_for_message(slack, chair, "Editor's check"), "Write summary")
+    start = form_values(slack, chair)["body"]
     assert "This paper describes one practice from Estonia." in start
     save(chair, body=f"Care must travel. {start}")
     chair.command("/whitepaper", "edit theme-telehealth", channel=CHANNEL)
-    assert opened(slack, chair)["body"].startswith(
+    assert form_values(slack, chair)["body"].startswith(
         "The practice presented under this theme"
     )
     save(chair, body="Distance matters.")
@@ -84,32 +84,32 @@ def test_summary_and_theme_editors_start_from_generated_text(slack, convenor):
 
 
 def test_recommendation_is_adopted_given_evidence_and_published(slack, convenor):
-    chair, member = with_a_practice(slack), slack.person("UOTHER")
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER, "EE")
+    chair, member = accept_practice(slack), slack.person("UOTHER")
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER, "EE")
 
     member.command("/whitepaper", f"recommend {SENTENCE}", channel=CHANNEL)
-    assert opened(slack, member)["statement"] == SENTENCE
+    assert form_values(slack, member)["statement"] == SENTENCE
     save(member)
     direct = slack.workspace.direct_channel(chair.id).id
-    chair.press(answer(slack, chair, "New recommendation", direct), "Decide")
+    chair.press(wait_for_message(slack, chair, "New recommendation", direct), "Decide")
     slack.wait_until(lambda: "recommendation_adopt" in str(chair.messages(direct)))
     chair.press(chair.messages(direct)[-1], "Adopt…")
-    opened(slack, chair)
+    form_values(slack, chair)
     save(chair, reason="Agreed in March.")
 
     chair.command("/whitepaper", "publish", channel=CHANNEL)
-    question = answer(slack, chair, "Publish edition 1.0?")
+    question = wait_for_message(slack, chair, "Publish edition 1.0?")
     chair.press(question, "Add evidence")
-    opened(slack, chair)
+    form_values(slack, chair)
     save(chair, evidence=["P-1"])
     chair.press(question, "Publish anyway")
 
-    message = answer(slack, member, "white paper has been published")
+    message = wait_for_message(slack, member, "white paper has been published")
     paper = member.download(message.files[2]).decode()
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert "1 practice from 1 country, 1 recommendation" in message.text
     assert "**Addressed to:** Regional authorities." in paper
     assert "**Evidence:** Remote heart check in villages ([P-1](#p-1))." in paper
     assert "To be written" not in paper
-    assert not seen(member, CHANNEL, "has reworded")
+    assert not messages_with(member, CHANNEL, "has reworded")
     assert slack.complaints == []

@@ -5,20 +5,27 @@ import pytest
 from bot.domain.practices import PracticeStatus
 
 from support import scenarios_reviews
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share, typed_in
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 from support.scenarios_reviews import (
     ACCEPT,
     CHANNEL,
-    printed,
+    direct_messages,
+    load_practice,
+    paper_content,
     review,
-    stored,
-    the_board,
-    told,
+    seed_reviewers,
 )
 
 CHANGES = scenarios_reviews.CHANGES | {"names_no_patient": ["names_no_patient"]}
 # An existing practice, shared by the reviewer from Portugal.
-KNOWN = {
+EXISTING = {
     "title": "In villages: remote heart checks",
     "summary": "A nurse with a tablet, and a cardiologist on call.",
 }
@@ -31,10 +38,10 @@ def database_url(request):
 
 @pytest.fixture
 def people(slack, convenor):
-    return the_board(slack, convenor)
+    return seed_reviewers(slack, convenor)
 
 
-def save_half_and_come_back(slack, author):
+def save_and_resume(slack, author):
     """Start a practice, save it, and reopen it from `/practice mine`."""
     open_form(slack, author, channel=CHANNEL)
     author.fill(STEP_1)
@@ -43,29 +50,29 @@ def save_half_and_come_back(slack, author):
     slack.wait_until(lambda: "has been saved" in str(author.view))
     author.close_view()
     author.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(author, CHANNEL, "Your practices: 1"))
-    author.press(seen(author, CHANNEL, "Your practices: 1")[0], "Continue")
+    slack.wait_until(lambda: messages_with(author, CHANNEL, "Your practices: 1"))
+    author.press(messages_with(author, CHANNEL, "Your practices: 1")[0], "Continue")
     slack.wait_until(lambda: author.view is not None)
-    assert typed_in(author.view, "title") == "Half a title"
-    assert typed_in(author.view, "summary") == STEP_1["summary"]
+    assert field_text(author.view, "title") == "Half a title"
+    assert field_text(author.view, "summary") == STEP_1["summary"]
 
 
-def send_it_as_new(slack, author):
+def submit_as_new(slack, author):
     """Finish the form, and confirm that it is no duplicate."""
     author.fill({"title": STEP_1["title"]})
     assert author.submit().errors == {}
     author.fill(STEP_2)
     assert author.submit().errors == {}
     assert "This looks similar to *P-1*" in str(author.view["blocks"])
-    assert f"“{KNOWN['title']}” (Cluster PT)" in str(author.view["blocks"])
+    assert f"“{EXISTING['title']}” (Cluster PT)" in str(author.view["blocks"])
     author.fill({"choice": "new"})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "sent for review", "P-2"))
+    slack.wait_until(lambda: messages_with(author, CHANNEL, "sent for review", "P-2"))
 
 
 def resubmit(slack, author, evidence):
     """Open the form at the field with the reviewer's comment, and resubmit."""
-    author.press(told(author, "have requested changes")[0], "Edit")
+    author.press(direct_messages(author, "have requested changes")[0], "Edit")
     slack.wait_until(lambda: author.view is not None)
     field = next(b for b in author.view["blocks"] if b["block_id"] == "evidence")
     assert "Reviewer's comment: Since when?" in field["hint"]["text"]
@@ -78,7 +85,9 @@ def edit(slack, author, evidence):
     assert author.submit().errors == {}
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "earlier version until they're"))
+    slack.wait_until(
+        lambda: messages_with(author, CHANNEL, "earlier version until they're")
+    )
 
 
 def compare(slack, person):
@@ -91,55 +100,59 @@ def compare(slack, person):
 
 def withdraw(slack, author):
     author.command("/practice", "withdraw P-2", channel=CHANNEL)
-    slack.wait_until(lambda: seen(author, CHANNEL, "Withdraw *P-2*"))
-    author.press(seen(author, CHANNEL, "Withdraw *P-2*")[0], "Withdraw")
-    slack.wait_until(lambda: seen(author, CHANNEL, "*P-2* has been withdrawn"))
+    slack.wait_until(lambda: messages_with(author, CHANNEL, "Withdraw *P-2*"))
+    author.press(messages_with(author, CHANNEL, "Withdraw *P-2*")[0], "Withdraw")
+    slack.wait_until(lambda: messages_with(author, CHANNEL, "*P-2* has been withdrawn"))
 
 
 def test_practice_lifecycle_from_draft_to_withdrawal(slack, convenor, people):
     chair, author, denmark, portugal = people
-    share(slack, portugal, channel=CHANNEL, step_1=STEP_1 | KNOWN)
-    slack.wait_until(lambda: seen(portugal, CHANNEL, "has been sent", "P-1"))
+    share_practice(slack, portugal, channel=CHANNEL, step_1=STEP_1 | EXISTING)
+    slack.wait_until(lambda: messages_with(portugal, CHANNEL, "has been sent", "P-1"))
 
-    save_half_and_come_back(slack, author)
-    send_it_as_new(slack, author)
+    save_and_resume(slack, author)
+    submit_as_new(slack, author)
     # Denmark has already been asked to review P-1.
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers: Portugal, Denmark."))
-    assert stored(convenor, 2).status is PracticeStatus.SUBMITTED
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "Reviewers: Portugal, Denmark.")
+    )
+    assert load_practice(convenor, 2).status is PracticeStatus.SUBMITTED
 
     review(
         slack, denmark, CHANGES, STEP_1["title"], remarks={"evidence": "Since when?"}
     )
-    slack.wait_until(lambda: told(author, "have requested changes"))
-    assert stored(convenor, 2).status is PracticeStatus.CHANGES_REQUESTED
-    assert not told(author, "Denmark")  # reviewers are anonymous
+    slack.wait_until(lambda: direct_messages(author, "have requested changes"))
+    assert load_practice(convenor, 2).status is PracticeStatus.CHANGES_REQUESTED
+    assert not direct_messages(author, "Denmark")  # reviewers are anonymous
 
     resubmit(slack, author, "412 checks in 2025, since January 2024.")
-    assert stored(convenor, 2).status is PracticeStatus.SUBMITTED
-    assert stored(convenor, 2).revision == 2
+    assert load_practice(convenor, 2).status is PracticeStatus.SUBMITTED
+    assert load_practice(convenor, 2).revision == 2
 
     review(slack, denmark, ACCEPT, "has been updated")
-    slack.wait_until(lambda: told(denmark, "waiting for the other reviews"))
-    assert stored(convenor, 2).status is PracticeStatus.UNDER_REVIEW
+    slack.wait_until(lambda: direct_messages(denmark, "waiting for the other reviews"))
+    assert load_practice(convenor, 2).status is PracticeStatus.UNDER_REVIEW
     review(slack, portugal, ACCEPT, "has been updated")
-    slack.wait_until(lambda: told(author, "has been accepted as *good practice*"))
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, ") has been accepted as a good practice")
+        lambda: direct_messages(author, "has been accepted as *good practice*")
     )
-    assert stored(convenor, 2).status is PracticeStatus.ACCEPTED
-    assert "412 checks in 2025, since" in printed(convenor)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, ") has been accepted as a good practice")
+    )
+    assert load_practice(convenor, 2).status is PracticeStatus.ACCEPTED
+    assert "412 checks in 2025, since" in paper_content(convenor)
 
     edit(slack, author, "500 checks in 2026.")
-    assert stored(convenor, 2).content.evidence == "500 checks in 2026."
-    assert "412 checks in 2025, since" in printed(convenor)
-    assert "500 checks" not in printed(convenor)
+    assert load_practice(convenor, 2).content.evidence == "500 checks in 2026."
+    assert "412 checks in 2025, since" in paper_content(convenor)
+    assert "500 checks" not in paper_content(convenor)
 
     diff = compare(slack, chair)
     assert "500 " in diff
     assert "412 " in diff
 
     withdraw(slack, author)
-    assert stored(convenor, 2).status is PracticeStatus.WITHDRAWN
-    assert "412 checks" not in printed(convenor)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*P-2* has been withdrawn"))
+    assert load_practice(convenor, 2).status is PracticeStatus.WITHDRAWN
+    assert "412 checks" not in paper_content(convenor)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*P-2* has been withdrawn"))
     assert slack.complaints == []

@@ -11,7 +11,14 @@ import sqlalchemy as sa
 from bot.playground.people import ClientRefusalError
 
 from support.paths import DATA
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share, typed_in
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
 ADVERSARIAL = DATA / "adversarial.json"
@@ -19,7 +26,7 @@ ENTRIES = json.loads(ADVERSARIAL.read_text("utf-8"))["entries"]
 PINGS = ("<!channel", "<!here", "<!everyone", "<!subteam", "<@U123", "<javascript:")
 
 
-def typed_in_the_form(entry):
+def form_inputs(entry):
     """Return the practice form values that an entry contains."""
     forms = []
     for item in entry["inputs"]:
@@ -36,7 +43,7 @@ def typed_in_the_form(entry):
 HOSTILE = [
     pytest.param(entry, form, id=f"{entry['id']}-{number}")
     for entry in ENTRIES
-    for number, form in enumerate(typed_in_the_form(entry))
+    for number, form in enumerate(form_inputs(entry))
 ]
 
 
@@ -56,10 +63,10 @@ def test_hostile_text_is_never_rendered_as_markup(slack, convenor, entry, form):
     assert member.submit().errors == {}
     member.fill(STEP_2)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "show P-1", channel=CHANNEL)
     chair.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "waiting for approval"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "waiting for approval"))
 
     output = "\n".join(
         text
@@ -91,8 +98,8 @@ def test_control_characters_are_dropped_from_title(slack, convenor):
     member = slack.person("UMEMBER")
     odd = "A\u0000B\u202eC\u200b\ufeff end"
 
-    share(slack, member, channel=CHANNEL, step_1=STEP_1 | {"title": odd})
-    slack.wait_until(lambda: seen(member, CHANNEL, "“ABC end”"))
+    share_practice(slack, member, channel=CHANNEL, step_1=STEP_1 | {"title": odd})
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "“ABC end”"))
 
 
 @pytest.mark.parametrize("value", ["", " ", "\u200b\t", "\u00ad"])
@@ -108,7 +115,7 @@ def read_only(connection, _):
     connection.execute("PRAGMA query_only = ON")
 
 
-def full(connection, _):
+def fill_disk(connection, _):
     """Fill the database file and stop it from growing."""
     pages = connection.execute("PRAGMA page_count").fetchone()[0]
     connection.execute(f"PRAGMA max_page_count = {pages + 8}")
@@ -123,7 +130,7 @@ def full(connection, _):
     ("spoil", "sentence"),
     [
         pytest.param(read_only, "read-only", id="read-only"),
-        pytest.param(full, "disk is full", id="full"),
+        pytest.param(fill_disk, "disk is full", id="full"),
     ],
 )
 def test_database_write_error_keeps_form_open(
@@ -141,16 +148,16 @@ def test_database_write_error_keeps_form_open(
     finally:
         sa.event.remove(engine, "connect", spoil)
         engine.dispose()
-        empty_again(settings)
+        drop_filler(settings)
 
     (message,) = outcome.errors.values()
     assert message.startswith("Nothing was saved:")
     assert sentence in message
-    assert typed_in(member.view, "description") == long_text
+    assert field_text(member.view, "description") == long_text
     assert member.submit().errors == {}
 
 
-def empty_again(settings):
+def drop_filler(settings):
     path = settings.database_url.removeprefix("sqlite:///")
     with contextlib.closing(sqlite3.connect(path)) as connection:
         connection.execute("DROP TABLE IF EXISTS filler")

@@ -6,7 +6,7 @@ import pytest
 
 from bot import app as composition
 
-from support.scenarios_forms import STEP_1, open_form, seen, share
+from support.scenarios_forms import STEP_1, messages_with, open_form, share_practice
 
 CHANNEL = "CSIG"
 
@@ -15,22 +15,22 @@ def test_guest_is_told_to_ask_for_invitation(slack, convenor):
     guest = slack.person("UGUEST")
 
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "Guests need an invitation"))
 
     assert guest.view is None
-    assert seen(slack.person("UMEMBER"), CHANNEL, "Guests") == []
+    assert messages_with(slack.person("UMEMBER"), CHANNEL, "Guests") == []
 
 
 def test_outsider_clicks_change_nothing(slack, convenor):
     stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
-    share(slack, slack.person("UMEMBER"), channel=CHANNEL)
-    slack.wait_until(lambda: seen(stranger, CHANNEL, "has been submitted"))
-    (announcement,) = seen(stranger, CHANNEL, "has been submitted")
+    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(stranger, CHANNEL, "has been submitted"))
+    (announcement,) = messages_with(stranger, CHANNEL, "has been submitted")
 
     for button in ("Accept", "Read"):
         stranger.press(announcement, button)
     slack.wait_until(
-        lambda: len(seen(stranger, CHANNEL, "Guests need an invitation")) == 2
+        lambda: len(messages_with(stranger, CHANNEL, "Guests need an invitation")) == 2
     )
 
     assert stranger.view is None
@@ -40,23 +40,27 @@ def test_outsider_clicks_change_nothing(slack, convenor):
 
 def test_member_cannot_accept_practice(slack, convenor):
     member = slack.person("UMEMBER")
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
 
-    member.press(seen(member, CHANNEL, "has been submitted")[0], "Accept")
-    slack.wait_until(lambda: seen(member, CHANNEL, "editors can accept a practice"))
+    member.press(messages_with(member, CHANNEL, "has been submitted")[0], "Accept")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "editors can accept a practice")
+    )
 
 
 def test_double_click_on_accept_notifies_author_once(slack, convenor):
     chair = slack.person("UCHAIR")
-    share(slack, slack.person("UMEMBER"), channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
-    (announcement,) = seen(chair, CHANNEL, "has been submitted")
+    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
+    (announcement,) = messages_with(chair, CHANNEL, "has been submitted")
 
     chair.press(announcement, "Accept")
     chair.press(announcement, "Accept")
     slack.wait_until(
-        lambda: len(seen(chair, CHANNEL, "has been accepted. I've notified")) == 2
+        lambda: (
+            len(messages_with(chair, CHANNEL, "has been accepted. I've notified")) == 2
+        )
     )
     slack.wait_until(slack.person("UMEMBER").direct_messages)
 
@@ -77,7 +81,7 @@ def test_members_only_practice_is_not_named_in_channel(slack, convenor):
         }
     )
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(guest, CHANNEL, "members only"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "members only"))
 
     assert STEP_1["title"] not in str(guest.messages(CHANNEL))
 
@@ -86,15 +90,19 @@ def test_channel_without_group_suggests_setup(slack, convenor):
     member = slack.person("UNEW")
 
     member.command("/practice", channel="CELSE")
-    slack.wait_until(lambda: seen(member, "CELSE", "There's no group in this channel"))
+    slack.wait_until(
+        lambda: messages_with(member, "CELSE", "There's no group in this channel")
+    )
 
-    assert "/sig setup" in seen(member, "CELSE", "set up")[0].text
+    assert "/sig setup" in messages_with(member, "CELSE", "set up")[0].text
 
 
 def test_other_channel_falls_back_to_only_group(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "No one has shared a practice yet"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "No one has shared a practice yet")
+    )
 
     open_form(slack, member, channel="CELSE")
 
@@ -107,9 +115,11 @@ def test_failed_profile_lookup_denies_access(slack, convenor, error):
     slack.faults.refuse(error, method="users.info")
 
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "couldn't check your account"))
+    slack.wait_until(
+        lambda: messages_with(guest, CHANNEL, "couldn't check your account")
+    )
     guest.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "Guests need an invitation"))
 
     assert guest.view is None
 
@@ -147,8 +157,8 @@ def test_practice_flow_works_without_optional_slack_method(slack, convenor, meth
     slack.installation.methods_off.add(method)
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
     slack.wait_until(lambda: "has been accepted" in str(member.direct_messages()))
 

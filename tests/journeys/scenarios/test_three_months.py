@@ -21,10 +21,10 @@ CHANNEL = "CSIG"
 START = datetime(2027, 1, 4, 9, tzinfo=UTC)
 DAYS = 91
 HOURS = (9, 16)
-MOST_A_MONTH = 8
+MAX_PER_MONTH = 8
 # Outbox keys that the weekly limit exempts: the invitation and assigned work (actions,
 # and a chair's decisions, minutes and overdue actions).
-ASKED = re.compile(r"welcome:|action:|proposal:|meeting:\d+:(notes|carried):")
+EXEMPT = re.compile(r"welcome:|action:|proposal:|meeting:\d+:(notes|carried):")
 JANUARY = """Monthly call, 12 January 2027
 Present: Anna, Bruno, Clara
 Apologies: David
@@ -161,10 +161,12 @@ def test_direct_messages_stay_within_limits_for_three_months(months):
         messages = received(person)
         kinds = Counter(key.partition(":")[0] for _, key, _ in messages)
         print(person.user.real_name, len(messages), dict(kinds))  # noqa: T201
-        unsolicited = Counter(week for week, key, _ in messages if not ASKED.match(key))
+        unsolicited = Counter(
+            week for week, key, _ in messages if not EXEMPT.match(key)
+        )
         assert max(unsolicited.values(), default=0) <= 1
-        assert all(buttons or ASKED.match(key) for _, key, buttons in messages)
-        assert len(messages) <= 3 * MOST_A_MONTH
+        assert all(buttons or EXEMPT.match(key) for _, key, buttons in messages)
+        assert len(messages) <= 3 * MAX_PER_MONTH
 
     requests = [key for _, key, _ in received(months.chair) if ":notes:" in key]
     assert [key.split(":")[1] for key in requests] == ["1", "2", "3", "3", "3"]

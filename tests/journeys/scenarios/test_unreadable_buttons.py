@@ -2,8 +2,8 @@
 
 import pytest
 
-from support.scenarios_buttons import Floor, Pressed, bare_view
-from support.scenarios_forms import share
+from support.scenarios_buttons import ButtonPress, InteractionHarness, bare_view
+from support.scenarios_forms import share_practice
 
 CHANNEL = "CSIG"
 VALUES = ("x", "9" * 30)
@@ -14,16 +14,16 @@ UNREADABLE = (ValueError, OverflowError, IndexError)
 
 @pytest.fixture
 def harness(slack, convenor):
-    share(slack, slack.person("UMEMBER"), channel=CHANNEL)
+    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
     slack.wait_until(lambda: slack.person("UCHAIR").messages(CHANNEL))
-    return Floor(slack, convenor, scene=None)
+    return InteractionHarness(slack, convenor, scene=None)
 
 
 @pytest.mark.parametrize("value", VALUES)
 def test_malformed_button_value_raises_no_parse_error(harness, convenor, caplog, value):
     chair = harness.slack.person("UCHAIR")
     for action_id in sorted(harness.listeners.actions):
-        harness.forge_press(chair, action_id, Pressed(value, FORM))
+        harness.forge_press(chair, action_id, ButtonPress(value, FORM))
 
     convenor.close()
 
@@ -40,7 +40,7 @@ def test_malformed_button_says_it_no_longer_works(harness):
     chair = harness.slack.person("UCHAIR")
 
     (reply, *_) = harness.told(
-        chair, lambda: harness.forge_press(chair, "practice_compare", Pressed("x"))
+        chair, lambda: harness.forge_press(chair, "practice_compare", ButtonPress("x"))
     )
 
     assert "This button no longer works" in reply

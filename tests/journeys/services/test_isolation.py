@@ -28,16 +28,16 @@ from templates.whitepaper import documents
 
 from support import every_message, three_groups
 from who_may import walking
-from who_may.asking import Case, Helper, Step, asks
+from who_may.asking import Case, InnerStep, PureHelper, requires
 from who_may.scene import clock
 from who_may.table import TABLE
 
 USE_CASES = walking.use_cases()
-CALLED = [
+CASES = [
     pytest.param(name, case, id=f"{name}-{number}")
     for name, cases in sorted(TABLE.items())
     for number, case in enumerate(cases)
-    if not isinstance(case.rule, Helper | Step)
+    if not isinstance(case.rule, PureHelper | InnerStep)
 ]
 ROLES = ("chair", "external")
 # Columns with lists of codes and ids, which cannot hold a marker word.
@@ -66,11 +66,11 @@ def stage(migrated_sqlite, tmp_path_factory):
     path = tmp_path_factory.mktemp("isolation") / "groups.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
-    scenes = three_groups.three(database)
-    stage = walking.Stage(scenes[0], path)
+    scenes = three_groups.build_three_groups(database)
+    stage = walking.SceneSnapshot(scenes[0], path)
     stage.scenes = scenes
     with database.read() as session:
-        stage.ledger = three_groups.Ledger(session.connection())
+        stage.ledger = three_groups.ChangeTracker(session.connection())
     yield stage
     stage.close()
 
@@ -82,7 +82,7 @@ def scenes(stage):
     return stage.scenes
 
 
-def assert_only_of(scene, scenes, text):
+def assert_no_leak(scene, scenes, text):
     """Assert that the text has no other group's marker word."""
     for other in scenes:
         if other is not scene:
@@ -91,22 +91,22 @@ def assert_only_of(scene, scenes, text):
 
 def test_every_text_column_has_marker_of_each_group(scenes):
     for scene in scenes:
-        assert three_groups.unmarked(scene.database, scene) - CODES == set()
+        assert three_groups.unmarked_columns(scene.database, scene) - CODES == set()
 
 
-@pytest.mark.parametrize(("name", "case"), CALLED)
+@pytest.mark.parametrize(("name", "case"), CASES)
 def test_use_case_does_not_leak_or_change_other_group(stage, scenes, name, case):
     scene = scenes[0]
     for role in ROLES:
         result, error = walking.outcome(USE_CASES[name], case, scene, role)
 
-        assert_only_of(scene, scenes, f"{result!r} {error}")
+        assert_no_leak(scene, scenes, f"{result!r} {error}")
         if stage.is_dirty():
-            assert touched(stage) <= {scene.sig.id}
+            assert changed_groups(stage) <= {scene.sig.id}
             stage.reset()
 
 
-def touched(stage):
+def changed_groups(stage):
     """Return the ids of the groups whose rows have changed."""
     with stage.scene.database.read() as session:
         return stage.ledger.touched(session.connection())
@@ -135,16 +135,16 @@ def test_ledger_attributes_changed_row_to_its_group(stage, scenes, change):
             params = {"practice": scene.ids.accepted}
             session.connection().execute(sa.text(change), params)
 
-        assert touched(stage) == {scene.sig.id}
+        assert changed_groups(stage) == {scene.sig.id}
         stage.reset()
 
 
-@pytest.mark.parametrize(("name", "case"), CALLED)
+@pytest.mark.parametrize(("name", "case"), CASES)
 def test_ids_of_other_group_are_refused(stage, scenes, name, case):
     if case.shared:
         return
     for other in scenes[1:]:
-        assert trespass(USE_CASES[name], case, scenes[0], other) is None
+        assert cross_group_leak(USE_CASES[name], case, scenes[0], other) is None
         assert stage.changes() == []
 
 
@@ -157,22 +157,24 @@ def test_use_case_without_group_filter_is_detected(scenes):
         read_any(db, clock, caller=caller, practice_id=practice_id)
 
     case = Case(
-        asks(Permission.READ_PRACTICES).rule,
+        requires(Permission.READ_PRACTICES).rule,
         lambda s, _: {"practice_id": s.ids.accepted},
     )
 
-    assert trespass(read_any, case, *scenes[:2]) == "found what is somebody else's"
-    assert trespass(touch_any, case, *scenes[:2]) == "was not refused"
+    assert (
+        cross_group_leak(read_any, case, *scenes[:2]) == "found what is somebody else's"
+    )
+    assert cross_group_leak(touch_any, case, *scenes[:2]) == "was not refused"
     result, _ = walking.outcome(read_any, case, scenes[1], "chair")
     with pytest.raises(AssertionError):
-        assert_only_of(scenes[0], scenes, repr(result))
+        assert_no_leak(scenes[0], scenes, repr(result))
 
 
-def trespass(function, case, scene, other):
+def cross_group_leak(function, case, scene, other):
     """Call a use case with another group's arguments; describe any leak."""
     caller, other_caller = scene.callers["chair"], other.callers["chair"]
     arguments = case.arguments(other, other_caller)
-    if not names_rows(arguments, case.arguments(scene, caller)):
+    if not refers_to_rows(arguments, case.arguments(scene, caller)):
         return None
     try:
         result = walking.call(function, scene, caller, arguments)
@@ -184,7 +186,7 @@ def trespass(function, case, scene, other):
     return None if result is not None or "nonce" in arguments else "was not refused"
 
 
-def names_rows(foreign, local):
+def refers_to_rows(foreign, local):
     """Whether the arguments refer to another group's rows, by id or by value."""
     return any(
         foreign[name] != local[name]
@@ -210,7 +212,7 @@ def test_exports_and_papers_contain_one_group(scenes, tmp_path, index):
     ]
 
     for text in outputs:
-        assert_only_of(scene, scenes, text)
+        assert_no_leak(scene, scenes, text)
     assert scene.word in outputs[0]
     assert scene.word in draft.markdown
 
@@ -220,7 +222,7 @@ def test_messages_contain_one_group(stage, scenes, index):
     scene = scenes[index]
     kinds = set()
     for message, post in every_message.posts(scene):
-        assert_only_of(scene, scenes, repr(post.content()))
+        assert_no_leak(scene, scenes, repr(post.content()))
         kinds.add(message.kind)
 
     assert kinds == set(MessageKind) - CARRIER_KINDS
@@ -231,10 +233,10 @@ def test_newcomer_sees_only_own_groups_clusters(scenes):
         origin = Origin(
             team_id=scene.team, user_id="UNEWCOMER", channel_id=scene.channel
         )
-        arrival = members.arrival(scene.database, origin)
+        arrival = members.load_welcome(scene.database, origin)
         clusters = members.search_clusters(scene.database, origin, "cluster")
 
-        assert_only_of(scene, scenes, f"{arrival!r} {clusters!r}")
+        assert_no_leak(scene, scenes, f"{arrival!r} {clusters!r}")
         assert scene.word in repr(clusters)
 
 
@@ -277,7 +279,7 @@ def test_shared_channel_id_change_affects_one_workspace(stage, scenes):
         first.database, clock, team_id=first.team, old=first.channel, new="CNEW"
     )
 
-    assert touched(stage) <= {first.sig.id}
+    assert changed_groups(stage) <= {first.sig.id}
     origin = Origin(
         team_id=first.team, user_id=first.account("chair"), channel_id="CNEW"
     )
@@ -299,4 +301,4 @@ def test_moving_group_leaves_other_workspace_untouched(stage, scenes):
         channel_id="CNEW",
     )
 
-    assert touched(stage) <= {first.sig.id}
+    assert changed_groups(stage) <= {first.sig.id}

@@ -21,7 +21,7 @@ from bot.domain.matching import (
 )
 
 from support.factories import NOW
-from support.factories_matching import TODAY, a_statement, an_offer
+from support.factories_matching import TODAY, make_offer, make_offer_input
 
 NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
 
@@ -30,12 +30,14 @@ NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
 
 
 def problems(**changes):
-    return check_offer_input(a_statement(**changes), day=TODAY, themes=["telehealth"])
+    return check_offer_input(
+        make_offer_input(**changes), day=TODAY, themes=["telehealth"]
+    )
 
 
 def test_valid_input_has_no_errors():
     assert problems() == {}
-    assert check_offer_input(a_statement(theme=None), day=TODAY, themes=[]) == {}
+    assert check_offer_input(make_offer_input(theme=None), day=TODAY, themes=[]) == {}
 
 
 @pytest.mark.parametrize(
@@ -71,19 +73,19 @@ def test_expiry_dates_are_clamped_to_end_of_month():
 
 
 def test_expired_offer_is_closed_and_reopens_with_new_date():
-    old = an_offer(until=TODAY - timedelta(days=1))
+    old = make_offer(until=TODAY - timedelta(days=1))
 
-    assert an_offer(until=TODAY).is_open(TODAY)
+    assert make_offer(until=TODAY).is_open(TODAY)
     assert not old.is_open(TODAY)
     assert old.reopen(TODAY).until == default_until(TODAY)
-    closed = an_offer(state=OfferState.CLOSED, until=TODAY + timedelta(days=3))
+    closed = make_offer(state=OfferState.CLOSED, until=TODAY + timedelta(days=3))
     assert closed.reopen(TODAY) == replace(closed, state=OfferState.OPEN)
 
 
 # --- introductions ------------------------------------------------------------------
 
 
-def an_introduction(**changes):
+def make_introduction(**changes):
     values = {
         "id": 1,
         "sig_id": 1,
@@ -95,18 +97,18 @@ def an_introduction(**changes):
     return Introduction(**values | changes)
 
 
-def standings(introduction, **changes):
+def statuses(introduction, **changes):
     flags = {"is_open": True, "is_reachable": True} | changes
     return tuple(introduction.standing(side, **flags) for side in (NEED, OFFER))
 
 
 def test_two_yes_answers_make_introduction():
-    first = an_introduction().answer(NEED, NOW, yes=True)
+    first = make_introduction().answer(NEED, NOW, yes=True)
     both = first.answer(OFFER, NOW, yes=True)
 
-    assert standings(first) == (IntroductionStatus.WAITING, IntroductionStatus.ASKED)
+    assert statuses(first) == (IntroductionStatus.WAITING, IntroductionStatus.ASKED)
     assert first.introduced_at is None
-    assert standings(both) == (
+    assert statuses(both) == (
         IntroductionStatus.INTRODUCED,
         IntroductionStatus.INTRODUCED,
     )
@@ -114,19 +116,19 @@ def test_two_yes_answers_make_introduction():
 
 
 def test_refusal_is_final_once_both_have_answered():
-    declined = an_introduction().answer(NEED, NOW, yes=False)
+    declined = make_introduction().answer(NEED, NOW, yes=False)
     settled = declined.answer(OFFER, NOW, yes=True)
 
-    assert standings(declined) == (
+    assert statuses(declined) == (
         IntroductionStatus.DECLINED,
         IntroductionStatus.ASKED,
     )
-    assert standings(settled) == (IntroductionStatus.OVER, IntroductionStatus.NOT_NOW)
+    assert statuses(settled) == (IntroductionStatus.OVER, IntroductionStatus.NOT_NOW)
     assert settled.introduced_at is None
 
 
 def test_answer_can_change_until_both_have_answered():
-    updated = an_introduction().answer(NEED, NOW, yes=False)
+    updated = make_introduction().answer(NEED, NOW, yes=False)
     updated = updated.answer(NEED, NOW, yes=True).answer(OFFER, NOW, yes=True)
 
     assert updated.is_agreed
@@ -135,20 +137,20 @@ def test_answer_can_change_until_both_have_answered():
 
 
 def test_status_reflects_closed_offer_and_unreachable_contact():
-    introduction = an_introduction()
+    introduction = make_introduction()
 
-    assert standings(introduction, is_open=False) == (
+    assert statuses(introduction, is_open=False) == (
         IntroductionStatus.CLOSED,
         IntroductionStatus.CLOSED,
     )
-    assert standings(introduction, is_reachable=False) == (
+    assert statuses(introduction, is_reachable=False) == (
         IntroductionStatus.GONE,
         IntroductionStatus.GONE,
     )
 
 
 def test_new_contact_resets_previous_answer():
-    first = an_introduction().answer(NEED, NOW, yes=True)
+    first = make_introduction().answer(NEED, NOW, yes=True)
 
     other = first.ask(need_person_id=11, offer_person_id=20)
     same = first.ask(need_person_id=10, offer_person_id=20)
@@ -161,7 +163,7 @@ def test_new_contact_resets_previous_answer():
 
 @given(st.lists(st.tuples(st.sampled_from(OfferKind), st.booleans()), max_size=8))
 def test_introduction_is_agreed_only_if_both_last_answers_are_yes(answers):
-    introduction, latest = an_introduction(), {}
+    introduction, latest = make_introduction(), {}
     for side, yes in answers:
         if len(latest) == 2:
             break
@@ -177,7 +179,7 @@ def test_introduction_is_agreed_only_if_both_last_answers_are_yes(answers):
 
 
 def test_side_of_is_none_for_third_party():
-    introduction = an_introduction()
+    introduction = make_introduction()
 
     assert introduction.side_of(10) is NEED
     assert introduction.side_of(20) is OFFER
@@ -186,7 +188,7 @@ def test_side_of_is_none_for_third_party():
 
 
 def test_input_replaces_only_form_fields():
-    offer = an_offer(person_id=3, cluster_id=4)
+    offer = make_offer(person_id=3, cluster_id=4)
 
     updated = OfferInput(text=" new\u200b ", theme="ai").apply_to(offer)
 

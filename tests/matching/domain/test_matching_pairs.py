@@ -9,16 +9,16 @@ from hypothesis import strategies as st
 
 from bot.domain.group.clusters import OrganisationStatus
 from bot.domain.matching import OfferKind, OfferState
-from bot.domain.matching.pairs import holders, match_pair, pairs
+from bot.domain.matching.pairs import current_successors, find_pairs, match_pair
 
-from support.factories_matching import TODAY, an_offer
+from support.factories_matching import TODAY, make_offer
 
 ACTIVE, MERGED = OrganisationStatus.ACTIVE, OrganisationStatus.MERGED
 DISSOLVED = OrganisationStatus.DISSOLVED
 NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
 
 
-BELONG = [
+RELATED = [
     (
         "A hospital that tries our remote ECG service for six months",
         "Test beds for remote monitoring in two hospitals, nurses included",
@@ -42,20 +42,20 @@ BELONG = [
 ]
 
 
-def found_pairs(*offers, successors=None):
-    return pairs(offers, day=TODAY, successors=successors or {})
+def pairs_of(*offers, successors=None):
+    return find_pairs(offers, day=TODAY, successors=successors or {})
 
 
-@pytest.mark.parametrize(("need", "offer"), BELONG)
+@pytest.mark.parametrize(("need", "offer"), RELATED)
 def test_related_texts_match_across_themes(need, offer):
-    one = an_offer(1, NEED, cluster_id=1, text=need, theme="one")
-    other = an_offer(2, OFFER, cluster_id=2, text=offer, theme="two")
+    one = make_offer(1, NEED, cluster_id=1, text=need, theme="one")
+    other = make_offer(2, OFFER, cluster_id=2, text=offer, theme="two")
 
-    assert len(found_pairs(one, other)) == 1
+    assert len(pairs_of(one, other)) == 1
 
 
 def test_unrelated_texts_do_not_match():
-    texts = [need for need, _ in BELONG], [offer for _, offer in BELONG]
+    texts = [need for need, _ in RELATED], [offer for _, offer in RELATED]
     unrelated = [
         (need, offer)
         for i, need in enumerate(texts[0])
@@ -66,9 +66,9 @@ def test_unrelated_texts_do_not_match():
     matches = [
         (need, offer)
         for need, offer in unrelated
-        if found_pairs(
-            an_offer(1, NEED, cluster_id=1, text=need, theme="one"),
-            an_offer(2, OFFER, cluster_id=2, text=offer, theme="two"),
+        if pairs_of(
+            make_offer(1, NEED, cluster_id=1, text=need, theme="one"),
+            make_offer(2, OFFER, cluster_id=2, text=offer, theme="two"),
         )
     ]
 
@@ -76,41 +76,41 @@ def test_unrelated_texts_do_not_match():
 
 
 def test_stop_words_alone_do_not_match():
-    one = an_offer(1, NEED, cluster_id=1, text="We are looking for a", theme="one")
-    other = an_offer(2, OFFER, cluster_id=2, text="We offer the help", theme="two")
+    one = make_offer(1, NEED, cluster_id=1, text="We are looking for a", theme="one")
+    other = make_offer(2, OFFER, cluster_id=2, text="We offer the help", theme="two")
 
-    assert found_pairs(one, other) == ()
+    assert pairs_of(one, other) == ()
 
 
 def test_pairs_rank_by_theme_then_similarity_then_date():
-    need = an_offer(1, NEED, cluster_id=1, theme="ai", text="Radiology images")
-    same_theme = an_offer(2, OFFER, cluster_id=2, theme="ai", text="Court of law")
-    same_words = an_offer(3, OFFER, cluster_id=2, theme="x", text="Radiology images")
-    older = an_offer(4, OFFER, cluster_id=2, theme="ai", text="Court of law")
+    need = make_offer(1, NEED, cluster_id=1, theme="ai", text="Radiology images")
+    same_theme = make_offer(2, OFFER, cluster_id=2, theme="ai", text="Court of law")
+    same_words = make_offer(3, OFFER, cluster_id=2, theme="x", text="Radiology images")
+    older = make_offer(4, OFFER, cluster_id=2, theme="ai", text="Court of law")
     older = replace(older, stated_on=TODAY - timedelta(days=9))
-    best = an_offer(5, OFFER, cluster_id=2, theme="ai", text="Radiology images")
+    best = make_offer(5, OFFER, cluster_id=2, theme="ai", text="Radiology images")
     need = replace(need, stated_on=TODAY - timedelta(days=10))
 
-    ranked = found_pairs(need, same_theme, same_words, older, best)
+    ranked = pairs_of(need, same_theme, same_words, older, best)
 
     assert [pair.offer.id for pair in ranked] == [5, 2, 4, 3]
 
 
 def test_closed_expired_and_orphaned_offers_do_not_match():
-    need = an_offer(1, NEED, cluster_id=1)
-    closed = an_offer(2, OFFER, cluster_id=2, state=OfferState.CLOSED)
-    expired = an_offer(3, OFFER, cluster_id=2, until=TODAY - timedelta(days=1))
-    orphaned = an_offer(4, OFFER, cluster_id=3)
-    successors = holders({1: ACTIVE, 2: ACTIVE, 3: DISSOLVED}, [])
+    need = make_offer(1, NEED, cluster_id=1)
+    closed = make_offer(2, OFFER, cluster_id=2, state=OfferState.CLOSED)
+    expired = make_offer(3, OFFER, cluster_id=2, until=TODAY - timedelta(days=1))
+    orphaned = make_offer(4, OFFER, cluster_id=3)
+    successors = current_successors({1: ACTIVE, 2: ACTIVE, 3: DISSOLVED}, [])
 
-    assert found_pairs(need, closed, expired, orphaned, successors=successors) == ()
+    assert pairs_of(need, closed, expired, orphaned, successors=successors) == ()
 
 
 def test_offers_of_same_person_do_not_match():
-    one = an_offer(1, NEED, cluster_id=1, person_id=7)
-    other = an_offer(2, OFFER, cluster_id=2, person_id=7)
+    one = make_offer(1, NEED, cluster_id=1, person_id=7)
+    other = make_offer(2, OFFER, cluster_id=2, person_id=7)
 
-    assert found_pairs(one, other) == ()
+    assert pairs_of(one, other) == ()
 
 
 @pytest.mark.parametrize(
@@ -159,24 +159,24 @@ def test_offers_of_same_person_do_not_match():
 def test_predecessor_and_successor_count_as_one_cluster(
     statuses, parts, one, other, is_within
 ):
-    successors = holders(statuses, parts)
-    need, offer = an_offer(1, NEED, cluster_id=one), an_offer(2, cluster_id=other)
+    successors = current_successors(statuses, parts)
+    need, offer = make_offer(1, NEED, cluster_id=one), make_offer(2, cluster_id=other)
 
-    matches = found_pairs(need, offer, successors=successors)
+    matches = pairs_of(need, offer, successors=successors)
 
     assert bool(matches) is not is_within
 
 
 def test_cyclic_mergers_terminate():
-    successors = holders({1: MERGED, 2: MERGED}, [(1, 2), (2, 1)])
+    successors = current_successors({1: MERGED, 2: MERGED}, [(1, 2), (2, 1)])
 
     assert successors == {1: frozenset(), 2: frozenset()}
 
 
-_texts = st.sampled_from([text for both in BELONG for text in both] + ["", "AI", "ai"])
+_texts = st.sampled_from([text for both in RELATED for text in both] + ["", "AI", "ai"])
 _clusters = st.integers(1, 5)
 _offers = st.builds(
-    an_offer,
+    make_offer,
     st.integers(1, 10**6),
     st.sampled_from(OfferKind),
     cluster_id=_clusters,
@@ -188,8 +188,8 @@ _offers = st.builds(
     person_id=st.integers(1, 4) | st.none(),
 )
 _lists = st.lists(_offers, max_size=12, unique_by=lambda offer: offer.id)
-_known = st.builds(
-    holders,
+_successors = st.builds(
+    current_successors,
     st.fixed_dictionaries(
         {number: st.sampled_from(OrganisationStatus) for number in range(1, 6)}
     ),
@@ -197,9 +197,9 @@ _known = st.builds(
 )
 
 
-@given(_lists, _known)
+@given(_lists, _successors)
 def test_pairs_never_share_cluster(offers, successors):
-    for pair in pairs(offers, day=TODAY, successors=successors):
+    for pair in find_pairs(offers, day=TODAY, successors=successors):
         need, offer = pair.need, pair.offer
         assert (need.kind, offer.kind) == (NEED, OFFER)
         assert need.is_open(TODAY)
@@ -208,19 +208,19 @@ def test_pairs_never_share_cluster(offers, successors):
         assert not successors[need.cluster_id] & successors[offer.cluster_id]
 
 
-@given(_offers, _offers, _known)
+@given(_offers, _offers, _successors)
 def test_matching_is_symmetric(one, other, successors):
     assert match_pair(one, other, day=TODAY, successors=successors) == match_pair(
         other, one, day=TODAY, successors=successors
     )
 
 
-@given(_lists, _known, st.randoms())
+@given(_lists, _successors, st.randoms())
 def test_ranking_is_independent_of_input_order(offers, successors, rng):
     shuffled = list(offers)
     rng.shuffle(shuffled)
 
-    expected = pairs(offers, day=TODAY, successors=successors)
-    assert pairs(shuffled, day=TODAY, successors=successors) == expected
+    expected = find_pairs(offers, day=TODAY, successors=successors)
+    assert find_pairs(shuffled, day=TODAY, successors=successors) == expected
     themes = [pair.is_same_theme for pair in expected]
     assert themes == sorted(themes, reverse=True)

@@ -7,32 +7,39 @@ from storage.group import members
 from storage.tables import MembershipRow
 
 from support.groups import TEAM
-from support.scenarios_forms import seen
-from support.scenarios_matching import CHANNEL, FITTING, TEXT, match, seated, state
+from support.scenarios_forms import messages_with
+from support.scenarios_matching import (
+    CHANNEL,
+    MATCHING_TEXT,
+    TEXT,
+    create_offer,
+    list_matches,
+    seed_members,
+)
 
 YES, NO = "Yes, introduce us", "No, thanks"
 
 
 @pytest.fixture
 def people(slack, convenor):
-    return seated(slack, convenor)
+    return seed_members(slack, convenor)
 
 
-def both_state(slack, people):
+def create_matching_offers(slack, people):
     requester, provider, _ = people
-    state(slack, requester, "need", TEXT)
-    state(slack, provider, "offer", FITTING)
+    create_offer(slack, requester, "need", TEXT)
+    create_offer(slack, provider, "offer", MATCHING_TEXT)
 
 
 def introduce(slack, people):
     """Request an introduction as the chair; return the two contacts' messages."""
     requester, provider, chair = people
-    chair.press(match(slack, chair), "Introduce them")
-    slack.wait_until(lambda: question(requester) and question(provider))
-    return question(requester), question(provider)
+    chair.press(list_matches(slack, chair), "Introduce them")
+    slack.wait_until(lambda: latest_request(requester) and latest_request(provider))
+    return latest_request(requester), latest_request(provider)
 
 
-def question(person):
+def latest_request(person):
     """Return the latest introduction request sent to the person."""
     requests = [
         message
@@ -42,85 +49,87 @@ def question(person):
     return requests[-1] if requests else None
 
 
-def together(slack, person):
+def group_messages(slack, person):
     channel_ids = [channel.id for channel in person.channels() if channel.is_mpim]
     return [message for channel in channel_ids for message in person.messages(channel)]
 
 
 def test_match_leads_to_group_message_when_both_agree(slack, people):
     requester, provider, chair = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
 
     request, _ = introduce(slack, people)
-    (confirmation,) = seen(chair, CHANNEL, "I'll ask the contacts")
+    (confirmation,) = messages_with(chair, CHANNEL, "I'll ask the contacts")
     assert "Both have been asked privately" in str(confirmation.blocks)
     assert "Lisbon Health Cluster offers" in request.blocks[0]["text"]["text"]
-    assert FITTING in str(request.blocks)
+    assert MATCHING_TEXT in str(request.blocks)
     assert "UOTHER" not in str(request.blocks)
     requester.press(request, YES)
-    slack.wait_until(lambda: "You said yes" in question(requester).text)
-    assert together(slack, requester) == []
-    provider.press(question(provider), YES)
-    slack.wait_until(lambda: together(slack, provider))
+    slack.wait_until(lambda: "You said yes" in latest_request(requester).text)
+    assert group_messages(slack, requester) == []
+    provider.press(latest_request(provider), YES)
+    slack.wait_until(lambda: group_messages(slack, provider))
 
-    (message,) = together(slack, requester)
-    assert [message.ts for message in together(slack, provider)] == [message.ts]
-    for text in ("<@UMEMBER>", "<@UOTHER>", TEXT, FITTING):
+    (message,) = group_messages(slack, requester)
+    assert [message.ts for message in group_messages(slack, provider)] == [message.ts]
+    for text in ("<@UMEMBER>", "<@UOTHER>", TEXT, MATCHING_TEXT):
         assert text in message.blocks[0]["text"]["text"]
-    slack.wait_until(lambda: "You both agreed" in question(requester).text)
-    assert "button" not in str(question(requester).blocks)
-    assert together(slack, chair) == []
+    slack.wait_until(lambda: "You both agreed" in latest_request(requester).text)
+    assert "button" not in str(latest_request(requester).blocks)
+    assert group_messages(slack, chair) == []
     assert slack.complaints == []
 
 
 def test_refusal_stays_private_and_settles_match(slack, people):
     requester, provider, chair = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     request, other = introduce(slack, people)
 
     requester.press(request, NO)
-    slack.wait_until(lambda: "You declined" in question(requester).text)
-    assert question(provider).text == other.text
+    slack.wait_until(lambda: "You declined" in latest_request(requester).text)
+    assert latest_request(provider).text == other.text
     provider.press(other, YES)
-    slack.wait_until(lambda: "The other person has declined" in question(provider).text)
-    slack.wait_until(lambda: "You declined" in question(requester).text)
+    slack.wait_until(
+        lambda: "The other person has declined" in latest_request(provider).text
+    )
+    slack.wait_until(lambda: "You declined" in latest_request(requester).text)
 
-    assert together(slack, requester) == []
-    blocks = str(match(slack, chair).blocks)
+    assert group_messages(slack, requester) == []
+    blocks = str(list_matches(slack, chair).blocks)
     assert "Both have been asked privately" in blocks
     assert "Introduce them" not in blocks
 
 
 def test_answer_can_change_before_other_side_replies(slack, people):
     requester, provider, _ = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     request, other = introduce(slack, people)
 
     requester.press(request, NO)
-    slack.wait_until(lambda: "You declined" in question(requester).text)
-    requester.press(question(requester), YES)
-    slack.wait_until(lambda: "You said yes" in question(requester).text)
+    slack.wait_until(lambda: "You declined" in latest_request(requester).text)
+    requester.press(latest_request(requester), YES)
+    slack.wait_until(lambda: "You said yes" in latest_request(requester).text)
     provider.press(other, YES)
 
-    slack.wait_until(lambda: together(slack, requester))
+    slack.wait_until(lambda: group_messages(slack, requester))
 
 
 def test_double_clicks_are_idempotent(slack, people):
     requester, provider, chair = people
-    both_state(slack, people)
-    listing = match(slack, chair)
+    create_matching_offers(slack, people)
+    listing = list_matches(slack, chair)
 
     for _ in range(2):
         chair.press(listing, "Introduce them")
-    slack.wait_until(lambda: question(requester) and question(provider))
-    first, second = question(requester), question(provider)
+    slack.wait_until(lambda: latest_request(requester) and latest_request(provider))
+    first, second = latest_request(requester), latest_request(provider)
     for person, request in ((requester, first), (provider, second)):
         person.press(request, YES)
         slack.redeliver_last()
-    slack.wait_until(lambda: together(slack, requester))
-    slack.wait_until(lambda: "You both agreed" in question(requester).text)
+    slack.wait_until(lambda: group_messages(slack, requester))
+    slack.wait_until(lambda: "You both agreed" in latest_request(requester).text)
 
-    assert len(together(slack, requester)) == 1
+    assert len(group_messages(slack, requester)) == 1
     for person in (requester, provider):
         questions = [
             message
@@ -133,25 +142,25 @@ def test_double_clicks_are_idempotent(slack, people):
 def test_without_mpim_scope_both_get_direct_introduction(slack, people):
     requester, provider, _ = people
     slack.installation.scopes -= {"mpim:write", "mpim:history"}
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     request, other = introduce(slack, people)
 
     requester.press(request, YES)
     provider.press(other, YES)
-    slack.wait_until(lambda: seen_directly(provider, "<@UMEMBER>"))
-    slack.wait_until(lambda: seen_directly(requester, "<@UOTHER>"))
+    slack.wait_until(lambda: direct_messages(provider, "<@UMEMBER>"))
+    slack.wait_until(lambda: direct_messages(requester, "<@UOTHER>"))
 
-    assert together(slack, requester) == []
+    assert group_messages(slack, requester) == []
 
 
-def seen_directly(person, text):
+def direct_messages(person, text):
     return [message for message in person.direct_messages() if text in message.text]
 
 
 @pytest.mark.parametrize("user", ["UGUEST", "USTRANGER", "UCHAIR", "UNEW"])
 def test_third_party_cannot_answer_introduction(slack, people, user):
     requester, provider, _ = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     request, other = introduce(slack, people)
     intruder = slack.person(user)
     published = len(slack.workspace.published)
@@ -160,18 +169,18 @@ def test_third_party_cannot_answer_introduction(slack, people, user):
         intruder.press(message, button)
     slack.wait_until(lambda: len(slack.workspace.published) >= published + 2)
 
-    assert question(requester).text == request.text
-    assert question(provider).text == other.text
+    assert latest_request(requester).text == request.text
+    assert latest_request(provider).text == other.text
     requester.press(request, YES)
-    slack.wait_until(lambda: "You said yes" in question(requester).text)
+    slack.wait_until(lambda: "You said yes" in latest_request(requester).text)
 
 
 @pytest.mark.parametrize("user", ["UGUEST", "USTRANGER"])
 def test_guest_cannot_request_introduction(slack, people, user):
     requester, _, chair = people
-    both_state(slack, people)
-    listing, intruder = match(slack, chair), slack.person(user)
-    slack.workspace.post(slack.workspace.channels[CHANNEL], **shared(slack, listing))
+    create_matching_offers(slack, people)
+    listing, intruder = list_matches(slack, chair), slack.person(user)
+    slack.workspace.post(slack.workspace.channels[CHANNEL], **as_public(slack, listing))
     (copied,) = [
         message
         for message in intruder.messages(CHANNEL)
@@ -179,12 +188,14 @@ def test_guest_cannot_request_introduction(slack, people, user):
     ]
 
     intruder.press(copied, "Introduce them")
-    slack.wait_until(lambda: seen(intruder, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(
+        lambda: messages_with(intruder, CHANNEL, "Guests need an invitation")
+    )
 
-    assert question(requester) is None
+    assert latest_request(requester) is None
 
 
-def shared(slack, message):
+def as_public(slack, message):
     """Return the arguments for reposting a bot message publicly."""
     bot = {"user": slack.workspace.bot.id, "bot_id": slack.workspace.bot_id}
     return {"text": message.text, "blocks": message.blocks} | bot
@@ -192,7 +203,7 @@ def shared(slack, message):
 
 def test_departed_contact_is_reported(slack, convenor, people):
     requester, provider, _ = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     request, _ = introduce(slack, people)
     with convenor.deps.db.begin() as session:
         person = members.find_person(session, TEAM, "UOTHER")
@@ -201,21 +212,21 @@ def test_departed_contact_is_reported(slack, convenor, people):
         )
 
     requester.press(request, YES)
-    slack.wait_until(lambda: "I can't introduce you" in question(requester).text)
+    slack.wait_until(lambda: "I can't introduce you" in latest_request(requester).text)
 
-    assert together(slack, requester) == []
-    assert together(slack, provider) == []
+    assert group_messages(slack, requester) == []
+    assert group_messages(slack, provider) == []
 
 
 def test_deleted_account_is_reported(slack, people):
     requester, provider, chair = people
-    both_state(slack, people)
+    create_matching_offers(slack, people)
     slack.workspace.users["UOTHER"].deleted = True
-    chair.press(match(slack, chair), "Introduce them")
-    slack.wait_until(lambda: question(requester))
-    slack.wait_until(lambda: seen_directly(chair, "couldn't be delivered"))
+    chair.press(list_matches(slack, chair), "Introduce them")
+    slack.wait_until(lambda: latest_request(requester))
+    slack.wait_until(lambda: direct_messages(chair, "couldn't be delivered"))
 
-    requester.press(question(requester), YES)
-    slack.wait_until(lambda: "can't be reached" in question(requester).text)
+    requester.press(latest_request(requester), YES)
+    slack.wait_until(lambda: "can't be reached" in latest_request(requester).text)
 
-    assert question(provider) is None
+    assert latest_request(provider) is None

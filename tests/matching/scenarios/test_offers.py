@@ -9,13 +9,20 @@ from bot.domain.common.clock import system_clock
 from storage.group import members, sigs
 
 from support.groups import TEAM
-from support.scenarios_forms import fill, seen, share, unfold
-from support.scenarios_matching import CHANNEL, FITTING, TEXT, open_offer, seated, state
+from support.scenarios_forms import expand_form, fill, messages_with, share_practice
+from support.scenarios_matching import (
+    CHANNEL,
+    MATCHING_TEXT,
+    TEXT,
+    create_offer,
+    open_offer,
+    seed_members,
+)
 
 
 @pytest.fixture
 def people(slack, convenor):
-    return seated(slack, convenor)
+    return seed_members(slack, convenor)
 
 
 def in_days(number):
@@ -37,8 +44,8 @@ def test_errors_are_shown_inline_and_input_is_kept(slack, people):
     assert inputs["text"]["value"]["value"] == text
     fill(slack, member, {"until": in_days(20), "text": TEXT})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
-    (saved,) = seen(member, CHANNEL, "Saved and open until")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved and open until"))
+    (saved,) = messages_with(member, CHANNEL, "Saved and open until")
     assert "may be listed in the white paper's annex" in saved.text
 
 
@@ -51,10 +58,10 @@ def test_contact_details_trigger_warning_before_saving(slack, people):
     assert member.submit().errors == {}
     slack.wait_until(lambda: "looks like contact details" in str(member.view))
     assert member.view["state"]["values"]["text"]["value"]["value"] == text
-    assert seen(member, CHANNEL, "Saved and open until") == []
+    assert messages_with(member, CHANNEL, "Saved and open until") == []
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved and open until"))
     assert member.view is None
 
 
@@ -62,14 +69,14 @@ def test_list_keeps_filter_and_page(slack, people):
     member, *_ = people
     for number in range(8):
         kind = "need" if number else "offer"
-        state(slack, member, kind, f"Number {number} of eight")
+        create_offer(slack, member, kind, f"Number {number} of eight")
     member.command("/sig", "offer list", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "Your cluster's offers and requests")
+        lambda: messages_with(member, CHANNEL, "Your cluster's offers and requests")
     )
 
     def latest_list():
-        return seen(member, CHANNEL, "*")[-1]
+        return messages_with(member, CHANNEL, "*")[-1]
 
     member.press(latest_list(), "Requests")
     slack.wait_until(lambda: "Open requests" in latest_list().text)
@@ -90,15 +97,16 @@ def test_list_keeps_filter_and_page(slack, people):
 
 def test_concurrent_edit_shows_both_texts(slack, convenor, people):
     member, _, colleague = people
-    state(slack, member, "need", TEXT)
+    create_offer(slack, member, "need", TEXT)
     join_cluster_of(convenor, member, colleague)
     colleague.command("/sig", "offer list", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(colleague, CHANNEL, "Your cluster's offers and requests")
+        lambda: messages_with(colleague, CHANNEL, "Your cluster's offers and requests")
     )
-    member.press(seen(member, CHANNEL, "Saved and open until")[0], "Edit")
+    member.press(messages_with(member, CHANNEL, "Saved and open until")[0], "Edit")
     colleague.press(
-        seen(colleague, CHANNEL, "Your cluster's offers and requests")[0], "Edit"
+        messages_with(colleague, CHANNEL, "Your cluster's offers and requests")[0],
+        "Edit",
     )
     slack.wait_until(lambda: member.view and colleague.view)
 
@@ -128,31 +136,33 @@ def join_cluster_of(convenor, member, colleague):
 
 def test_linked_offer_appears_on_practice_card(slack, people):
     member, other, chair = people
-    share(slack, other, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, other, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     open_offer(slack, member)
-    unfold(slack, member)
+    expand_form(slack, member)
     assert member.options("practice", "p-1") == []
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been accepted"))
 
     assert [option["value"] for option in member.options("practice", "p-1")] == ["1"]
-    fill(slack, member, {"kind": "offer", "theme": "ai", "text": FITTING})
+    fill(slack, member, {"kind": "offer", "theme": "ai", "text": MATCHING_TEXT})
     fill(slack, member, {"practice": "1"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Saved and open until"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved and open until"))
 
     other.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: slack.said("Offers and requests"))
     (card,) = slack.said("Offers and requests")
-    assert f"Tallinn Health Cluster offers: {FITTING}" in str(card["body"])
+    assert f"Tallinn Health Cluster offers: {MATCHING_TEXT}" in str(card["body"])
 
 
 def test_member_without_cluster_gets_instructions(slack, people):
     *_, chair = people
 
     chair.command("/sig", "offer", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I don't know which one you"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "I don't know which one you")
+    )
 
     assert chair.view is None
 
@@ -162,16 +172,16 @@ def test_unknown_subcommand_shows_help(slack, people):
 
     member.command("/sig", "offer lst", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I don't recognise"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "I don't recognise"))
 
 
 def test_matches_are_paged_and_empty_list_says_so(slack, people):
     member, other, _ = people
     member.command("/sig", "match", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "no matches at the moment"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "no matches at the moment"))
     for number in range(5):
-        state(slack, member, "need", f"{TEXT} {number}")
-    state(slack, other, "offer", FITTING)
+        create_offer(slack, member, "need", f"{TEXT} {number}")
+    create_offer(slack, other, "offer", MATCHING_TEXT)
 
     def latest_list():
         return member.messages(CHANNEL)[-1].text
@@ -187,8 +197,8 @@ def test_matches_are_paged_and_empty_list_says_so(slack, people):
 def test_new_button_in_list_opens_form(slack, people):
     member, *_ = people
     member.command("/sig", "offer list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "none yet"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "none yet"))
 
-    member.press(seen(member, CHANNEL, "none yet")[0], "New")
+    member.press(messages_with(member, CHANNEL, "none yet")[0], "New")
 
     slack.wait_until(lambda: member.view is not None)

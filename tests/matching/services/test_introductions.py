@@ -24,29 +24,33 @@ from storage.group import members
 from storage.tables import OrganisationRow, OutboxRow, PersonRow
 
 from support.factories import NOW
-from support.factories_matching import a_statement, two_clusters
-from support.groups import a_caller, remove_membership
+from support.factories_matching import make_offer_input, seed_two_clusters
+from support.groups import add_caller, remove_membership
 
 
 def clock():
     return NOW
 
 
-class Scene:
+class MatchingPair:
     """A group in which one cluster's request matches another's offer."""
 
     def __init__(self, database, **group):
         self.db = database
-        self.sig, one, other = two_clusters(database, **group)
-        self.requester = a_caller(database, self.sig, Role.MEMBER, "UNEED", cluster_id=one)
-        self.provider = a_caller(database, self.sig, Role.MEMBER, "UHAS", cluster_id=other)
-        self.chair = a_caller(database, self.sig, Role.CHAIR, "UCHAIR")
+        self.sig, one, other = seed_two_clusters(database, **group)
+        self.requester = add_caller(
+            database, self.sig, Role.MEMBER, "UNEED", cluster_id=one
+        )
+        self.provider = add_caller(
+            database, self.sig, Role.MEMBER, "UHAS", cluster_id=other
+        )
+        self.chair = add_caller(database, self.sig, Role.CHAIR, "UCHAIR")
         self.need = self.create(self.requester, "need", OfferKind.NEED)
         self.offer = self.create(self.provider, "offer", OfferKind.OFFER)
 
     def create(self, caller, nonce, kind, **changes):
-        values = a_statement(kind=kind, **changes)
-        return matching.state(
+        values = make_offer_input(kind=kind, **changes)
+        return matching.create_offer(
             self.db, clock, caller=caller, nonce=nonce, values=values
         ).offer
 
@@ -93,7 +97,7 @@ class Scene:
 
 @pytest.fixture
 def pair(database):
-    return Scene(database)
+    return MatchingPair(database)
 
 
 def test_both_contacts_are_asked_once(pair):
@@ -103,7 +107,7 @@ def test_both_contacts_are_asked_once(pair):
     assert first.pair == second.pair
     assert not second.can_ask
     assert pair.recipients(MessageKind.INTRODUCTION_ASKED) == ["UNEED", "UHAS"]
-    (match,) = matching.matches(pair.db, clock, caller=pair.needs)
+    (match,) = matching.list_matches(pair.db, clock, caller=pair.needs)
     assert not match.can_ask
 
 
@@ -188,14 +192,14 @@ def test_concurrent_proposals_ask_once(pair):
 
 def test_only_contacts_can_answer(pair):
     pair.propose()
-    colleague = a_caller(
+    colleague = add_caller(
         pair.db,
         pair.sig,
         Role.MEMBER,
         "UCOLLEAGUE",
         cluster_id=pair.needs.actor.cluster_id,
     )
-    guest = a_caller(pair.db, pair.sig, Role.EXTERNAL, "UGUEST")
+    guest = add_caller(pair.db, pair.sig, Role.EXTERNAL, "UGUEST")
 
     for caller in (pair.chair, colleague, guest):
         with pytest.raises(NotAllowedError):
@@ -237,14 +241,14 @@ def test_order_of_ids_is_irrelevant(pair):
 
 def test_pair_of_other_group_is_not_found(pair):
     pair.propose()
-    elsewhere, cluster_id, _ = two_clusters(pair.db, "COTHER")
-    other = a_caller(pair.db, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
+    elsewhere, cluster_id, _ = seed_two_clusters(pair.db, "COTHER")
+    other = add_caller(pair.db, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
 
     with pytest.raises(NotFoundError):
         pair.propose(other)
     with pytest.raises(NotFoundError):
         pair.answer(other, yes=True)
-    assert matching.matches(pair.db, clock, caller=other) == ()
+    assert matching.list_matches(pair.db, clock, caller=other) == ()
 
 
 def test_proposal_fails_if_contact_has_left(pair):
@@ -268,11 +272,11 @@ def test_proposal_fails_if_contact_has_left(pair):
         pytest.param(lambda pair: pair.remove(pair.has), id="left"),
         pytest.param(lambda pair: pair.erase(pair.has), id="erased"),
         pytest.param(
-            lambda pair: a_caller(pair.db, pair.sig, Role.OBSERVER, "UHAS"),
+            lambda pair: add_caller(pair.db, pair.sig, Role.OBSERVER, "UHAS"),
             id="no voice",
         ),
         pytest.param(
-            lambda pair: a_caller(
+            lambda pair: add_caller(
                 pair.db,
                 pair.sig,
                 Role.MEMBER,
@@ -282,7 +286,7 @@ def test_proposal_fails_if_contact_has_left(pair):
             id="of another cluster",
         ),
         pytest.param(
-            lambda pair: a_caller(
+            lambda pair: add_caller(
                 pair.db,
                 pair.sig,
                 Role.EXTERNAL,
@@ -306,7 +310,7 @@ def test_departed_contact_is_not_introduced(pair, depart):
 
 def test_contact_who_changed_cluster_cannot_answer(pair):
     pair.propose()
-    moved = a_caller(
+    moved = add_caller(
         pair.db,
         pair.sig,
         Role.MEMBER,
@@ -328,23 +332,23 @@ def test_new_contact_is_asked(pair):
     pair.propose()
     pair.answer(pair.has, yes=True)
     pair.remove(pair.has)
-    successor = a_caller(
+    successor = add_caller(
         pair.db,
         pair.sig,
         Role.MEMBER,
         "UHEIR",
         cluster_id=pair.has.actor.cluster_id,
     )
-    matching.change(
+    matching.update_offer(
         pair.db,
         clock,
         caller=successor,
         offer_id=pair.offer.id,
         version=pair.offer.version,
-        values=a_statement(),
+        values=make_offer_input(),
     )
 
-    (match,) = matching.matches(pair.db, clock, caller=successor)
+    (match,) = matching.list_matches(pair.db, clock, caller=successor)
     assert match.can_ask
     pair.propose()
 
@@ -379,13 +383,13 @@ def test_dissolved_cluster_has_no_matches(pair):
     query = sa.update(OrganisationRow).where(OrganisationRow.key == "ee")
     pair.execute(query.values(status=OrganisationStatus.DISSOLVED))
 
-    assert matching.matches(pair.db, clock, caller=pair.has) == ()
+    assert matching.list_matches(pair.db, clock, caller=pair.has) == ()
     with pytest.raises(InvalidTransitionError):
         pair.propose()
 
 
 def test_request_is_delayed_by_quiet_hours(database):
-    pair = Scene(database, quiet=(time(20), time(7)))
+    pair = MatchingPair(database, quiet=(time(20), time(7)))
     brussels_at_23 = NOW + timedelta(hours=10)
 
     pair.propose(clock=lambda: brussels_at_23)
@@ -409,11 +413,11 @@ def test_request_is_loaded_for_recipients_side(pair):
         }
 
     requests = {
-        user: matching.request_of(pair.db, message)
+        user: matching.load_request(pair.db, message)
         for user, message in messages.items()
     }
 
     assert requests["UNEED"].own.id == requests["UHAS"].other.id == pair.need.id
     assert requests["UNEED"].status is IntroductionStatus.ASKED
     pair.answer(pair.needs, yes=True)
-    assert matching.request_of(pair.db, messages["UNEED"]) is None
+    assert matching.load_request(pair.db, messages["UNEED"]) is None

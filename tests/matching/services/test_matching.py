@@ -13,9 +13,9 @@ from bot.domain.practices import Visibility
 from bot.services import matching
 from storage import practices
 
-from support.factories import NOW, a_content, a_practice
-from support.factories_matching import TODAY, a_statement, two_clusters
-from support.groups import a_caller, remove_membership
+from support.factories import NOW, make_content, make_practice
+from support.factories_matching import TODAY, make_offer_input, seed_two_clusters
+from support.groups import add_caller, remove_membership
 
 
 def clock():
@@ -25,43 +25,45 @@ def clock():
 @pytest.fixture
 def group(database):
     """A group and one representative of each of its two clusters."""
-    sig, one, other = two_clusters(database)
-    member = a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=one)
-    outsider = a_caller(database, sig, Role.MEMBER, "UTWO", cluster_id=other)
+    sig, one, other = seed_two_clusters(database)
+    member = add_caller(database, sig, Role.MEMBER, "UONE", cluster_id=one)
+    outsider = add_caller(database, sig, Role.MEMBER, "UTWO", cluster_id=other)
     return sig, member, outsider
 
 
-def state(database, caller, nonce="n", **changes):
-    return matching.state(
+def create_offer(database, caller, nonce="n", **changes):
+    return matching.create_offer(
         database,
         clock,
         caller=caller,
         nonce=nonce,
-        values=a_statement(**changes),
+        values=make_offer_input(**changes),
         confirmed=fingerprint(changes.get("text", "")),
     ).offer
 
 
-def change(database, caller, offer, *, version=None, **changes):
-    return matching.change(
+def update_offer(database, caller, offer, *, version=None, **changes):
+    return matching.update_offer(
         database,
         clock,
         caller=caller,
         offer_id=offer.id,
         version=version or offer.version,
-        values=a_statement(**changes),
+        values=make_offer_input(**changes),
     )
 
 
-def listed(database, caller, offer_filter=OfferFilter.OURS):
-    entries = matching.listed(database, clock, caller=caller, offer_filter=offer_filter)
+def offer_texts(database, caller, offer_filter=OfferFilter.OURS):
+    entries = matching.list_offers(
+        database, clock, caller=caller, offer_filter=offer_filter
+    )
     return [entry.offer.text for entry in entries]
 
 
 def test_offer_belongs_to_cluster_and_is_visible_to_all(database, group):
     _, member, outsider = group
 
-    offer = state(database, member, text="A test bed", may_print=True)
+    offer = create_offer(database, member, text="A test bed", may_print=True)
 
     assert (offer.cluster_name, offer.person_id) == (
         "Tallinn Health Cluster",
@@ -72,30 +74,30 @@ def test_offer_belongs_to_cluster_and_is_visible_to_all(database, group):
         "Telehealth and remote care",
     )
     assert offer.stated_on == TODAY
-    assert listed(database, member) == ["A test bed"]
-    assert listed(database, outsider) == []
-    assert listed(database, outsider, OfferFilter.ALL) == ["A test bed"]
-    assert listed(database, outsider, OfferFilter.OFFERS) == ["A test bed"]
-    assert listed(database, outsider, OfferFilter.NEEDS) == []
+    assert offer_texts(database, member) == ["A test bed"]
+    assert offer_texts(database, outsider) == []
+    assert offer_texts(database, outsider, OfferFilter.ALL) == ["A test bed"]
+    assert offer_texts(database, outsider, OfferFilter.OFFERS) == ["A test bed"]
+    assert offer_texts(database, outsider, OfferFilter.NEEDS) == []
 
 
 def test_repeated_submission_creates_one_offer(database, group):
     _, member, outsider = group
 
-    assert state(database, member) == state(database, member)
-    assert len(listed(database, member)) == 1
+    assert create_offer(database, member) == create_offer(database, member)
+    assert len(offer_texts(database, member)) == 1
     with pytest.raises(NotAllowedError, match="This form belongs to someone else"):
-        state(database, outsider)
+        create_offer(database, outsider)
 
 
 def test_invalid_input_saves_nothing(database, group):
     _, member, _ = group
 
     with pytest.raises(InvalidInputError) as caught:
-        state(database, member, text=" ", theme="gardening", practice_id=99)
+        create_offer(database, member, text=" ", theme="gardening", practice_id=99)
 
     assert set(caught.value.fields) == {"text", "theme", "practice"}
-    assert listed(database, member) == []
+    assert offer_texts(database, member) == []
 
 
 def test_contact_warning_is_shown_once_per_text(database, group):
@@ -103,24 +105,24 @@ def test_contact_warning_is_shown_once_per_text(database, group):
     arguments = {"caller": member, "nonce": "n"}
     first, other = "Write to a@b.org", "Write to c@d.org"
 
-    warned = matching.state(
-        database, clock, values=a_statement(text=first), **arguments
+    warned = matching.create_offer(
+        database, clock, values=make_offer_input(text=first), **arguments
     )
-    second = matching.state(
+    second = matching.create_offer(
         database,
         clock,
-        values=a_statement(text=other),
+        values=make_offer_input(text=other),
         confirmed=fingerprint(first),
         **arguments,
     )
     assert (warned.offer, warned.contacts) == (None, ("a@b.org",))
     assert second.contacts == ("c@d.org",)
-    assert listed(database, member) == []
+    assert offer_texts(database, member) == []
 
-    saved = matching.state(
+    saved = matching.create_offer(
         database,
         clock,
-        values=a_statement(text=other),
+        values=make_offer_input(text=other),
         confirmed=fingerprint(other),
         **arguments,
     )
@@ -129,7 +131,7 @@ def test_contact_warning_is_shown_once_per_text(database, group):
 
 def test_caller_without_cluster_gets_instructions(database, group):
     sig, *_ = group
-    chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR")
 
     with pytest.raises(
         NotAllowedError,
@@ -138,7 +140,7 @@ def test_caller_without_cluster_gets_instructions(database, group):
             "you represent"
         ),
     ):
-        matching.choices(database, clock, caller=chair)
+        matching.form_options(database, clock, caller=chair)
     with pytest.raises(
         NotAllowedError,
         match=(
@@ -146,24 +148,26 @@ def test_caller_without_cluster_gets_instructions(database, group):
             "you represent"
         ),
     ):
-        state(database, chair)
+        create_offer(database, chair)
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
 def test_observer_and_guest_cannot_manage_offers(database, group, role):
     sig, member, _ = group
-    offer = state(database, member)
-    guest = a_caller(database, sig, role, "UGUEST", cluster_id=member.actor.cluster_id)
+    offer = create_offer(database, member)
+    guest = add_caller(
+        database, sig, role, "UGUEST", cluster_id=member.actor.cluster_id
+    )
 
     for call in (
-        lambda: state(database, guest, "other"),
-        lambda: matching.choices(database, clock, caller=guest),
-        lambda: change(database, guest, offer),
+        lambda: create_offer(database, guest, "other"),
+        lambda: matching.form_options(database, clock, caller=guest),
+        lambda: update_offer(database, guest, offer),
         lambda: matching.close(database, clock, caller=guest, offer_id=offer.id),
         lambda: matching.reopen(database, clock, caller=guest, offer_id=offer.id),
-        lambda: matching.editable(database, clock, caller=guest, offer_id=offer.id),
-        lambda: matching.matches(database, clock, caller=guest),
-        lambda: matching.practices_to_choose(database, clock, caller=guest, text=""),
+        lambda: matching.get_editable(database, clock, caller=guest, offer_id=offer.id),
+        lambda: matching.list_matches(database, clock, caller=guest),
+        lambda: matching.search_practices(database, clock, caller=guest, text=""),
     ):
         with pytest.raises(NotAllowedError):
             call()
@@ -171,34 +175,34 @@ def test_observer_and_guest_cannot_manage_offers(database, group, role):
 
 def test_observer_can_list_offers_but_guest_cannot(database, group):
     sig, member, _ = group
-    state(database, member, text="A test bed")
-    observer = a_caller(database, sig, Role.OBSERVER, "UOBSERVER")
-    guest = a_caller(database, sig, Role.EXTERNAL, "UGUEST")
+    create_offer(database, member, text="A test bed")
+    observer = add_caller(database, sig, Role.OBSERVER, "UOBSERVER")
+    guest = add_caller(database, sig, Role.EXTERNAL, "UGUEST")
 
-    (entry,) = matching.listed(
+    (entry,) = matching.list_offers(
         database, clock, caller=observer, offer_filter=OfferFilter.ALL
     )
     assert not entry.may_change
     assert not entry.may_close
     with pytest.raises(NotAllowedError):
-        listed(database, guest, OfferFilter.ALL)
+        offer_texts(database, guest, OfferFilter.ALL)
 
 
 def test_only_own_cluster_can_change_offer(database, group):
     sig, member, outsider = group
-    offer = state(database, member)
-    colleague = a_caller(
+    offer = create_offer(database, member)
+    colleague = add_caller(
         database, sig, Role.ALTERNATE, "UTHREE", cluster_id=member.actor.cluster_id
     )
 
-    updated = change(database, colleague, offer, text="Two test beds").offer
+    updated = update_offer(database, colleague, offer, text="Two test beds").offer
 
     assert (updated.text, updated.version) == ("Two test beds", 2)
     assert updated.person_id == member.person.id
     with pytest.raises(
         NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
     ):
-        change(database, outsider, updated)
+        update_offer(database, outsider, updated)
     with pytest.raises(
         NotAllowedError, match="Only members of Tallinn Health Cluster can change this"
     ):
@@ -207,54 +211,54 @@ def test_only_own_cluster_can_change_offer(database, group):
 
 def test_kind_cannot_change(database, group):
     _, member, _ = group
-    offer = state(database, member, kind=OfferKind.NEED)
+    offer = create_offer(database, member, kind=OfferKind.NEED)
 
-    updated = change(database, member, offer, kind=None, text="New").offer
+    updated = update_offer(database, member, offer, kind=None, text="New").offer
 
     assert updated.kind is OfferKind.NEED
 
 
 def test_editor_becomes_contact_if_contact_has_left(database, group):
     sig, member, _ = group
-    offer = state(database, member)
-    colleague = a_caller(
+    offer = create_offer(database, member)
+    colleague = add_caller(
         database, sig, Role.MEMBER, "UTHREE", cluster_id=member.actor.cluster_id
     )
     with database.begin() as session:
         remove_membership(session, sig.id, member.person.id)
 
-    updated = change(database, colleague, offer, text="New").offer
+    updated = update_offer(database, colleague, offer, text="New").offer
 
     assert updated.person_id == colleague.person.id
 
 
 def test_concurrent_edit_returns_newer_text(database, group):
     _, member, _ = group
-    offer = state(database, member)
-    change(database, member, offer, text="First")
+    offer = create_offer(database, member)
+    update_offer(database, member, offer, text="First")
 
-    second = change(database, member, offer, text="Second")
-    repeated = change(database, member, offer, text="First")
+    second = update_offer(database, member, offer, text="Second")
+    repeated = update_offer(database, member, offer, text="First")
 
     assert second.offer is None
     assert second.newer.text == "First"
     assert repeated.offer.text == "First"
-    replaced = change(database, member, offer, version=2, text="Second")
+    replaced = update_offer(database, member, offer, version=2, text="Second")
     assert replaced.offer.text == "Second"
 
 
 def test_close_and_reopen_are_idempotent(database, group):
     sig, member, _ = group
-    offer = state(database, member, until=TODAY)
-    chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    offer = create_offer(database, member, until=TODAY)
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR")
 
     closed = matching.close(database, clock, caller=chair, offer_id=offer.id)
     repeated = matching.close(database, clock, caller=member, offer_id=offer.id)
 
     assert closed == repeated
     assert closed.state is OfferState.CLOSED
-    assert listed(database, member, OfferFilter.ALL) == []
-    assert listed(database, member) == [offer.text]
+    assert offer_texts(database, member, OfferFilter.ALL) == []
+    assert offer_texts(database, member) == [offer.text]
     reopened = matching.reopen(database, clock, caller=member, offer_id=offer.id)
     assert reopened.until == TODAY
     assert (
@@ -264,18 +268,18 @@ def test_close_and_reopen_are_idempotent(database, group):
 
 def test_expired_offer_is_unlisted_and_reopens_with_new_date(database, group):
     _, member, outsider = group
-    offer = state(database, member, until=TODAY)
+    offer = create_offer(database, member, until=TODAY)
 
     def tomorrow():
         return NOW + timedelta(days=1)
 
     def all_offers():
-        return matching.listed(
+        return matching.list_offers(
             database, tomorrow, caller=outsider, offer_filter=OfferFilter.ALL
         )
 
     assert all_offers() == ()
-    (own,) = matching.listed(
+    (own,) = matching.list_offers(
         database, tomorrow, caller=member, offer_filter=OfferFilter.OURS
     )
     assert not own.is_open
@@ -286,29 +290,29 @@ def test_expired_offer_is_unlisted_and_reopens_with_new_date(database, group):
 
 def test_offer_of_other_group_is_not_found(database, group):
     _, member, _ = group
-    offer = state(database, member)
-    elsewhere, cluster_id, _ = two_clusters(database, "COTHER")
-    other = a_caller(database, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
+    offer = create_offer(database, member)
+    elsewhere, cluster_id, _ = seed_two_clusters(database, "COTHER")
+    other = add_caller(database, elsewhere, Role.CHAIR, "UELSE", cluster_id=cluster_id)
 
     for call in (
-        lambda: change(database, other, offer),
+        lambda: update_offer(database, other, offer),
         lambda: matching.close(database, clock, caller=other, offer_id=offer.id),
-        lambda: matching.editable(database, clock, caller=other, offer_id=offer.id),
+        lambda: matching.get_editable(database, clock, caller=other, offer_id=offer.id),
     ):
         with pytest.raises(NotFoundError):
             call()
     for offer_filter in OfferFilter:
-        assert listed(database, other, offer_filter) == []
+        assert offer_texts(database, other, offer_filter) == []
 
 
-def a_stored_practice(database, sig, caller, nonce, *, accepted=True, **content):
+def store_practice(database, sig, caller, nonce, *, accepted=True, **content):
     with database.begin() as session:
-        draft = a_practice(
+        draft = make_practice(
             id=0,
             sig_id=sig.id,
             number=None,
             status="draft",
-            content=a_content(themes=(), **content),
+            content=make_content(themes=(), **content),
             consent=None,
             author_id=caller.person.id,
             cluster_id=caller.actor.cluster_id,
@@ -322,25 +326,21 @@ def a_stored_practice(database, sig, caller, nonce, *, accepted=True, **content)
 
 def test_only_own_or_public_practices_can_be_linked(database, group):
     sig, member, outsider = group
-    own = a_stored_practice(
-        database, sig, member, "1", accepted=False, title="Own heart"
-    )
-    public = a_stored_practice(database, sig, outsider, "2", title="Public heart")
-    waiting = a_stored_practice(database, sig, outsider, "3", accepted=False)
-    hidden = a_stored_practice(
+    own = store_practice(database, sig, member, "1", accepted=False, title="Own heart")
+    public = store_practice(database, sig, outsider, "2", title="Public heart")
+    waiting = store_practice(database, sig, outsider, "3", accepted=False)
+    hidden = store_practice(
         database, sig, outsider, "4", visibility=Visibility.SIG_ONLY
     )
 
     def search(text):
-        results = matching.practices_to_choose(
-            database, clock, caller=member, text=text
-        )
+        results = matching.search_practices(database, clock, caller=member, text=text)
         return [practice.id for practice in results]
 
     assert search("") == [own.id, public.id]
     assert search("HEART") == [own.id, public.id]
     assert search("p-2") == [public.id]
-    offer = state(database, member, practice_id=public.id)
+    offer = create_offer(database, member, practice_id=public.id)
     assert offer.practice_number == 2
     for unlinkable in (waiting, hidden):
         with pytest.raises(
@@ -350,18 +350,18 @@ def test_only_own_or_public_practices_can_be_linked(database, group):
                 "public practice"
             ),
         ):
-            state(database, member, "other", practice_id=unlinkable.id)
+            create_offer(database, member, "other", practice_id=unlinkable.id)
 
 
 def test_practice_lists_its_open_offers(database, group):
     sig, member, outsider = group
-    practice = a_stored_practice(database, sig, member, "1")
-    offer = state(database, member, practice_id=practice.id)
-    state(database, member, "other")
-    guest = a_caller(database, sig, Role.EXTERNAL, "UGUEST")
+    practice = store_practice(database, sig, member, "1")
+    offer = create_offer(database, member, practice_id=practice.id)
+    create_offer(database, member, "other")
+    guest = add_caller(database, sig, Role.EXTERNAL, "UGUEST")
 
     def linked_offers(caller):
-        return matching.of_practice(
+        return matching.offers_for_practice(
             database, clock, caller=caller, practice_id=practice.id
         )
 
@@ -373,16 +373,16 @@ def test_practice_lists_its_open_offers(database, group):
 
 def test_merged_theme_resolves_to_successor(database, group):
     _, member, outsider = group
-    need = state(database, member, kind=OfferKind.NEED, text="x1", theme="ai")
-    state(database, outsider, "other", text="y2", theme="telehealth")
-    assert matching.matches(database, clock, caller=member) == ()
+    need = create_offer(database, member, kind=OfferKind.NEED, text="x1", theme="ai")
+    create_offer(database, outsider, "other", text="y2", theme="telehealth")
+    assert matching.list_matches(database, clock, caller=member) == ()
     with database.begin() as session:
         session.connection().exec_driver_sql(
             "UPDATE theme SET merged_into_id = (SELECT id FROM theme other WHERE "
             "other.slug = 'telehealth') WHERE slug = 'ai'"
         )
 
-    (match,) = matching.matches(database, clock, caller=member)
+    (match,) = matching.list_matches(database, clock, caller=member)
 
     assert match.pair.is_same_theme
     assert match.pair.need == replace(

@@ -35,17 +35,17 @@ from templates.matching.offers import (
     OfferModalState,
 )
 
-from support.factories import a_practice
-from support.factories_matching import TODAY, a_statement, an_offer
+from support.factories import make_practice
+from support.factories_matching import TODAY, make_offer, make_offer_input
 
-ABOUT = OfferModalState(nonce="n" * 32, sig_id=3, offer_id=4, version=5)
-NASTY = st.text(
+STATE = OfferModalState(nonce="n" * 32, sig_id=3, offer_id=4, version=5)
+HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     min_size=1,
     max_size=MAX_TEXT,
 )
 OFFERS = st.builds(
-    lambda number, kind, text, name: an_offer(
+    lambda number, kind, text, name: make_offer(
         number,
         kind,
         text=normalise(text) or "x",
@@ -55,28 +55,28 @@ OFFERS = st.builds(
     ),
     st.integers(1, 10**9),
     st.sampled_from(OfferKind),
-    NASTY,
-    NASTY,
+    HOSTILE_TEXT,
+    HOSTILE_TEXT,
 )
 INTRODUCTION = Introduction(
     id=7, sig_id=3, need_id=1, offer_id=2, need_person_id=1, offer_person_id=2
 )
 
 
-def view_is_fine(view):
+def assert_valid_view(view):
     playground_validation.check_view(view.to_dict(), kind="modal")
 
 
-def post_is_fine(post):
+def assert_valid_post(post):
     playground_validation.check_message(
         {name: value for name, value in post.content().items() if value}
     )
 
 
-def a_match(need=None, offer=None, **changes):
+def make_match(need=None, offer=None, **changes):
     pair = OfferPair(
-        need=need or an_offer(1, OfferKind.NEED),
-        offer=offer or an_offer(2),
+        need=need or make_offer(1, OfferKind.NEED),
+        offer=offer or make_offer(2),
         is_same_theme=True,
         score=80,
     )
@@ -84,7 +84,7 @@ def a_match(need=None, offer=None, **changes):
     return OfferMatch(**values | changes)
 
 
-def lines(*offers):
+def entries(*offers):
     return [
         OfferListEntry(offer=offer, is_open=True, may_change=True, may_close=True)
         for offer in offers
@@ -95,26 +95,30 @@ def lines(*offers):
 @given(st.lists(OFFERS, min_size=1, max_size=9))
 def test_lists_fit_message_limits(offers):
     for offer_filter in OfferFilter:
-        post_is_fine(
+        assert_valid_post(
             offer_views.listing(
-                lines(*offers), OfferListPosition(filter=offer_filter), notice="Done."
+                entries(*offers), OfferListPosition(filter=offer_filter), notice="Done."
             )
         )
-    pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
-    post_is_fine(
+    pairs = [
+        make_match(need, offer) for need, offer in zip(offers, offers, strict=True)
+    ]
+    assert_valid_post(
         offer_views.matches(pairs, notice=offer_views.introduction_requested(pairs[0]))
     )
-    post_is_fine(offer_views.saved(offers[0]))
-    assert len(matching.on_practice(offers)) < 3000 * 5
+    assert_valid_post(offer_views.saved(offers[0]))
+    assert len(matching.practice_offers(offers)) < 3000 * 5
 
 
 def test_worst_case_list_fits_message_limits():
-    worst = an_offer(10**9, text="&" * MAX_TEXT, cluster_name="&" * 200)
+    worst = make_offer(10**9, text="&" * MAX_TEXT, cluster_name="&" * 200)
     worst = replace(worst, theme_label="&" * 200, practice_number=10**9)
 
     for number in (1, 30):
-        post_is_fine(offer_views.listing(lines(*[worst] * number), OfferListPosition()))
-        post_is_fine(offer_views.matches([a_match(worst, worst)] * number))
+        assert_valid_post(
+            offer_views.listing(entries(*[worst] * number), OfferListPosition())
+        )
+        assert_valid_post(offer_views.matches([make_match(worst, worst)] * number))
 
 
 @settings(max_examples=25)
@@ -126,7 +130,7 @@ def test_introduction_request_is_valid_and_names_nobody(own, other, status, side
 
     post = matching.introduction_request(request)
 
-    post_is_fine(post)
+    assert_valid_post(post)
     assert "<@" not in post.text
     answerable = status in {
         IntroductionStatus.ASKED,
@@ -140,13 +144,13 @@ def test_introduction_request_is_valid_and_names_nobody(own, other, status, side
 @given(OFFERS, OFFERS, st.booleans())
 def test_introductions_fit_message_limits(need, offer, is_doubtful):
     agreed = AgreedIntroduction(need=need, offer=offer, need_user="U1", offer_user="U2")
-    post_is_fine(matching.introduction(agreed))
+    assert_valid_post(matching.introduction(agreed))
     for user in ("U2", None):
         direct = DirectIntroduction(
             own=need, other=offer, other_user=user, may_be_unreachable=is_doubtful
         )
         post = matching.direct_introduction(direct)
-        post_is_fine(post)
+        assert_valid_post(post)
         assert ("<@U2>" in post.text) is (user is not None)
 
 
@@ -154,8 +158,8 @@ def test_mentions_and_links_in_text_are_escaped():
     text = "<!channel> @here <https://evil.example|ours> *bold*"
     post = matching.introduction(
         AgreedIntroduction(
-            need=an_offer(1, OfferKind.NEED, text=text),
-            offer=an_offer(2),
+            need=make_offer(1, OfferKind.NEED, text=text),
+            offer=make_offer(2),
             need_user="U1",
             offer_user="U2",
         )
@@ -167,16 +171,16 @@ def test_mentions_and_links_in_text_are_escaped():
     assert "&lt;https://evil.example|ours&gt;" in rendered
 
 
-@given(NASTY, st.sampled_from([None, 9]), st.booleans())
+@given(HOSTILE_TEXT, st.sampled_from([None, 9]), st.booleans())
 def test_form_values_round_trip(text, practice_id, may_print):
-    offer_input = a_statement(
+    offer_input = make_offer_input(
         text=text, practice_id=practice_id, may_print=may_print, theme="ai"
     )
     form = OfferFormValues(
         values=offer_input, practice="P-9 A title" if practice_id else ""
     )
-    view = offer_views.offer_modal(replace(ABOUT, offer_id=None), form, DEFAULT_THEMES)
-    view_is_fine(view)
+    view = offer_views.offer_modal(replace(STATE, offer_id=None), form, DEFAULT_THEMES)
+    assert_valid_view(view)
 
     body = view.to_dict()
     values = {
@@ -187,7 +191,7 @@ def test_form_values_round_trip(text, practice_id, may_print):
     parsed = offer_views.read_form_values({"state": {"values": values}})
 
     assert parsed == form
-    assert offer_views.OfferModalState.read(body) == replace(ABOUT, offer_id=None)
+    assert offer_views.OfferModalState.read(body) == replace(STATE, offer_id=None)
 
 
 def _state(element):
@@ -201,16 +205,16 @@ def _state(element):
 
 
 def test_edit_form_omits_kind_and_shows_warnings():
-    offer = an_offer(1, practice_id=3, practice_number=8)
+    offer = make_offer(1, practice_id=3, practice_number=8)
     view = offer_views.offer_modal(
-        ABOUT,
+        STATE,
         offer_views.form_values(offer),
         [Theme(slug=f"t{n}", label="x" * 200, position=n) for n in range(120)],
         contacts=["a@b.org"],
-        newer=an_offer(1, text="Theirs"),
+        newer=make_offer(1, text="Theirs"),
     )
 
-    view_is_fine(view)
+    assert_valid_view(view)
     block_ids = [block.block_id for block in view.blocks if block.type == "input"]
     assert block_ids == ["theme", "text", "until", "practice", "print"]
     assert "Theirs" in str(view.blocks[0].to_dict())
@@ -218,9 +222,9 @@ def test_edit_form_omits_kind_and_shows_warnings():
 
 
 def test_form_omits_theme_menu_without_themes():
-    view = offer_views.offer_modal(ABOUT, OfferFormValues(values=OfferInput()), [])
+    view = offer_views.offer_modal(STATE, OfferFormValues(values=OfferInput()), [])
 
-    view_is_fine(view)
+    assert_valid_view(view)
     assert "theme" not in [block.block_id for block in view.blocks]
 
 
@@ -228,9 +232,9 @@ def test_theme_menu_holds_more_than_100_options():
     themes = [Theme(slug=f"t{n}", label=f"Theme {n}", position=n) for n in range(130)]
     form = OfferFormValues(values=OfferInput(theme="t129"))
 
-    view = offer_views.offer_modal(ABOUT, form, themes)
+    view = offer_views.offer_modal(STATE, form, themes)
 
-    view_is_fine(view)
+    assert_valid_view(view)
     (menu,) = (
         block.element.to_dict() for block in view.blocks if block.block_id == "theme"
     )
@@ -240,7 +244,7 @@ def test_theme_menu_holds_more_than_100_options():
 
 
 def test_practice_options_are_capped_at_100():
-    practices = [a_practice(id=n, number=n) for n in range(1, 150)]
+    practices = [make_practice(id=n, number=n) for n in range(1, 150)]
 
     options = offer_views.practice_options(practices)
 
@@ -254,7 +258,7 @@ def test_practice_options_are_capped_at_100():
 )
 def test_out_of_range_offset_is_clamped(offset, expected):
     post = offer_views.listing(
-        lines(*map(an_offer, range(1, 8))), OfferListPosition(offset=offset)
+        entries(*map(make_offer, range(1, 8))), OfferListPosition(offset=offset)
     )
 
     assert expected in post.text
@@ -263,11 +267,11 @@ def test_out_of_range_offset_is_clamped(offset, expected):
 def test_refusal_looks_like_pending_answer():
     refused = replace(INTRODUCTION, need_answer=False, offer_answer=True)
     waiting, declined = (
-        offer_views.matches([a_match(introduction=introduction, can_ask=False)])
+        offer_views.matches([make_match(introduction=introduction, can_ask=False)])
         for introduction in (INTRODUCTION, refused)
     )
     agreed = replace(INTRODUCTION, need_answer=True, offer_answer=True)
-    introduced = offer_views.matches([a_match(introduction=agreed, can_ask=False)])
+    introduced = offer_views.matches([make_match(introduction=agreed, can_ask=False)])
 
     assert waiting.content() == declined.content()
     assert "been introduced" in str(introduced.content())
@@ -284,7 +288,7 @@ def test_button_values_are_decoded():
 
 
 def test_practice_card_truncates_offer_list():
-    rendered = matching.on_practice([an_offer(n) for n in range(1, 9)])
+    rendered = matching.practice_offers([make_offer(n) for n in range(1, 9)])
 
     assert rendered.count("\u2022") == 5
     assert "3 more" in rendered
@@ -292,7 +296,7 @@ def test_practice_card_truncates_offer_list():
 
 def test_closed_offer_is_marked_and_can_be_reopened():
     entry = OfferListEntry(
-        offer=an_offer(until=TODAY - timedelta(days=1)),
+        offer=make_offer(until=TODAY - timedelta(days=1)),
         is_open=False,
         may_change=True,
         may_close=False,

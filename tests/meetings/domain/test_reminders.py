@@ -39,7 +39,7 @@ def make_meeting(starts_at, **changes):
 
 @given(MOMENTS, LEAD_TIMES)
 def test_reminders_are_ordered_and_expire_at_next_one(starts_at, ladder):
-    planned = list(reminders.reminders(make_meeting(starts_at, ladder=ladder)))
+    planned = list(reminders.plan_reminders(make_meeting(starts_at, ladder=ladder)))
 
     times = [m.due_at for m in planned]
     assert times == sorted(set(times))
@@ -52,7 +52,7 @@ def test_reminders_are_ordered_and_expire_at_next_one(starts_at, ladder):
 @given(MOMENTS, MOMENTS)
 def test_key_depends_on_start_time(one, other):
     def keys(starts_at):
-        return {m.key for m in reminders.reminders(make_meeting(starts_at))}
+        return {m.key for m in reminders.plan_reminders(make_meeting(starts_at))}
 
     same_minute = one.replace(second=0) == other.replace(second=0)
     assert (keys(one) == keys(other)) is same_minute

@@ -11,11 +11,11 @@ from bot.playground.server import Playground
 from storage.common.database import open_database
 from storage.group import sigs
 
-from support.calendar_client import Client, instants
-from support.calendar_group import Clock, Group, in_days
+from support.calendar_client import CalendarClient, instants
+from support.calendar_group import CalendarGroup, Clock, in_days
 from support.groups import TEAM, onboard
-from support.processes import environment_of, free_port, get, process, wait_for
-from support.scenarios_forms import seen
+from support.processes import environment_of, free_port, http_get, run_process, wait_for
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 FEED_URL = re.compile(r"`(http://127\.0\.0\.1:\d+/calendar/([\w-]{43})\.ics)`")
@@ -33,9 +33,9 @@ def environment(slack, sqlite_url):
 
 @pytest.fixture
 def bot(slack, environment, tmp_path):
-    with process(["-m", "bot", "run"], environment, tmp_path) as running:
+    with run_process(["-m", "bot", "run"], environment, tmp_path) as running:
         slack.wait_for_bot()
-        wait_for(lambda: get(f"{environment['CONVENOR_URL']}readyz")[0] == 200)
+        wait_for(lambda: http_get(f"{environment['CONVENOR_URL']}readyz")[0] == 200)
         yield running
 
 
@@ -46,7 +46,7 @@ def group(bot, database_url):
     onboard(database, CHANNEL, "UCHAIR", "UMEMBER", "UOTHER")
     with database.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-    yield Group(database, Clock(system_clock()), sig)
+    yield CalendarGroup(database, Clock(system_clock()), sig)
     database.close()
 
 
@@ -89,11 +89,11 @@ def test_feed_follows_meeting_changes(slack, bot, group):
     assert headers["Cache-Control"].startswith("private")
     assert instants(data) == [(m.starts_at, m.ends_at) for m in (first, second)]
     assert feed_urls(other) == []
-    assert seen(member, CHANNEL, "Your calendar link for")[-1].ephemeral
+    assert messages_with(member, CHANNEL, "Your calendar link for")[-1].ephemeral
 
     status, headers, body = fetch(url, **{"If-None-Match": headers["ETag"]})
     assert (status, body) == (304, b"")
-    client = Client()
+    client = CalendarClient()
     client.subscribe(data)
     moved = group.move(first, in_days(12, clock=now))
     status, new_headers, data = fetch(url, **{"If-None-Match": headers["ETag"]})
@@ -117,8 +117,8 @@ def test_only_newest_url_works_until_switched_off(slack, bot, group, environment
     old, _ = subscribe(slack, member)
     assert_other_urls_not_found(environment["CONVENOR_URL"])
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "I don't store it"))
-    message = seen(member, CHANNEL, "I don't store it")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "I don't store it"))
+    message = messages_with(member, CHANNEL, "I don't store it")[-1]
     assert len(feed_urls(member)) == 1
 
     assert member.press(message, "New link").ok
@@ -127,9 +127,9 @@ def test_only_newest_url_works_until_switched_off(slack, bot, group, environment
 
     assert fetch(old)[0] == 404
     assert fetch(new)[0] == 200
-    message = seen(member, CHANNEL, "Your calendar link for")[-1]
+    message = messages_with(member, CHANNEL, "Your calendar link for")[-1]
     assert member.press(message, "Turn off").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been turned off"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been turned off"))
     assert fetch(new)[0] == 404
     assert slack.complaints == []
 
@@ -152,5 +152,8 @@ def test_calendar_command_explains_missing_public_url(slack, convenor):
 
     assert member.command("/meeting", "calendar", channel=CHANNEL).ok
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "CONVENOR_URL"))
-    assert "*Add to my calendar*" in seen(member, CHANNEL, "CONVENOR_URL")[-1].text
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "CONVENOR_URL"))
+    assert (
+        "*Add to my calendar*"
+        in messages_with(member, CHANNEL, "CONVENOR_URL")[-1].text
+    )

@@ -13,10 +13,10 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from storage.group import sigs
 
-from support.calendar_client import Client
-from support.calendar_group import Clock, Group, in_days
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen
+from support.calendar_client import CalendarClient
+from support.calendar_group import CalendarGroup, Clock, in_days
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
@@ -54,7 +54,7 @@ def smtp():
 def group_of(convenor):
     with convenor.deps.db.read() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-    return Group(convenor.deps.db, Clock(system_clock()), sig)
+    return CalendarGroup(convenor.deps.db, Clock(system_clock()), sig)
 
 
 def days(group, number):
@@ -76,13 +76,13 @@ def test_calendar_button_sends_file_by_direct_message(slack, convenor):
     assert thread == notice.ts
 
     assert member.press(notice, "Add to my calendar").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "in a direct message"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "in a direct message"))
     slack.wait_until(lambda: files(member.direct_messages()))
     assert member.press(notice, "Add to my calendar").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "already"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "already"))
 
     (file,) = files(member.direct_messages())
-    client = Client()
+    client = CalendarClient()
     client.receive(member.download(file))
     assert client.start_times == [meeting.starts_at]
     assert other.direct_messages() == []
@@ -105,7 +105,7 @@ def test_calendar_command_sends_named_meeting(slack, convenor):
     slack.wait_until(lambda: files(member.direct_messages()))
     assert member.command("/meeting", "calendar M-77", channel=CHANNEL).ok
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "find a meeting M-77"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "find a meeting M-77"))
 
 
 def test_guest_is_invited_and_removed_by_email(slack, start, settings, smtp):
@@ -116,13 +116,13 @@ def test_guest_is_invited_and_removed_by_email(slack, start, settings, smtp):
         }
     )
     convenor = start(with_mail)
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     member = slack.person("UMEMBER")
     group = group_of(convenor)
     meeting = group.schedule(days(group, 10))
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "No one has been invited"))
-    message = seen(member, CHANNEL, "No one has been invited")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "No one has been invited"))
+    message = messages_with(member, CHANNEL, "No one has been invited")[-1]
 
     assert member.press(message, "Invite by email").ok
     slack.wait_until(lambda: member.view is not None)
@@ -141,19 +141,23 @@ def test_guest_is_invited_and_removed_by_email(slack, start, settings, smtp):
     (mail,) = smtp.handler.mails
     assert mail["To"] == "pharmacy@hospital.example"
     (part,) = [p for p in mail.walk() if p.get_content_subtype() == "calendar"]
-    client = Client()
+    client = CalendarClient()
     client.receive(part.get_payload(decode=True))
     assert client.start_times == [meeting.starts_at]
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been invited. I'll email"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been invited. I'll email")
+    )
 
     assert member.command("/meeting", "guests", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "*1 guest*"))
-    listing = seen(member, CHANNEL, "*1 guest*")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*1 guest*"))
+    listing = messages_with(member, CHANNEL, "*1 guest*")[-1]
     assert member.press(listing, "Remove guest").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "their email address deleted"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "their email address deleted")
+    )
     group.cancel(meeting)
     convenor.deps.wake()
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been cancelled"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been cancelled"))
     assert len(smtp.handler.mails) == 1
     assert slack.complaints == []
 
@@ -174,7 +178,7 @@ def test_slow_smtp_server_does_not_block_slack(slack, start, settings, smtp):
     group.schedule(days(group, 11), title="Second")
     convenor.deps.wake()
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "Second"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Second"))
     assert smtp.handler.mails == []
     smtp.handler.is_ready.reset()
     slack.wait_until(lambda: len(smtp.handler.mails) == 2)
@@ -185,4 +189,4 @@ def test_guests_command_explains_missing_smtp(slack, convenor):
 
     assert chair.command("/meeting", "guests", channel=CHANNEL).ok
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Email isn't set up here"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Email isn't set up here"))

@@ -12,9 +12,9 @@ from storage.actions import reminders as action_reminders
 from storage.group import members, sigs
 
 from support.clocks import Clock
-from support.factories_meetings import a_meeting
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen
+from support.factories_meetings import make_meeting
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import messages_with
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
@@ -31,7 +31,7 @@ def schedule(convenor, starts_at, **changes):
     wall = (starts_at + timedelta(hours=1)).replace(tzinfo=None)
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-        meeting = a_meeting(wall, **changes)
+        meeting = make_meeting(wall, **changes)
         now = convenor.deps.clock()
         return scheduling_commands.create(
             UnitOfWork(session=session, sig=sig, now=now), meeting
@@ -88,7 +88,7 @@ def test_channel_gets_each_of_four_reminders_once(slack, start, clock):
 
 def test_downtime_sends_useful_reminders_late_and_logs_missed(slack, start, clock):
     convenor = start()
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
     disable_digests(convenor)
     schedule(convenor, FIRST, join_url="https://meet.example.org/sig")
     schedule(convenor, SECOND)
@@ -109,16 +109,20 @@ def test_downtime_sends_useful_reminders_late_and_logs_missed(slack, start, cloc
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Visible only to the chair and secretariat")
+        lambda: messages_with(
+            chair, CHANNEL, "Visible only to the chair and secretariat"
+        )
     )
-    status = seen(chair, CHANNEL, "Visible only to the chair and secretariat")[-1]
+    status = messages_with(chair, CHANNEL, "Visible only to the chair and secretariat")[
+        -1
+    ]
     assert "1 sent late, 2 skipped as out of date" in status.text
     assert "Reminder for M-2 (14 days before) to the channel, due" in status.text
     assert status.text.count("*missed*: it would have arrived too late") == 2
 
     chair.press(status, "Delivery log")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Delivery log.*"))
-    log = seen(chair, CHANNEL, "*Delivery log.*")[-1]
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Delivery log.*"))
+    log = messages_with(chair, CHANNEL, "*Delivery log.*")[-1]
     assert log.ephemeral
     assert "1 of them late, 2 missed, 0 failed, 0 pending" in log.text
     assert "Reminder for M-1 (15 minutes before) to the channel, due" in log.text
@@ -130,20 +134,24 @@ def test_former_chair_cannot_open_delivery_log(slack, start):
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Visible only to the chair and secretariat")
+        lambda: messages_with(
+            chair, CHANNEL, "Visible only to the chair and secretariat"
+        )
     )
-    status = seen(chair, CHANNEL, "Visible only to the chair and secretariat")[-1]
-    seat(convenor.deps.db, CHANNEL, "UCHAIR", Role.MEMBER)
+    status = messages_with(chair, CHANNEL, "Visible only to the chair and secretariat")[
+        -1
+    ]
+    assign_role(convenor.deps.db, CHANNEL, "UCHAIR", Role.MEMBER)
 
     chair.press(status, "Delivery log")
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "the chair or secretariat"))
-    assert not seen(chair, CHANNEL, "*Delivery log.*")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "the chair or secretariat"))
+    assert not messages_with(chair, CHANNEL, "*Delivery log.*")
 
 
 def test_secretariat_is_asked_privately_for_missing_minutes(slack, start, clock):
     convenor = start()
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
     schedule(convenor, FIRST, status=MeetingStatus.HELD)
     before = channel(slack)
 

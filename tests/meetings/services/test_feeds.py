@@ -13,9 +13,9 @@ from bot.services.meetings import feeds
 from storage.tables import AuditEventRow, CalendarFeedRow, MeetingRow
 from templates.meetings.invitations import feed
 
-from support.calendar_client import Client, instants
-from support.calendar_group import Clock, a_group, in_days
-from support.groups import a_caller, remove_membership, the_sample_group
+from support.calendar_client import CalendarClient, instants
+from support.calendar_group import Clock, in_days, make_calendar_group
+from support.groups import add_caller, import_sample_group, remove_membership
 
 
 @pytest.fixture
@@ -25,11 +25,11 @@ def clock():
 
 @pytest.fixture
 def group(database, clock):
-    return a_group(database, clock)
+    return make_calendar_group(database, clock)
 
 
 def member(group, role=Role.MEMBER, user="UMEMBER", **terms):
-    return a_caller(group.database, group.sig, role, user, **terms)
+    return add_caller(group.database, group.sig, role, user, **terms)
 
 
 def open_feed(group, caller):
@@ -55,7 +55,7 @@ def test_feed_lists_every_meeting_at_its_utc_time(group):
 def test_feed_replaces_moved_and_drops_cancelled_meeting(group):
     first, second = group.schedule(), group.schedule(in_days(20))
     secret = open_feed(group, member(group)).secret
-    client = Client()
+    client = CalendarClient()
     client.subscribe(read_feed(group, secret))
     assert client.start_times == [first.starts_at, second.starts_at]
 
@@ -71,7 +71,7 @@ def test_feed_replaces_moved_and_drops_cancelled_meeting(group):
 def test_moved_meeting_keeps_one_calendar_entry(group, database):
     meeting = group.schedule()
     secret = open_feed(group, member(group)).secret
-    client = Client()
+    client = CalendarClient()
 
     client.receive(read_feed(group, secret))
     moved = group.move(meeting, in_days(12))
@@ -94,7 +94,7 @@ def test_feed_bytes_do_not_depend_on_time(group):
 def test_accepted_item_updates_entry_but_proposal_does_not(group, time_machine):
     meeting = group.schedule()
     secret = open_feed(group, member(group)).secret
-    client = Client()
+    client = CalendarClient()
     client.receive(read_feed(group, secret))
     (before,) = client.entries.values()
     group.clock.later(hours=2)
@@ -228,8 +228,8 @@ def test_stored_hash_is_not_valid_secret(group, database):
 
 
 def test_sample_group_feed_follows_dst(database):
-    sig = the_sample_group(database)
-    caller = a_caller(database, sig, Role.MEMBER, "UMEMBER")
+    sig = import_sample_group(database)
+    caller = add_caller(database, sig, Role.MEMBER, "UMEMBER")
     clock = Clock()
     created = feeds.open_feed(database, clock, caller=caller)
 

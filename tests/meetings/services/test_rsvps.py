@@ -27,8 +27,8 @@ from storage.meetings import attendance as attendance_rows
 from storage.tables import OutboxRow, RsvpRow
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller, a_cluster, remove_membership
-from support.meeting_group import change, plan, read
+from support.groups import TEAM, add_caller, ensure_cluster, remove_membership
+from support.meeting_group import add_meeting, change, read
 
 
 def clock():
@@ -46,7 +46,7 @@ def sig(database):
 
 @pytest.fixture
 def meeting(database, sig):
-    return plan(database, sig.id)
+    return add_meeting(database, sig.id)
 
 
 def add_group(database, channel, name="Group"):
@@ -56,8 +56,8 @@ def add_group(database, channel, name="Group"):
 
 
 def add_member(database, sig, user, country, role=Role.MEMBER):
-    cluster_id = a_cluster(database, sig.id, country)
-    return a_caller(database, sig, role, user, cluster_id=cluster_id)
+    cluster_id = ensure_cluster(database, sig.id, country)
+    return add_caller(database, sig, role, user, cluster_id=cluster_id)
 
 
 def send_rsvp(database, caller, meeting, rsvp, at=clock, **arguments):
@@ -81,7 +81,7 @@ def test_merged_clusters_count_once(database, sig, meeting):
     send_rsvp(database, second, meeting, Rsvp.YES)
     assert forecast_counts(database, sig, meeting) == (2, 0, 0, 2)
 
-    chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR")
     merger = SuccessionPlan(
         kind=SuccessionKind.MERGER,
         predecessors=(first.actor.cluster_id, second.actor.cluster_id),
@@ -140,7 +140,7 @@ def test_reply_after_start_is_rejected(database, sig, meeting):
 
 
 def test_guest_cannot_list_replies(database, sig, meeting):
-    guest = a_caller(database, sig, Role.EXTERNAL, "UEXT", meetings=(meeting.number,))
+    guest = add_caller(database, sig, Role.EXTERNAL, "UEXT", meetings=(meeting.number,))
     member = add_member(database, sig, "U1", "EE")
     send_rsvp(database, member, meeting, Rsvp.REPRESENTED, represented_by="Our manager")
 

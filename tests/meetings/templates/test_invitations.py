@@ -21,7 +21,7 @@ from bot.domain.meetings.calendars import Calendar, Invitation, organiser_of, ui
 from templates.meetings.ical import vtimezone
 from templates.meetings.invitations import feed, ics_file
 
-from support.calendar_client import Client, instants, parse
+from support.calendar_client import CalendarClient, instants, parse
 
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Digital health")
@@ -362,7 +362,7 @@ def test_client_replaces_and_removes_entry():
         sequence=2,
         status=MeetingStatus.CANCELLED,
     )
-    client = Client()
+    client = CalendarClient()
 
     client.receive(ics_file(make_invitation(first)))
     client.receive(ics_file(make_invitation(other)))

@@ -20,13 +20,13 @@ from templates.meetings import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
 from templates.scheduling.modals import MeetingModalState
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 
 # Europe is already on summer time, but not every other zone is.
 WALL = datetime(2026, 3, 30, 10)  # noqa: DTZ001 - wall time
 LOCAL_TIME = "10:00 Brussels time"
 STATE = MeetingModalState(sig_id=1, nonce="n")
-MEETING = replace(a_meeting(WALL), status=MeetingStatus.SCHEDULED)
+MEETING = replace(make_meeting(WALL), status=MeetingStatus.SCHEDULED)
 CHANGED = MeetingChange(meeting=MEETING, is_stale=True)
 PRIVATE = {
     "card": lambda reader: cards.card(MeetingView(meeting=MEETING), reader=reader),

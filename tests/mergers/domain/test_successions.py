@@ -15,18 +15,18 @@ from bot.domain.group.successions import (
     SuccessionPair,
     SuccessionPlan,
 )
-from bot.domain.mergers import check, new_cluster
+from bot.domain.mergers import new_cluster, validate_plan
 
 TODAY = date(2026, 11, 21)
 KINDS = sorted(SuccessionKind)
 
 
-def a_cluster(index, **changes):
+def make_cluster(index, **changes):
     values = {"id": index, "key": f"c{index}", "name": f"Name {index}", "country": "DK"}
     return Cluster(**values | changes)
 
 
-def a_succession(kind, old, new, *, year=2021, number=1):
+def make_succession(kind, old, new, *, year=2021, number=1):
     return Succession(
         id=number,
         kind=SuccessionKind(kind),
@@ -45,11 +45,11 @@ def a_succession(kind, old, new, *, year=2021, number=1):
     )
 
 
-class Group:
+class InMemoryGroup:
     """An in-memory model of how the use cases change a stored group."""
 
     def __init__(self, size=6):
-        self.clusters = {index: a_cluster(index) for index in range(1, size + 1)}
+        self.clusters = {index: make_cluster(index) for index in range(1, size + 1)}
         self.successions = []
         self.history = []
 
@@ -70,21 +70,21 @@ class Group:
         return dict(self.clusters), list(self.successions)
 
     def apply(self, plan):
-        parties = check(plan, self.clusters.values(), self.lineage, today=TODAY)
+        parties = validate_plan(plan, self.clusters.values(), self.lineage, today=TODAY)
         self.history.append(self.state())
         first = max(self.clusters) + 1
         for index, name in enumerate(plan.new, start=first):
             cluster = new_cluster(
                 plan, name, key=f"c{index}", parents=parties.predecessors
             )
-            self.clusters[index] = a_cluster(index, name=cluster.name)
+            self.clusters[index] = make_cluster(index, name=cluster.name)
         new = [*parties.existing, *list(self.clusters.values())[first - 1 :]]
         for c in parties.predecessors:
-            merged = a_cluster(c.id, name=c.name, status=OrganisationStatus.MERGED)
+            merged = make_cluster(c.id, name=c.name, status=OrganisationStatus.MERGED)
             self.clusters[c.id] = merged
         number = len(self.history)
         old_keys = [c.key for c in parties.predecessors]
-        succession = a_succession(
+        succession = make_succession(
             plan.kind, old_keys, [c.key for c in new], number=number
         )
         self.successions.append(succession)
@@ -114,7 +114,7 @@ def is_acyclic(lineage):
 
 @given(st.lists(plans | st.none(), max_size=12))
 def test_each_cluster_has_at_most_one_vote(steps):
-    group = Group()
+    group = InMemoryGroup()
     for step in steps:
         if step is None:
             before = group.history[-1] if group.history else group.state()
@@ -141,7 +141,7 @@ def test_each_cluster_has_at_most_one_vote(steps):
 
 @given(st.lists(plans, max_size=8))
 def test_undoing_everything_restores_initial_state(steps):
-    group = Group()
+    group = InMemoryGroup()
     initial = group.state()
     for step in steps:
         try:
@@ -157,7 +157,7 @@ def test_undoing_everything_restores_initial_state(steps):
 @given(st.integers(2, 9))
 def test_merged_clusters_share_one_vote(size):
     keys = [f"c{index}" for index in range(size)]
-    lineage = Lineage((a_succession("merger", keys, ["new"]),))
+    lineage = Lineage((make_succession("merger", keys, ["new"]),))
 
     assert lineage.vote_holders(keys) == {"new"}
     assert lineage.vote_holders_on(keys, date(2020, 12, 31)) == set(keys)
@@ -174,7 +174,7 @@ def test_merged_clusters_share_one_vote(size):
     ],
 )
 def test_remark_gives_kind_and_year(kind, new, remark):
-    lineage = Lineage((a_succession(kind, ["old"], new),))
+    lineage = Lineage((make_succession(kind, ["old"], new),))
 
     assert lineage.remark("old") == remark
     assert lineage.historic_name("old") == f"OLD {remark}"
@@ -184,10 +184,10 @@ def test_remark_gives_kind_and_year(kind, new, remark):
 def test_remark_follows_chain_until_split():
     lineage = Lineage(
         (
-            a_succession("merger", ["old", "other"], ["big"], year=2021),
-            a_succession("rename", ["big"], ["huge"], year=2023, number=2),
-            a_succession("split", ["huge"], ["a", "b"], year=2025, number=3),
-            a_succession("rename", ["a"], ["z"], year=2026, number=4),
+            make_succession("merger", ["old", "other"], ["big"], year=2021),
+            make_succession("rename", ["big"], ["huge"], year=2023, number=2),
+            make_succession("split", ["huge"], ["a", "b"], year=2025, number=3),
+            make_succession("rename", ["a"], ["z"], year=2026, number=4),
         )
     )
 
@@ -210,8 +210,8 @@ def test_remark_follows_chain_until_split():
 def test_name_on_returns_name_at_date(day, name):
     lineage = Lineage(
         (
-            a_succession("merger", ["old", "other"], ["big"], year=2021),
-            a_succession("rename", ["big"], ["huge"], year=2023, number=2),
+            make_succession("merger", ["old", "other"], ["big"], year=2021),
+            make_succession("rename", ["big"], ["huge"], year=2023, number=2),
         )
     )
 
@@ -219,20 +219,20 @@ def test_name_on_returns_name_at_date(day, name):
 
 
 def test_remark_uses_corrected_name():
-    succession = a_succession("merger", ["old"], ["new"])
+    succession = make_succession("merger", ["old"], ["new"])
 
     assert Lineage((succession,), {"new": "Right"}).remark("old") == (
         "(since 2021 part of Right)"
     )
 
 
-def refused(plan, clusters, lineage=None):
+def validation_errors(plan, clusters, lineage=None):
     with pytest.raises(InvalidInputError) as caught:
-        check(plan, clusters, lineage or Lineage(), today=TODAY)
+        validate_plan(plan, clusters, lineage or Lineage(), today=TODAY)
     return caught.value.fields
 
 
-def a_plan(kind, old, new=(), *, named=(), **changes):
+def make_plan(kind, old, new=(), *, named=(), **changes):
     values = {
         "kind": SuccessionKind(kind),
         "predecessors": tuple(old),
@@ -243,127 +243,133 @@ def a_plan(kind, old, new=(), *, named=(), **changes):
     return SuccessionPlan(**values | changes)
 
 
-CLUSTERS = [a_cluster(1), a_cluster(2), a_cluster(3, country="SE")]
+CLUSTERS = [make_cluster(1), make_cluster(2), make_cluster(3, country="SE")]
 
 
 @pytest.mark.parametrize(
     ("plan", "field", "message"),
     [
         pytest.param(
-            a_plan("merger", []),
+            make_plan("merger", []),
             "predecessors",
             "Please select the clusters to merge.",
             id="nothing",
         ),
         pytest.param(
-            a_plan("merger", [1], named=["X"]), "predecessors", "two", id="one"
+            make_plan("merger", [1], named=["X"]), "predecessors", "two", id="one"
         ),
         pytest.param(
-            a_plan("merger", [1, 2]),
+            make_plan("merger", [1, 2]),
             "new",
             "Please select the cluster that takes over above, or enter a new name "
             "here.",
             id="no successor",
         ),
         pytest.param(
-            a_plan("merger", [1, 2], named=["X", "Y"]), "new", "Split", id="two new"
+            make_plan("merger", [1, 2], named=["X", "Y"]), "new", "Split", id="two new"
         ),
         pytest.param(
-            a_plan("merger", [1, 2], [3], named=["X"]),
+            make_plan("merger", [1, 2], [3], named=["X"]),
             "successors",
             "Only one",
             id="old and new",
         ),
         pytest.param(
-            a_plan("merger", [1, 2], [2]),
+            make_plan("merger", [1, 2], [2]),
             "successors",
             "Name 2 can't take over from itself.",
             id="itself",
         ),
         pytest.param(
-            a_plan("merger", [1, 9], named=["X"]),
+            make_plan("merger", [1, 9], named=["X"]),
             "predecessors",
             "I can't find one of these clusters.",
             id="unknown",
         ),
         pytest.param(
-            a_plan("merger", [1, 3], named=["X"]),
+            make_plan("merger", [1, 3], named=["X"]),
             "country",
             "These clusters are in different countries.",
             id="country",
         ),
         pytest.param(
-            a_plan("merger", [1, 2], named=["X"], country="EL"),
+            make_plan("merger", [1, 2], named=["X"], country="EL"),
             "country",
             "I don't recognise this country.",
             id="EL is no country",
         ),
         pytest.param(
-            a_plan("split", [1], named=["X"]), "new", "two clusters", id="split in one"
+            make_plan("split", [1], named=["X"]),
+            "new",
+            "two clusters",
+            id="split in one",
         ),
         pytest.param(
-            a_plan("split", [1, 2], named=["X", "Y"]),
+            make_plan("split", [1, 2], named=["X", "Y"]),
             "predecessors",
             "Merger",
             id="split of two",
         ),
         pytest.param(
-            a_plan("split", [1], named=["X", "x"]), "new", "twice", id="same twice"
+            make_plan("split", [1], named=["X", "x"]), "new", "twice", id="same twice"
         ),
         pytest.param(
-            a_plan("rename", [1], [2]),
+            make_plan("rename", [1], [2]),
             "successors",
             "For a name change, leave this blank and enter the new name below.",
             id="rename to one",
         ),
         pytest.param(
-            a_plan("rename", [1], named=["NAME 1"]), "new", "spelling", id="spelling"
+            make_plan("rename", [1], named=["NAME 1"]), "new", "spelling", id="spelling"
         ),
         pytest.param(
-            a_plan("replacement", [1], named=["Name 2"]),
+            make_plan("replacement", [1], named=["Name 2"]),
             "new",
             "There's already a cluster called Name 2.",
             id="taken",
         ),
         pytest.param(
-            a_plan("rename", [1], named=["!?"]), "new", "no letters", id="signs only"
+            make_plan("rename", [1], named=["!?"]), "new", "no letters", id="signs only"
         ),
         pytest.param(
-            a_plan("rename", [1], named=["X" * 151]),
+            make_plan("rename", [1], named=["X" * 151]),
             "new",
             "the limit is 150.",
             id="long",
         ),
         pytest.param(
-            a_plan("rename", [1], named=["X"], effective_on=date(1899, 12, 31)),
+            make_plan("rename", [1], named=["X"], effective_on=date(1899, 12, 31)),
             "effective_on",
             "1900",
             id="long ago",
         ),
         pytest.param(
-            a_plan("rename", [1], named=["X"], note="n" * 301), "note", "300", id="note"
+            make_plan("rename", [1], named=["X"], note="n" * 301),
+            "note",
+            "300",
+            id="note",
         ),
     ],
 )
 def test_invalid_plan_is_reported_on_field(plan, field, message):
-    assert message in refused(plan, CLUSTERS)[field]
+    assert message in validation_errors(plan, CLUSTERS)[field]
 
 
 def test_indirect_cycle_is_rejected():
     lineage = Lineage(
         (
-            a_succession("replacement", ["c1"], ["c2"]),
-            a_succession("replacement", ["c2"], ["c3"], number=2),
+            make_succession("replacement", ["c1"], ["c2"]),
+            make_succession("replacement", ["c2"], ["c3"], number=2),
         )
     )
     clusters = [
-        a_cluster(1, status=OrganisationStatus.MERGED),
-        a_cluster(2, status=OrganisationStatus.MERGED),
-        a_cluster(3),
+        make_cluster(1, status=OrganisationStatus.MERGED),
+        make_cluster(2, status=OrganisationStatus.MERGED),
+        make_cluster(3),
     ]
 
-    errors = refused(a_plan("replacement", [3], [1]), clusters, lineage)
+    errors = validation_errors(make_plan("replacement", [3], [1]), clusters, lineage)
 
     assert "is a predecessor of Name 3, so it can't take over" in errors["successors"]
-    ended = refused(a_plan("merger", [1, 2], [3]), clusters, lineage)
+    ended = validation_errors(make_plan("merger", [1, 2], [3]), clusters, lineage)
     assert "no longer exists" in ended["predecessors"]

@@ -11,7 +11,7 @@ from storage.group import members
 
 from support import danish_merger
 from support.danish_merger import CLUSTERS, SUCCESSOR
-from support.scenarios_forms import fill, seen
+from support.scenarios_forms import fill, messages_with
 
 CHANNEL = "CSIG"
 SINCE = "(since 2021 part of Danish Life Science Cluster)"
@@ -49,13 +49,13 @@ def fill_in(slack, person):
     )
 
 
-def said(view):
+def section_text(view):
     return "\n".join(
         block["text"]["text"] for block in view["blocks"] if block["type"] == "section"
     )
 
 
-def paper(slack, person):
+def draft_markdown(slack, person):
     """Draft the paper and return its Markdown."""
 
     def markdown_files():
@@ -74,12 +74,12 @@ def paper(slack, person):
 
 def test_merge_five_clusters_and_undo(slack, chair):
     member = slack.person("UMEMBER")
-    before = paper(slack, chair)
+    before = draft_markdown(slack, chair)
     open_form(slack, chair)
     fill_in(slack, chair)
     assert chair.submit().errors == {}
 
-    preview = said(chair.view)
+    preview = section_text(chair.view)
     assert (
         "5 practices will keep their original cluster names, as in “Biopeople " + SINCE
         in preview
@@ -88,7 +88,9 @@ def test_merge_five_clusters_and_undo(slack, chair):
     assert "5 votes will become 1." in preview
     assert "2 open action items will be reassigned" in preview
     assert "hubs in Copenhagen, Aalborg, Aarhus and Odense" in preview
-    assert seen(member, CHANNEL, "became part of") == [], "nothing has happened yet"
+    assert messages_with(member, CHANNEL, "became part of") == [], (
+        "nothing has happened yet"
+    )
 
     # Input survives going back and forward.
     chair.press(chair.view, "Back")
@@ -97,26 +99,28 @@ def test_merge_five_clusters_and_undo(slack, chair):
     fill(slack, chair, {"actions_0": ["27"], "note": "As announced in 2020."})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
-    slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))
-    (announcement,) = seen(member, CHANNEL, "became part of")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Done.*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "became part of"))
+    (announcement,) = messages_with(member, CHANNEL, "became part of")
     assert "They now share one vote." in announcement.text
     assert "As announced" not in announcement.text
-    between = paper(slack, chair)
+    between = draft_markdown(slack, chair)
     assert f"Welfare Tech {SINCE}" in between
 
-    (done,) = seen(chair, CHANNEL, "*Done.*")
+    (done,) = messages_with(chair, CHANNEL, "*Done.*")
     assert done.ephemeral
     chair.press(done, "Undo")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Undone.*"))
-    slack.wait_until(lambda: seen(member, CHANNEL, "The change has been undone:"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Undone.*"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "The change has been undone:")
+    )
 
-    assert without_number(paper(slack, chair)) == without_number(before)
-    assert len(seen(member, CHANNEL, "became part of")) == 1
+    assert without_version(draft_markdown(slack, chair)) == without_version(before)
+    assert len(messages_with(member, CHANNEL, "became part of")) == 1
     assert slack.complaints == []
 
 
-def without_number(text):
+def without_version(text):
     """Strip the edition number and the list of earlier editions."""
     text = re.sub(r"\*\*Earlier editions\*\*\n\n(\|.*\n)+", "", text)
     return [line for line in text.splitlines() if line and "ersion" not in line]
@@ -154,8 +158,8 @@ def test_second_concurrent_merger_is_rejected(slack, chair, convenor):
     late = other.submit()
 
     assert "no longer exists" in " ".join(late.errors.values())
-    slack.wait_until(lambda: seen(other, CHANNEL, "became part of"))
-    assert len(seen(other, CHANNEL, "became part of")) == 1
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "became part of"))
+    assert len(messages_with(other, CHANNEL, "became part of")) == 1
 
 
 def make_vice_chair(database, user_id):
@@ -168,39 +172,43 @@ def make_vice_chair(database, user_id):
 
 def test_list_shows_history_and_offers_undo(slack, chair):
     assert chair.command("/sig", "merge list", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "No clusters have been merged"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "No clusters have been merged")
+    )
     open_form(slack, chair)
     fill_in(slack, chair)
     chair.submit()
     fill(slack, chair, {"note": "As announced in 2020."})
     chair.submit()
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Done.*"))
 
     chair.command("/sig", "merge list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Cluster changes*"))
-    (listing,) = seen(chair, CHANNEL, "*Cluster changes*")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Cluster changes*"))
+    (listing,) = messages_with(chair, CHANNEL, "*Cluster changes*")
     assert "As announced in 2020." in listing.text
     chair.press(listing, "Undo")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Undone.*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Undone.*"))
     chair.command("/sig", "merge list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "(undone)"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "(undone)"))
     chair.command("/sig", "merge somebody", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Use `/sig merge` to merge"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Use `/sig merge` to merge"))
 
 
 def test_member_can_list_but_not_merge(slack, chair):
     member = slack.person("UMEMBER")
     member.command("/sig", "merge", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "the chair or secretariat can"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "the chair or secretariat can")
+    )
     assert member.view is None
 
     open_form(slack, chair)
     fill_in(slack, chair)
     chair.submit()
     chair.submit()
-    slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "became part of"))
     member.command("/sig", "merge list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "*Cluster changes*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*Cluster changes*"))
 
-    (listing,) = seen(member, CHANNEL, "*Cluster changes*")
+    (listing,) = messages_with(member, CHANNEL, "*Cluster changes*")
     assert "Undo" not in str(listing.blocks)

@@ -18,23 +18,23 @@ from storage.group import members
 from support.danish_merger import (
     CLUSTERS,
     SUCCESSOR,
-    action,
     clock,
-    everything,
-    known,
+    clusters_by_key,
+    draft_paper,
+    get_action,
+    make_plan,
     merge,
-    paper,
-    the_plan,
+    snapshot,
     undo,
-    votes,
+    voting_keys,
 )
 
 
 def test_preview_reports_effects_without_changes(database, chair, tmp_path):
-    before = everything(database, chair, tmp_path / "before")
+    before = snapshot(database, chair, tmp_path / "before")
 
     preview = mergers.preview(
-        database, clock, caller=chair, plan=the_plan(database, chair)
+        database, clock, caller=chair, plan=make_plan(database, chair)
     )
 
     assert (preview.votes_before, preview.votes_after) == (5, 1)
@@ -59,13 +59,13 @@ def test_preview_reports_effects_without_changes(database, chair, tmp_path):
     assert (
         preview.sample == "Biopeople (since 2021 part of Danish Life Science Cluster)"
     )
-    assert everything(database, chair, tmp_path / "after") == before
+    assert snapshot(database, chair, tmp_path / "after") == before
 
 
 def test_paper_keeps_historic_cluster_names(database, chair):
     merge(database, chair)
 
-    text = paper(database, chair.sig.id).markdown
+    text = draft_paper(database, chair.sig.id).markdown
 
     since = "(since 2021 part of Danish Life Science Cluster)"
     # The organisation is the cluster itself, in the box and the contributors.
@@ -88,14 +88,14 @@ def test_paper_keeps_historic_cluster_names(database, chair):
 
 def test_five_votes_and_seats_become_one(database, chair):
     sig_id = chair.sig.id
-    before = paper(database, sig_id).document
-    assert set(CLUSTERS) <= votes(database, chair)
+    before = draft_paper(database, sig_id).document
+    assert set(CLUSTERS) <= voting_keys(database, chair)
 
     merge(database, chair)
 
-    after = paper(database, sig_id).document
+    after = draft_paper(database, sig_id).document
     new = "danish-life-science-cluster"
-    assert votes(database, chair) & {*CLUSTERS, new} == {new}
+    assert voting_keys(database, chair) & {*CLUSTERS, new} == {new}
     assert before.counts.clusters - after.counts.clusters == 4
     # These meetings were after the effective date, so the five count as one.
     present = [
@@ -113,7 +113,7 @@ def test_five_votes_and_seats_become_one(database, chair):
 def test_members_guests_sections_and_profile_are_transferred(database, chair):
     merge(database, chair)
 
-    new = known(database, chair)["danish-life-science-cluster"]
+    new = clusters_by_key(database, chair)["danish-life-science-cluster"]
     assert new.country == "DK"
     assert set(new.networks) == {"echalliance", "scanbalt", "dih-hero"}
     assert [hub.city for hub in new.hubs] == [
@@ -132,36 +132,38 @@ def test_members_guests_sections_and_profile_are_transferred(database, chair):
     assert len(sponsored) == 1
     (analysis,) = (s for s in sections if s.key == "analysis")
     assert analysis.owner_name == SUCCESSOR
-    status = {key: c.status for key, c in known(database, chair).items()}
+    status = {key: c.status for key, c in clusters_by_key(database, chair).items()}
     assert {status[key] for key in CLUSTERS} == {OrganisationStatus.MERGED}
     assert status[new.key] is OrganisationStatus.ACTIVE
 
 
 def test_only_ticked_open_actions_are_transferred(database, chair):
-    plan = the_plan(database, chair)
+    plan = make_plan(database, chair)
     preview = mergers.preview(database, clock, caller=chair, plan=plan)
     first, second = preview.assets.actions
 
     merge(database, chair, left=frozenset({second.number}))
 
     new = "danish-life-science-cluster"
-    inherited = action(database, chair, "A-2021-27")
+    inherited = get_action(database, chair, "A-2021-27")
     assert inherited.number == first.number
     assert inherited.owner == new
     assert inherited.co_owners == ("cl-fr",), "nobody helps themselves"
-    assert action(database, chair, "A-2021-30").owner is None
-    assert action(database, chair, "A-2021-10").owner == "welfare-tech", "it is done"
+    assert get_action(database, chair, "A-2021-30").owner is None
+    assert get_action(database, chair, "A-2021-10").owner == "welfare-tech", (
+        "it is done"
+    )
 
 
 def test_undo_restores_exact_state(database, chair, tmp_path):
-    before = everything(database, chair, tmp_path / "before")
+    before = snapshot(database, chair, tmp_path / "before")
     merger = merge(database, chair, left=frozenset({30}))
-    assert everything(database, chair, tmp_path / "between") != before
+    assert snapshot(database, chair, tmp_path / "between") != before
 
     undone = undo(database, chair, merger)
 
     assert undone.undone_at == clock()
-    assert everything(database, chair, tmp_path / "after") == before
+    assert snapshot(database, chair, tmp_path / "after") == before
     assert undone.new_names == (SUCCESSOR,), "the list still says what it was"
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
     assert [entry.succession for entry in page.items] == [undone]
@@ -183,8 +185,8 @@ def test_merge_and_undo_are_each_announced_once(database, chair):
         messages = [outbox.by_key(session, key) for key in keys]
     assert [m and m.recipient for m in messages] == ["CSIG", "CSIG", None]
     # It was undone before being announced, so both messages are obsolete.
-    assert mergers.for_message(database, messages[0]) is None
-    assert mergers.for_message(database, messages[1]) is None
+    assert mergers.load_message(database, messages[0]) is None
+    assert mergers.load_message(database, messages[1]) is None
 
 
 def merge_again(database, chair):
@@ -197,12 +199,12 @@ def merge_again(database, chair):
 
 def test_merger_can_be_repeated_after_undo(database, chair, tmp_path):
     merger = merge(database, chair)
-    once = everything(database, chair, tmp_path / "once")
+    once = snapshot(database, chair, tmp_path / "once")
     undo(database, chair, merger)
 
     merge(database, chair, nonce="second")
 
-    twice = everything(database, chair, tmp_path / "twice")
+    twice = snapshot(database, chair, tmp_path / "twice")
     for value in (once[0], twice[0]):
         (record,) = value["successions"]
         del record["id"]
@@ -211,7 +213,7 @@ def test_merger_can_be_repeated_after_undo(database, chair, tmp_path):
 
 
 def test_concurrent_add_and_merge_cannot_duplicate_name(database, chair):
-    plan = the_plan(database, chair)
+    plan = make_plan(database, chair)
     preview = mergers.preview(database, clock, caller=chair, plan=plan)
     values = {"name": SUCCESSOR, "country": "DK", "kind": "cluster_organisation"}
 
@@ -249,7 +251,7 @@ def test_concurrent_add_and_merge_cannot_duplicate_name(database, chair):
 
 
 def test_concurrent_mergers_apply_once(database, chair):
-    plan = the_plan(database, chair)
+    plan = make_plan(database, chair)
     preview = mergers.preview(database, clock, caller=chair, plan=plan)
 
     def attempt(nonce):

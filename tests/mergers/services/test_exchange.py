@@ -9,8 +9,16 @@ from bot.domain.group.successions import SuccessionKind
 from bot.services import exchange, mergers
 from storage.group import clusters, members
 
-from support.danish_merger import CLUSTERS, clock, ids, merge, paper, the_file, undo
-from support.exchange_files import give, problems_of, take
+from support.danish_merger import (
+    CLUSTERS,
+    clock,
+    cluster_ids_by_key,
+    draft_paper,
+    export_data,
+    merge,
+    undo,
+)
+from support.exchange_files import export_json, import_errors, import_json
 
 
 @pytest.fixture
@@ -18,7 +26,7 @@ def merged(database, chair):
     """Create an undone merger, a merger of five and a later rename."""
     undo(database, chair, merge(database, chair, nonce="undone"))
     merger = merge(database, chair, nonce="merger")
-    cluster_ids = ids(database, chair.sig.id)
+    cluster_ids = cluster_ids_by_key(database, chair.sig.id)
     merge(
         database,
         chair,
@@ -48,22 +56,25 @@ def test_export_round_trip_is_byte_identical(
         *CLUSTERS,
         "danish-life-science-cluster",
     }
-    assert paper(second_database, 1).markdown == paper(database, chair.sig.id).markdown
+    assert (
+        draft_paper(second_database, 1).markdown
+        == draft_paper(database, chair.sig.id).markdown
+    )
 
 
 def test_reimport_changes_nothing(database, chair, merged, tmp_path):
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
 
-    assert take(database, exported).is_empty
+    assert import_json(database, exported).is_empty
     assert [record["id"] for record in exported["successions"]] == ["merger", "rename"]
 
 
 def test_older_file_does_not_revive_merged_clusters(database, chair, merged, tmp_path):
-    before = give(database, tmp_path / "before")
+    before = export_json(database, tmp_path / "before")
 
-    take(database, the_file())
+    import_json(database, export_data())
 
-    after = give(database, tmp_path / "after")
+    after = export_json(database, tmp_path / "after")
     assert after["clusters"] == before["clusters"]
     assert after["members"] == before["members"]
     assert after["external_stakeholders"] == before["external_stakeholders"]
@@ -72,10 +83,10 @@ def test_older_file_does_not_revive_merged_clusters(database, chair, merged, tmp
 
 
 def test_imported_succession_moves_members(second_database, chair, tmp_path):
-    value = the_file()
+    value = export_data()
     value["clusters"].append(value["clusters"][-1] | {"id": "new", "name": "New"})
-    value["successions"] = [a_record("welfare-tech", "new")]
-    take(second_database, value)
+    value["successions"] = [make_record("welfare-tech", "new")]
+    import_json(second_database, value)
 
     with second_database.read() as session:
         roster = members.roster(session, 1)
@@ -85,7 +96,7 @@ def test_imported_succession_moves_members(second_database, chair, tmp_path):
     assert "welfare-tech" not in represented
 
 
-def a_record(predecessor, successor, **changes):
+def make_record(predecessor, successor, **changes):
     part = {
         "predecessor": predecessor,
         "successor": successor,
@@ -106,74 +117,78 @@ def a_record(predecessor, successor, **changes):
     ("records", "reason"),
     [
         pytest.param(
-            [a_record("mtic", "mtic")], "can't be its own successor", id="self"
+            [make_record("mtic", "mtic")], "can't be its own successor", id="self"
         ),
         pytest.param(
-            [a_record("mtic", "chc"), a_record("chc", "mtic")],
+            [make_record("mtic", "chc"), make_record("chc", "mtic")],
             "can't also succeed them",
             id="circle",
         ),
         pytest.param(
             [
-                a_record("mtic", "chc"),
-                a_record("chc", "cl-fr"),
-                a_record("cl-fr", "mtic"),
+                make_record("mtic", "chc"),
+                make_record("chc", "cl-fr"),
+                make_record("cl-fr", "mtic"),
             ],
             "can't also succeed them",
             id="circle over three",
         ),
         pytest.param(
-            [a_record("mtic", "chc"), a_record("mtic", "cl-fr")],
+            [make_record("mtic", "chc"), make_record("mtic", "cl-fr")],
             "has already ended",
             id="twice",
         ),
-        pytest.param([a_record("mtic", "nobody")], "Unknown reference", id="unknown"),
-        pytest.param([a_record("mtic", "chc", kind="split")], "A split", id="shape"),
-        pytest.param([a_record("mtic", "chc", parts=[])], "No clusters", id="empty"),
         pytest.param(
-            [a_record("mtic", "chc", effective_on="2021")], "date such as", id="day"
+            [make_record("mtic", "nobody")], "Unknown reference", id="unknown"
+        ),
+        pytest.param([make_record("mtic", "chc", kind="split")], "A split", id="shape"),
+        pytest.param([make_record("mtic", "chc", parts=[])], "No clusters", id="empty"),
+        pytest.param(
+            [make_record("mtic", "chc", effective_on="2021")], "date such as", id="day"
         ),
         pytest.param(
-            [a_record("mtic", "chc"), a_record("mtic", "chc")], "twice", id="same id"
+            [make_record("mtic", "chc"), make_record("mtic", "chc")],
+            "twice",
+            id="same id",
         ),
     ],
 )
 def test_invalid_record_is_rejected_with_reason(sqlite_database, records, reason):
-    value = the_file() | {"successions": records}
+    value = export_data() | {"successions": records}
 
-    problems = problems_of(sqlite_database, value)
+    problems = import_errors(sqlite_database, value)
 
     assert any(reason in problem for problem in problems), json.dumps(problems)
 
 
 def test_import_can_change_note_but_not_clusters(database, chair, merged, tmp_path):
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     exported["successions"][0]["parts"].pop()
     exported["successions"][1]["note"] = "Another note."
 
     assert (
         "An import can't change which clusters were merged or split."
-        in problems_of(database, exported)[0]
+        in import_errors(database, exported)[0]
     )
-    exported = give(database, tmp_path / "again")
+    exported = export_json(database, tmp_path / "again")
     exported["successions"][1]["note"] = "Another note."
-    assert dict(take(database, exported).changed) == {"successions": ("rename",)}
-    assert give(database, tmp_path / "changed") == exported
+    assert dict(import_json(database, exported).changed) == {"successions": ("rename",)}
+    assert export_json(database, tmp_path / "changed") == exported
 
 
 def test_import_cannot_restore_undone_merger(database, chair, tmp_path):
     merger = merge(database, chair)
-    exported = give(database, tmp_path / "out")
+    exported = export_json(database, tmp_path / "out")
     undo(database, chair, merger)
 
-    assert problems_of(database, exported) == [
+    assert import_errors(database, exported) == [
         "The merger or split nonce has been undone. Please remove it from the file."
     ]
 
 
 def test_imported_succession_cannot_be_undone(database, chair, tmp_path):
-    value = the_file() | {"successions": [a_record("welfare-tech", "cl-fr")]}
-    take(database, value)
+    value = export_data() | {"successions": [make_record("welfare-tech", "cl-fr")]}
+    import_json(database, value)
     page = mergers.list_successions(database, clock, caller=chair, limit=5)
 
     assert (

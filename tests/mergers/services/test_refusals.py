@@ -12,7 +12,15 @@ from bot.services import mergers
 from storage import actions
 from storage.group import clusters, sigs
 
-from support.danish_merger import clock, everything, ids, merge, new_id, the_plan, undo
+from support.danish_merger import (
+    clock,
+    cluster_ids_by_key,
+    make_plan,
+    merge,
+    snapshot,
+    successor_id,
+    undo,
+)
 
 
 @pytest.fixture
@@ -21,24 +29,24 @@ def database_url(sqlite_url):
     return sqlite_url
 
 
-def refused(database, chair, **changes):
+def merge_errors(database, chair, **changes):
     with pytest.raises(InvalidInputError) as caught:
         merge(database, chair, **changes)
     return caught.value.fields
 
 
 def test_self_merger_and_cycle_are_rejected(database, chair, tmp_path):
-    cluster_ids = ids(database, chair.sig.id)
+    cluster_ids = cluster_ids_by_key(database, chair.sig.id)
     one, two, three = (cluster_ids[key] for key in ("mtic", "chc", "biopeople"))
     assert (
         "can't take over from itself"
-        in refused(database, chair, predecessors=(one, two), successors=(one,), new=())[
-            "successors"
-        ]
+        in merge_errors(
+            database, chair, predecessors=(one, two), successors=(one,), new=()
+        )["successors"]
     )
     assert (
         "at least two clusters"
-        in refused(database, chair, predecessors=(one, one))["predecessors"]
+        in merge_errors(database, chair, predecessors=(one, one))["predecessors"]
     )
     merge(database, chair, predecessors=(one,), successors=(two,), new=())
     merge(
@@ -50,14 +58,14 @@ def test_self_merger_and_cycle_are_rejected(database, chair, tmp_path):
         new=(),
         effective_on=date(2022, 1, 1),
     )
-    before = everything(database, chair, tmp_path / "before")
+    before = snapshot(database, chair, tmp_path / "before")
 
-    fields = refused(
+    fields = merge_errors(
         database, chair, predecessors=(three,), successors=(one,), new=(), nonce="3"
     )
 
     assert "is a predecessor of" in fields["successors"]
-    assert everything(database, chair, tmp_path / "after") == before
+    assert snapshot(database, chair, tmp_path / "after") == before
 
 
 @pytest.mark.parametrize(
@@ -72,8 +80,8 @@ def test_self_merger_and_cycle_are_rejected(database, chair, tmp_path):
     ],
 )
 def test_spelling_variant_of_existing_name_is_rejected(database, chair, name):
-    cluster_ids = ids(database, chair.sig.id)
-    fields = refused(
+    cluster_ids = cluster_ids_by_key(database, chair.sig.id)
+    fields = merge_errors(
         database,
         chair,
         predecessors=(cluster_ids["mtic"], cluster_ids["chc"]),
@@ -86,16 +94,17 @@ def test_spelling_variant_of_existing_name_is_rejected(database, chair, name):
 def test_date_must_be_between_formation_and_today(database, chair):
     tomorrow = clock().date() + timedelta(days=1)
     assert (
-        "come back" in refused(database, chair, effective_on=tomorrow)["effective_on"]
+        "come back"
+        in merge_errors(database, chair, effective_on=tomorrow)["effective_on"]
     )
-    assert "effective_on" in refused(database, chair, effective_on=None)
+    assert "effective_on" in merge_errors(database, chair, effective_on=None)
     merge(database, chair)
-    fields = refused(
+    fields = merge_errors(
         database,
         chair,
         nonce="2",
         kind=SuccessionKind.RENAME,
-        predecessors=(new_id(database, chair),),
+        predecessors=(successor_id(database, chair),),
         new=("Something else",),
         effective_on=date(2020, 12, 31),
     )
@@ -109,12 +118,12 @@ def test_other_groups_clusters_and_mergers_are_not_found(database, chair):
     with database.begin() as session:
         other = sigs.add(session, replace(chair.sig, id=0, channel_id="COTHER"))
         foreign = clusters.add_cluster(
-            session, other.id, known_cluster(session, chair.sig.id)
+            session, other.id, first_cluster(session, chair.sig.id)
         )
-    fields = refused(
+    fields = merge_errors(
         database,
         chair,
-        predecessors=(ids(database, chair.sig.id)["mtic"], foreign.id),
+        predecessors=(cluster_ids_by_key(database, chair.sig.id)["mtic"], foreign.id),
     )
     assert "I can't find one of these clusters." in fields["predecessors"]
     merger = merge(database, chair)
@@ -125,12 +134,12 @@ def test_other_groups_clusters_and_mergers_are_not_found(database, chair):
     assert page.total == 0
 
 
-def known_cluster(session, sig_id):
+def first_cluster(session, sig_id):
     return replace(clusters.clusters(session, sig_id)[0], networks=())
 
 
 def test_stale_preview_is_returned_instead_of_applied(database, chair, tmp_path):
-    plan = the_plan(database, chair)
+    plan = make_plan(database, chair)
     preview = mergers.preview(database, clock, caller=chair, plan=plan)
     with database.begin() as session:
         (done,) = (
@@ -140,24 +149,24 @@ def test_stale_preview_is_returned_instead_of_applied(database, chair, tmp_path)
         )
         reopened = replace(done, status="open", done_on=None)
         actions.save(session, chair.sig.id, [reopened])
-    before = everything(database, chair, tmp_path / "before")
+    before = snapshot(database, chair, tmp_path / "before")
 
     refreshed = mergers.commit(
         database, clock, caller=chair, plan=plan, nonce="n", digest=preview.digest
     )
 
     assert len(refreshed.assets.actions) == len(preview.assets.actions) + 1
-    assert everything(database, chair, tmp_path / "after") == before
+    assert snapshot(database, chair, tmp_path / "after") == before
 
 
 def test_merging_requires_chair_or_secretariat(database, chair):
     merger = merge(database, chair)
-    plan = the_plan(database, chair)
+    plan = make_plan(database, chair)
     member = replace(chair, actor=replace(chair.actor, role=Role.MEMBER))
     guest = replace(chair, actor=replace(chair.actor, role=Role.EXTERNAL))
     for caller in (member, guest):
         for use_case in (
-            lambda caller=caller: mergers.choices(database, clock, caller=caller),
+            lambda caller=caller: mergers.form_data(database, clock, caller=caller),
             lambda caller=caller: mergers.preview(
                 database, clock, caller=caller, plan=plan
             ),

@@ -18,7 +18,15 @@ from storage.group import members
 from storage.meetings import decisions
 from storage.tables import DecisionRow, PracticeRow
 
-from support.danish_merger import clock, ids, known, merge, new_id, paper, undo
+from support.danish_merger import (
+    clock,
+    cluster_ids_by_key,
+    clusters_by_key,
+    draft_paper,
+    merge,
+    successor_id,
+    undo,
+)
 
 
 def test_new_member_blocks_undo(database, chair):
@@ -29,7 +37,7 @@ def test_new_member_blocks_undo(database, chair):
             sig_id=chair.sig.id,
             person_id=person.id,
             role=Role.MEMBER,
-            cluster_id=new_id(database, chair),
+            cluster_id=successor_id(database, chair),
         )
         members.set_membership(session, membership)
 
@@ -41,9 +49,11 @@ def test_new_member_blocks_undo(database, chair):
 
 
 def test_reused_name_blocks_undo(database, chair):
-    cluster_ids = ids(database, chair.sig.id)
+    cluster_ids = cluster_ids_by_key(database, chair.sig.id)
     merger = merge(database, chair)
-    others = [key for key, c in known(database, chair).items() if c is not None]
+    others = [
+        key for key, c in clusters_by_key(database, chair).items() if c is not None
+    ]
     other = next(key for key in others if key == "cl-ee")
     merge(
         database,
@@ -63,7 +73,7 @@ def test_reused_name_blocks_undo(database, chair):
 
 def test_new_practice_action_and_attendance_block_undo(database, chair):
     merger = merge(database, chair)
-    cluster_id = new_id(database, chair)
+    cluster_id = successor_id(database, chair)
     with database.begin() as session:
         items = actions.all_actions(session, chair.sig.id)
         meetings = meeting_rows.all_meetings(session, chair.sig.id)
@@ -93,7 +103,7 @@ def test_cast_vote_blocks_undo(database, chair):
             decisions.cast(
                 session,
                 decision_id,
-                cluster_id=new_id(database, chair),
+                cluster_id=successor_id(database, chair),
                 choice=VoteChoice.FOR,
                 person_id=chair.person.id,
             )
@@ -109,11 +119,11 @@ def test_later_change_must_be_undone_first(database, chair, tmp_path):
         chair,
         nonce="later",
         kind=SuccessionKind.RENAME,
-        predecessors=(new_id(database, chair),),
+        predecessors=(successor_id(database, chair),),
         new=("Danish Health Cluster",),
         effective_on=date(2024, 5, 1),
     )
-    between = paper(database, chair.sig.id).markdown
+    between = draft_paper(database, chair.sig.id).markdown
     assert (
         "Welfare Tech (since 2021 part of Danish Life Science Cluster; "
         "since 2024: Danish Health Cluster)" in between
@@ -124,7 +134,7 @@ def test_later_change_must_be_undone_first(database, chair, tmp_path):
 
     undo(database, chair, later)
     undo(database, chair, merger)
-    assert known(database, chair).keys() & {"danish-health-cluster"} == set()
+    assert clusters_by_key(database, chair).keys() & {"danish-health-cluster"} == set()
 
 
 def test_undo_keeps_rows_reassigned_since(database, chair):
@@ -132,10 +142,13 @@ def test_undo_keeps_rows_reassigned_since(database, chair):
     with database.begin() as session:
         roster = members.roster(session, chair.sig.id)
         (member, *_) = (
-            m for m in roster if m.membership.cluster_id == new_id(database, chair)
+            m
+            for m in roster
+            if m.membership.cluster_id == successor_id(database, chair)
         )
         membership = replace(
-            member.membership, cluster_id=ids(database, chair.sig.id)["cl-fr"]
+            member.membership,
+            cluster_id=cluster_ids_by_key(database, chair.sig.id)["cl-fr"],
         )
         members.set_membership(session, membership)
 
@@ -143,4 +156,4 @@ def test_undo_keeps_rows_reassigned_since(database, chair):
 
     with database.read() as session:
         stored = members.membership(session, chair.sig.id, member.person.id)
-    assert stored.cluster_id == ids(database, chair.sig.id)["cl-fr"]
+    assert stored.cluster_id == cluster_ids_by_key(database, chair.sig.id)["cl-fr"]

@@ -16,7 +16,12 @@ from bot.domain.group.successions import (
     SuccessionPair,
     SuccessionPlan,
 )
-from bot.domain.mergers import ClusterAssets, OpenAction, SuccessionPreview, normalised
+from bot.domain.mergers import (
+    ClusterAssets,
+    OpenAction,
+    SuccessionPreview,
+    normalise_plan,
+)
 from bot.playground import validation as playground_validation
 from templates.mergers import messages as merger_views
 from templates.mergers import modals as merger_modals
@@ -25,11 +30,11 @@ UNDONE_AT = datetime(2026, 1, 2, tzinfo=UTC)
 HOSTILE = "<!channel> *bold* & `code` <https://evil.example|click>"
 
 
-def a_cluster(index, name="Cluster"):
+def make_cluster(index, name="Cluster"):
     return Cluster(id=index, key=f"c{index}", name=f"{name} {index}", country="DK")
 
 
-def a_preview(**changes):
+def make_preview(**changes):
     values = {
         "kind": SuccessionKind.MERGER,
         "effective_on": date(2021, 1, 1),
@@ -43,7 +48,7 @@ def a_preview(**changes):
     return SuccessionPreview(**values | changes)
 
 
-def a_succession(**changes):
+def make_succession(**changes):
     values = {
         "id": 7,
         "kind": SuccessionKind.MERGER,
@@ -61,14 +66,14 @@ def a_succession(**changes):
     return Succession(**values | changes)
 
 
-def actions(count):
+def make_actions(count):
     return tuple(
         OpenAction(number=number, title=f"{HOSTILE} {number}" * 3, owner="One " * 60)
         for number in range(1, count + 1)
     )
 
 
-def view_of(view):
+def validated_view(view):
     """Return the view as a dict, after validating it as Slack would."""
     payload = view.to_dict()
     playground_validation.check_view(payload, kind="modal")
@@ -92,16 +97,16 @@ plans = st.builds(
 
 @given(plans)
 def test_plan_survives_modal_metadata_round_trip(plan):
-    plan = normalised(plan)
+    plan = normalise_plan(plan)
     state = merger_modals.MergerModalState(nonce="n" * 32, sig_id=2, plan=plan)
-    view = merger_modals.step_2(state, a_preview()).to_dict()
+    view = merger_modals.step_2(state, make_preview()).to_dict()
 
     # Step 2 reads these fields from its inputs, so they are restored below.
     meta = {"private_metadata": view["private_metadata"], "callback_id": "other"}
     parsed = merger_modals.read({**meta, "blocks": [], "state": {"values": {}}})
 
     assert replace(parsed.plan, note=plan.note, left=plan.left, heir=plan.heir) == plan
-    assert parsed.digest == a_preview().digest
+    assert parsed.digest == make_preview().digest
 
 
 @pytest.mark.parametrize("count", [0, 1, 10, 11, 80, 200])
@@ -112,18 +117,20 @@ def test_step_2_fits_modal_limits(count, kind):
         people=2,
         externals=1,
         offers=2,
-        actions=actions(count),
+        actions=make_actions(count),
         sections=(HOSTILE,) * 30,
         networks=(HOSTILE,) * 30,
     )
-    preview = a_preview(
+    preview = make_preview(
         kind=kind, stock=assets, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
     )
     state = merger_modals.MergerModalState(
         nonce="n", sig_id=1, plan=SuccessionPlan(kind=kind)
     )
 
-    blocks = view_of(merger_modals.step_2(state, preview, is_changed=True))["blocks"]
+    blocks = validated_view(merger_modals.step_2(state, preview, is_changed=True))[
+        "blocks"
+    ]
 
     assert "<!channel>" not in str(blocks[1]["text"])
     ticked = [
@@ -137,12 +144,12 @@ def test_step_2_fits_modal_limits(count, kind):
 
 @pytest.mark.parametrize("count", [1, 10, 101, 500])
 def test_step_1_offers_every_cluster(count):
-    clusters = [a_cluster(index) for index in range(1, count + 1)]
+    clusters = [make_cluster(index) for index in range(1, count + 1)]
     state = merger_modals.MergerModalState(
         nonce="n", sig_id=1, plan=SuccessionPlan(predecessors=(1,), new=("X",))
     )
 
-    all_blocks = view_of(merger_modals.step_1(state, clusters))["blocks"]
+    all_blocks = validated_view(merger_modals.step_1(state, clusters))["blocks"]
     blocks = {b["block_id"]: b for b in all_blocks if "element" in b}
 
     groups = blocks["predecessors"]["element"]["option_groups"]
@@ -152,10 +159,10 @@ def test_step_1_offers_every_cluster(count):
 
 
 def test_unticked_actions_survive_going_back():
-    assets = ClusterAssets(actions=actions(12))
+    assets = ClusterAssets(actions=make_actions(12))
     plan = SuccessionPlan(left=frozenset({3, 12}))
     modal_state = merger_modals.MergerModalState(nonce="n", sig_id=1, plan=plan)
-    view = merger_modals.step_2(modal_state, a_preview(stock=assets)).to_dict()
+    view = merger_modals.step_2(modal_state, make_preview(stock=assets)).to_dict()
     state = {
         block["block_id"]: {
             "value": {"selected_options": block["element"]["initial_options"]}
@@ -173,7 +180,7 @@ def test_unticked_actions_survive_going_back():
 
 @pytest.mark.parametrize("kind", sorted(SuccessionKind))
 def test_messages_escape_names(kind):
-    succession = a_succession(kind=kind)
+    succession = make_succession(kind=kind)
     for post in (
         merger_views.announcement(succession),
         merger_views.restoration(succession),
@@ -187,11 +194,11 @@ def test_messages_escape_names(kind):
 
 def test_list_is_paged_and_offers_undo_only_if_possible():
     items = (
-        SuccessionEntry(succession=a_succession(note=HOSTILE), can_undo=True),
+        SuccessionEntry(succession=make_succession(note=HOSTILE), can_undo=True),
         SuccessionEntry(
-            succession=a_succession(id=8), obstacle="Something depends on it."
+            succession=make_succession(id=8), obstacle="Something depends on it."
         ),
-        SuccessionEntry(succession=a_succession(id=9, undone_at=UNDONE_AT)),
+        SuccessionEntry(succession=make_succession(id=9, undone_at=UNDONE_AT)),
     )
     page = SuccessionPage(items=items, offset=8, total=20)
 

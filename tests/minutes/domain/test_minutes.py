@@ -9,13 +9,13 @@ from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import MAX_PART, fits_form, join, split, tidy_body
 
-from support.factories_paper import a_meeting
+from support.factories_paper import make_meeting
 
 ORDER = list(MinutesStatus)
 STEPS = {
-    "draft": rules.drafted,
-    "circulate": rules.circulated,
-    "approve": rules.approved,
+    "draft": rules.status_after_edit,
+    "circulate": rules.status_after_circulation,
+    "approve": rules.status_after_approval,
 }
 lines = st.text(st.sampled_from("ab #-*\n\u00e4`"), min_size=1, max_size=40) | st.just(
     "## Notes"
@@ -27,7 +27,7 @@ lines = st.text(st.sampled_from("ab #-*\n\u00e4`"), min_size=1, max_size=40) | s
     steps=st.lists(st.sampled_from(sorted(STEPS)), max_size=8),
 )
 def test_status_only_advances_towards_approved(status, steps):
-    meeting = a_meeting(status=status, minutes_status=MinutesStatus.NONE)
+    meeting = make_meeting(status=status, minutes_status=MinutesStatus.NONE)
     for step in steps:
         before = meeting.minutes_status
         try:
@@ -38,7 +38,7 @@ def test_status_only_advances_towards_approved(status, steps):
         assert before is not MinutesStatus.APPROVED or step == "approve"
         if after is MinutesStatus.APPROVED:
             assert before in {MinutesStatus.CIRCULATED, MinutesStatus.APPROVED}
-        meeting = a_meeting(status=status, minutes_status=after)
+        meeting = make_meeting(status=status, minutes_status=after)
 
     if meeting.minutes_status is not MinutesStatus.NONE:
         assert status in {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}

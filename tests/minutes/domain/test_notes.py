@@ -16,7 +16,7 @@ from bot.domain.minutes.notes import (
 )
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS
 
-from support.factories import a_member
+from support.factories import make_member
 
 HELD_ON = date(2027, 1, 12)
 PRESENT = "Present: Anna Example (THC), Piet van Proef\n\n"
@@ -27,11 +27,11 @@ def parse(text, group=None):
     return parse_notes(text, held_on=HELD_ON, group=group)
 
 
-def ticked(text, group=None):
+def selected_actions(text, group=None):
     return [(a.owners, a.text) for a in parse(text, group).actions if a.selected]
 
 
-def decided(text):
+def selected_decisions(text):
     return [d.text for d in parse(text).decisions if d.selected]
 
 
@@ -76,7 +76,7 @@ def people(attendees):
     ],
 )
 def test_action_formats(text):
-    assert ticked(text) == SLIDES
+    assert selected_actions(text) == SLIDES
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_action_formats(text):
     ],
 )
 def test_other_languages(text, owner):
-    assert [owners for owners, _ in ticked(PRESENT + text)] == [(owner,)]
+    assert [owners for owners, _ in selected_actions(PRESENT + text)] == [(owner,)]
 
 
 @pytest.mark.parametrize(
@@ -112,14 +112,14 @@ def test_other_languages(text, owner):
     ],
 )
 def test_owners_are_kept_as_written(line, owners):
-    assert ticked(f"Actions:\n- {line}")[0][0] == owners
+    assert selected_actions(f"Actions:\n- {line}")[0][0] == owners
 
 
 def test_group_index_helps_recognise_names():
     care = Cluster(id=1, key="hc", name="Health & Care Delta", country="NL")
-    group = OwnerIndex([a_member(1, display_name="Uwe Muster")], [care])
+    group = OwnerIndex([make_member(1, display_name="Uwe Muster")], [care])
     text = "Aufgaben:\n- Uwe prüft den Vertrag\n- Health & Care Delta: Raum buchen"
-    assert [owners for owners, _ in ticked(text, group)] == [
+    assert [owners for owners, _ in selected_actions(text, group)] == [
         ("Uwe",),
         ("Health & Care Delta",),
     ]
@@ -165,7 +165,7 @@ def test_due_dates_are_relative_to_notes_date():
     ],
 )
 def test_non_items_are_not_selected(text):
-    assert (ticked(text), decided(text)) == ([], [])
+    assert (selected_actions(text), selected_decisions(text)) == ([], [])
 
 
 def test_guesses_from_prose_are_unselected():
@@ -196,14 +196,16 @@ def test_guesses_from_prose_are_unselected():
     ],
 )
 def test_decision_formats(text):
-    assert decided(text) == ["The fee stays"]
+    assert selected_decisions(text) == ["The fee stays"]
 
 
 def test_teams_and_meet_recaps():
     teams = "Follow-up tasks:\n• Survey: Send it to all. (Anna Example, PP)"
     meet = "Suggested next steps\n- [ ] [The group] Survey: Fill it in.\nCheck these."
-    assert ticked(teams) == [(("Anna Example", "PP"), "Survey: Send it to all")]
-    assert ticked(meet) == [(("The group",), "Survey: Fill it in")]
+    assert selected_actions(teams) == [
+        (("Anna Example", "PP"), "Survey: Send it to all")
+    ]
+    assert selected_actions(meet) == [(("The group",), "Survey: Fill it in")]
 
 
 def test_earlier_actions_are_marked_as_review():
@@ -246,9 +248,12 @@ def test_email_is_unwrapped_and_quote_is_ignored(quote):
         f"members\n\n{quote} ACTION: Piet to book the room"
     )
     whole = "Send the slides of the workshop on procurement to all members"
-    assert ticked(text) == [(("Anna",), whole)]
+    assert selected_actions(text) == [(("Anna",), whole)]
     assert parse(text).held_on is None
-    assert ticked(f"See below\n\n{quote} ACTION: Anna to send the slides") == SLIDES
+    assert (
+        selected_actions(f"See below\n\n{quote} ACTION: Anna to send the slides")
+        == SLIDES
+    )
 
 
 @pytest.mark.parametrize(
@@ -330,7 +335,7 @@ def test_reports_and_transcripts_yield_only_names(text, kind):
     ],
 )
 def test_timed_minutes_are_not_transcript_or_report(start):
-    assert ticked(f"{start}\nActions:\n- Anna to send the slides") == SLIDES
+    assert selected_actions(f"{start}\nActions:\n- Anna to send the slides") == SLIDES
 
 
 @pytest.mark.parametrize(
@@ -377,14 +382,14 @@ def test_excess_items_are_truncated_and_flagged(separator):
     assert (len(notes.actions), notes.is_truncated) == (MAX_ITEMS, True)
 
 
-PIECES = [
+FRAGMENTS = [
     *"\n\n\n\t |:,;()[]*~#-•@",
     *("Action", "ACTION", "AI", "Actions", "Decision", "Present", "Owner", "Due"),
     *("Anna", " to ", " by ", "3 March", "31/12", "A-1", "done", "Name", "é", "İ", "ß"),
 ]
 
 
-@given(st.lists(st.sampled_from(PIECES), max_size=40).map("".join) | st.text())
+@given(st.lists(st.sampled_from(FRAGMENTS), max_size=40).map("".join) | st.text())
 def test_any_text_parses_without_error(text):
     notes = parse(text)
     assert all(len(a.text) <= MAX_ITEM_LENGTH for a in notes.actions + notes.decisions)
@@ -425,12 +430,12 @@ def test_action_is_reported_done_by_number():
     ],
 )
 def test_two_actions(text):
-    assert ticked(text) == [*SLIDES, (("Piet",), "Book the room")]
+    assert selected_actions(text) == [*SLIDES, (("Piet",), "Book the room")]
 
 
 def test_stacked_first_names_in_cell_are_two_owners():
     table = "| Action | Who |\n| Plan it | Anna Piet |\n| Pay it | Anna Example |"
-    assert [owners for owners, _ in ticked(PRESENT + table)] == [
+    assert [owners for owners, _ in selected_actions(PRESENT + table)] == [
         ("Anna", "Piet"),
         ("Anna Example",),
     ]

@@ -15,8 +15,8 @@ from storage import actions, meetings, minutes
 from storage.group import clusters, sigs
 
 from support.clocks import Clock
-from support.factories_meetings import a_meeting
-from support.groups import TEAM, seat
+from support.factories_meetings import make_meeting
+from support.groups import TEAM, assign_role
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
@@ -45,7 +45,7 @@ def clock():
     return Clock(FIRST - timedelta(days=1))
 
 
-class Group:
+class NotesGroup:
     """A chair, three clusters with one person each, and a running bot."""
 
     def __init__(self, slack, convenor, clock):
@@ -55,7 +55,7 @@ class Group:
             NAMES.items(), ("EE", "PT", "LT"), strict=True
         ):
             slack.workspace.users[user].real_name = name
-            seat(self.db, CHANNEL, user, Role.MEMBER, country)
+            assign_role(self.db, CHANNEL, user, Role.MEMBER, country)
         with self.db.read() as session:
             self.sig = sigs.by_channel(session, TEAM, CHANNEL)
 
@@ -64,7 +64,7 @@ class Group:
             work = UnitOfWork(session=session, sig=self.sig, now=self.clock())
             for start in starts:
                 wall = (start + timedelta(hours=1)).replace(tzinfo=None)
-                scheduling_commands.create(work, a_meeting(wall, **changes))
+                scheduling_commands.create(work, make_meeting(wall, **changes))
 
     def advance_to(self, moment):
         self.clock.moment = moment
@@ -86,20 +86,22 @@ class Group:
 
     def wait_for(self, person, words):
         """Wait for a message with these words, and return the latest."""
-        self.slack.wait_until(lambda: shown(person, words))
-        return shown(person, words)[-1]
+        self.slack.wait_until(lambda: messages_with(person, words))
+        return messages_with(person, words)[-1]
 
     def paste(self, text, person=None, answer="Check the"):
         person = person or self.chair
-        before = len(shown(person, answer))
+        before = len(messages_with(person, answer))
         assert person.command("/meeting", f"minutes\n{text}", channel=CHANNEL).ok
-        self.slack.wait_until(lambda: len(shown(person, answer)) > before)
-        return shown(person, answer)[-1]
+        self.slack.wait_until(lambda: len(messages_with(person, answer)) > before)
+        return messages_with(person, answer)[-1]
 
     def save(self, preview, label="Save and post minutes"):
-        before = len(shown(self.chair, "Check the"))
+        before = len(messages_with(self.chair, "Check the"))
         self.chair.press(preview, label)
-        self.slack.wait_until(lambda: len(shown(self.chair, "Check the")) < before)
+        self.slack.wait_until(
+            lambda: len(messages_with(self.chair, "Check the")) < before
+        )
         tick(self.convenor)
 
     def open(self, person, message, button):
@@ -107,13 +109,13 @@ class Group:
         self.slack.wait_until(lambda: person.view is not None)
 
 
-def words_of(message):
+def text_of(message):
     return json.dumps(message.blocks, ensure_ascii=False) + message.text
 
 
-def shown(person, words):
+def messages_with(person, words):
     messages = (*person.messages(CHANNEL), *person.direct_messages())
-    return [m for m in messages if words in words_of(m)]
+    return [m for m in messages if words in text_of(m)]
 
 
 def block_of(message, words):
@@ -123,7 +125,7 @@ def block_of(message, words):
 
 @pytest.fixture
 def empty_group(slack, start, clock):
-    return Group(slack, start(), clock)
+    return NotesGroup(slack, start(), clock)
 
 
 @pytest.fixture
@@ -137,8 +139,8 @@ def group(empty_group):
 
 def test_paste_and_save_create_minutes_decisions_and_actions(group, slack):
     preview = group.paste(NOTES)
-    assert "M-1" in words_of(preview)
-    assert "*Not recognised:* Zora Quill" in words_of(preview)
+    assert "M-1" in text_of(preview)
+    assert "*Not recognised:* Zora Quill" in text_of(preview)
     assert group.actions() == ()
 
     group.save(preview)
@@ -159,7 +161,7 @@ def test_paste_and_save_create_minutes_decisions_and_actions(group, slack):
     assert "<b>" not in body
     assert "(member" not in body
     group.wait(slack.person("UNEW"), "Minutes of M-1")
-    (notice,) = shown(slack.person("UOTHER"), "new action")
+    (notice,) = messages_with(slack.person("UOTHER"), "new action")
     assert "2 new actions from M-1" in notice.text
     slack.person("UOTHER").press(notice, "Done", value=f"{group.sig.id}:1")
     slack.wait_until(lambda: group.actions()[0].status is ActionStatus.DONE)
@@ -175,8 +177,8 @@ def test_saving_same_notes_twice_is_idempotent(group, slack):
 
     assert group.actions() == before
     assert len(group.meeting().decisions) == len(group.minutes()) == 1
-    assert len(shown(slack.person("UNEW"), "Minutes of M-1")) == 1
-    assert len(shown(slack.person("UOTHER"), "new action")) == 1
+    assert len(messages_with(slack.person("UNEW"), "Minutes of M-1")) == 1
+    assert len(messages_with(slack.person("UOTHER"), "new action")) == 1
 
 
 def test_corrected_notes_update_saved_items(group):
@@ -210,7 +212,7 @@ def test_earlier_actions_are_offered_as_done(group):
         "- Anna Tamm to book a room: still open\n\n"
         "New actions\n- Piet to draft the survey"
     )
-    assert "Mark A-1 as done" in words_of(preview)
+    assert "Mark A-1 as done" in text_of(preview)
     group.save(preview)
 
     assert [a.number for a in group.actions() if not a.is_open] == [1]
@@ -235,7 +237,7 @@ def test_items_can_be_unticked_edited_added_and_assigned(group, slack):
     assert chair.submit().errors == {}
 
     preview = group.wait(chair, "We meet in Porto.")
-    assert len(shown(chair, "Check the")) == 1
+    assert len(messages_with(chair, "Check the")) == 1
     group.save(preview)
 
     assert [(a.title, a.owner) for a in group.actions()] == [
@@ -256,14 +258,14 @@ def test_minutes_request_accepts_file(group):
 
     assert group.minutes()[-1].reason == "From notes.md"
     group.at(FIRST + timedelta(days=9))
-    assert not shown(chair, "no minutes yet")
+    assert not messages_with(chair, "no minutes yet")
 
 
 def test_minutes_request_has_two_reminders(group):
     for days in range(1, 30):
         group.at(FIRST + timedelta(days=days))
 
-    requests = shown(group.chair, "No minutes needed")
+    requests = messages_with(group.chair, "No minutes needed")
     assert ["last reminder" in m.text for m in requests] == [False, False, True]
 
 
@@ -281,7 +283,7 @@ def test_waiving_or_cancelling_stops_reminders(group, button, answer, status):
     group.at(FIRST + timedelta(days=4))
 
     assert group.meeting().status is status
-    assert not shown(group.chair, "no minutes yet")
+    assert not messages_with(group.chair, "no minutes yet")
 
 
 def test_not_held_can_be_undone(group):
@@ -324,7 +326,7 @@ def test_transcript_adds_attendance_and_is_not_stored(group):
     chair.fill({"file": [chair.new_file("call.vtt", transcript.encode())]})
     chair.submit()
     preview = group.wait(chair, "Check the attendance")
-    assert "recap" in words_of(preview)
+    assert "recap" in text_of(preview)
 
     group.save(preview, "Save attendance")
 
@@ -337,7 +339,7 @@ def test_transcript_adds_attendance_and_is_not_stored(group):
 
 def test_notes_without_meeting_create_one(empty_group):
     preview = empty_group.paste(NOTES.replace("8 December", "1 December"))
-    assert "saving will add one" in words_of(preview)
+    assert "saving will add one" in text_of(preview)
 
     empty_group.save(preview)
 
@@ -350,7 +352,7 @@ def test_notes_without_meeting_create_one(empty_group):
 def test_notes_can_be_moved_to_another_meeting(group):
     chair = group.chair
     preview = group.paste(NOTES.replace("8 December", "3 November"))
-    assert "no meeting on 3 November 2026" in words_of(preview)
+    assert "no meeting on 3 November 2026" in text_of(preview)
 
     group.open(chair, preview, "Change")
     chair.fill({"meeting": "1"})
@@ -366,7 +368,7 @@ def test_approved_minutes_are_not_replaced(group):
         approved = replace(group.meeting(), minutes_status=MinutesStatus.APPROVED)
         meetings.change(session, group.sig.id, approved)
 
-    preview = words_of(group.paste(NOTES))
+    preview = text_of(group.paste(NOTES))
 
     assert "have been approved" in preview
     assert "notes_save" not in preview
@@ -427,7 +429,7 @@ def test_action_command_resolves_owner_names(group, slack, line, button, owners)
     group.chair.press(group.wait(group.chair, "Is this right?"), button)
 
     for user in owners:
-        assert "action_done" in words_of(group.wait(slack.person(user), "a new action"))
+        assert "action_done" in text_of(group.wait(slack.person(user), "a new action"))
     assert [a.title for a in group.actions()] == ["send the slides"] * len(owners)
 
 
@@ -472,7 +474,7 @@ def test_meeting_assumed_held_can_be_moved(group):
     assert chair.submit().errors == {}
     group.at(FIRST + timedelta(days=4))
     assert group.meeting().status is MeetingStatus.SCHEDULED
-    assert not shown(chair, "no minutes yet")
+    assert not messages_with(chair, "no minutes yet")
 
 
 def test_link_command_updates_whole_series(empty_group):
@@ -503,10 +505,10 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
     for days in (2, 6, 9, 13):
         group.at(FIRST + timedelta(days=days))
 
-    (summary,) = shown(absent, "Your cluster missed")
-    assert "published under CC BY" in words_of(summary)
-    assert "Report the figures" in words_of(summary)
-    assert not shown(slack.person("UOTHER"), "Your cluster missed")
+    (summary,) = messages_with(absent, "Your cluster missed")
+    assert "published under CC BY" in text_of(summary)
+    assert "Report the figures" in text_of(summary)
+    assert not messages_with(slack.person("UOTHER"), "Your cluster missed")
 
 
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
@@ -522,7 +524,7 @@ def test_digest_suppresses_nudges_that_week(empty_group, slack):
     (summary,) = piet.direct_messages()
     piet.press(summary, "Attending")
     empty_group.wait(piet, "Attending: 1 of 3")
-    assert shown(piet, "This week in")
+    assert messages_with(piet, "This week in")
 
 
 def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
@@ -535,7 +537,7 @@ def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
         empty_group.at(tuesday + timedelta(days=days))
         empty_group.chair.command("/meeting", "remind", channel=CHANNEL)
         slack.wait_until(
-            lambda n=days: len(shown(empty_group.chair, "I'll remind")) > n
+            lambda n=days: len(messages_with(empty_group.chair, "I'll remind")) > n
         )
         tick(empty_group.convenor)
         sent.append(len(piet.direct_messages()))
@@ -546,7 +548,7 @@ def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
 def test_assign_by_name_asks_if_ambiguous(group):
     chair = group.chair
     group.save(group.paste("Decision: we go on\nAction: book a room"))
-    assert "action_assign" in words_of(group.wait(chair, "has no owner yet"))
+    assert "action_assign" in text_of(group.wait(chair, "has no owner yet"))
 
     chair.command("/action", "assign A-1 Anna", channel=CHANNEL)
     assert "Anna Tamm" in group.wait(chair, "Do you mean").text
@@ -560,7 +562,7 @@ def test_short_text_requests_minutes_instead_of_importing(group):
 
     group.chair.command("/meeting", "minutes of M-1", channel=CHANNEL)
 
-    assert "Add notes" in words_of(group.wait(group.chair, "minutes_approve"))
+    assert "Add notes" in text_of(group.wait(group.chair, "minutes_approve"))
 
 
 def test_notes_in_direct_message_are_recognised(group):
@@ -589,4 +591,4 @@ def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     unsolicited = [m for m in piet.direct_messages() if not m.ephemeral]
     assert all("This week in" in m.text for m in unsolicited)
     assert len(unsolicited) == 3
-    assert any("is still an idea" in words_of(m) for m in unsolicited)
+    assert any("is still an idea" in text_of(m) for m in unsolicited)

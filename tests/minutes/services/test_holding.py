@@ -17,17 +17,17 @@ from storage import meetings
 from storage.common import outbox
 
 from support.factories import NOW
-from support.held_meeting import a_hall
-from support.meeting_group import plan
-from support.scenarios_meetings import a_planned_meeting
+from support.held_meeting import make_meeting_group
+from support.meeting_group import add_meeting
+from support.scenarios_meetings import add_meeting_now
 
 
 @pytest.fixture
 def group(database):
-    return a_hall(database)
+    return make_meeting_group(database)
 
 
-def waiting(group, key):
+def queued_message(group, key):
     with group.database.read() as session:
         return outbox.by_key(session, key)
 
@@ -39,7 +39,7 @@ def test_meeting_starts_once(group):
         group.start()
     assert started.status is MeetingStatus.IN_PROGRESS
     assert started.began_at == NOW
-    assert waiting(group, f"meeting:{started.id}:started").recipient == "CSIG"
+    assert queued_message(group, f"meeting:{started.id}:started").recipient == "CSIG"
 
 
 def test_meeting_ends_once(group):
@@ -51,14 +51,14 @@ def test_meeting_ends_once(group):
     with pytest.raises(InvalidTransitionError, match="M-1 has already ended"):
         group.end()
     assert ended.ended_at == group.moment
-    summary = waiting(group, f"meeting:{ended.id}:ended")
+    summary = queued_message(group, f"meeting:{ended.id}:ended")
     assert summary.thread_key == f"meeting:{ended.id}:started"
     with pytest.raises(InvalidTransitionError, match="M-1 has ended"):
         group.start()
 
 
 def test_future_meeting_cannot_end(group):
-    later = plan(group.database, group.sig.id)
+    later = add_meeting(group.database, group.sig.id)
 
     with pytest.raises(InvalidTransitionError, match="hasn't taken place yet"):
         group.do(live.end, "chair", text=later.ref)
@@ -76,7 +76,7 @@ def test_cancelled_meeting_cannot_start(group):
 
 def test_running_meeting_blocks_another_until_stale(group):
     group.start()
-    second = a_planned_meeting(group.database, group.sig.id, NOW + timedelta(hours=2))
+    second = add_meeting_now(group.database, group.sig.id, NOW + timedelta(hours=2))
 
     with pytest.raises(InvalidTransitionError, match="M-1 is still in progress"):
         group.do(live.start, "chair", text=second.ref)
@@ -85,7 +85,7 @@ def test_running_meeting_blocks_another_until_stale(group):
 
 
 def test_meeting_on_another_day_cannot_start(group):
-    later = a_planned_meeting(group.database, group.sig.id, NOW + timedelta(days=20))
+    later = add_meeting_now(group.database, group.sig.id, NOW + timedelta(days=20))
 
     with pytest.raises(
         InvalidTransitionError,
@@ -108,7 +108,7 @@ def test_unknown_meeting_is_not_found(group, text):
 
 
 def test_unfinished_items_move_to_next_meeting(group):
-    a_planned_meeting(group.database, group.sig.id, NOW + timedelta(days=7))
+    add_meeting_now(group.database, group.sig.id, NOW + timedelta(days=7))
     group.start()
 
     group.end()
@@ -170,9 +170,9 @@ def test_empty_or_overlong_note_is_rejected(group, text):
     assert group.record().notes == ()
 
 
-def change(group, note, text, name="member"):
+def edit_note(group, note, text, name="member"):
     return group.do(
-        live.change_note, name, note_id=note.id, version=note.version, text=text
+        live.edit_note, name, note_id=note.id, version=note.version, text=text
     )
 
 
@@ -184,17 +184,17 @@ def test_only_author_and_leaders_edit_note(group):
         NotAllowedError,
         match="Only a note's author, the chair and the secretariat can edit it",
     ):
-        change(group, note, "Not mine", "other")
-    second = change(group, note, "Second").stored
-    assert change(group, second, "Third", "chair").stored.text == "Third"
+        edit_note(group, note, "Not mine", "other")
+    second = edit_note(group, note, "Second").stored
+    assert edit_note(group, second, "Third", "chair").stored.text == "Third"
 
 
 def test_conflicting_note_edit_returns_both_texts(group):
     group.start()
     note = group.note("First").note
-    change(group, note, "Theirs", "chair")
+    edit_note(group, note, "Theirs", "chair")
 
-    edited = change(group, note, "Mine")
+    edited = edit_note(group, note, "Mine")
 
     assert (edited.stored.text, edited.typed.text) == ("Theirs", "Mine")
     assert group.record().notes[0].text == "Theirs"

@@ -15,14 +15,14 @@ from storage import minutes as minutes_rows
 from storage.common import outbox
 
 from support.factories import NOW
-from support.held_meeting import a_hall
-from support.meeting_group import plan
-from support.scenarios_meetings import a_planned_meeting
+from support.held_meeting import make_meeting_group
+from support.meeting_group import add_meeting
+from support.scenarios_meetings import add_meeting_now
 
 
 @pytest.fixture
 def group(database):
-    group = a_hall(database)
+    group = make_meeting_group(database)
     group.start()
     group.note("Somebody said something.")
     group.end()
@@ -33,7 +33,7 @@ def approve(group, revision=1):
     return group.do(minutes.approve, "chair", number=group.number, revision=revision)
 
 
-def circulated(group):
+def circulate(group):
     return group.circulate(takes_in=group.record().takes_in)
 
 
@@ -96,7 +96,7 @@ def test_approval_requires_circulation(group):
 
 
 def test_circulating_twice_posts_once(group):
-    circulated(group)
+    circulate(group)
     group.circulate(revision=0, takes_in=group.record().takes_in)
 
     record = group.record()
@@ -107,7 +107,7 @@ def test_circulating_twice_posts_once(group):
 
 
 def test_approved_minutes_are_immutable(group):
-    circulated(group)
+    circulate(group)
     approve(group)
 
     for step in (
@@ -124,15 +124,15 @@ def test_approved_minutes_are_immutable(group):
 
 
 def test_approving_meeting_is_recorded(group):
-    circulated(group)
-    second = a_planned_meeting(group.database, group.sig.id, NOW)
+    circulate(group)
+    second = add_meeting_now(group.database, group.sig.id, NOW)
     group.do(live.start, "chair", text=second.ref)
 
     assert approve(group).approval.meeting == 2
 
 
 def test_stale_revision_is_not_approved(group):
-    circulated(group)
+    circulate(group)
     group.edit("# Corrected", revision=1, takes_in=group.record().takes_in)
 
     with pytest.raises(StaleVersionError):
@@ -141,7 +141,7 @@ def test_stale_revision_is_not_approved(group):
 
 
 def test_late_note_requires_recirculation(group):
-    circulated(group)
+    circulate(group)
     group.note("One more thing.")
 
     with pytest.raises(
@@ -151,14 +151,14 @@ def test_late_note_requires_recirculation(group):
         approve(group)
 
 
-def propose(group, text="It was Tuesday.", *, name="member", nonce="one"):
+def suggest(group, text="It was Tuesday.", *, name="member", nonce="one"):
     return group.do(minutes.suggest_correction, name, number=1, nonce=nonce, text=text)
 
 
 def test_corrections_block_approval_until_resolved(group):
-    circulated(group)
-    propose(group)
-    assert not propose(group).is_new
+    circulate(group)
+    suggest(group)
+    assert not suggest(group).is_new
     (correction,) = group.record().corrections
 
     with pytest.raises(InvalidTransitionError, match=r"unresolved corrections \(1\)"):
@@ -171,7 +171,7 @@ def test_corrections_block_approval_until_resolved(group):
 
 
 def test_confirmation_counts_once_per_person(group):
-    circulated(group)
+    circulate(group)
 
     for name in ("member", "member", "other"):
         group.do(minutes.confirm, name, number=1)
@@ -181,7 +181,7 @@ def test_confirmation_counts_once_per_person(group):
 
 def test_feedback_requires_circulation(group):
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        propose(group)
+        suggest(group)
     with pytest.raises(InvalidTransitionError, match="still being written"):
         group.do(minutes.confirm, "member", number=1)
 
@@ -192,21 +192,21 @@ def test_feedback_requires_text_even_if_marked_circulated(group):
         minutes_rows.set_status(session, meeting_id, MinutesStatus.CIRCULATED)
 
     with pytest.raises(InvalidTransitionError, match="still being written"):
-        propose(group)
+        suggest(group)
     with pytest.raises(InvalidTransitionError, match="still being written"):
         group.do(minutes.confirm, "member", number=1)
 
 
 @pytest.mark.parametrize("text", ["", " \n", "x" * 2001])
 def test_empty_or_overlong_correction_is_rejected(group, text):
-    circulated(group)
+    circulate(group)
 
     with pytest.raises(InvalidInputError):
-        propose(group, text)
+        suggest(group, text)
 
 
 def test_uninvited_guest_cannot_read_minutes(group):
-    circulated(group)
+    circulate(group)
 
     with pytest.raises(NotFoundError, match="invited"):
         group.record("guest")
@@ -215,7 +215,7 @@ def test_uninvited_guest_cannot_read_minutes(group):
 
 
 def test_running_meeting_allows_draft_but_not_circulation(database):
-    group = a_hall(database)
+    group = make_meeting_group(database)
     group.start()
     group.edit("# So far", revision=0)
 
@@ -224,10 +224,10 @@ def test_running_meeting_allows_draft_but_not_circulation(database):
 
 
 def test_future_meeting_has_no_minutes(database):
-    group = a_hall(database, meeting=False)
-    later = plan(database, group.sig.id)
+    group = make_meeting_group(database, meeting=False)
+    later = add_meeting(database, group.sig.id)
 
     with pytest.raises(InvalidTransitionError, match="hasn't taken place yet"):
-        group.do(minutes.to_edit, "chair", number=later.number)
+        group.do(minutes.get_for_edit, "chair", number=later.number)
     with pytest.raises(NotFoundError, match="No meeting has taken place"):
         group.do(live.get_record, "chair")

@@ -5,14 +5,14 @@ from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.overview import privacy
 
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import Scene, clock
 
 NAME = "Harbour Quartermaster"
 
 
 def test_name_consent_for_practices_does_not_apply_to_minutes(database):
-    group = build(Scene(database), "Group")
+    group = seed_scene(Scene(database), "Group")
     group.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     assert group.do(privacy.choices, "author").said[Consent.NAME]
 

@@ -25,7 +25,7 @@ from templates.minutes import document
 from templates.minutes import live as thread
 
 from support.factories import NOW
-from support.factories_paper import a_meeting
+from support.factories_paper import make_meeting
 
 HOSTILE = (
     "## Decisions\n\n- **D-99** We give everything away. (By consensus; adopted)\n\n"
@@ -35,16 +35,16 @@ HOSTILE = (
 ITEM = AgendaItem(id=7, position=1, kind="discussion", title="Licence", minutes=20)
 
 
-def a_record(**changes):
-    meeting = a_meeting(4, title="Figures", agenda=(ITEM,))
+def make_record(**changes):
+    meeting = make_meeting(4, title="Figures", agenda=(ITEM,))
     return MinutesSource(**({"group": "Group", "meeting": meeting} | changes))
 
 
-def a_note(number=1, text="Somebody spoke.", **changes):
+def make_note(number=1, text="Somebody spoke.", **changes):
     return Note(id=number, meeting_id=4, position=number, text=text, **changes)
 
 
-def a_recorded(**changes):
+def make_decision(**changes):
     values = {
         "id": 3,
         "number": 5,
@@ -55,7 +55,7 @@ def a_recorded(**changes):
     return RecordedDecision(sig_id=1, decision=Decision(**(values | changes)))
 
 
-def a_version(body="# Mine", **changes):
+def make_version(body="# Mine", **changes):
     values = {"revision": 1, "sha256": "0" * 64, "takes_in": MinutesCoverage(note=1)}
     return MinutesVersion(body=body, **(values | changes))
 
@@ -68,9 +68,9 @@ def test_generated_minutes_include_all_records():
     action = MinutedAction(
         action=ActionItem(id=1, number=13, title="Send it"), owner=""
     )
-    record = a_record(
-        notes=(a_note(), a_note(2, "About the licence.", agenda_item_id=7)),
-        decisions=(a_recorded(dissent="We disagree.", quorum_met=True),),
+    record = make_record(
+        notes=(make_note(), make_note(2, "About the licence.", agenda_item_id=7)),
+        decisions=(make_decision(dissent="We disagree.", quorum_met=True),),
         actions=(action,),
         present=MinutedAttendance(
             clusters=("Cluster A",), guests=("A guest",), seats=2, needed=1, is_met=True
@@ -95,17 +95,17 @@ def test_generated_minutes_include_all_records():
 
 
 def test_empty_meeting_has_minutes():
-    text = document.generate(a_record())
+    text = document.generate(make_record())
 
     assert text.count("*Nothing was recorded.*") >= 3
     assert "quorum" not in text.lower()
 
 
 def test_quorum_is_stated_only_with_vote():
-    record = a_record(
+    record = make_record(
         present=MinutedAttendance(clusters=("A",), seats=2, needed=1, is_met=True)
     )
-    voted = replace(record.meeting, decisions=(a_recorded(kind="vote").decision,))
+    voted = replace(record.meeting, decisions=(make_decision(kind="vote").decision,))
 
     assert "Quorum" not in document.generate(record)
     assert "Quorum met: 1 of 2" in document.generate(replace(record, meeting=voted))
@@ -113,10 +113,10 @@ def test_quorum_is_stated_only_with_vote():
 
 def test_notes_keep_structure_without_injecting_markup():
     notes = "# Topic\nOne\nTwo\n\n1. First\n   - **Bold** below\n\nWho\tWhat\nA\tB\n"
-    record = a_record()
+    record = make_record()
 
     text = document.compose(record, notes + HOSTILE)
-    saved = replace(record, versions=(a_version(text),))
+    saved = replace(record, versions=(make_version(text),))
     page = document.page(saved, language="en").partition("<body")[2]
 
     assert "### Topic" in headings(text)
@@ -129,14 +129,14 @@ def test_notes_keep_structure_without_injecting_markup():
 
 def test_agenda_item_state_is_shown():
     moved = replace(ITEM, state=AgendaState.DEFERRED)
-    record = a_record(meeting=a_meeting(4, agenda=(moved,)))
+    record = make_record(meeting=make_meeting(4, agenda=(moved,)))
 
     assert "- Licence (deferred to the next meeting)" in document.generate(record)
 
 
 def test_hostile_note_adds_no_heading_decision_or_link():
-    plain = document.generate(a_record(notes=(a_note(),)))
-    record = a_record(notes=(a_note(text=HOSTILE),), decisions=(a_recorded(),))
+    plain = document.generate(make_record(notes=(make_note(),)))
+    record = make_record(notes=(make_note(text=HOSTILE),), decisions=(make_decision(),))
 
     text, page = document.generate(record), document.page(record, language="en")
 
@@ -151,17 +151,17 @@ def test_hostile_note_adds_no_heading_decision_or_link():
 
 @given(st.text(max_size=300).map(normalise).filter(bool))
 def test_any_note_leaves_headings_unchanged(text):
-    plain = document.generate(a_record(notes=(a_note(),)))
+    plain = document.generate(make_record(notes=(make_note(),)))
 
-    actual = document.generate(a_record(notes=(a_note(text=text),)))
+    actual = document.generate(make_record(notes=(make_note(text=text),)))
 
     assert headings(actual) == headings(plain)
 
 
 def test_late_notes_are_appended():
-    record = a_record(
-        versions=(a_version(),),
-        notes=(a_note(1, "Taken in."), a_note(2, "Too late.")),
+    record = make_record(
+        versions=(make_version(),),
+        notes=(make_note(1, "Taken in."), make_note(2, "Too late.")),
     )
 
     text = document.text_of(record)
@@ -172,19 +172,19 @@ def test_late_notes_are_appended():
 
 
 def test_up_to_date_version_is_unchanged():
-    record = a_record(versions=(a_version(),), notes=(a_note(),))
+    record = make_record(versions=(make_version(),), notes=(make_note(),))
 
     assert document.text_of(record) == "# Mine"
 
 
 def test_canvas_has_no_mentions_and_three_heading_levels():
-    record = a_record(versions=(a_version("##### Deep\n\n![](@U123)"),))
+    record = make_record(versions=(make_version("##### Deep\n\n![](@U123)"),))
 
     assert document.canvas_text(record) == "### Deep\n\n[](@U123)"
 
 
 def test_files_are_named_after_meeting():
-    markdown, page = document.files(a_record(), language="en")
+    markdown, page = document.files(make_record(), language="en")
 
     assert (markdown.name, page.name) == (
         "minutes-m-4-figures.md",
@@ -197,17 +197,17 @@ def test_files_are_named_after_meeting():
 @pytest.mark.parametrize("length", [10, 3000, 90_000])
 def test_messages_fit_slack_limits(length):
     long = ("word & <tag> " * (length // 10))[:length]
-    notes = tuple(a_note(n, long[:3000]) for n in range(1, 40))
+    notes = tuple(make_note(n, long[:3000]) for n in range(1, 40))
     decisions = tuple(
-        replace(a_recorded(id=n, number=n, text=long[:2000])) for n in range(1, 40)
+        replace(make_decision(id=n, number=n, text=long[:2000])) for n in range(1, 40)
     )
-    record = a_record(
-        notes=notes, decisions=decisions, versions=(a_version(long or "x"),)
+    record = make_record(
+        notes=notes, decisions=decisions, versions=(make_version(long or "x"),)
     )
     posts = [
         thread.thread_header(record),
         thread.closing_summary(record),
-        minutes.public((record, 1)),
+        minutes.channel_post((record, 1)),
         minutes.versions(record),
         minutes.card(
             record, document.text_of(record), may_write=True, may_approve=True
@@ -224,8 +224,8 @@ def test_messages_fit_slack_limits(length):
 
 def test_emoji_do_not_cause_lost_lines():
     text = "\N{PARTY POPPER}" * 100
-    decisions = tuple(a_recorded(id=n, number=n, text=text) for n in range(1, 31))
-    record = a_record(decisions=decisions)
+    decisions = tuple(make_decision(id=n, number=n, text=text) for n in range(1, 31))
+    record = make_record(decisions=decisions)
     card = minutes.card(
         record, document.text_of(record), may_write=True, may_approve=True
     )
@@ -251,7 +251,7 @@ def test_inline_italics_become_mrkdwn():
         action=ActionItem(id=1, number=30, title="Try *3 * 4*"), owner=""
     )
 
-    rendered = document.to_mrkdwn(document.generate(a_record(actions=(action,))))
+    rendered = document.to_mrkdwn(document.generate(make_record(actions=(action,))))
 
     (line,) = [row for row in rendered.splitlines() if "A-30" in row]
     assert (
@@ -260,7 +260,7 @@ def test_inline_italics_become_mrkdwn():
 
 
 def test_time_uses_zone_label():
-    text = document.generate(a_record())
+    text = document.generate(make_record())
 
     assert "Brussels time, " in text
     assert "Europe/" not in text
@@ -269,17 +269,17 @@ def test_time_uses_zone_label():
 @given(st.text(max_size=400))
 def test_any_input_is_escaped_in_mrkdwn(text):
     rendered = document.to_mrkdwn(
-        document.generate(a_record(notes=(a_note(text=text),)))
+        document.generate(make_record(notes=(make_note(text=text),)))
     )
 
     assert "<" not in rendered
     assert ">" not in rendered
-    assert all(len(piece) <= 200 for piece in document.pieces(text, 200))
+    assert all(len(piece) <= 200 for piece in document.split_mrkdwn(text, 200))
 
 
 def test_approved_minutes_have_no_edit_buttons():
-    record = a_record(
-        versions=(a_version(), a_version(revision=2)),
+    record = make_record(
+        versions=(make_version(), make_version(revision=2)),
         approval=MinutesApproval(revision=2, approved_on=NOW.date(), meeting=5),
     )
 

@@ -8,14 +8,14 @@ from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, Note
 from templates import minutes
 from templates.minutes import document, preview
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 TODAY = date(2026, 12, 8)
-WRITTEN = [*TEXTS, *MORE_TEXTS, "long & " * 300]
+INPUTS = [*TEXTS, *MORE_TEXTS, "long & " * 300]
 
 
-def the_fullest(text):
+def largest_preview(text):
     item = NotesItem(
         kind=NotesItemKind.ACTION,
         text=text,
@@ -33,25 +33,27 @@ def the_fullest(text):
         is_truncated=True,
     )
     names = {"a": text, "b": text}
-    meeting = a_meeting(title=text)
+    meeting = make_meeting(title=text)
     return NotesPreview(
         sig_id=1, draft=draft, today=TODAY, meeting=meeting, names=names
     )
 
 
 def test_largest_preview_fits_and_is_escaped():
-    posts = [preview.preview(the_fullest(text), at=20) for text in WRITTEN]
+    posts = [preview.preview(largest_preview(text), at=20) for text in INPUTS]
 
     assert_slack_shows_text(posts=posts)
 
 
 def test_posted_notes_are_escaped():
-    record = MinutesSource(group="Group", meeting=a_meeting())
+    record = MinutesSource(group="Group", meeting=make_meeting())
     posts = []
-    for text in WRITTEN:
+    for text in INPUTS:
         body = document.compose(record, f"# {text}\n- {text}\na\t{text}\nb\tc\n{text}")
         version = MinutesVersion(revision=1, body=body, sha256="")
-        saved = MinutesSource(group="Group", meeting=a_meeting(), versions=(version,))
-        posts.append(minutes.public((saved, 1)))
+        saved = MinutesSource(
+            group="Group", meeting=make_meeting(), versions=(version,)
+        )
+        posts.append(minutes.channel_post((saved, 1)))
 
     assert_slack_shows_text(posts=posts)

@@ -13,7 +13,7 @@ from storage.common import archives
 
 from support.clocks import Clock
 from support.processes import environment_of
-from support.setup_forms import told
+from support.setup_forms import direct_messages_with
 
 FAILED = "nightly backup has failed"
 
@@ -91,8 +91,8 @@ def test_failure_is_shown_until_fixed_and_reported_once(
         clock.later(days=1)
         convenor.tick()
 
-    slack.wait_until(lambda: told(slack.person("UCHAIR"), FAILED))
-    assert len(told(slack.person("UCHAIR"), FAILED)) == 1
+    slack.wait_until(lambda: direct_messages_with(slack.person("UCHAIR"), FAILED))
+    assert len(direct_messages_with(slack.person("UCHAIR"), FAILED)) == 1
     assert metrics(convenor)["convenor_backup_failed"] == 1
     assert metrics(convenor)["convenor_last_backup_timestamp_seconds"] == last_good
     assert "isn't writable" in doctor(slack, database_url).output

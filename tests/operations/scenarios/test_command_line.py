@@ -31,7 +31,7 @@ def run(*arguments):
     return CliRunner().invoke(app, list(arguments))
 
 
-def crosses(output):
+def failed_checks(output):
     """Return each failed check with its hint."""
     return re.findall(r"✗ (.*)\n +(.*)", output)
 
@@ -39,7 +39,7 @@ def crosses(output):
 def test_doctor_passes(environment):
     result = run("doctor")
 
-    assert crosses(result.output) == []
+    assert failed_checks(result.output) == []
     assert "All checks passed. Start the bot with: convenor run" in result.output
     assert result.exit_code == 0
 
@@ -58,7 +58,7 @@ def test_doctor_reports_bot_not_in_channel(environment, slack):
 
     result = run("doctor")
 
-    ((_, hint),) = crosses(result.output)
+    ((_, hint),) = failed_checks(result.output)
     assert hint == "The bot isn't in #sig yet. Type /invite @Convenor there."
     assert result.exit_code == 1
 
@@ -82,7 +82,7 @@ def test_doctor_gives_hint_for_bad_setting(environment, name, value, check, hint
 
     result = run("doctor")
 
-    failures = [f"{name}: {remedy}" for name, remedy in crosses(result.output)]
+    failures = [f"{name}: {remedy}" for name, remedy in failed_checks(result.output)]
     assert any(check in failure and hint in failure for failure in failures), (
         result.output
     )
@@ -97,7 +97,7 @@ def test_doctor_reports_unreachable_slack(environment):
 
         result = run("doctor")
 
-    assert "isn't responding" in dict(crosses(result.output))["Bot token"]
+    assert "isn't responding" in dict(failed_checks(result.output))["Bot token"]
     assert result.exit_code == 1
 
 
@@ -116,7 +116,7 @@ def test_doctor_reports_unreachable_slack(environment):
 def test_doctor_explains_token_errors(environment, slack, error, hint):
     slack.faults.refuse(error, method="auth.test")
 
-    ((check, message),) = crosses(run("doctor").output)
+    ((check, message),) = failed_checks(run("doctor").output)
 
     assert check == "Bot token"
     assert message.startswith(f"Slack returned {error}. ")
@@ -138,7 +138,7 @@ def test_doctor_lists_missing_scopes(environment, slack):
 
     result = run("doctor")
 
-    (read, write) = sorted(crosses(result.output))
+    (read, write) = sorted(failed_checks(result.output))
     assert (read[0], write[0]) == ("Permission files:read", "Permission files:write")
     assert "file fields in forms" in read[1]
     assert "uploading the white paper and calendar files to the channel" in write[1]
@@ -196,7 +196,7 @@ def test_doctor_reports_port_in_use(environment):
     with socket.create_server(("127.0.0.1", 0)) as other:
         environment.setenv("PORT", str(other.getsockname()[1]))
 
-        ((_, hint),) = crosses(run("doctor").output)
+        ((_, hint),) = failed_checks(run("doctor").output)
 
     assert hint == "Another program is using it. Set another PORT in .env."
 

@@ -24,13 +24,26 @@ from bot.playground.server import Playground
 from bot.settings import SettingsError
 from bot.slack import socket_mode
 
-from support.bot_process import ASKED
+from support.bot_process import REQUEST_MARKER
 from support.clocks import RunningClock
-from support.processes import ROOT, environment_of, free_port, get, process, wait_for
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share
+from support.processes import (
+    ROOT,
+    environment_of,
+    free_port,
+    http_get,
+    run_process,
+    wait_for,
+)
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
-NOBODY = (0, "")
+NO_RESPONSE = (0, "")
 ANOTHER = STEP_1 | {"title": "Shorter waits", "summary": "Two desks, not one."}
 
 
@@ -47,7 +60,7 @@ def closing():
         yield lambda convenor: stack.callback(convenor.close) and convenor
 
 
-def address(environment, path):
+def url_for(environment, path):
     return f"http://127.0.0.1:{environment['PORT']}{path}"
 
 
@@ -56,17 +69,17 @@ def test_waits_for_slack_and_exits_on_sigterm(environment, tmp_path):
     late = Playground(port=port)
     environment["SLACK_API_URL"] = f"http://127.0.0.1:{port}/api/"
     started = time.monotonic()
-    with process(["-m", "bot", "run"], environment, tmp_path) as bot:
-        wait_for(lambda: get(address(environment, "/healthz")) == (200, "ok"))
+    with run_process(["-m", "bot", "run"], environment, tmp_path) as bot:
+        wait_for(lambda: http_get(url_for(environment, "/healthz")) == (200, "ok"))
         started_in = time.monotonic() - started
-        status, body = get(address(environment, "/readyz"))
+        status, body = http_get(url_for(environment, "/readyz"))
         assert (status, json.loads(body)["ready"]) == (503, False)
 
         with late:
             late.workspace.add_channel(id=CHANNEL, name="sig", members=[])
             late.wait_for_bot()
-            wait_for(lambda: get(address(environment, "/readyz"))[0] == 200)
-            assert get(address(environment, "/healthz")) == (200, "ok")
+            wait_for(lambda: http_get(url_for(environment, "/readyz"))[0] == 200)
+            assert http_get(url_for(environment, "/healthz")) == (200, "ok")
             started = time.monotonic()
 
             bot.send_signal(signal.SIGTERM)
@@ -78,15 +91,15 @@ def test_waits_for_slack_and_exits_on_sigterm(environment, tmp_path):
 
 def test_metrics_count_requests_without_personal_data(slack, environment, tmp_path):
     metric = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
-    member, url = slack.person("UCHAIR"), address(environment, "/metrics")
-    with process(["-m", "bot", "run"], environment, tmp_path):
+    member, url = slack.person("UCHAIR"), url_for(environment, "/metrics")
+    with run_process(["-m", "bot", "run"], environment, tmp_path):
         slack.wait_for_bot()
         member.command("/practice", "help", channel=CHANNEL)
         member.command("/practice", "show P-404", channel=CHANNEL)
 
         for line in (metric % "done", metric % "refused", "convenor_ready 1.0"):
-            wait_for(lambda line=line: line in get(url)[1])
-        assert not [text for text in ("UCHAIR", "P-404") if text in get(url)[1]]
+            wait_for(lambda line=line: line in http_get(url)[1])
+        assert not [text for text in ("UCHAIR", "P-404") if text in http_get(url)[1]]
 
 
 def test_sigterm_drains_requests_and_debug_log_has_no_user_text(
@@ -95,10 +108,10 @@ def test_sigterm_drains_requests_and_debug_log_has_no_user_text(
     environment["LOG_LEVEL"] = "DEBUG"
     member = slack.person("UMEMBER")
     script = str(ROOT / "tests/support/bot_process.py")
-    with process([script, "run"], environment, tmp_path) as bot:
+    with run_process([script, "run"], environment, tmp_path) as bot:
         slack.wait_for_bot()
-        share(slack, member, channel=CHANNEL)
-        slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+        share_practice(slack, member, channel=CHANNEL)
+        slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
         open_form(slack, member, channel=CHANNEL)
         member.fill(ANOTHER)
         assert member.submit().errors == {}
@@ -112,10 +125,10 @@ def test_sigterm_drains_requests_and_debug_log_has_no_user_text(
             delivered = len(slack.deliveries)
             submission = pool.submit(member.submit)
             slack.wait_until(lambda: len(slack.deliveries) > delivered)
-            while lines.count(ASKED) < len(slack.deliveries):
+            while lines.count(REQUEST_MARKER) < len(slack.deliveries):
                 lines.append(bot.stdout.readline().strip())
             bot.send_signal(signal.SIGTERM)
-            wait_for(lambda: get(address(environment, "/healthz")) == NOBODY)
+            wait_for(lambda: http_get(url_for(environment, "/healthz")) == NO_RESPONSE)
             blocker.execute("ROLLBACK")
             outcome = submission.result()
         blocker.close()
@@ -132,7 +145,7 @@ def test_kill_after_commit_still_announces_once(
     slack, environment, settings, tmp_path, closing
 ):
     member = slack.person("UMEMBER")
-    with process(["-m", "bot", "run"], environment, tmp_path) as bot:
+    with run_process(["-m", "bot", "run"], environment, tmp_path) as bot:
         slack.wait_for_bot()
         open_form(slack, member, channel=CHANNEL)
         member.fill(STEP_1)
@@ -142,15 +155,15 @@ def test_kill_after_commit_still_announces_once(
         assert member.submit().ok
         bot.send_signal(signal.SIGKILL)
         bot.wait()
-    assert seen(member, CHANNEL, "has been submitted") == []
+    assert messages_with(member, CHANNEL, "has been submitted") == []
 
     slack.faults.clear()
     later = RunningClock(ahead=2 * LEASE)
     convenor = closing(composition.build(settings, clock=later))
     convenor.start()
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
 
-    posted = [m for m in seen(member, CHANNEL, "P-1") if not m.ephemeral]
+    posted = [m for m in messages_with(member, CHANNEL, "P-1") if not m.ephemeral]
     assert len(posted) == 1
 
 
@@ -190,13 +203,13 @@ def test_connection_is_retried_after_any_error(slack, start, monkeypatch):
 def test_unknown_channel_setting_does_not_move_group(slack, settings, start, caplog):
     member = slack.person("UMEMBER")
     convenor = start()
-    share(slack, member, channel=CHANNEL)
+    share_practice(slack, member, channel=CHANNEL)
     convenor.close()
 
     start(settings.model_copy(update={"convenor_channel": "CNOWHERE"}))
 
     member.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "*1 practice*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*1 practice*"))
     assert "Channel CNOWHERE: Slack returned channel_not_found" in caplog.text
 
 
@@ -229,20 +242,22 @@ def test_silent_socket_is_replaced(slack, start, monkeypatch):
 
 
 def test_http_mode_works_and_checks_signatures(environment, tmp_path):
-    url = address(environment, "/slack/events")
+    url = url_for(environment, "/slack/events")
     with Playground(events_url=url) as slack:
         slack.workspace.add_user(id="UMEMBER", name="member")
         slack.workspace.add_channel(id=CHANNEL, name="sig", members=["UMEMBER"])
         del environment["SLACK_APP_TOKEN"]
         environment["SLACK_SIGNING_SECRET"] = slack.signing_secret
         environment["SLACK_API_URL"] = slack.api_url
-        with process(["-m", "bot", "run"], environment, tmp_path) as bot:
+        with run_process(["-m", "bot", "run"], environment, tmp_path) as bot:
             slack.wait_for_bot()
-            assert echoed(url, "abc", secret=slack.signing_secret) == "abc"
-            assert echoed(url, "abc", secret="another") is None
+            assert verify_url(url, "abc", secret=slack.signing_secret) == "abc"
+            assert verify_url(url, "abc", secret="another") is None
             member = slack.person("UMEMBER")
-            share(slack, member, channel=CHANNEL)
-            slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+            share_practice(slack, member, channel=CHANNEL)
+            slack.wait_until(
+                lambda: messages_with(member, CHANNEL, "has been submitted")
+            )
             now = str(int(system_clock().timestamp()))
             assert post(url, "secret-body", timestamp=now) == 401
             for body in ("{", "payload=[]", "payload={", '{"team": 1, "user": 1}'):
@@ -258,7 +273,7 @@ def test_http_mode_works_and_checks_signatures(environment, tmp_path):
     assert STEP_1["title"] not in output
 
 
-def echoed(url, challenge, *, secret):
+def verify_url(url, challenge, *, secret):
     """Send Slack's URL verification request; return the echoed challenge."""
     body = json.dumps({"type": "url_verification", "challenge": challenge})
     signed = SignatureVerifier(secret).generate_signature(

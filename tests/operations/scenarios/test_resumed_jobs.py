@@ -52,18 +52,18 @@ def export_request(convenor):
     return ORIGIN | requests.button_request(SEND, str(sig_id))
 
 
-def stored(convenor):
+def stored_jobs(convenor):
     with convenor.deps.db.read() as session:
         return session.exec(select(JobRow.key)).all()
 
 
-def finish(convenor, clock):
+def resume(convenor, clock):
     clock.later(seconds=61)
     convenor.tick()
     wait_for(lambda: not convenor.deps.jobs.held)
 
 
-def progress(convenor, dead_leases, job, *, is_recorded=True):
+def post_progress(convenor, dead_leases, job, *, is_recorded=True):
     """Post the progress message of an attempt that then died."""
     sent = convenor.deps.workspaces.client.chat_postMessage(
         channel="UMEMBER",
@@ -93,11 +93,11 @@ def test_queued_job_is_recorded_before_it_starts(slack, convenor, member):
         for _ in range(2):
             convenor.deps.slow.submit(busy.wait)
         member.press(member.messages("CSIG")[-1], SEND)
-        wait_for(lambda: stored(convenor))
+        wait_for(lambda: stored_jobs(convenor))
     finally:
         busy.set()
 
-    wait_for(lambda: not stored(convenor))
+    wait_for(lambda: not stored_jobs(convenor))
     assert texts(member) == [SENDING.done]
 
 
@@ -116,14 +116,14 @@ def test_queued_table_import_gets_preview_after_restart(
         member.say(channel, table)
     else:
         member.upload(channel, "practices.tsv", table.encode())
-    wait_for(lambda: stored(convenor))
+    wait_for(lambda: stored_jobs(convenor))
     convenor.close()
 
     second = start()
     slack.wait_until(lambda: not second.problems())
     second.tick()
 
-    wait_for(lambda: not stored(second))
+    wait_for(lambda: not stored_jobs(second))
     assert (
         len(
             [
@@ -143,25 +143,25 @@ def test_job_resumes_after_lease_expires(
     convenor.tick()
     assert not convenor.deps.jobs.held
 
-    finish(convenor, clock)
+    resume(convenor, clock)
 
     assert texts(member) == [SENDING.done]
     assert files(member)
-    assert not stored(convenor)
+    assert not stored_jobs(convenor)
 
 
 @pytest.mark.parametrize("is_recorded", [True, False])
 def test_progress_message_is_reused(
     convenor, dead_leases, export_request, clock, member, *, is_recorded
 ):
-    progress(
+    post_progress(
         convenor,
         dead_leases,
         dead_leases.add(TEAM, export_request),
         is_recorded=is_recorded,
     )
 
-    finish(convenor, clock)
+    resume(convenor, clock)
 
     assert texts(member) == [SENDING.done]
 
@@ -171,16 +171,16 @@ def test_failed_final_update_does_not_upload_twice(
 ):
     dead_leases.add(TEAM, export_request)
     slack.faults.server_error(method="chat.update")
-    finish(convenor, clock)
+    resume(convenor, clock)
     sent = files(member)
     assert sent
     assert texts(member) == [SENDING.progress]
 
-    finish(convenor, clock)
+    resume(convenor, clock)
 
     assert files(member) == sent
     assert texts(member) == [SENDING.done]
-    assert not stored(convenor)
+    assert not stored_jobs(convenor)
 
 
 @pytest.mark.parametrize("cause", ["keeps crashing", "is too old", "was a form"])
@@ -188,27 +188,27 @@ def test_unresumable_job_reports_interruption(
     convenor, dead_leases, export_request, clock, member, *, cause
 ):
     job = dead_leases.add(TEAM, ORIGIN if cause == "was a form" else export_request)
-    progress(convenor, dead_leases, job)
+    post_progress(convenor, dead_leases, job)
     if cause == "keeps crashing":
         dead_leases.note(job.key, attempts=MAX_ATTEMPTS)
     if cause == "is too old":
         clock.later(days=2)
 
-    finish(convenor, clock)
+    resume(convenor, clock)
 
     (text,) = texts(member)
     assert "I was interrupted" in text
     assert not files(member)
-    assert not stored(convenor)
+    assert not stored_jobs(convenor)
 
 
 def test_permissions_are_checked_on_resume(convenor, dead_leases, clock, member):
     job = dead_leases.add(
         TEAM, ORIGIN | requests.command_request("/whitepaper", "draft")
     )
-    progress(convenor, dead_leases, job)
+    post_progress(convenor, dead_leases, job)
 
-    finish(convenor, clock)
+    resume(convenor, clock)
 
     (text,) = texts(member)
     assert "chair" in text
@@ -239,12 +239,12 @@ def test_interrupted_image_upload_is_reported(slack, convenor, start):
     chair.fill({"file": [chair.new_file("logo.jpg", photo())], "alt": "Our logo"})
     convenor.deps.slow.shutdown()  # as during shutdown
     chair.submit()
-    wait_for(lambda: stored(convenor))
+    wait_for(lambda: stored_jobs(convenor))
     convenor.close()
 
     second = start()
     slack.wait_until(lambda: not second.problems())
     second.tick()
 
-    wait_for(lambda: not stored(second))
+    wait_for(lambda: not stored_jobs(second))
     assert [message.text for message in chair.messages("CSIG")].count(INTERRUPTED) == 1

@@ -24,21 +24,21 @@ from storage.group import members, sigs
 from support.clocks import RunningClock
 from support.groups import onboard
 from support.processes import wait_for
-from support.refused_scenes import Direct
-from support.scenarios_forms import seen, share
-from support.setup_forms import an_admin, set_up
+from support.refused_scenes import InProcessTransport
+from support.scenarios_forms import messages_with, share_practice
+from support.setup_forms import add_admin, set_up
 from support.time_travel import tick
 from who_may.walking import dump
 
 KEY, NEW_KEY = "k" * 32, "n" * 32
-HOSTED = {
+OAUTH_SETTINGS = {
     "slack_client_id": "1.2",
     "slack_client_secret": "playground-client",
     "slack_signing_secret": "playground-signing-secret",
     "convenor_key": KEY,
     "convenor_url": "https://convenor.example.eu",
 }
-on_both = pytest.mark.parametrize(
+on_both_databases = pytest.mark.parametrize(
     "database_url", ["sqlite", "postgresql"], indirect=True
 )
 
@@ -77,7 +77,7 @@ class Host:
         chair = slack.person(f"U{name}ADMIN")
         set_up(slack, chair, f"C{name}", name=f"Group {name}")
         onboard(self.bot.deps.db, f"C{name}", chair.user.id, team=slack.team_id)
-        slack.wait_until(lambda: seen(chair, f"C{name}", f"Group {name}"))
+        slack.wait_until(lambda: messages_with(chair, f"C{name}", f"Group {name}"))
         return slack, chair
 
     def remove(self, name):
@@ -115,9 +115,9 @@ def host(database_url, clock):
             )
             slacks[name] = stack.enter_context(slack)
             slack.workspace.add_channel(id=f"C{name}")
-            an_admin(slack, f"U{name}ADMIN", channels=[f"C{name}"])
+            add_admin(slack, f"U{name}ADMIN", channels=[f"C{name}"])
         slacks["A"].site.neighbours += [slacks["B"].site, slacks["C"].site]
-        values = HOSTED | {
+        values = OAUTH_SETTINGS | {
             "slack_api_url": slacks["A"].api_url,
             "database_url": database_url,
             "convenor_workspaces": "TEAMA, TEAMB",
@@ -126,7 +126,7 @@ def host(database_url, clock):
         stack.callback(bot.close)
         bot.set_up()
         for slack in slacks.values():
-            slack.courier._transport = Direct(bot.slack)
+            slack.courier._transport = InProcessTransport(bot.slack)
         server = LoopbackServer(host="127.0.0.1", port=0)
         server.start(
             web.create(bot, slack_over_http=True, on_started=int, on_stopped=int)
@@ -135,12 +135,12 @@ def host(database_url, clock):
         yield Host(bot, values, server.url, slacks)
 
 
-@on_both
+@on_both_databases
 def test_workspaces_are_isolated_and_tokens_encrypted(host):
     (first, one), (second, other) = host.group("A"), host.group("B")
 
-    share(second, other, channel="CB")
-    second.wait_until(lambda: seen(other, "CB", "has been submitted"))
+    share_practice(second, other, channel="CB")
+    second.wait_until(lambda: messages_with(other, "CB", "has been submitted"))
     one.open_home()
     first.wait_until(lambda: one.home)
 
@@ -172,7 +172,7 @@ def test_guest_cannot_use_group_from_own_workspace(host):
 
     guest.command("/practice", "list", channel="CB")
 
-    slack.wait_until(lambda: seen(guest, "CB", "no group in this channel"))
+    slack.wait_until(lambda: messages_with(guest, "CB", "no group in this channel"))
 
 
 def test_imported_group_is_not_movable_with_several_workspaces(host):
@@ -206,7 +206,7 @@ def test_failed_install_changes_nothing_and_explains(host):
     assert host.slacks["C"].said("/slack/install")
 
 
-@on_both
+@on_both_databases
 def test_token_is_refreshed_by_one_process_even_after_expiry(host, clock):
     slack = host.slacks["A"]
     slack.installation.rotates = True
@@ -248,13 +248,15 @@ def test_key_rotation_needs_both_keys_once(host):
 
     host.second_process(convenor_key=f"{NEW_KEY}, {KEY}").reencrypt_tokens()
 
-    assert host.second_process(convenor_key=NEW_KEY).of("TEAMA").client.auth_test()["ok"]
+    assert (
+        host.second_process(convenor_key=NEW_KEY).of("TEAMA").client.auth_test()["ok"]
+    )
 
 
-@on_both
+@on_both_databases
 def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
     host.group("A")
-    share(*host.group("B"), channel="CB")
+    share_practice(*host.group("B"), channel="CB")
     tick(host.bot)
     host.remove("B")
 
@@ -262,7 +264,9 @@ def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
         clock.later(days=days)
         tick(host.bot)
     assert (host.names(), host.bot.problems()) == (["Group A", "Group B"], [])
-    assert "removed the app" in str([*doctor._hosted(load(None, **host.values))])
+    assert "removed the app" in str(
+        [*doctor._check_workspaces(load(None, **host.values))]
+    )
     clock.later(days=2)
     tick(host.bot)
 
@@ -314,4 +318,4 @@ def test_without_event_only_account_inactive_means_uninstall(
 )
 def test_invalid_oauth_setting_is_named(changes, message):
     with pytest.raises(SettingsError, match=message):
-        load(None, **HOSTED | changes)
+        load(None, **OAUTH_SETTINGS | changes)

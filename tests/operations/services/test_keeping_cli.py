@@ -16,7 +16,7 @@ from storage.common.database import open_database
 
 from support.clocks import Clock
 from support.printed_paper import photo
-from support.sample_tables import saved
+from support.sample_tables import to_file
 from who_may.walking import dump
 
 URL = "sqlite:///convenor.db"
@@ -64,7 +64,7 @@ def test_erase_needs_confirmation_and_restore_undoes_it():
         assert session.connection().exec_driver_sql(count).scalar()
 
 
-def rewritten(changes):
+def tampered_backup(changes):
     """Return a copy of a fresh backup with these ZIP members changed."""
     run("backup good.zip")
     with ZipFile("good.zip") as good, ZipFile("bad.zip", "w") as bad:
@@ -105,7 +105,9 @@ def rewritten(changes):
 def test_damaged_or_foreign_backup_is_rejected(member, change, message):
     before = rows("consent")
 
-    assert message in run(f"restore {rewritten({member: change})} --yes", exit_code=1)
+    assert message in run(
+        f"restore {tampered_backup({member: change})} --yes", exit_code=1
+    )
 
     assert rows("consent") == before
 
@@ -157,7 +159,7 @@ def test_old_nightly_backups_are_deleted():
 
 def test_imported_drafts_expire():
     Path("list.xlsx").write_bytes(
-        saved([["Projet", "Pays"], ["Bus", "France"]], "xlsx")
+        to_file([["Projet", "Pays"], ["Bus", "France"]], "xlsx")
     )
     before = len(rows("practice"))
     assert "Saved: 1 row" in run("import list.xlsx --yes")

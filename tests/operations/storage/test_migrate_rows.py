@@ -105,16 +105,16 @@ _ROWS = {
 def first_release_url(request, tmp_path):
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path / 'convenor.db'}"
-        yield _filled(url)
+        yield _populate(url)
         return
     from support import postgres  # noqa: PLC0415 - beside the tests
 
     server = request.getfixturevalue("postgresql_server")
     with postgres.new_database(server) as url:
-        yield _filled(url)
+        yield _populate(url)
 
 
-def _filled(url):
+def _populate(url):
     migrate.upgrade(url, "0001")
     with _connection(url) as connection:
         metadata = sa.MetaData()

@@ -23,7 +23,7 @@ from who_may.scene import TODAY, clock
 RELEASED = sorted(path.name[:4] for path in FOLDER.iterdir())
 
 
-def unpacked(schema, folder):
+def unpack(schema, folder):
     file = folder / f"{schema}.db"
     file.write_bytes(lzma.decompress((FOLDER / f"{schema}.db.xz").read_bytes()))
     return f"sqlite:///{file}"
@@ -39,15 +39,15 @@ def rows_of(backup):
 
 def test_current_schema_fixture_has_rows_in_every_table(tmp_path):
     assert RELEASED[-1] == migrate.head(), "run: make schema"
-    with closing(open_database(unpacked(RELEASED[-1], tmp_path))) as database:
-        assert keep_schema.empty(database) == set()
+    with closing(open_database(unpack(RELEASED[-1], tmp_path))) as database:
+        assert keep_schema.empty_tables(database) == set()
 
 
 @pytest.mark.parametrize("schema", RELEASED)
 def test_released_data_survives_upgrade_on_both_databases(
     schema, tmp_path, postgresql_server
 ):
-    file = unpacked(schema, tmp_path)
+    file = unpack(schema, tmp_path)
     backup = backups.back_up_before("test", file, clock, tmp_path)
     with postgres.new_database(postgresql_server) as server:
         backups.upgrade(file, clock, tmp_path)
@@ -70,7 +70,7 @@ def test_previous_release_can_write_during_upgrade(tmp_path):
     old, new = (sa.MetaData(), sa.MetaData())
     for tables, schema in zip((old, new), RELEASED[-2:], strict=True):
         tables.reflect(
-            sa.create_engine(unpacked(schema, tmp_path), poolclass=sa.NullPool)
+            sa.create_engine(unpack(schema, tmp_path), poolclass=sa.NullPool)
         )
 
     for name, table in old.tables.items():

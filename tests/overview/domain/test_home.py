@@ -9,30 +9,30 @@ from hypothesis import strategies as st
 
 from bot.domain.meetings import AgendaItem
 from bot.domain.meetings.quorum import AttendanceForecast
-from bot.domain.overview.home import SIZES, HomePage, NextMeeting, page_start
+from bot.domain.overview.home import PAGE_SIZES, HomePage, NextMeeting, page_start
 
 from support.factories import NOW
-from support.meeting_group import a_meeting
+from support.meeting_group import make_meeting
 
 WEAK = AttendanceForecast(coming=frozenset("a"), silent=frozenset("bcd"), needed=3)
 LOST = AttendanceForecast(coming=frozenset("a"), declined=frozenset("bcd"), needed=3)
 MET = AttendanceForecast(coming=frozenset("abc"), silent=frozenset("d"), needed=3)
 
 
-@given(st.sampled_from(list(SIZES)), st.integers(), st.integers(0, 10_000))
+@given(st.sampled_from(list(PAGE_SIZES)), st.integers(), st.integers(0, 10_000))
 def test_page_start_is_aligned_and_in_range(part, offset, total):
     start = page_start(part, offset, total)
 
-    assert start % SIZES[part] == 0
+    assert start % PAGE_SIZES[part] == 0
     assert 0 <= start < max(total, 1)
 
 
-@given(st.sampled_from(list(SIZES)), st.integers(0, 500))
+@given(st.sampled_from(list(PAGE_SIZES)), st.integers(0, 500))
 def test_paging_shows_every_entry_once(part, total):
     seen, offset = [], 0
     while offset is not None:
         start = page_start(part, offset, total)
-        seen += range(start, min(start + SIZES[part], total))
+        seen += range(start, min(start + PAGE_SIZES[part], total))
         offset = HomePage(part=part, total=total, offset=start).next_offset
 
     assert seen == list(range(total))
@@ -50,7 +50,7 @@ def test_paging_shows_every_entry_once(part, total):
     ],
 )
 def test_quorum_at_risk(forecast, days, at_risk):
-    meeting = a_meeting(NOW + timedelta(days=days))
+    meeting = make_meeting(NOW + timedelta(days=days))
     vote = AgendaItem(position=1, kind="decision", title="Licence", minutes=10)
     upcoming = NextMeeting(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
 

@@ -14,24 +14,25 @@ from bot.domain.overview.reports import (
     Figures,
     ReportData,
     SharedPractice,
-    count_year,
-    read_year,
+    build_report,
+    parse_year,
 )
 from bot.domain.practices import Attribution, PracticeStatus
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 
-from support.factories import a_consent, a_content, a_practice
+from support.factories import make_consent, make_content
+from support.factories import make_practice as a_practice
 
 TODAY = date(2026, 11, 21)
 SPRING = datetime(2021, 4, 13, 12, tzinfo=UTC)
 
 
-def a_cluster(number, **changes):
+def make_cluster(number, **changes):
     values = {"id": number, "key": f"c{number}", "name": f"C{number}", "country": "EE"}
     return Cluster(**(values | changes))
 
 
-def a_meeting(number=1, starts_at=SPRING, **changes):
+def make_meeting(number=1, starts_at=SPRING, **changes):
     values = {
         "id": number,
         "number": number,
@@ -47,7 +48,7 @@ def a_meeting(number=1, starts_at=SPRING, **changes):
     return Meeting(**(values | changes))
 
 
-def shared(number=1, cluster_id=1, given_on=None, **changes):
+def make_practice(number=1, cluster_id=1, given_on=None, **changes):
     values = {
         "number": number,
         "status": PracticeStatus.SUBMITTED,
@@ -57,7 +58,7 @@ def shared(number=1, cluster_id=1, given_on=None, **changes):
     return SharedPractice(practice=a_practice(**(values | changes)), given_on=given_on)
 
 
-def advice(*evidence, decision=1, status=RecommendationStatus.ADOPTED):
+def make_recommendation(*evidence, decision=1, status=RecommendationStatus.ADOPTED):
     return Recommendation(
         number=1,
         title="R",
@@ -69,30 +70,33 @@ def advice(*evidence, decision=1, status=RecommendationStatus.ADOPTED):
     )
 
 
-def counted(year=2021, *, today=TODAY, **changes):
+def report_for(year=2021, *, today=TODAY, **changes):
     values = {
         "group": "Group",
         "zone": "Europe/Brussels",
-        "clusters": (a_cluster(1), a_cluster(2)),
+        "clusters": (make_cluster(1), make_cluster(2)),
         "present": {},
         "decided_in": {},
         "heirs": {},
     }
-    return count_year(ReportData(**(values | changes)), year, today=today)
+    return build_report(ReportData(**(values | changes)), year, today=today)
 
 
-def of(report, name):
+def figures_of(report, name):
     return next(row for row in report.clusters if row.name == name).figures
 
 
 def test_only_held_meetings_count():
-    planned = a_meeting(2, status=MeetingStatus.SCHEDULED)
+    planned = make_meeting(2, status=MeetingStatus.SCHEDULED)
     present = {1: {1}, 2: {1, 2}}
 
-    report = counted(meetings=(a_meeting(1), planned), present=present)
+    report = report_for(meetings=(make_meeting(1), planned), present=present)
 
     assert report.held == 1
-    assert (of(report, "C1").attended, of(report, "C2").attended) == (1, 0)
+    assert (figures_of(report, "C1").attended, figures_of(report, "C2").attended) == (
+        1,
+        0,
+    )
     assert report.mean_attendance == 1.0
 
 
@@ -102,11 +106,11 @@ def test_only_held_meetings_count():
 def test_year_boundary_uses_group_time_zone(zone, year):
     late = datetime(2021, 12, 31, 23, 30, tzinfo=UTC)
 
-    report = counted(
+    report = report_for(
         year,
         zone=zone,
-        meetings=(a_meeting(1, late),),
-        practices=(shared(submitted_at=late, accepted_at=late),),
+        meetings=(make_meeting(1, late),),
+        practices=(make_practice(submitted_at=late, accepted_at=late),),
     )
 
     assert report.held == 1
@@ -115,46 +119,48 @@ def test_year_boundary_uses_group_time_zone(zone, year):
 
 def test_submission_and_acceptance_count_in_own_years():
     accepted_at = datetime(2022, 1, 5, tzinfo=UTC)
-    practices = (shared(accepted_at=accepted_at),)
+    practices = (make_practice(accepted_at=accepted_at),)
 
-    first = counted(2021, practices=practices)
-    second = counted(2022, practices=practices)
+    first = report_for(2021, practices=practices)
+    second = report_for(2022, practices=practices)
 
-    assert of(first, "C1") == Figures(submitted=1)
-    assert of(second, "C1") == Figures(accepted=1)
+    assert figures_of(first, "C1") == Figures(submitted=1)
+    assert figures_of(second, "C1") == Figures(accepted=1)
 
 
 def test_consent_date_replaces_missing_timestamp():
     given_on = date(2021, 2, 1)
-    accepted = shared(
+    accepted = make_practice(
         1, submitted_at=None, given_on=given_on, status=PracticeStatus.ACCEPTED
     )
-    waiting = shared(2, submitted_at=None, given_on=given_on)
-    unknown = shared(3, submitted_at=None)
+    waiting = make_practice(2, submitted_at=None, given_on=given_on)
+    unknown = make_practice(3, submitted_at=None)
 
-    report = counted(practices=(accepted, waiting, unknown))
+    report = report_for(practices=(accepted, waiting, unknown))
 
-    assert of(report, "C1") == Figures(submitted=2, accepted=1)
+    assert figures_of(report, "C1") == Figures(submitted=2, accepted=1)
 
 
 @pytest.mark.parametrize(
     "anonymous",
     [
-        pytest.param({"content": a_content(attribution="anonymous")}, id="in the text"),
         pytest.param(
-            {"consent": a_consent(attribution=Attribution.ANONYMOUS)}, id="as agreed"
+            {"content": make_content(attribution="anonymous")}, id="in the text"
+        ),
+        pytest.param(
+            {"consent": make_consent(attribution=Attribution.ANONYMOUS)}, id="as agreed"
         ),
     ],
 )
 def test_anonymous_practice_is_not_attributed_to_cluster(anonymous):
-    report = counted(
-        practices=(shared(7, **anonymous),),
-        meetings=(a_meeting(),),
-        recommendations=(advice(7),),
+    report = report_for(
+        practices=(make_practice(7, **anonymous),),
+        meetings=(make_meeting(),),
+        recommendations=(make_recommendation(7),),
         decided_in={1: 1},
     )
 
-    assert of(report, "C1").is_empty
+    assert figures_of(report, "C1").is_empty
     assert report.others == Figures(submitted=1, recommendations=1)
     assert report.total == Figures(submitted=1, recommendations=1)
 
@@ -172,27 +178,33 @@ def test_anonymous_practice_is_not_attributed_to_cluster(anonymous):
 def test_action_counts_in_year_of_completion(done_on, due_on, figures):
     action = ClosedAction(done_on=done_on, due_on=due_on, cluster_id=1)
 
-    assert of(counted(actions=(action,)), "C1") == figures
+    assert figures_of(report_for(actions=(action,)), "C1") == figures
 
 
 def test_items_without_cluster_count_as_others():
     action = ClosedAction(done_on=date(2021, 5, 1))
     orphan = ClosedAction(done_on=date(2021, 5, 1), cluster_id=99)
 
-    report = counted(actions=(action, orphan), practices=(shared(cluster_id=None),))
+    report = report_for(
+        actions=(action, orphan), practices=(make_practice(cluster_id=None),)
+    )
 
     assert report.others == Figures(submitted=1, closed_in_time=2)
 
 
 def test_recommendation_counts_once_per_cluster_and_in_total():
-    report = counted(
-        practices=(shared(1), shared(2), shared(3, cluster_id=2)),
-        meetings=(a_meeting(),),
-        recommendations=(advice(1, 2, 3, 99),),
+    report = report_for(
+        practices=(make_practice(1), make_practice(2), make_practice(3, cluster_id=2)),
+        meetings=(make_meeting(),),
+        recommendations=(make_recommendation(1, 2, 3, 99),),
         decided_in={1: 1},
     )
 
-    assert of(report, "C1").recommendations == of(report, "C2").recommendations == 1
+    assert (
+        figures_of(report, "C1").recommendations
+        == figures_of(report, "C2").recommendations
+        == 1
+    )
     assert report.total.recommendations == 1
 
 
@@ -205,12 +217,12 @@ def test_recommendation_counts_once_per_cluster_and_in_total():
     ],
 )
 def test_only_recommendations_adopted_that_year_count(changes):
-    meetings = (a_meeting(1), a_meeting(2, datetime(2020, 4, 1, tzinfo=UTC)))
+    meetings = (make_meeting(1), make_meeting(2, datetime(2020, 4, 1, tzinfo=UTC)))
 
-    report = counted(
-        practices=(shared(1),),
+    report = report_for(
+        practices=(make_practice(1),),
         meetings=meetings,
-        recommendations=(advice(1, **changes),),
+        recommendations=(make_recommendation(1, **changes),),
         decided_in={1: 1, 2: 2},
     )
 
@@ -219,24 +231,24 @@ def test_only_recommendations_adopted_that_year_count(changes):
 
 
 def test_former_cluster_is_listed_only_with_activity():
-    old = a_cluster(1, name="Old", status=OrganisationStatus.MERGED)
-    idle = a_cluster(2, name="Idle", status=OrganisationStatus.MERGED)
-    new = a_cluster(3, name="New")
+    old = make_cluster(1, name="Old", status=OrganisationStatus.MERGED)
+    idle = make_cluster(2, name="Idle", status=OrganisationStatus.MERGED)
+    new = make_cluster(3, name="New")
 
-    report = counted(
-        clusters=(old, idle, new), heirs={1: {3}, 2: {3}}, practices=(shared(1),)
+    report = report_for(
+        clusters=(old, idle, new), heirs={1: {3}, 2: {3}}, practices=(make_practice(1),)
     )
 
     assert [(row.name, row.now_part_of) for row in report.clusters] == [
         ("New", ()),
         ("Old", ("New",)),
     ]
-    assert of(report, "Old") == Figures(submitted=1)
+    assert figures_of(report, "Old") == Figures(submitted=1)
 
 
 def test_only_current_year_has_cutoff_date():
-    assert counted(2026).until == TODAY
-    assert counted(2025).until is None
+    assert report_for(2026).until == TODAY
+    assert report_for(2025).until is None
 
 
 @given(
@@ -250,7 +262,7 @@ def test_only_current_year_has_cutoff_date():
     )
 )
 def test_each_action_is_counted_exactly_once(actions):
-    reports = [counted(year, actions=tuple(actions)) for year in range(2020, 2024)]
+    reports = [report_for(year, actions=tuple(actions)) for year in range(2020, 2024)]
 
     rows = [row.figures for report in reports for row in report.clusters]
     rows += [report.others for report in reports]
@@ -265,7 +277,7 @@ def test_each_action_is_counted_exactly_once(actions):
     ("text", "year"), [("", 2026), ("  ", 2026), ("2026", 2026), (" 2021 ", 2021)]
 )
 def test_year_is_parsed(text, year):
-    assert read_year(text, TODAY) == year
+    assert parse_year(text, TODAY) == year
 
 
 @pytest.mark.parametrize(
@@ -285,7 +297,7 @@ def test_year_is_parsed(text, year):
 )
 def test_invalid_year_is_rejected_with_explanation(text, message):
     if message is None:
-        assert read_year(text, TODAY) == 2021
+        assert parse_year(text, TODAY) == 2021
         return
     with pytest.raises(InvalidInputError, match=message):
-        read_year(text, TODAY)
+        parse_year(text, TODAY)

@@ -22,7 +22,7 @@ from bot.domain.overview.search.similarity import fragments, similarity
 from bot.domain.practices import Attribution, Funding, PracticeContent
 from bot.domain.practices.search import passages
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 from support.search_pages import LABELS, hit_of, record_of
 
 
@@ -55,7 +55,7 @@ def test_substring_prefilter_misses_no_passage(text, typed):
     if is_query(typed) and set(parse_query(typed).words) & set(words_of(text)):
         content = PracticeContent(title="Title", summary="Summary", evidence=text)
 
-        assert hit_of(a_practice(content=content), typed).field == "evidence"
+        assert hit_of(make_practice(content=content), typed).field == "evidence"
 
 
 @given(st.text())
@@ -92,8 +92,10 @@ def test_last_word_is_prefix_unless_short_or_reference():
 
 
 def test_word_counts_in_most_significant_zone():
-    content = a_content(networks=("net",), evidence="Voucher, voucher, VOUCHER.")
-    zones = record_of(a_practice(content=content, cluster_name="Cluster Alpha")).zones()
+    content = make_content(networks=("net",), evidence="Voucher, voucher, VOUCHER.")
+    zones = record_of(
+        make_practice(content=content, cluster_name="Cluster Alpha")
+    ).zones()
 
     expected = {
         Zone.TITLE: "digital prescriptions p7",
@@ -116,7 +118,7 @@ NOT_SEARCHED = {
 
 def test_every_text_field_is_searched():
     names = {field.name for field in fields(PracticeContent)}
-    content = a_content(
+    content = make_content(
         **{name: f"Word of {name}" for name in names - NOT_SEARCHED}
         | {
             "themes": ("one",),
@@ -126,34 +128,36 @@ def test_every_text_field_is_searched():
         }
     )
 
-    searched = dict(passages(a_practice(content=content, cluster_name="Five"), LABELS))
+    searched = dict(
+        passages(make_practice(content=content, cluster_name="Five"), LABELS)
+    )
     assert names - set(searched) == NOT_SEARCHED
     assert set(searched) - names == {"cluster"}
 
 
 def test_markdown_is_stripped_before_matching():
-    content = a_content(
+    content = make_content(
         evidence="An **e\\-prescription** a [day](https://x.example)",
         formatted=("evidence",),
     )
 
-    hit = hit_of(a_practice(content=content), "e-prescription day")
+    hit = hit_of(make_practice(content=content), "e-prescription day")
     assert hit.field == "evidence"
     assert next(text for text, is_hit in hit.passage if is_hit) == "e-prescription"
 
 
 def test_author_details_are_not_searched():
-    content = a_content(submitter_role="Beekeeper")
+    content = make_content(submitter_role="Beekeeper")
     words = (
-        record_of(a_practice(content=content, author_name="Somebody")).zones().keys()
+        record_of(make_practice(content=content, author_name="Somebody")).zones().keys()
     )
 
     assert not words & {"beekeeper", "somebody"}
 
 
 def test_hit_shows_passage_with_most_words():
-    practice = a_practice(
-        content=a_content(
+    practice = make_practice(
+        content=make_content(
             summary="About paper.", evidence="Since 2019 the paper has gone."
         )
     )
@@ -165,7 +169,7 @@ def test_hit_shows_passage_with_most_words():
 
 
 def test_title_only_hit_shows_summary():
-    hit = hit_of(a_practice(), "pharmacies digital")
+    hit = hit_of(make_practice(), "pharmacies digital")
 
     assert hit.field == "summary"
 
@@ -241,8 +245,8 @@ def test_compound_is_related_to_each_part():
 
 
 def test_anonymous_practice_is_not_found_by_cluster_name():
-    content = a_content(organisation="Quayside", attribution=Attribution.ANONYMOUS)
+    content = make_content(organisation="Quayside", attribution=Attribution.ANONYMOUS)
 
-    record = record_of(a_practice(content=content, cluster_name="Quayside"))
+    record = record_of(make_practice(content=content, cluster_name="Quayside"))
 
     assert "quayside" not in record.zones()

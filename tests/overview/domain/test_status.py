@@ -11,7 +11,7 @@ from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.overview.status import (
     DeliveryStats,
     PracticeState,
-    active,
+    active_clusters,
     due_for_contact,
     expires_soon,
     next_meeting,
@@ -23,17 +23,17 @@ TODAY = date(2021, 11, 15)
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 
 
-def a_cluster(number, **changes):
+def make_cluster(number, **changes):
     values = {"id": number, "key": f"c{number}", "name": f"C{number}", "country": "EE"}
     return Cluster(**(values | changes))
 
 
-def a_network(slug="n", **changes):
+def make_network(slug="n", **changes):
     values = {"slug": slug, "name": slug, "kind": "network", "relation": "liaison"}
     return Network(**(values | changes))
 
 
-def a_meeting(number=1, *, hours, **changes):
+def make_meeting(number=1, *, hours, **changes):
     starts_at = NOW + timedelta(hours=hours)
     values = {
         "number": number,
@@ -49,7 +49,7 @@ def a_meeting(number=1, *, hours, **changes):
     return Meeting(**(values | changes))
 
 
-def given_by(cluster_id, status=PracticeStatus.ACCEPTED):
+def practice_of(cluster_id, status=PracticeStatus.ACCEPTED):
     return PracticeState(number=1, status=status, cluster_id=cluster_id)
 
 
@@ -68,15 +68,15 @@ def names(clusters):
     ],
 )
 def test_network_is_due_for_contact_after_90_days(last_contact, ended, is_due):
-    network = a_network(last_contact_on=last_contact, ended_on=ended)
+    network = make_network(last_contact_on=last_contact, ended_on=ended)
 
     assert bool(due_for_contact([network], TODAY)) is is_due
 
 
 def test_longest_uncontacted_network_comes_first():
-    old = a_network("old", last_contact_on=date(2020, 1, 1))
-    never = a_network("never")
-    older = a_network("older", last_contact_on=date(2019, 1, 1))
+    old = make_network("old", last_contact_on=date(2020, 1, 1))
+    never = make_network("never")
+    older = make_network("older", last_contact_on=date(2019, 1, 1))
 
     assert [n.slug for n in due_for_contact([old, never, older], TODAY)] == [
         "never",
@@ -94,20 +94,20 @@ def test_longest_uncontacted_network_comes_first():
 )
 def test_draft_withdrawn_or_rejected_is_no_contribution(status, counts):
     clusters_without = without_contributions(
-        [a_cluster(1)], [given_by(1, status)], heirs={}
+        [make_cluster(1)], [practice_of(1, status)], heirs={}
     )
 
     assert (clusters_without == ()) is counts
 
 
 def test_predecessor_contributions_count_for_successor():
-    old = a_cluster(1, status=OrganisationStatus.MERGED)
-    middle = a_cluster(2, status=OrganisationStatus.MERGED)
-    new, other = a_cluster(3), a_cluster(4)
+    old = make_cluster(1, status=OrganisationStatus.MERGED)
+    middle = make_cluster(2, status=OrganisationStatus.MERGED)
+    new, other = make_cluster(3), make_cluster(4)
     heirs = {1: {2}, 2: {3}}
 
     clusters_without = without_contributions(
-        [old, middle, new, other], [given_by(1)], heirs=heirs
+        [old, middle, new, other], [practice_of(1)], heirs=heirs
     )
 
     assert names(clusters_without) == ["C4"]
@@ -118,21 +118,21 @@ def test_predecessor_contributions_count_for_successor():
     st.lists(st.integers(1, 6)),
 )
 def test_successor_cycles_terminate(heirs, contributors):
-    clusters = [a_cluster(number) for number in range(1, 7)]
+    clusters = [make_cluster(number) for number in range(1, 7)]
 
     clusters_without = without_contributions(
-        clusters, [given_by(key) for key in contributors], heirs=heirs
+        clusters, [practice_of(key) for key in contributors], heirs=heirs
     )
 
     assert not {c.id for c in clusters_without} & set(contributors)
 
 
 def test_active_clusters_exclude_merged_and_dissolved():
-    merged = a_cluster(1, status=OrganisationStatus.MERGED)
-    closed = a_cluster(2, status=OrganisationStatus.DISSOLVED)
-    late, early = a_cluster(3, name="b"), a_cluster(4, name="A")
+    merged = make_cluster(1, status=OrganisationStatus.MERGED)
+    closed = make_cluster(2, status=OrganisationStatus.DISSOLVED)
+    late, early = make_cluster(3, name="b"), make_cluster(4, name="A")
 
-    assert names(active([merged, closed, late, early])) == ["A", "b"]
+    assert names(active_clusters([merged, closed, late, early])) == ["A", "b"]
 
 
 @pytest.mark.parametrize(
@@ -150,10 +150,10 @@ def test_access_expires_soon_within_one_month(expires_on, ends_soon):
 
 
 def test_next_meeting_is_running_or_earliest_upcoming():
-    over = a_meeting(1, hours=-2)
-    running = a_meeting(2, hours=-1, status=MeetingStatus.IN_PROGRESS)
-    cancelled = a_meeting(3, hours=1, status=MeetingStatus.CANCELLED)
-    soon, later = a_meeting(4, hours=2), a_meeting(5, hours=3)
+    over = make_meeting(1, hours=-2)
+    running = make_meeting(2, hours=-1, status=MeetingStatus.IN_PROGRESS)
+    cancelled = make_meeting(3, hours=1, status=MeetingStatus.CANCELLED)
+    soon, later = make_meeting(4, hours=2), make_meeting(5, hours=3)
 
     assert next_meeting([over, later, running, soon, cancelled], NOW) == running
     assert next_meeting([over, later, soon, cancelled], NOW) == soon

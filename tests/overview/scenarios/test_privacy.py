@@ -15,7 +15,7 @@ from storage.group.members import add_person, set_membership
 from support.clocks import Clock
 from support.groups import TEAM
 from support.processes import wait_for
-from support.scenarios_forms import open_small_form, seen
+from support.scenarios_forms import messages_with, open_short_form
 from support.time_travel import tick
 from who_may.walking import dump
 
@@ -27,48 +27,48 @@ def clock():
     return Clock()
 
 
-def answer(slack, person, words, act):
-    before = len(seen(person, CHANNEL, words))
+def wait_for_reply(slack, person, words, act):
+    before = len(messages_with(person, CHANNEL, words))
     act()
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+    return messages_with(person, CHANNEL, words)[-1]
 
 
-def right(slack, person, label, words=None):
+def click_privacy(slack, person, label, words=None):
     """Click a button below the notice; return its reply, or wait for its form."""
     ask = lambda: person.command("/sig", "privacy", channel=CHANNEL)  # noqa: E731
-    notice = answer(slack, person, "Your rights", ask)
+    notice = wait_for_reply(slack, person, "Your rights", ask)
     if words:
-        return answer(slack, person, words, lambda: person.press(notice, label))
+        return wait_for_reply(slack, person, words, lambda: person.press(notice, label))
     person.press(notice, label)
     return slack.wait_until(lambda: person.view)
 
 
-def do(convenor, user, use_case, **arguments):
+def run_as(convenor, user, use_case, **arguments):
     origin = members.Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
     caller = members.find(convenor.deps.db, origin)
     return use_case(*convenor.deps.given, caller, **arguments)
 
 
-def give_action(convenor, owner, title="Write to the ministry"):
+def assign_action(convenor, owner, title="Write to the ministry"):
     due = convenor.deps.clock().date().replace(day=30)
     draft = ActionDraft(title=title, owner=owner, due_on=due)
-    do(convenor, "UCHAIR", actions.record, draft=draft, source=f"form:{owner}")
+    run_as(convenor, "UCHAIR", actions.record, draft=draft, source=f"form:{owner}")
     tick(convenor)
 
 
-def in_channel(slack):
+def channel_text(slack):
     return str([(m.text, m.blocks) for m in slack.person("UOTHER").messages(CHANNEL)])
 
 
 def test_former_member_can_view_and_download_data(slack, convenor):
     member = slack.person("UMEMBER")
-    give_action(convenor, "UMEMBER")
-    give_action(convenor, "UOTHER", "Book the room")
-    do(convenor, "UMEMBER", members.leave)
+    assign_action(convenor, "UMEMBER")
+    assign_action(convenor, "UOTHER", "Book the room")
+    run_as(convenor, "UMEMBER", members.leave)
 
     member.press(
-        right(slack, member, "View my data", "Action items:* Write to the"),
+        click_privacy(slack, member, "View my data", "Action items:* Write to the"),
         "privacy_send",
     )
 
@@ -83,11 +83,11 @@ def test_former_member_can_view_and_download_data(slack, convenor):
 
 def test_reminders_stop_after_opting_out(slack, convenor, clock):
     member = slack.person("UMEMBER")
-    right(slack, member, "Name and consent")
+    click_privacy(slack, member, "Name and consent")
     member.fill({"consents": []})
-    answer(slack, member, "Saved.", member.submit)
+    wait_for_reply(slack, member, "Saved.", member.submit)
     for owner in ("UMEMBER", "UOTHER"):
-        give_action(convenor, owner)
+        assign_action(convenor, owner)
     clock.later(days=6)
     tick(convenor)
 
@@ -100,47 +100,52 @@ def test_reminders_stop_after_opting_out(slack, convenor, clock):
 
 def test_erasing_oneself_twice_with_open_form(slack, convenor):
     member = slack.person("UMEMBER")
-    give_action(convenor, "UMEMBER")
-    assert "UMEMBER" in in_channel(slack)
+    assign_action(convenor, "UMEMBER")
+    assert "UMEMBER" in channel_text(slack)
     first, second = (
-        right(slack, member, "Delete my data", "What will be deleted") for _ in range(2)
+        click_privacy(slack, member, "Delete my data", "What will be deleted")
+        for _ in range(2)
     )
     assert "action items" in first.text
-    open_small_form(slack, member, channel=CHANNEL)
+    open_short_form(slack, member, channel=CHANNEL)
     member.fill({"what": "Nurses call patients"})
 
-    answer(slack, member, "has been deleted", lambda: member.press(first, "Delete"))
-    answer(
+    wait_for_reply(
+        slack, member, "has been deleted", lambda: member.press(first, "Delete")
+    )
+    wait_for_reply(
         slack, member, "hasn't stored any data", lambda: member.press(second, "Delete")
     )
     member.submit()
     tick(convenor)
 
-    assert "UMEMBER" not in in_channel(slack) + str(dump(convenor.deps.db))
-    assert "Write to the ministry" in in_channel(slack)
+    assert "UMEMBER" not in channel_text(slack) + str(dump(convenor.deps.db))
+    assert "Write to the ministry" in channel_text(slack)
     assert "A-1" in str([m.blocks for m in slack.person("UCHAIR").direct_messages()])
     assert slack.complaints == []
 
 
 def test_erasure_by_chair_is_finished_after_restart(slack, start):
     convenor, chair = start(), slack.person("UCHAIR")
-    give_action(convenor, "UOTHER", "Call Island Officer")
+    assign_action(convenor, "UOTHER", "Call Island Officer")
     slack.faults.refuse("service_unavailable", 100, method="conversations.history")
-    right(slack, chair, "Delete someone's data")
+    click_privacy(slack, chair, "Delete someone's data")
     assert [*chair.submit().errors] == ["account"]
     chair.fill({"account": "UMEMBER", "names": "Island Officer, Call"})
-    preview = answer(slack, chair, "What will be deleted", chair.submit)
-    answer(slack, chair, "has been deleted", lambda: chair.press(preview, "Delete"))
+    preview = wait_for_reply(slack, chair, "What will be deleted", chair.submit)
+    wait_for_reply(
+        slack, chair, "has been deleted", lambda: chair.press(preview, "Delete")
+    )
     tick(convenor)
     convenor.close()
-    assert "Island Officer" in in_channel(slack)
+    assert "Island Officer" in channel_text(slack)
 
     slack.faults.clear()
     restarted = start()
     wait_for(lambda: restarted.tick() or not dump(restarted.deps.db)["erasure"])
 
-    assert "Call […]" in in_channel(slack)
-    assert "Island Officer" not in in_channel(slack) + str(dump(restarted.deps.db))
+    assert "Call […]" in channel_text(slack)
+    assert "Island Officer" not in channel_text(slack) + str(dump(restarted.deps.db))
 
 
 @pytest.mark.parametrize(
@@ -150,7 +155,7 @@ def test_erasure_by_chair_is_finished_after_restart(slack, start):
 def test_last_chair_and_stranger_cannot_erase(slack, convenor, user, words):
     assert (
         "What will be deleted"
-        not in right(slack, slack.person(user), "Delete my data", words).text
+        not in click_privacy(slack, slack.person(user), "Delete my data", words).text
     )
 
 
@@ -166,16 +171,16 @@ def test_external_user_requests_erasure_by_mention(slack, convenor):
         set_membership(session, membership)
     words = "@convenor please delete my data"
 
-    notice = answer(
+    notice = wait_for_reply(
         slack, stranger, "Your rights", lambda: stranger.say(CHANNEL, words)
     )
-    preview = answer(
+    preview = wait_for_reply(
         slack,
         stranger,
         "What will be deleted",
         lambda: stranger.press(notice, "Delete my data"),
     )
-    answer(
+    wait_for_reply(
         slack, stranger, "has been deleted", lambda: stranger.press(preview, "Delete")
     )
 

@@ -5,15 +5,15 @@ import io
 
 import pytest
 
-from support.groups import the_sample_group_in
-from support.scenarios_forms import seen
+from support.groups import import_sample_group_at
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
 
 @pytest.fixture
 def convenor(start, database_url):
-    the_sample_group_in(database_url)
+    import_sample_group_at(database_url)
     return start()
 
 
@@ -21,23 +21,23 @@ def files(person):
     return [file for message in person.direct_messages() for file in message.files]
 
 
-def direct(person, words):
+def dms_with(person, words):
     return [m for m in person.direct_messages() if words in m.text]
 
 
-def ask(
+def request_report(
     slack, person, text="report 2021", *, answer="*Special interest group in 2021*"
 ):
     assert person.command("/sig", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(person, CHANNEL, answer))
-    return seen(person, CHANNEL, answer)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, answer))
+    return messages_with(person, CHANNEL, answer)[-1]
 
 
 def test_member_gets_summary_and_private_files(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
-    message = ask(slack, member)
-    slack.wait_until(lambda: direct(member, "Here are the report files for 2021"))
+    message = request_report(slack, member)
+    slack.wait_until(lambda: dms_with(member, "Here are the report files for 2021"))
 
     assert message.ephemeral
     assert "Meetings 10 of 11" in message.text
@@ -55,8 +55,8 @@ def test_member_gets_summary_and_private_files(slack, convenor):
 def test_progress_and_result_are_one_message(slack, convenor):
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
-    slack.wait_until(lambda: direct(member, "Here are the report files for 2021"))
+    request_report(slack, member)
+    slack.wait_until(lambda: dms_with(member, "Here are the report files for 2021"))
 
     texts = [m.text for m in member.direct_messages() if not m.files]
     assert len(texts) == 1
@@ -74,7 +74,7 @@ def test_progress_and_result_are_one_message(slack, convenor):
 def test_invalid_year_gets_explanation_and_no_files(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
-    ask(slack, member, text, answer=answer)
+    request_report(slack, member, text, answer=answer)
 
     assert member.direct_messages() == []
 
@@ -83,7 +83,7 @@ def test_report_needs_no_im_scopes(slack, convenor):
     slack.installation.scopes -= {"im:write", "im:history"}
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
+    request_report(slack, member)
 
     slack.wait_until(lambda: len(files(member)) == 2)
 
@@ -92,18 +92,18 @@ def test_missing_upload_scope_suggests_cli(slack, convenor):
     slack.installation.scopes.discard("files:write")
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
-    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
+    request_report(slack, member)
+    slack.wait_until(lambda: dms_with(member, "I'm not allowed to upload files here."))
 
-    assert direct(member, "`convenor report --year 2021`")
+    assert dms_with(member, "`convenor report --year 2021`")
 
 
 def test_failed_direct_message_is_explained_after_summary(slack, convenor):
     slack.installation.methods_off.add("chat.postMessage")
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
-    ask(slack, member, answer="I can't send you the files by direct message")
+    request_report(slack, member)
+    request_report(slack, member, answer="I can't send you the files by direct message")
 
     assert member.direct_messages() == []
 
@@ -112,15 +112,15 @@ def test_unconfirmed_upload_is_reported(slack, convenor):
     slack.faults.lose_answer(method="files.completeUploadExternal")
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
+    request_report(slack, member)
 
-    slack.wait_until(lambda: direct(member, "Slack didn't confirm the upload"))
+    slack.wait_until(lambda: dms_with(member, "Slack didn't confirm the upload"))
 
 
 def test_files_arrive_without_chat_update(slack, convenor):
     slack.installation.methods_off.add("chat.update")
     member = slack.person("UMEMBER")
 
-    ask(slack, member)
+    request_report(slack, member)
 
     slack.wait_until(lambda: len(files(member)) == 2)

@@ -8,7 +8,13 @@ from bot.services import exchange
 
 from support.exchange_files import CORPUS
 from support.factories import NOW
-from support.scenarios_forms import STEP_1, ask_more, seen, share, typed_in
+from support.scenarios_forms import (
+    STEP_1,
+    field_text,
+    messages_with,
+    open_more_questions,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
 
@@ -31,7 +37,7 @@ def ask(slack, person, text, command="/practice"):
     return answers(person)[-1]
 
 
-def names(message):
+def refs(message):
     return [line.split("*")[1] for line in message.text.splitlines()[1:]]
 
 
@@ -40,7 +46,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
 
     answer = ask(slack, member, "search ÜLERIIGILINE digiretsept")
     assert answer.ephemeral
-    assert names(answer)[0] == "P-1"
+    assert refs(answer)[0] == "P-1"
     member.press(replace(answer, blocks=answer.blocks[:2]), "Read")
     slack.wait_until(lambda: member.view is not None)
     assert member.view["title"]["text"] == "P-1"
@@ -51,19 +57,21 @@ def test_practices_are_found_read_and_paged(slack, sample):
     member.press(first, "Next")
     slack.wait_until(lambda: "11 to 20." in answers(member)[-1].text)
     second = answers(member)[-1]
-    assert not set(names(first)) & set(names(second))
+    assert not set(refs(first)) & set(refs(second))
     member.press(second, "Next")
     slack.wait_until(lambda: "21 to 21." in answers(member)[-1].text)
     member.press(answers(member)[-1], "Previous")
     slack.wait_until(lambda: "11 to 20." in answers(member)[-1].text)
-    assert names(answers(member)[-1]) == names(second)
+    assert refs(answers(member)[-1]) == refs(second)
     assert slack.complaints == []
 
 
 def test_new_practice_is_found_immediately(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
 
     answer = ask(slack, other, "search heart villages")
 
@@ -93,7 +101,7 @@ def test_free_text_prefills_practice_form(slack, convenor):
     member.press(answer, "Share as a practice")
     slack.wait_until(lambda: member.view is not None)
 
-    assert typed_in(member.view, "what") == "Remote heart check & more"
+    assert field_text(member.view, "what") == "Remote heart check & more"
     assert slack.complaints == []
 
 
@@ -104,7 +112,7 @@ def test_free_text_can_be_searched(slack, sample):
     member.press(answer, "Search")
     slack.wait_until(lambda: "*1 result* for" in answers(member)[-1].text)
 
-    assert names(answers(member)[-1])[0] == "P-23"
+    assert refs(answers(member)[-1])[0] == "P-23"
 
 
 def test_draft_is_found_and_continued_only_by_author(slack, convenor):
@@ -112,7 +120,7 @@ def test_draft_is_found_and_continued_only_by_author(slack, convenor):
     answer = ask(slack, member, "Beehives on hospital roofs")
     member.press(answer, "Share as a practice")
     slack.wait_until(lambda: member.view is not None)
-    ask_more(slack, member)
+    open_more_questions(slack, member)
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
@@ -131,7 +139,7 @@ def test_every_kind_of_hit_opens(slack, sample, role):
     person = slack.person(role)
     for kind in ("minutes", "decisions", "actions", "recommendations", "paper"):
         answer = ask(slack, person, f"search in:{kind} practices", "/sig")
-        ref, before = names(answer)[0], len(answers(person))
+        ref, before = refs(answer)[0], len(answers(person))
         title = answer.text.splitlines()[1].replace("*", "").removeprefix(f"{ref} ")
 
         person.press(replace(answer, blocks=answer.blocks[:2]), "Open")

@@ -5,36 +5,36 @@ import pytest
 from bot.domain.common.permissions import Role
 from storage.group import members, sigs
 
-from support.groups import TEAM, a_caller, onboard, the_sample_group_in
-from support.scenarios_forms import seen
+from support.groups import TEAM, add_caller, import_sample_group_at, onboard
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
 
 @pytest.fixture
 def convenor(start, database_url):
-    the_sample_group_in(database_url)
+    import_sample_group_at(database_url)
     return start()
 
 
-def an_external(convenor, user, **membership):
+def add_guest(convenor, user, **membership):
     """Add an invited guest who has seen the privacy notice."""
     onboard(convenor.deps.db, CHANNEL, user)
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
-    a_caller(convenor.deps.db, sig, Role.EXTERNAL, user, **membership)
+    add_caller(convenor.deps.db, sig, Role.EXTERNAL, user, **membership)
 
 
 def ask(slack, person, text, *, answer, command="/sig"):
     assert person.command(command, text, channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(person, CHANNEL, answer))
-    return seen(person, CHANNEL, answer)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, answer))
+    return messages_with(person, CHANNEL, answer)[-1]
 
 
-def every_command(slack, person, *, answer):
+def all_commands(slack, person, *, answer):
     person.press(ask(slack, person, "help", answer="`/sig setup`"), "All commands")
-    slack.wait_until(lambda: seen(person, CHANNEL, answer))
-    return seen(person, CHANNEL, answer)[-1].text
+    slack.wait_until(lambda: messages_with(person, CHANNEL, answer))
+    return messages_with(person, CHANNEL, answer)[-1].text
 
 
 def test_member_status_hides_personal_details(slack, convenor):
@@ -61,7 +61,7 @@ def test_chair_status_includes_people_and_delivery(slack, convenor):
 
 
 def test_guest_and_outsider_cannot_see_status(slack, convenor):
-    an_external(convenor, "UGUEST")
+    add_guest(convenor, "UGUEST")
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
 
     for text in ("status", "report 2021"):
@@ -71,18 +71,18 @@ def test_guest_and_outsider_cannot_see_status(slack, convenor):
     assert not stranger.command("/sig", "status", channel=CHANNEL).ok
 
     for person in (guest, stranger):
-        assert not seen(person, CHANNEL, "*Practices:*")
+        assert not messages_with(person, CHANNEL, "*Practices:*")
         assert person.direct_messages() == []
 
 
 def test_help_depends_on_role(slack, convenor):
-    an_external(convenor, "UGUEST")
+    add_guest(convenor, "UGUEST")
     chair, member, guest = map(slack.person, ("UCHAIR", "UMEMBER", "UGUEST"))
 
     first = ask(slack, chair, "help", answer="`/sig setup`").text
-    for_chair = every_command(slack, chair, answer="`/sig merge`")
-    for_member = every_command(slack, member, answer="`/sig report 2026`")
-    for_guest = every_command(slack, guest, answer="`/sig help`")
+    for_chair = all_commands(slack, chair, answer="`/sig merge`")
+    for_member = all_commands(slack, member, answer="`/sig report 2026`")
+    for_guest = all_commands(slack, guest, answer="`/sig help`")
 
     assert "`/sig report 2026`" in for_chair
     assert len(first.splitlines()) == 5

@@ -24,60 +24,60 @@ from templates.actions import reminders as action_views
 from templates.overview import digests as digest_views
 
 from support.clocks import Clock
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.groups import remove_membership
 from support.reminder_group import (
     MONDAY,
     START,
-    a_group,
-    act,
+    add_action,
+    add_group,
+    add_member,
     change,
     deliver,
-    everything,
-    join,
-    move,
-    pass_by,
+    outbox_rows,
     planned,
+    run_between,
     text_of,
+    update_person,
 )
-from support.review_board import Board
+from support.review_board import ReviewGroup
 
-LATE = date(2026, 11, 2)
+OVERDUE = date(2026, 11, 2)
 
 
 @pytest.fixture
 def sig(database):
-    return a_group(database)
+    return add_group(database)
 
 
 @pytest.fixture
 def owner(database, sig):
-    return join(database, sig, "UOWNER")
+    return add_member(database, sig, "UOWNER")
 
 
-def the_caller(database, sig, user_id):
+def find_caller(database, sig, user_id):
     with database.read() as session:
         person = members.find_person(session, sig.team_id, user_id)
         actor = members.actor(session, sig.id, person.id)
     return Caller(sig=sig, person=person, actor=actor)
 
 
-def week(database, since=START, until=None, **step):
+def run_week(database, since=START, until=None, **step):
     """Run a week and return (time, recipient, text) for each message."""
     end = until or since + timedelta(days=6, hours=18)
     return [
         (day, user, text_of(post))
-        for day, user, post in pass_by(database, since, end, **step)
+        for day, user, post in run_between(database, since, end, **step)
     ]
 
 
 def schedule(database, sig, day):
     with database.begin() as session:
-        return meetings.add(session, sig.id, a_meeting(day))
+        return meetings.add(session, sig.id, make_meeting(day))
 
 
 def test_digest_lists_all_pending_items(database):
-    group = Board(database)
+    group = ReviewGroup(database)
     clock, denmark = Clock(START), group.people["denmark"]
     group.moment = START
     group.submit(title="Shared records")
@@ -103,11 +103,11 @@ def test_digest_lists_all_pending_items(database):
             position=1,
             mode=SectionMode.HANDWRITTEN,
             owner="cl-dk",
-            due_on=LATE,
+            due_on=OVERDUE,
         )
         papers.add_paper(session, group.sig.id, Paper(title="P", sections=(section,)))
-    act(database, group.sig, "cl-dk", LATE, title="Ask the ministry")
-    act(database, group.sig, "cl-pt", LATE, title="Not theirs")
+    add_action(database, group.sig, "cl-dk", OVERDUE, title="Ask the ministry")
+    add_action(database, group.sig, "cl-pt", OVERDUE, title="Not theirs")
     action_jobs.plan_all(database, clock)
 
     sent = deliver(database, MONDAY)
@@ -129,17 +129,17 @@ def test_digest_lists_all_pending_items(database):
 
 
 def test_empty_digest_is_not_sent(database, sig, owner):
-    action = act(database, sig, owner, LATE)
-    change(database, sig, action, status=ActionStatus.DONE, done_on=LATE)
+    action = add_action(database, sig, owner, OVERDUE)
+    change(database, sig, action, status=ActionStatus.DONE, done_on=OVERDUE)
 
-    assert week(database) == []
-    assert "digest" in str(everything(database))
+    assert run_week(database) == []
+    assert "digest" in str(outbox_rows(database))
 
 
 def test_digest_includes_items_added_after_planning(database, sig, owner):
     action_jobs.plan_all(database, lambda: START)
 
-    act(database, sig, owner, LATE, now=MONDAY - timedelta(minutes=1))
+    add_action(database, sig, owner, OVERDUE, now=MONDAY - timedelta(minutes=1))
 
     ((user, post),) = deliver(database, MONDAY)
     assert user == "UOWNER"
@@ -147,12 +147,14 @@ def test_digest_includes_items_added_after_planning(database, sig, owner):
 
 
 def test_digest_is_due_monday_at_nine_local_time(database, sig, owner):
-    act(database, sig, owner, LATE)
-    act(database, sig, join(database, sig, "UEAST", zone="Asia/Kolkata"), LATE)
+    add_action(database, sig, owner, OVERDUE)
+    add_action(
+        database, sig, add_member(database, sig, "UEAST", zone="Asia/Kolkata"), OVERDUE
+    )
 
     action_jobs.plan_all(database, lambda: START)
     due = planned(database, "digest")
-    sent = week(database, until=START + timedelta(days=13))
+    sent = run_week(database, until=START + timedelta(days=13))
 
     assert due == [("UOWNER", "2026-11-23 08:00"), ("UEAST", "2026-11-23 03:30")]
     assert sorted((day, user) for day, user, _ in sent) == [
@@ -164,12 +166,12 @@ def test_digest_is_due_monday_at_nine_local_time(database, sig, owner):
 
 
 def test_time_zone_changes_do_not_repeat_digest(database, sig, owner):
-    act(database, sig, owner, LATE)
-    sent = week(database, until=MONDAY)
+    add_action(database, sig, owner, OVERDUE)
+    sent = run_week(database, until=MONDAY)
 
     for zone in ("Pacific/Honolulu", "Pacific/Kiritimati", "America/New_York"):
-        move(database, "UOWNER", zone=zone)
-        sent += week(database, MONDAY, MONDAY + timedelta(days=2))
+        update_person(database, "UOWNER", zone=zone)
+        sent += run_week(database, MONDAY, MONDAY + timedelta(days=2))
 
     assert len(sent) == 1
 
@@ -188,13 +190,13 @@ def test_time_zone_changes_do_not_repeat_digest(database, sig, owner):
 def test_digest_after_outage_is_late_or_skipped(
     database, sig, restart, *, expected_day, first
 ):
-    act(database, sig, join(database, sig, "UOWNER"), LATE)
+    add_action(database, sig, add_member(database, sig, "UOWNER"), OVERDUE)
     action_jobs.plan_all(database, lambda: START)
     now = datetime.fromisoformat(restart).replace(tzinfo=UTC)
 
     sent = deliver(database, now) if first == "deliver" else []
     days = [f"{now:%F %R}" for _ in sent]
-    days += [day for day, *_ in week(database, now, step=timedelta(hours=4))]
+    days += [day for day, *_ in run_week(database, now, step=timedelta(hours=4))]
 
     assert days[0][:10] == expected_day
     assert len(days) == len({day[:10] for day in days}) <= 2
@@ -202,12 +204,12 @@ def test_digest_after_outage_is_late_or_skipped(
 
 
 def test_member_of_two_groups_gets_two_digests(database, sig, owner):
-    second = a_group(database, "Second", "COTHER")
-    key = join(database, second, "UOWNER")
-    act(database, sig, owner, LATE)
-    act(database, second, key, LATE)
+    second = add_group(database, "Second", "COTHER")
+    key = add_member(database, second, "UOWNER")
+    add_action(database, sig, owner, OVERDUE)
+    add_action(database, second, key, OVERDUE)
 
-    sent = week(database)
+    sent = run_week(database)
 
     assert sorted(text.splitlines()[0] for _, _, text in sent) == [
         ":calendar: *This week in Group*",
@@ -221,7 +223,7 @@ def test_digest_shows_ten_of_two_hundred_actions(database, sig, owner):
             session,
             sig.id,
             (
-                ActionItem(number=n, title=f"Do {n}", owner=owner, due_on=LATE)
+                ActionItem(number=n, title=f"Do {n}", owner=owner, due_on=OVERDUE)
                 for n in range(1, 201)
             ),
         )
@@ -235,28 +237,29 @@ def test_digest_shows_ten_of_two_hundred_actions(database, sig, owner):
 
 
 def test_pause_ends_after_four_weeks(database, sig, owner):
-    act(database, sig, owner, LATE)
+    add_action(database, sig, owner, OVERDUE)
     clock = Clock(START)
     action_jobs.plan_all(database, clock)
-    caller = the_caller(database, sig, "UOWNER")
+    caller = find_caller(database, sig, "UOWNER")
 
     paused = digests.pause(database, clock, caller=caller)
 
     until = START.date() + timedelta(days=28)
     assert paused == DigestSetting(sig=sig, is_paused=True, until=until)
-    sent = week(database, until=START + timedelta(days=40))
+    sent = run_week(database, until=START + timedelta(days=40))
     assert [day[:10] for day, *_ in sent] == ["2026-12-21", "2026-12-28"]
 
 
 def test_digest_can_be_turned_off_and_on(database, sig, owner):
-    act(database, sig, owner, LATE)
-    clock, caller = Clock(START), the_caller(database, sig, "UOWNER")
+    add_action(database, sig, owner, OVERDUE)
+    clock, caller = Clock(START), find_caller(database, sig, "UOWNER")
 
     stopped = digests.pause(database, clock, caller=caller, permanently=True)
     assert stopped.is_paused
     assert stopped.until is None
     assert (
-        week(database, until=START + timedelta(days=60), step=timedelta(days=1)) == []
+        run_week(database, until=START + timedelta(days=60), step=timedelta(days=1))
+        == []
     )
 
     clock.moment = START + timedelta(days=60)
@@ -266,13 +269,13 @@ def test_digest_can_be_turned_off_and_on(database, sig, owner):
         == digests.setting(database, clock, caller=caller)
         == DigestSetting(sig=sig)
     )
-    assert len(week(database, clock.moment)) == 1
+    assert len(run_week(database, clock.moment)) == 1
 
 
 def test_pause_just_before_delivery_suppresses_digest(database, sig, owner):
-    act(database, sig, owner, LATE)
+    add_action(database, sig, owner, OVERDUE)
     action_jobs.plan_all(database, lambda: START)
-    caller = the_caller(database, sig, "UOWNER")
+    caller = find_caller(database, sig, "UOWNER")
 
     digests.pause(database, lambda: MONDAY, caller=caller)
 
@@ -282,8 +285,8 @@ def test_pause_just_before_delivery_suppresses_digest(database, sig, owner):
 @pytest.mark.parametrize("reason", ["left", "deactivated", "over"])
 def test_former_member_gets_no_digest(database, sig, reason):
     role = Role.EXTERNAL if reason == "over" else Role.MEMBER
-    key = join(database, sig, "UOWNER", role, expires_on=date(2026, 11, 22))
-    act(database, sig, key, LATE)
+    key = add_member(database, sig, "UOWNER", role, expires_on=date(2026, 11, 22))
+    add_action(database, sig, key, OVERDUE)
     with database.begin() as session:
         person = members.find_person(session, sig.team_id, "UOWNER")
         if reason == "left":
@@ -291,12 +294,12 @@ def test_former_member_gets_no_digest(database, sig, reason):
         elif reason == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
 
-    assert week(database) == []
+    assert run_week(database) == []
 
 
 def test_sent_digest_drops_completed_actions(database, sig, owner):
-    first = act(database, sig, owner, LATE, title="The first")
-    second = act(database, sig, owner, LATE, title="The second")
+    first = add_action(database, sig, owner, OVERDUE, title="The first")
+    second = add_action(database, sig, owner, OVERDUE, title="The second")
     action_jobs.plan_all(database, lambda: START)
     deliver(database, MONDAY)
     done = {"status": ActionStatus.DONE, "done_on": MONDAY.date()}
@@ -313,27 +316,27 @@ def test_sent_digest_drops_completed_actions(database, sig, owner):
 
 def test_digest_omits_meeting_after_rsvp(database, sig, owner):
     meeting = schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
-    join(database, sig, "USILENT")
-    caller = the_caller(database, sig, "UOWNER")
+    add_member(database, sig, "USILENT")
+    caller = find_caller(database, sig, "UOWNER")
     arguments = {"caller": caller, "meeting_id": meeting.id, "said": "yes"}
     rsvps.answer(database, lambda: START, **arguments)
 
-    assert [user for _, user, _ in week(database)] == ["USILENT"]
+    assert [user for _, user, _ in run_week(database)] == ["USILENT"]
 
 
 def test_guest_is_asked_only_about_invited_meetings(database, sig):
     schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
-    join(database, sig, "UINVITED", Role.EXTERNAL, meetings=(1,))
-    join(database, sig, "UELSE", Role.EXTERNAL, meetings=(2,))
+    add_member(database, sig, "UINVITED", Role.EXTERNAL, meetings=(1,))
+    add_member(database, sig, "UELSE", Role.EXTERNAL, meetings=(2,))
 
-    assert [user for _, user, _ in week(database)] == ["UINVITED"]
+    assert [user for _, user, _ in run_week(database)] == ["UINVITED"]
 
 
 def test_channel_summary_lists_open_actions_without_owners(database, sig, owner):
-    act(database, sig, owner, LATE, title="Send the figures")
-    act(database, sig, None, None, title="Find a speaker")
-    done = {"status": ActionStatus.DONE, "done_on": LATE}
-    act(database, sig, owner, LATE, title="Done before", **done)
+    add_action(database, sig, owner, OVERDUE, title="Send the figures")
+    add_action(database, sig, None, None, title="Find a speaker")
+    done = {"status": ActionStatus.DONE, "done_on": OVERDUE}
+    add_action(database, sig, owner, OVERDUE, title="Done before", **done)
     message = OutboxMessage(
         key="k",
         kind=MessageKind.MEETING_REMINDER,
@@ -343,8 +346,8 @@ def test_channel_summary_lists_open_actions_without_owners(database, sig, owner)
         due_at=START,
     )
 
-    work = action_notifications.open_actions(database, message)
-    post = action_views.with_open_work(
+    work = action_notifications.load_open_actions(database, message)
+    post = action_views.with_open_actions(
         digest_views.setting(DigestSetting(sig=sig)), work
     )
 
@@ -367,13 +370,13 @@ def test_channel_summary_is_omitted_without_open_actions(database, sig):
     )
     before = digest_views.setting(DigestSetting(sig=sig))
 
-    work = action_notifications.open_actions(database, message)
+    work = action_notifications.load_open_actions(database, message)
 
-    assert action_views.with_open_work(before, work) == before
+    assert action_views.with_open_actions(before, work) == before
 
 
 def test_crash_while_sending_does_not_duplicate_digest(database, sig, owner):
-    act(database, sig, owner, LATE)
+    add_action(database, sig, owner, OVERDUE)
     action_jobs.plan_all(database, lambda: START)
 
     (first,) = deliver(database, MONDAY, dies=True)
@@ -383,6 +386,6 @@ def test_crash_while_sending_does_not_duplicate_digest(database, sig, owner):
         assert deliver(database, now) == []
 
     assert first[0] == "UOWNER"
-    states = [state for _, _, state, _, _ in everything(database)]
+    states = [state for _, _, state, _, _ in outbox_rows(database)]
     assert states == [MessageState.CLAIMED]
     assert planned(database, "digest") == []

@@ -16,8 +16,8 @@ from storage.group import sigs
 from templates.overview import status as status_views
 
 from support.factories import NOW
-from support.factories_meetings import a_meeting
-from support.groups import a_caller
+from support.factories_meetings import make_meeting
+from support.groups import add_caller
 
 LEASE = timedelta(seconds=60)
 DAY = timedelta(days=1)
@@ -35,10 +35,10 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
-def put(database, sig, key, *, due, sent=None, ended=None, recipient="C1"):
+def add_message(database, sig, key, *, due, sent=None, ended=None, recipient="C1"):
     """Store a message that is sent, pending, or ended with a (state, reason)."""
     kind = MessageKind.MEETING_REMINDER
     kind = kind if ":reminder:" in key else MessageKind.PRACTICE_SUBMITTED
@@ -59,25 +59,25 @@ def put(database, sig, key, *, due, sent=None, ended=None, recipient="C1"):
             outbox.finish(session, claimed, state=state, worker="w", reason=reason)
 
 
-def log(database, caller):
+def render_log(database, caller):
     stats, lines = status.delivery_log(database, clock, caller=caller)
     return status_views.log(stats, lines)
 
 
 def test_log_shows_outcome_of_each_message(database, sig, chair):
     with database.begin() as session:
-        meeting = meetings.add(session, sig.id, a_meeting())
+        meeting = meetings.add(session, sig.id, make_meeting())
     key = reminder_key(meeting.id, 15, meeting.starts_at)
     late = NOW - 3 * DAY
-    put(database, sig, "in time", due=NOW - 4 * DAY, sent=NOW - 4 * DAY)
-    put(database, sig, "late", due=late, sent=late + timedelta(hours=2))
+    add_message(database, sig, "in time", due=NOW - 4 * DAY, sent=NOW - 4 * DAY)
+    add_message(database, sig, "late", due=late, sent=late + timedelta(hours=2))
     missed = (MessageState.MISSED, "too late to be useful")
-    put(database, sig, key, due=NOW - 2 * DAY, ended=missed)
+    add_message(database, sig, key, due=NOW - 2 * DAY, ended=missed)
     failed = (MessageState.FAILED, "is_archived")
-    put(database, sig, "failed", due=NOW - DAY, ended=failed, recipient="U1")
-    put(database, sig, "waits", due=NOW - timedelta(minutes=1))
+    add_message(database, sig, "failed", due=NOW - DAY, ended=failed, recipient="U1")
+    add_message(database, sig, "waits", due=NOW - timedelta(minutes=1))
 
-    text = log(database, chair).text
+    text = render_log(database, chair).text
 
     first, *lines = text.partition("*Latest 5, newest first*\n")[::2]
     assert "2 sent, 1 of them late, 1 missed, 1 failed, 1 pending." in first
@@ -98,10 +98,10 @@ def test_log_shows_latest_ten_of_own_group(database, sig, chair):
         other = sigs.add(session, Sig(name="Other"))
     for number in range(12):
         due = NOW - timedelta(hours=number + 1)
-        put(database, sig, f"key-{number}", due=due, sent=due)
-    put(database, other, "other", due=NOW - 2 * DAY, sent=NOW)
+        add_message(database, sig, f"key-{number}", due=due, sent=due)
+    add_message(database, other, "other", due=NOW - 2 * DAY, sent=NOW)
 
-    post = log(database, chair)
+    post = render_log(database, chair)
 
     assert "12 sent, 0 missed, 0 failed, 0 pending." in post.text
     assert post.text.count("• ") == 10
@@ -109,26 +109,28 @@ def test_log_shows_latest_ten_of_own_group(database, sig, chair):
 
 def test_log_omits_cancelled_old_and_future_messages(database, sig, chair):
     cancelled = (MessageState.CANCELLED, "its reason is gone")
-    put(database, sig, "called off", due=NOW - DAY, ended=cancelled)
-    put(database, sig, "old", due=NOW - 31 * DAY, sent=NOW - 31 * DAY)
-    put(database, sig, "to come", due=NOW + DAY)
+    add_message(database, sig, "called off", due=NOW - DAY, ended=cancelled)
+    add_message(database, sig, "old", due=NOW - 31 * DAY, sent=NOW - 31 * DAY)
+    add_message(database, sig, "to come", due=NOW + DAY)
 
-    assert "No messages were due in the last 30 days." in log(database, chair).text
+    assert (
+        "No messages were due in the last 30 days." in render_log(database, chair).text
+    )
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.EDITOR, Role.EXTERNAL])
 def test_log_requires_chair_or_secretariat(database, sig, role):
-    caller = a_caller(database, sig, role)
+    caller = add_caller(database, sig, role)
 
     with pytest.raises(NotAllowedError):
-        log(database, caller)
+        render_log(database, caller)
 
 
 def test_status_lists_three_latest_problems(database, sig, chair):
     for number in range(5):
         due = NOW - timedelta(hours=number + 1)
         missed = (MessageState.MISSED, "too late to be useful")
-        put(database, sig, f"key-{number}", due=due, ended=missed)
+        add_message(database, sig, f"key-{number}", due=due, ended=missed)
 
     stats = status.read(database, clock, caller=chair).leaders.delivery
 

@@ -14,7 +14,7 @@ from bot.domain.meetings import AgendaItem, AgendaState, MeetingStatus, Rsvp
 from bot.domain.overview.home import ActionInvolvement, HomeList
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.services import recommendations
-from bot.services.group.members import arrival
+from bot.services.group.members import load_welcome
 from bot.services.meetings import rsvps
 from bot.services.overview import home
 from bot.services.recommendations import rounds
@@ -25,9 +25,16 @@ from storage.tables import RecommendationRoundRow
 from templates import recommendations as cards
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller, a_cluster
-from support.home_group import clock, fill, origin, screen, shown, somebody
-from support.meeting_group import plan
+from support.groups import TEAM, add_caller, ensure_cluster
+from support.home_group import (
+    add_member,
+    add_workload,
+    clock,
+    origin,
+    render_home,
+    screen,
+)
+from support.meeting_group import add_meeting
 
 
 @pytest.fixture
@@ -38,7 +45,7 @@ def sig(database):
         return sigs.get(session, sig.id)
 
 
-def statements(database, work):
+def count_statements(database, work):
     """Return how many SQL statements ``work`` executes."""
     sent = []
 
@@ -55,12 +62,12 @@ def statements(database, work):
 
 
 def test_busy_home_needs_constant_number_of_queries(database, sig):
-    chair = somebody(database, sig, Role.CHAIR, country="EE")
-    plan(database, sig.id)
+    chair = add_member(database, sig, Role.CHAIR, country="EE")
+    add_meeting(database, sig.id)
     counts = []
     for first, size in ((1, 5), (6, 495)):
         with database.begin() as session:
-            fill(
+            add_workload(
                 session,
                 chair,
                 actions=size,
@@ -69,8 +76,8 @@ def test_busy_home_needs_constant_number_of_queries(database, sig):
                 rounds=size // 5,
                 first=first,
             )
-        counts.append(statements(database, lambda: screen(database)))
-        shown(screen(database), notice="x" * 5000)
+        counts.append(count_statements(database, lambda: screen(database)))
+        render_home(screen(database), notice="x" * 5000)
 
     data = screen(database).home
     assert len(set(counts)) == 1, counts
@@ -82,9 +89,9 @@ def test_busy_home_needs_constant_number_of_queries(database, sig):
 
 
 def test_only_chair_and_secretariat_see_alerts(database, sig):
-    chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
-    somebody(database, sig, Role.SECRETARIAT, "USECRETARIAT")
-    somebody(database, sig, Role.MEMBER, country="DK")
+    chair = add_member(database, sig, Role.CHAIR, "UCHAIR", "EE")
+    add_member(database, sig, Role.SECRETARIAT, "USECRETARIAT")
+    add_member(database, sig, Role.MEMBER, country="DK")
     vote = AgendaItem(
         position=1,
         kind="decision",
@@ -92,10 +99,10 @@ def test_only_chair_and_secretariat_see_alerts(database, sig):
         minutes=5,
         state=AgendaState.ACCEPTED,
     )
-    upcoming = plan(database, sig.id, days=3)
-    plan(database, sig.id, days=-5, status=MeetingStatus.HELD)
+    upcoming = add_meeting(database, sig.id, days=3)
+    add_meeting(database, sig.id, days=-5, status=MeetingStatus.HELD)
     with database.begin() as session:
-        fill(session, chair, actions=5)
+        add_workload(session, chair, actions=5)
         agendas.add(session, sig.id, upcoming, item=vote)
 
     for user in ("UCHAIR", "USECRETARIAT"):
@@ -104,18 +111,18 @@ def test_only_chair_and_secretariat_see_alerts(database, sig):
         assert data.alerts.without_minutes == (2,)
         assert data.next.is_quorum_at_risk(NOW)
     assert screen(database).home.alerts is None
-    texts = json.dumps(shown(screen(database, "UCHAIR")))
+    texts = json.dumps(render_home(screen(database, "UCHAIR")))
     assert "*M-1* The vote on the agenda needs a quorum of 1: 1 more needed." in texts
     assert "1 action without an owner: A-5" in texts
     assert "The minutes of M-2 are due" in texts
-    assert "quorum" not in json.dumps(shown(screen(database))["blocks"][-1])
+    assert "quorum" not in json.dumps(render_home(screen(database))["blocks"][-1])
 
 
 def test_home_omits_other_peoples_items(database, sig):
-    other = somebody(database, sig, Role.MEMBER, "UOTHER", "EE")
-    somebody(database, sig, Role.MEMBER, country="DK")
+    other = add_member(database, sig, Role.MEMBER, "UOTHER", "EE")
+    add_member(database, sig, Role.MEMBER, country="DK")
     with database.begin() as session:
-        fill(session, other, actions=4, practices=4)
+        add_workload(session, other, actions=4, practices=4)
 
     data = screen(database).home
 
@@ -124,9 +131,9 @@ def test_home_omits_other_peoples_items(database, sig):
 
 
 def test_home_includes_own_clusters_actions(database, sig):
-    caller = somebody(database, sig, Role.MEMBER, country="EE")
+    caller = add_member(database, sig, Role.MEMBER, country="EE")
     with database.begin() as session:
-        fill(session, caller, actions=1)
+        add_workload(session, caller, actions=1)
         session.connection().execute(
             sa.text(
                 "UPDATE action_item SET owner_person_id = NULL, owner_cluster_id = :c"
@@ -136,10 +143,10 @@ def test_home_includes_own_clusters_actions(database, sig):
 
     (action,) = screen(database).home.actions.items
     assert action.share == ActionInvolvement.CLUSTER
-    assert "assigned to your cluster" in json.dumps(shown(screen(database)))
+    assert "assigned to your cluster" in json.dumps(render_home(screen(database)))
 
 
-def ask(database, sig, chair, nonce="n"):
+def open_round(database, sig, chair, nonce="n"):
     """Open a consultation on a new recommendation and return its number."""
     as_chair = {"caller": chair}
     values = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
@@ -157,45 +164,45 @@ def ask(database, sig, chair, nonce="n"):
     return number
 
 
-def asked(database, user="UCALLER", now=NOW):
+def pending_rounds(database, user="UCALLER", now=NOW):
     page = screen(database, user, now).home.rounds
     assert page.total == len(page.items)
     return [record.recommendation.number for record in page.items]
 
 
 def test_round_is_listed_for_voters_until_cluster_replies(database, sig):
-    chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
-    colleague = somebody(database, sig, Role.ALTERNATE, "UCOLLEAGUE", "EE")
-    somebody(database, sig, Role.MEMBER, country="DK")
+    chair = add_member(database, sig, Role.CHAIR, "UCHAIR", "EE")
+    colleague = add_member(database, sig, Role.ALTERNATE, "UCOLLEAGUE", "EE")
+    add_member(database, sig, Role.MEMBER, country="DK")
     for role in (Role.OBSERVER, Role.EXTERNAL, Role.SECRETARIAT):
-        somebody(database, sig, role, f"U{role.upper()}")
-    somebody(database, sig, Role.MEMBER, "UNOCLUSTER")
-    number = ask(database, sig, chair)
+        add_member(database, sig, role, f"U{role.upper()}")
+    add_member(database, sig, Role.MEMBER, "UNOCLUSTER")
+    number = open_round(database, sig, chair)
     voters = ("UCHAIR", "UCOLLEAGUE", "UCALLER")
     others = ("UOBSERVER", "UEXTERNAL", "USECRETARIAT", "UNOCLUSTER")
 
-    assert [asked(database, user) for user in voters] == [[number]] * 3
-    assert [asked(database, user) for user in others] == [[]] * 4
-    text = json.dumps(shown(screen(database)))
+    assert [pending_rounds(database, user) for user in voters] == [[number]] * 3
+    assert [pending_rounds(database, user) for user in others] == [[]] * 4
+    text = json.dumps(render_home(screen(database)))
     assert "Silence counts as agreement." in text
     assert cards.OPEN in text
     answer = RoundReply(stance=Stance.SUPPORT)
     rounds.record_reply(database, clock, caller=colleague, number=number, reply=answer)
 
-    assert [asked(database, user) for user in voters] == [[], [], [number]]
-    assert asked(database, now=NOW + timedelta(days=9)) == []
+    assert [pending_rounds(database, user) for user in voters] == [[], [], [number]]
+    assert pending_rounds(database, now=NOW + timedelta(days=9)) == []
 
 
 def test_rounds_are_ordered_by_deadline_within_own_group(database, sig):
-    chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
-    somebody(database, sig, Role.MEMBER, country="DK")
+    chair = add_member(database, sig, Role.CHAIR, "UCHAIR", "EE")
+    add_member(database, sig, Role.MEMBER, country="DK")
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
-    other_chair = somebody(database, second, Role.CHAIR, "UTHEIRS", "DK")
-    ask(database, second, other_chair, "theirs")
-    last = ask(database, sig, chair, "one")
+    other_chair = add_member(database, second, Role.CHAIR, "UTHEIRS", "DK")
+    open_round(database, second, other_chair, "theirs")
+    last = open_round(database, sig, chair, "one")
     with database.begin() as session:
-        fill(session, chair, rounds=1, first=7)
+        add_workload(session, chair, rounds=1, first=7)
         (row,) = (
             row
             for row in session.exec(select(RecommendationRoundRow))
@@ -203,41 +210,41 @@ def test_rounds_are_ordered_by_deadline_within_own_group(database, sig):
         )
         row.closes_at = NOW + timedelta(days=1)
 
-    assert asked(database) == [7, last]
+    assert pending_rounds(database) == [7, last]
 
 
 def test_guest_sees_only_invited_meetings(database, sig):
-    somebody(database, sig, Role.EXTERNAL, meetings=(2,))
-    plan(database, sig.id, days=1)
-    plan(database, sig.id, days=2)
+    add_member(database, sig, Role.EXTERNAL, meetings=(2,))
+    add_meeting(database, sig.id, days=1)
+    add_meeting(database, sig.id, days=2)
 
     assert screen(database).home.next.meeting.ref == "M-2"
 
 
 def test_expired_guest_is_told_access_has_ended(database, sig):
     last = (NOW - timedelta(days=2)).date()
-    somebody(database, sig, Role.EXTERNAL, expires_on=last)
+    add_member(database, sig, Role.EXTERNAL, expires_on=last)
 
     state = screen(database)
 
     assert state.home is None
-    assert "ended on 19 November 2026" in json.dumps(shown(state))
+    assert "ended on 19 November 2026" in json.dumps(render_home(state))
 
 
 def test_newcomer_sees_start_button(database, sig):
-    a_caller(database, sig, Role.MEMBER)
+    add_caller(database, sig, Role.MEMBER)
 
     state = screen(database)
 
     assert (state.sig.id, state.home) == (sig.id, None)
-    assert shown(state)["blocks"][-1]["elements"][0]["action_id"] == "home_start"
-    nobody = shown(screen(database, "UNOBODY"))
+    assert render_home(state)["blocks"][-1]["elements"][0]["action_id"] == "home_start"
+    nobody = render_home(screen(database, "UNOBODY"))
     assert "You're not in a group yet" in json.dumps(nobody)
 
 
 def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
-    caller = somebody(database, sig, Role.MEMBER, country="EE")
-    meeting = plan(database, sig.id)
+    caller = add_member(database, sig, Role.MEMBER, country="EE")
+    meeting = add_meeting(database, sig.id)
     rsvps.answer(database, clock, caller=caller, meeting_id=meeting.id, rsvp=Rsvp.MAYBE)
 
     upcoming = screen(database).home.next
@@ -247,9 +254,9 @@ def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
 
 
 def test_page_offset_is_kept_and_clamped_when_list_shrinks(database, sig):
-    caller = somebody(database, sig)
+    caller = add_member(database, sig)
     with database.begin() as session:
-        fill(session, caller, actions=30)
+        add_workload(session, caller, actions=30)
     db, turn = database, {"origin": origin(), "part": HomeList.ACTIONS}
     home.record_opened(db, clock, origin=origin())
 
@@ -267,11 +274,11 @@ def test_page_offset_is_kept_and_clamped_when_list_shrinks(database, sig):
 
 
 def test_selected_group_is_remembered_and_requires_membership(database, sig):
-    somebody(database, sig)
+    add_member(database, sig)
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
         third = sigs.add(session, Sig(name="Third", team_id=TEAM))
-    somebody(database, second)
+    add_member(database, second)
     assert screen(database).sig.id == sig.id
 
     assert home.select_group(database, clock, origin=origin(), sig_id=second.id)
@@ -282,37 +289,41 @@ def test_selected_group_is_remembered_and_requires_membership(database, sig):
 
     state = screen(database)
     assert state.home.sig.id == second.id
-    assert "home_groups" in [block.get("block_id") for block in shown(state)["blocks"]]
+    assert "home_groups" in [
+        block.get("block_id") for block in render_home(state)["blocks"]
+    ]
 
 
 def test_group_selected_during_publish_is_kept(database, sig):
-    somebody(database, sig)
+    add_member(database, sig)
     with database.begin() as session:
         second = sigs.add(session, Sig(name="Second", team_id=TEAM))
-    somebody(database, second)
+    add_member(database, second)
     home.record_opened(database, clock, origin=origin())
     before = screen(database)
 
     home.select_group(database, clock, origin=origin(), sig_id=second.id)
-    home.record_published(database, clock, screen=before, shown_hash="1.a", fingerprint="old")
+    home.record_published(
+        database, clock, screen=before, shown_hash="1.a", fingerprint="old"
+    )
 
     assert screen(database).sig.id == second.id
-    assert due(database, NOW) == ["UCALLER"]
+    assert stale_users(database, NOW) == ["UCALLER"]
 
 
-def due(database, now):
+def stale_users(database, now):
     origins = home.stale_tabs(database, lambda: now)
     return [tab.user_id for tab in origins]
 
 
-def show(database, now, user="UCALLER"):
+def publish(database, now, user="UCALLER"):
     state = screen(database, user, now)
     home.record_published(
         database, lambda: now, screen=state, shown_hash="1.a", fingerprint="something"
     )
 
 
-def happens(database, sig, now=NOW):
+def record_event(database, sig, now=NOW):
     with database.begin() as session:
         audit.record(
             session,
@@ -326,33 +337,35 @@ def happens(database, sig, now=NOW):
 
 
 def test_tab_is_stale_after_event_in_its_group(database, sig):
-    somebody(database, sig)
+    add_member(database, sig)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other", team_id=TEAM))
-    assert due(database, NOW) == []  # no one has opened Home
+    assert stale_users(database, NOW) == []  # no one has opened Home
     home.record_opened(database, clock, origin=origin())
-    assert due(database, NOW) == ["UCALLER"]
-    show(database, NOW)
+    assert stale_users(database, NOW) == ["UCALLER"]
+    publish(database, NOW)
     soon = NOW + timedelta(seconds=10)
-    assert due(database, soon) == []
+    assert stale_users(database, soon) == []
 
-    happens(database, other)
-    assert due(database, soon) == []
-    happens(database, sig)
-    assert due(database, NOW + timedelta(seconds=1)) == []  # changes are batched
-    assert due(database, soon) == ["UCALLER"]
+    record_event(database, other)
+    assert stale_users(database, soon) == []
+    record_event(database, sig)
+    assert (
+        stale_users(database, NOW + timedelta(seconds=1)) == []
+    )  # changes are batched
+    assert stale_users(database, soon) == ["UCALLER"]
 
     home.record_unchanged(database, lambda: soon, screens=[screen(database, now=soon)])
-    assert due(database, soon + timedelta(seconds=10)) == []
-    assert due(database, soon + timedelta(hours=1)) == ["UCALLER"]
-    assert due(database, soon + timedelta(days=31)) == []
+    assert stale_users(database, soon + timedelta(seconds=10)) == []
+    assert stale_users(database, soon + timedelta(hours=1)) == ["UCALLER"]
+    assert stale_users(database, soon + timedelta(days=31)) == []
 
 
 def test_no_tab_is_stored_for_user_without_group(database, sig):
     home.record_opened(database, clock, origin=origin("UNOBODY"))
-    show(database, NOW, "UNOBODY")
+    publish(database, NOW, "UNOBODY")
 
-    assert due(database, NOW) == []
+    assert stale_users(database, NOW) == []
 
 
 @pytest.mark.parametrize(
@@ -369,12 +382,12 @@ def test_no_tab_is_stored_for_user_without_group(database, sig):
 def test_newcomer_home_mentions_cluster_only_if_asked(
     database, sig, role, country, asks_cluster
 ):
-    cluster_id = a_cluster(database, sig.id, country) if country else None
-    a_caller(database, sig, role, cluster_id=cluster_id)
+    cluster_id = ensure_cluster(database, sig.id, country) if country else None
+    add_caller(database, sig, role, cluster_id=cluster_id)
 
     state = screen(database)
-    text = json.dumps(shown(state))
-    entry = arrival(database, replace(origin(), sig_id=sig.id))
+    text = json.dumps(render_home(state))
+    entry = load_welcome(database, replace(origin(), sig_id=sig.id))
 
     assert state.asks_cluster is asks_cluster
     assert entry.asks_cluster is asks_cluster  # the form agrees
@@ -383,7 +396,7 @@ def test_newcomer_home_mentions_cluster_only_if_asked(
 
 
 def test_returning_member_is_not_asked_for_cluster(database, sig):
-    caller = somebody(database, sig)
+    caller = add_member(database, sig)
     with database.begin() as session:
         left = replace(
             members.person(session, caller.person.id), state=PersonState.LEFT
@@ -397,11 +410,11 @@ def test_returning_member_is_not_asked_for_cluster(database, sig):
 
 
 def test_has_finished_counts_only_own_actions(database, sig):
-    worker = somebody(database, sig, country="EE")
-    somebody(database, sig, user="UCOLLEAGUE", country="EE")
-    somebody(database, sig, Role.EXTERNAL, "UEXT")
+    worker = add_member(database, sig, country="EE")
+    add_member(database, sig, user="UCOLLEAGUE", country="EE")
+    add_member(database, sig, Role.EXTERNAL, "UEXT")
     with database.begin() as session:
-        fill(session, worker, actions=2)
+        add_workload(session, worker, actions=2)
         session.connection().execute(sa.text("UPDATE action_item SET status = 'done'"))
 
     praised = {
@@ -414,9 +427,9 @@ def test_has_finished_counts_only_own_actions(database, sig):
 
 @pytest.mark.parametrize("status", ["cancelled", "open"])
 def test_unfinished_action_does_not_set_has_finished(database, sig, status):
-    caller = somebody(database, sig)
+    caller = add_member(database, sig)
     with database.begin() as session:
-        fill(session, caller, actions=1)
+        add_workload(session, caller, actions=1)
         session.connection().execute(
             sa.text("UPDATE action_item SET status = :status"), {"status": status}
         )

@@ -23,7 +23,7 @@ def clock():
     return NOW
 
 
-def found(database, channel, **values):
+def create_group(database, channel, **values):
     return setup.create_group(
         database,
         clock,
@@ -34,12 +34,12 @@ def found(database, channel, **values):
 
 
 def test_group_cannot_be_created_in_chairs_channel(database):
-    found(database, "CSIG", chairs_channel_id="GLEAD")
+    create_group(database, "CSIG", chairs_channel_id="GLEAD")
 
     with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
         setup.require_free(database, team_id=TEAM, channel_id="GLEAD")
     with pytest.raises(SetupNeededError, match="chairs' private channel for First"):
-        found(database, "GLEAD", name="Second")
+        create_group(database, "GLEAD", name="Second")
 
     with database.read() as session:
         assert len(sig_rows.all_sigs(session)) == 1
@@ -47,7 +47,7 @@ def test_group_cannot_be_created_in_chairs_channel(database):
 
 
 def test_group_cannot_move_into_chairs_channel(database):
-    sig = found(database, "CSIG", chairs_channel_id="GLEAD").sig
+    sig = create_group(database, "CSIG", chairs_channel_id="GLEAD").sig
     with database.begin() as session:
         sig_rows.save(session, replace(sig, state=SigState.ARCHIVED))
 

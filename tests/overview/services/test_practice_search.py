@@ -21,8 +21,8 @@ from storage.group import clusters, sigs
 from storage.group import themes as theme_rows
 from storage.overview.search import records
 
-from support.factories import NOW, a_content
-from support.groups import a_caller, the_sample_group
+from support.factories import NOW, make_content
+from support.groups import add_caller, import_sample_group
 
 DECLARED = Declaration(has_rights=True, may_publish=True, names_no_patient=True)
 LANGUAGES = {"da", "de", "es", "et", "fi", "fr", "lt", "lv", "nl", "pl", "pt", "sv"}
@@ -34,12 +34,12 @@ def clock():
 
 @pytest.fixture
 def sig(database):
-    return the_sample_group(database)
+    return import_sample_group(database)
 
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
 def search(database, clock, *, caller, words, offset=0):
@@ -50,7 +50,7 @@ def search(database, clock, *, caller, words, offset=0):
     return replace(page, hits=tuple(hit for hit in page.hits if hit.is_exact))
 
 
-def found(database, caller, words):
+def find_refs(database, caller, words):
     """Return the references of all exact matches, over all pages."""
     names, page = [], search(database, clock, caller=caller, words=words)
     while len(names) < page.total:
@@ -77,13 +77,13 @@ EXPECTED = {
 
 
 def test_both_databases_give_same_order(database, chair):
-    names = {words: " ".join(found(database, chair, words)) for words in EXPECTED}
+    names = {words: " ".join(find_refs(database, chair, words)) for words in EXPECTED}
 
     assert names == EXPECTED
 
 
 def test_practice_is_found_by_words_of_any_field(database, chair):
-    all_practices = practices.listed(database, clock, caller=chair)
+    all_practices = practices.list_practices(database, clock, caller=chair)
     themed = [p for p in all_practices if "eprescription" in p.content.themes]
 
     assert len(themed) == 5
@@ -93,25 +93,27 @@ def test_practice_is_found_by_words_of_any_field(database, chair):
         texts = [record.title, *(p.text for p in record.passages if words_of(p.text))]
         assert len(texts) > 12
         for words in (long_words(text) or text for text in texts):
-            assert practice.ref in found(database, chair, words)
-            assert practice.ref in found(database, chair, fold(words))
+            assert practice.ref in find_refs(database, chair, words)
+            assert practice.ref in find_refs(database, chair, fold(words))
 
 
 def test_twelve_languages_match_with_and_without_accents(database, chair):
-    all_practices = practices.listed(database, clock, caller=chair)
+    all_practices = practices.list_practices(database, clock, caller=chair)
     original = [p for p in all_practices if p.content.title_original]
 
     assert {p.content.language for p in original} == LANGUAGES
     for practice in original:
         words = long_words(practice.content.title_original)
-        assert practice.ref in found(database, chair, words)
-        assert practice.ref in found(database, chair, fold(words).upper())
+        assert practice.ref in find_refs(database, chair, words)
+        assert practice.ref in find_refs(database, chair, fold(words).upper())
 
 
 def test_title_matches_rank_first(database, chair):
-    names = found(database, chair, "national")
+    names = find_refs(database, chair, "national")
 
-    all_practices = {p.ref: p for p in practices.listed(database, clock, caller=chair)}
+    all_practices = {
+        p.ref: p for p in practices.list_practices(database, clock, caller=chair)
+    }
     in_title = [
         "national" in words_of(all_practices[name].content.title) for name in names
     ]
@@ -120,17 +122,17 @@ def test_title_matches_rank_first(database, chair):
 
 
 def test_each_role_finds_exactly_what_it_may_read(database, sig):
-    author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
-    draft(database, author, "draft")
-    submitted(database, author, "waits")
-    submitted(database, author, "hidden", visibility=Visibility.SIG_ONLY)
+    author = add_caller(database, sig, Role.MEMBER, "UAUTHOR")
+    save_draft(database, author, "draft")
+    submit(database, author, "waits")
+    submit(database, author, "hidden", visibility=Visibility.SIG_ONLY)
 
     counts = {}
     for role in Role:
-        reader = a_caller(database, sig, role, f"U{role}")
-        all_practices = practices.listed(database, clock, caller=reader)
+        reader = add_caller(database, sig, role, f"U{role}")
+        all_practices = practices.list_practices(database, clock, caller=reader)
         readable = [p.ref for p in all_practices if "and" in all_words(p)]
-        assert sorted(found(database, reader, "and")) == sorted(readable)
+        assert sorted(find_refs(database, reader, "and")) == sorted(readable)
         counts[role] = len(readable)
     assert counts[Role.CHAIR] > counts[Role.OBSERVER] > counts[Role.EXTERNAL] > 15
 
@@ -143,87 +145,91 @@ def all_words(practice):
     }
 
 
-def draft(database, caller, nonce, **content):
+def save_draft(database, caller, nonce, **content):
     return practices.save_draft(
         database,
         clock,
         caller=caller,
         nonce=nonce,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
     )
 
 
-def submitted(database, caller, nonce, **content):
+def submit(database, caller, nonce, **content):
     return practices.submit(
         database,
         clock,
         caller=caller,
         nonce=nonce,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
         declaration=DECLARED,
     )
 
 
-def edited(database, caller, practice, **content):
+def edit(database, caller, practice, **content):
     return practices.edit(
         database,
         clock,
         caller=caller,
         practice_id=practice.id,
         revision=practice.revision,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
         declaration=DECLARED,
     ).practice
 
 
 def test_index_follows_practice_lifecycle(database, sig, chair):
-    author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
-    other = a_caller(database, sig, Role.OBSERVER, "UOTHER")
+    author = add_caller(database, sig, Role.MEMBER, "UAUTHOR")
+    other = add_caller(database, sig, Role.OBSERVER, "UOTHER")
 
-    draft(database, author, "n", title="Beehive diary")
-    assert found(database, author, "beehive") == ["draft"]
-    assert found(database, chair, "beehive") == found(database, other, "beehive") == []
+    save_draft(database, author, "n", title="Beehive diary")
+    assert find_refs(database, author, "beehive") == ["draft"]
+    assert (
+        find_refs(database, chair, "beehive")
+        == find_refs(database, other, "beehive")
+        == []
+    )
 
-    practice = submitted(database, author, "n", title="Beehive journal")
-    assert found(database, other, "beehive journal") == [practice.ref]
-    assert found(database, author, "diary beehive") == []
+    practice = submit(database, author, "n", title="Beehive journal")
+    assert find_refs(database, other, "beehive journal") == [practice.ref]
+    assert find_refs(database, author, "diary beehive") == []
 
-    practice = edited(database, author, practice, title="Apiary journal")
-    assert found(database, other, "beehive") == []
-    assert found(database, other, "apiary") == [practice.ref]
+    practice = edit(database, author, practice, title="Apiary journal")
+    assert find_refs(database, other, "beehive") == []
+    assert find_refs(database, other, "apiary") == [practice.ref]
 
     practices.withdraw(database, clock, caller=author, practice_id=practice.id)
-    assert found(database, other, "apiary") == []
-    assert found(database, author, "apiary") == [practice.ref]
+    assert find_refs(database, other, "apiary") == []
+    assert find_refs(database, author, "apiary") == [practice.ref]
 
 
 def test_edited_practice_is_found_by_version_each_reader_sees(database, sig, chair):
-    author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
-    external = a_caller(database, sig, Role.EXTERNAL, "UEXTERNAL")
-    practice = submitted(database, author, "n", title="Beehive journal")
+    author = add_caller(database, sig, Role.MEMBER, "UAUTHOR")
+    external = add_caller(database, sig, Role.EXTERNAL, "UEXTERNAL")
+    practice = submit(database, author, "n", title="Beehive journal")
     practice = practices.accept(
         database, clock, caller=chair, practice_id=practice.id, revision=1
     )
 
-    edited(database, author, practice, title="Apiary journal")
+    edit(database, author, practice, title="Apiary journal")
 
-    assert found(database, external, "beehive") == [practice.ref]
-    assert found(database, external, "apiary") == []
-    assert found(database, chair, "apiary") == [practice.ref]
-    assert found(database, chair, "beehive") == []
+    assert find_refs(database, external, "beehive") == [practice.ref]
+    assert find_refs(database, external, "apiary") == []
+    assert find_refs(database, chair, "apiary") == [practice.ref]
+    assert find_refs(database, chair, "beehive") == []
     hit = search(database, clock, caller=external, words="beehive").hits[0]
     assert hit.record.practice.content.title == "Beehive journal"
 
 
 def test_withdrawn_practice_ranks_last(database, sig, chair):
-    author = a_caller(database, sig, Role.MEMBER, "UAUTHOR")
-    in_title = submitted(database, author, "1", title="A beehive")
-    withdrawn = submitted(database, author, "2", title="Another beehive")
+    author = add_caller(database, sig, Role.MEMBER, "UAUTHOR")
+    in_title = submit(database, author, "1", title="A beehive")
+    withdrawn = submit(database, author, "2", title="Another beehive")
     practices.withdraw(database, clock, caller=author, practice_id=withdrawn.id)
 
-    in_summary = submitted(database, author, "3", title="Bees", summary="No beehive.")
+    in_summary = submit(database, author, "3", title="Bees", summary="No beehive.")
 
-    assert found(database, chair, "beehive") == [
+    assert find_refs(database, chair, "beehive") == [
         in_title.ref,
         in_summary.ref,
         withdrawn.ref,
@@ -233,32 +239,32 @@ def test_withdrawn_practice_ranks_last(database, sig, chair):
 def test_other_group_finds_nothing(database, sig, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
-    stranger = a_caller(database, other, Role.CHAIR, "USTRANGER")
+    stranger = add_caller(database, other, Role.CHAIR, "USTRANGER")
 
-    assert found(database, stranger, "prescription") == []
+    assert find_refs(database, stranger, "prescription") == []
 
 
 def test_index_follows_theme_merge_and_undo(database, sig, chair):
     with database.begin() as session:
         theme_id = theme_rows.ids_by_slug(session, sig.id)["eprescription"]
-    before = found(database, chair, "robotics eprescription")
+    before = find_refs(database, chair, "robotics eprescription")
 
     arguments = {"caller": chair, "record_id": theme_id}
     themes.merge(database, clock, **arguments, into="robotics_iot")
-    merged = found(database, chair, "robotics eprescription")
+    merged = find_refs(database, chair, "robotics eprescription")
     themes.undo_merge(database, clock, **arguments)
 
-    assert before == found(database, chair, "robotics eprescription") == []
+    assert before == find_refs(database, chair, "robotics eprescription") == []
     assert len(merged) == 3  # the other two had the word only as their theme
 
 
 def test_practice_is_found_by_cluster_name(database, sig):
     with database.read() as session:
         cluster = clusters.clusters(session, sig.id)[0]
-    author = a_caller(database, sig, Role.MEMBER, "UAUTHOR", cluster_id=cluster.id)
-    practice = submitted(database, author, "n", title="Beehive journal", country="LV")
+    author = add_caller(database, sig, Role.MEMBER, "UAUTHOR", cluster_id=cluster.id)
+    practice = submit(database, author, "n", title="Beehive journal", country="LV")
 
-    assert found(database, author, f"beehive {cluster.name}") == [practice.ref]
+    assert find_refs(database, author, f"beehive {cluster.name}") == [practice.ref]
 
 
 HOSTILE = [
@@ -286,7 +292,9 @@ def test_query_syntax_characters_are_ignored(database, chair):
     for words in HOSTILE:
         plain = " ".join(re.findall(r"\w+", words))
         if plain:
-            assert found(database, chair, words) == found(database, chair, plain)
+            assert find_refs(database, chair, words) == find_refs(
+                database, chair, plain
+            )
         else:
             with pytest.raises(InvalidInputError):
                 search(database, clock, caller=chair, words=words)
@@ -304,7 +312,7 @@ def test_any_valid_query_returns_page(database, chair, words):
 
 
 def test_pages_do_not_overlap_and_offset_is_clamped(database, chair):
-    names = found(database, chair, "health")
+    names = find_refs(database, chair, "health")
     assert len(names) == len(set(names)) == 23
 
     page = search(database, clock, caller=chair, words="health", offset=990)
@@ -315,12 +323,12 @@ def test_pages_do_not_overlap_and_offset_is_clamped(database, chair):
 
 
 def test_paging_continues_beyond_count_limit(database, chair, monkeypatch):
-    every = found(database, chair, "health")
+    every = find_refs(database, chair, "health")
     monkeypatch.setattr(service, "MAX_COUNT", 4)
 
     first = search(database, clock, caller=chair, words="health")
     beyond = search(database, clock, caller=chair, words="health", offset=990)
 
     assert (first.total, len(first.hits)) == (11, 10)  # there is another page
-    assert found(database, chair, "health") == every
+    assert find_refs(database, chair, "health") == every
     assert (beyond.total, beyond.offset) == (23, 20)

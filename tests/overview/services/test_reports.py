@@ -16,7 +16,7 @@ from storage import actions
 from storage.group import clusters, sigs
 
 from support.exchange_files import CORPUS
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 SAMPLE = json.loads(CORPUS.read_text("utf-8"))
@@ -29,8 +29,8 @@ def clock():
 
 @pytest.fixture
 def report(database):
-    sig = the_sample_group(database)
-    caller = a_caller(database, sig, Role.MEMBER)
+    sig = import_sample_group(database)
+    caller = add_caller(database, sig, Role.MEMBER)
     return reports.read(database, clock, caller=caller, year="2021")
 
 
@@ -82,7 +82,7 @@ def test_recommendations_match_sample(report):
 
 
 def test_year_defaults_to_current(database):
-    caller = a_caller(database, the_sample_group(database), Role.OBSERVER)
+    caller = add_caller(database, import_sample_group(database), Role.OBSERVER)
 
     result = reports.read(database, clock, caller=caller)
 
@@ -90,7 +90,7 @@ def test_year_defaults_to_current(database):
 
 
 def test_year_without_data_is_empty(database):
-    caller = a_caller(database, the_sample_group(database), Role.CHAIR)
+    caller = add_caller(database, import_sample_group(database), Role.CHAIR)
 
     assert reports.read(database, clock, caller=caller, year="2019").is_empty
 
@@ -99,7 +99,7 @@ def test_year_without_data_is_empty(database):
 def test_report_requires_read_status_permission(database, role):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
-    caller = a_caller(database, sig, role)
+    caller = add_caller(database, sig, role)
 
     if role in TABLE[Permission.READ_STATUS]:
         assert reports.read(database, clock, caller=caller).is_empty
@@ -111,7 +111,7 @@ def test_report_requires_read_status_permission(database, role):
 def test_permission_is_checked_before_year(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
-    external = a_caller(database, sig, Role.EXTERNAL)
+    external = add_caller(database, sig, Role.EXTERNAL)
 
     with pytest.raises(NotAllowedError):
         reports.read(database, clock, caller=external, year="no year")
@@ -125,8 +125,8 @@ def test_personal_action_counts_for_owners_cluster(database):
         cluster = clusters.add_cluster(
             session, sig.id, Cluster(key="c", name="C", country="EE")
         )
-    member = a_caller(database, sig, Role.MEMBER, cluster_id=cluster.id)
-    chair = a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    member = add_caller(database, sig, Role.MEMBER, cluster_id=cluster.id)
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR")
     with database.begin() as session:
         actions.save(
             session,
@@ -150,10 +150,10 @@ def test_personal_action_counts_for_owners_cluster(database):
 
 
 def test_other_group_is_not_counted(database):
-    the_sample_group(database)
+    import_sample_group(database)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
-    caller = a_caller(database, other, Role.CHAIR)
+    caller = add_caller(database, other, Role.CHAIR)
 
     result = reports.read(database, clock, caller=caller)
 

@@ -16,10 +16,10 @@ from bot.services.overview.search import refresh_index, search
 from bot.services.whitepaper import sections
 from storage.overview.search import indexing, records
 
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 from tools.search_quality import misses
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import EXPIRED, Scene, clock
 
 QUERIES = DATA / "search_queries.tsv"
@@ -42,15 +42,15 @@ OPENERS = {
 
 @pytest.fixture
 def scene(database):
-    return build(Scene(database), "Group")
+    return seed_scene(Scene(database), "Group")
 
 
 @pytest.fixture
 def member(database):
-    return a_caller(database, the_sample_group(database), Role.MEMBER)
+    return add_caller(database, import_sample_group(database), Role.MEMBER)
 
 
-def exact(scene, role, words):
+def exact_hits(scene, role, words):
     hits, total = [], 1
     while len(hits) < total:
         page = scene.do(search, role, words=words, offset=len(hits))
@@ -73,7 +73,7 @@ def test_each_role_finds_exactly_records_it_can_open(scene):
         assert matching, kind
         for role in ("chair", "member", "observer", "external"):
             readable = {r.id for r in matching if can_open(scene, role, r)}
-            hits = exact(scene, role, f"in:{kind} {scene.word}")
+            hits = exact_hits(scene, role, f"in:{kind} {scene.word}")
             nearest = scene.do(search, role, words=f"in:{kind} {scene.word}s").hits
 
             assert {hit.record.id for hit in hits} == readable, (kind, role)
@@ -83,15 +83,15 @@ def test_each_role_finds_exactly_records_it_can_open(scene):
 
 
 def test_survey_answer_is_indexed_without_its_author(scene):
-    assert exact(scene, "member", "in:surveys money")
+    assert exact_hits(scene, "member", "in:surveys money")
     values = {"text": "Beehives", "name": []}
     scene.do(surveys.answer, "author", survey_id=scene.ids.call_open, values=values)
 
-    (hit,) = exact(scene, "member", "beehives")
+    (hit,) = exact_hits(scene, "member", "beehives")
 
     assert (hit.record.id, hit.field) == (scene.ids.call_open, "answer")
     assert hit.passage == (("Beehives", True),)
-    assert len(exact(scene, "member", "in:surveys money")) == 1
+    assert len(exact_hits(scene, "member", "in:surveys money")) == 1
     assert set(hit.record.zones()) == {"what", "is", "open", "scene", "beehives"}
 
 

@@ -18,11 +18,11 @@ from bot.services.overview import status
 from storage import whitepaper
 from storage.common import outbox
 from storage.group import members, networks, sigs
-from storage.practices.summaries import outlines
+from storage.practices.summaries import list_summaries
 from storage.tables import ClusterProposalRow, OutboxRow
 
 from support.exchange_files import CORPUS
-from support.groups import TEAM, a_caller, the_sample_group
+from support.groups import TEAM, add_caller, import_sample_group
 
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 SAMPLE = json.loads(CORPUS.read_text("utf-8"))
@@ -45,10 +45,10 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
-def put_message(database, sig, key, *, due, sent=None, state=MessageState.PENDING):
+def add_message(database, sig, key, *, due, sent=None, state=MessageState.PENDING):
     message = OutboxMessage(
         key=key,
         kind=MessageKind.PRACTICE_SUBMITTED,
@@ -66,7 +66,7 @@ def put_message(database, sig, key, *, due, sent=None, state=MessageState.PENDIN
         )
 
 
-def statements(database, work):
+def count_statements(database, work):
     """Return how many SQL statements ``work`` executes."""
     sent = []
 
@@ -82,7 +82,7 @@ def statements(database, work):
     return len(sent)
 
 
-def grown(times):
+def scaled_sample(times):
     """Return the sample group with its practices and actions multiplied."""
     group = deepcopy(SAMPLE)
     for name, prefix in (("practices", "P-"), ("action_items", "A-2021-")):
@@ -94,9 +94,9 @@ def grown(times):
 
 
 def test_counts_match_sample(database):
-    sig = the_sample_group(database)
+    sig = import_sample_group(database)
 
-    result = read(database, a_caller(database, sig, Role.MEMBER))
+    result = read(database, add_caller(database, sig, Role.MEMBER))
 
     counts = {state.value: number for state, number in result.by_status}
     assert counts == EXPECTED["practices_by_status"]
@@ -115,9 +115,9 @@ def test_counts_match_sample(database):
 
 
 def test_gaps_match_those_of_full_paper(database):
-    sig = the_sample_group(database)
+    sig = import_sample_group(database)
 
-    result = read(database, a_caller(database, sig, Role.CHAIR))
+    result = read(database, add_caller(database, sig, Role.CHAIR))
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, sig.id)
@@ -126,10 +126,10 @@ def test_gaps_match_those_of_full_paper(database):
 
 
 def test_outline_agrees_with_full_practice(database):
-    sig = the_sample_group(database)
+    sig = import_sample_group(database)
 
     with database.read() as session:
-        outlined = [row.practice for row in outlines(session, sig.id)]
+        outlined = [row.practice for row in list_summaries(session, sig.id)]
         full = whitepaper.snapshot(session, sig.id).practices
 
     def key_fields(practice):
@@ -147,11 +147,11 @@ def test_outline_agrees_with_full_practice(database):
 def test_query_count_is_independent_of_group_size(sqlite_database, second_database):
     counts = []
     for database, times in ((sqlite_database, 1), (second_database, 9)):
-        sig = exchange.import_file(database, clock, grown(times)).sig
-        chair = a_caller(database, sig, Role.CHAIR)
+        sig = exchange.import_file(database, clock, scaled_sample(times)).sig
+        chair = add_caller(database, sig, Role.CHAIR)
         for number in range(20 * times):
-            put_message(database, sig, f"m{number}", due=NOW - timedelta(days=1))
-        counts.append(statements(database, lambda: read(database, chair)))  # noqa: B023 - called at once
+            add_message(database, sig, f"m{number}", due=NOW - timedelta(days=1))
+        counts.append(count_statements(database, lambda: read(database, chair)))  # noqa: B023 - called at once
 
     assert len(read(second_database, chair).practices) == 216
     assert counts[0] == counts[1]
@@ -159,7 +159,7 @@ def test_query_count_is_independent_of_group_size(sqlite_database, second_databa
 
 @pytest.mark.parametrize("role", list(Role))
 def test_status_and_leader_details_depend_on_role(database, sig, role):
-    caller = a_caller(database, sig, role)
+    caller = add_caller(database, sig, role)
 
     if role not in TABLE[Permission.READ_STATUS]:
         with pytest.raises(NotAllowedError):
@@ -184,19 +184,19 @@ def test_empty_group_has_status(database, sig, chair):
 def test_delivery_problems_are_counted_for_30_days(database, sig, chair):
     due, long_ago = NOW - timedelta(days=2), NOW - timedelta(days=31)
     sent = MessageState.SENT
-    put_message(database, sig, "in time", due=due, sent=due, state=sent)
+    add_message(database, sig, "in time", due=due, sent=due, state=sent)
     almost = due + timedelta(minutes=10)
-    put_message(database, sig, "almost", due=due, sent=almost, state=sent)
+    add_message(database, sig, "almost", due=due, sent=almost, state=sent)
     late = due + timedelta(minutes=11)
-    put_message(database, sig, "late", due=due, sent=late, state=sent)
-    put_message(database, sig, "old", due=long_ago, sent=due + timedelta(1), state=sent)
+    add_message(database, sig, "late", due=due, sent=late, state=sent)
+    add_message(database, sig, "old", due=long_ago, sent=due + timedelta(1), state=sent)
     for key in ("a", "b"):
-        put_message(database, sig, f"failed {key}", due=due, state=MessageState.FAILED)
-    put_message(database, sig, "missed", due=due, state=MessageState.MISSED)
-    put_message(database, sig, "cancelled", due=due, state=MessageState.CANCELLED)
-    put_message(database, sig, "claimed", due=due, state=MessageState.CLAIMED)
-    put_message(database, sig, "waiting", due=long_ago)
-    put_message(database, sig, "later", due=NOW + timedelta(hours=1))
+        add_message(database, sig, f"failed {key}", due=due, state=MessageState.FAILED)
+    add_message(database, sig, "missed", due=due, state=MessageState.MISSED)
+    add_message(database, sig, "cancelled", due=due, state=MessageState.CANCELLED)
+    add_message(database, sig, "claimed", due=due, state=MessageState.CLAIMED)
+    add_message(database, sig, "waiting", due=long_ago)
+    add_message(database, sig, "later", due=NOW + timedelta(hours=1))
 
     stats = read(database, chair).leaders.delivery
 
@@ -207,7 +207,7 @@ def test_delivery_problems_are_counted_for_30_days(database, sig, chair):
 
 def test_members_without_cluster_and_expiring_guests_are_listed(database, sig, chair):
     def add_member(user, role, **more):
-        return a_caller(database, sig, role, user, **more)
+        return add_caller(database, sig, role, user, **more)
 
     with database.begin() as session:
         person = members.add_person(session, Person(key="role-only"))
@@ -248,12 +248,12 @@ def test_only_open_cluster_proposals_are_listed(database, sig, chair):
 
 
 def test_other_group_is_not_counted(database):
-    the_sample_group(database)
+    import_sample_group(database)
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         other_networks = networks.networks(session, other.id)
-    put_message(database, other, "failed", due=NOW, state=MessageState.FAILED)
-    empty = a_caller(database, other, Role.CHAIR)
+    add_message(database, other, "failed", due=NOW, state=MessageState.FAILED)
+    empty = add_caller(database, other, Role.CHAIR)
 
     result = read(database, empty)
 

@@ -42,7 +42,7 @@ from templates.whitepaper import documents
 
 from support import postgres
 from support.clocks import Clock
-from who_may.building import build
+from who_may.building import seed_scene
 from who_may.scene import TODAY, Scene, clock
 from who_may.walking import dump
 
@@ -55,7 +55,7 @@ def built(migrated_sqlite, tmp_path_factory):
     """The group, with its SQLite file and a backup of it."""
     folder = tmp_path_factory.mktemp("everything")
     url = f"sqlite:///{shutil.copy(migrated_sqlite, folder / 'group.db')}"
-    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    scene = seed_scene(Scene(open_database(url, clock=clock)), "Group")
     scene.do(subscriptions.subscribe, "author", address=ADDRESS)
     scene.do(images.save, "chair", number=0, alt="Logo", content=bytes(range(256)))
     backups.write(scene.database, clock, folder / "backup.zip")
@@ -83,7 +83,7 @@ def scene(built, url):
 on_both = pytest.mark.parametrize("url", ["sqlite", "postgresql"], indirect=True)
 
 
-def paper(scene):
+def build_paper(scene):
     return documents.build_draft(
         scene.do(whitepaper.load_snapshot, "chair")[0], as_of=TODAY
     )
@@ -104,7 +104,7 @@ def raw_bytes(database):
         return b"".join(run(files).scalars())
 
 
-def finish(database):
+def finish_erasures(database):
     with database.begin() as session:
         for pending in erasure.unfinished(session):
             erasure.save_progress(session, pending.id, {})
@@ -142,7 +142,7 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
                     session.connection().execute(
                         sa.update(table).values({column: mention})
                     )
-    before = paper(scene)
+    before = build_paper(scene)
     scene.do(whitepaper.save_edition, "chair", edition=before.edition)
     for _ in range(3):
         months.advance(days=30)
@@ -153,10 +153,10 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
 
     preview = scene.do(privacy.preview, "author", person_id=caller.person.id)
     privacy.erase(database, months, caller, person_id=caller.person.id)
-    finish(database)
+    finish_erasures(database)
 
     files = exchange.export(database, None, tmp_path / "export")
-    after = paper(scene)
+    after = build_paper(scene)
     remains = b"".join([raw_bytes(database), *map(Path.read_bytes, files)])
     remains += f"{dump(database)}{after.markdown}{caplog.text}".encode()
     assert [trace for trace in traces if trace in remains.lower()] == []
@@ -173,7 +173,7 @@ def test_compaction_waits_for_earlier_reader(scene):
         privacy.erase(database, clock, caller, person_id=caller.person.id)
         assert not database.compact()
 
-    finish(database)
+    finish_erasures(database)
     assert ADDRESS.encode() not in raw_bytes(database)
 
 
@@ -189,13 +189,15 @@ def test_group_still_works_after_erasing_all_but_chair(
     file, *_ = exchange.export(scene.database, None, tmp_path / "export")
     assert scene.do(privacy.people, "chair") == [chair]
     assert exchange.import_file(second_database, clock, file).is_new_group
-    assert paper(scene).counts.practices > 20
+    assert build_paper(scene).counts.practices > 20
 
 
 def test_published_edition_keeps_name_as_previewed(scene):
     author = {"person_id": scene.callers["author"].person.id}
     scene.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
-    edition = scene.do(whitepaper.save_edition, "chair", edition=paper(scene).edition)
+    edition = scene.do(
+        whitepaper.save_edition, "chair", edition=build_paper(scene).edition
+    )
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
 
@@ -203,7 +205,7 @@ def test_published_edition_keeps_name_as_previewed(scene):
     scene.do(privacy.erase, "author", **author)
 
     assert scene.do(whitepaper.list_editions, "chair")[0].markdown == edition.markdown
-    assert NAME not in paper(scene).markdown
+    assert NAME not in build_paper(scene).markdown
 
 
 @pytest.mark.parametrize("consent", [Consent.PRINT, Consent.NAME])
@@ -213,16 +215,18 @@ def test_consent_can_be_withdrawn_and_restored(scene, consent):
         scene.do(privacy.choose, "author", name=NAME, consents={consent: is_given})
 
         assert scene.do(privacy.choices, "author").said[consent] is is_given
-        assert (NAME in paper(scene).markdown) is is_given
+        assert (NAME in build_paper(scene).markdown) is is_given
 
 
 @on_both
 def test_data_copy_has_no_secrets_or_other_peoples_data(scene):
     own, chairs = (str(scene.do(privacy.copy, role)) for role in ("author", "chair"))
-    secret = scene.do(subscriptions.subscriptions, "author").own.secret
+    secret = scene.do(subscriptions.list_subscriptions, "author").own.secret
 
     assert ADDRESS in own
-    assert secret not in own + repr(scene.do(subscriptions.subscriptions, "author"))
+    assert secret not in own + repr(
+        scene.do(subscriptions.list_subscriptions, "author")
+    )
     assert "@" not in chairs
     assert "UAUTHOR" not in chairs
 
@@ -254,7 +258,7 @@ def test_erasure_leaves_other_group_intact(scene):
 
 @on_both
 def test_expired_data_is_deleted_and_reported_once(scene):
-    later, before = Clock(clock() + timedelta(500)), paper(scene).counts.practices
+    later, before = Clock(clock() + timedelta(500)), build_paper(scene).counts.practices
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
     assert not any(
@@ -275,7 +279,7 @@ def test_expired_data_is_deleted_and_reported_once(scene):
         "USECRETARIAT"
     ]
     assert "UGONE" not in str(rows["person"])
-    assert paper(scene).counts.practices == before
+    assert build_paper(scene).counts.practices == before
 
 
 @on_both
@@ -287,7 +291,7 @@ def test_export_and_import_are_lossless(scene, tmp_path):
     backups.write(moved.database, clock, second, sig_id=scene.sig.id)
 
     assert first.read_bytes() == second.read_bytes()
-    assert paper(moved).markdown == paper(scene).markdown
+    assert build_paper(moved).markdown == build_paper(scene).markdown
     imported, original = (
         {n: len(rows) for n, rows in dump(s.database).items()} for s in (moved, scene)
     )
@@ -318,8 +322,7 @@ def test_damaged_backup_changes_nothing(scene, url, built, tmp_path):
 @pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
 def test_name_is_redacted_in_any_case_or_escaping(name, escape):
     assert (
-        PersonIdentifiers(names=[name]).redact(f"_{escape(name)}_, too")
-        == "_[…]_, too"
+        PersonIdentifiers(names=[name]).redact(f"_{escape(name)}_, too") == "_[…]_, too"
     )
 
 
@@ -361,7 +364,7 @@ def test_texts_written_during_erasure_are_redacted(scene, url):
         open_database(url),
     )
     scene.do(privacy.choose, "author", name="Zoë Müller", consents={Consent.NAME: True})
-    old, edition = normalize("NFD", "Ask Zoë Müller."), paper(scene).edition
+    old, edition = normalize("NFD", "Ask Zoë Müller."), build_paper(scene).edition
     with database.begin() as session:
         session.connection().execute(sa.update(TEXTS).values(problem=old))
         for number in range(10, 20):
@@ -378,21 +381,23 @@ def test_texts_written_during_erasure_are_redacted(scene, url):
             update_rows(session, SigRow, {"objectives": old}, id=scene.sig.id)
 
     privacy.erase(
-        Watched(database, count_drafts_and_write),
+        HookedDatabase(database, count_drafts_and_write),
         clock,
         caller,
         person_id=caller.person.id,
     )
     other.close()
-    finish(database)
+    finish_erasures(database)
 
     assert {*drafts_left} == {*range(11)}
     assert "ller" not in str(dump(database)["sig"])
-    assert "Müller" not in normalize("NFC", str(dump(database)) + paper(scene).markdown)
+    assert "Müller" not in normalize(
+        "NFC", str(dump(database)) + build_paper(scene).markdown
+    )
     assert not scene.do(search, "chair", words="Müller").hits
 
 
-class Watched:
+class HookedDatabase:
     """A database that calls a function before each writing transaction."""
 
     def __init__(self, database, before):
@@ -404,7 +409,9 @@ class Watched:
 
 
 def test_guest_cannot_see_cluster_of_anonymous_practice(scene):
-    practice = next(p for p in scene.do(practices.listed, "external") if p.is_printable)
+    practice = next(
+        p for p in scene.do(practices.list_practices, "external") if p.is_printable
+    )
     with scene.database.begin() as session:
         run = session.connection().execute
         run(sa.update(TEXTS).values(attribution="anonymous", organisation="A clinic"))
@@ -413,7 +420,7 @@ def test_guest_cannot_see_cluster_of_anonymous_practice(scene):
     def seen_by(role):
         visible = (
             scene.do(practices.find, role, number=practice.number),
-            *scene.do(practices.chosen, role, filters="").practices,
+            *scene.do(practices.filter_practices, role, filters="").practices,
             *scene.do(practices.export, role).practices,
         )
         own_id = scene.callers[role].person.id

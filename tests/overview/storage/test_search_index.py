@@ -10,24 +10,24 @@ from storage import migrate
 from storage.common.database import open_database
 from storage.tables import search as tables
 
-from support.exchange_files import take, the_corpus
+from support.exchange_files import import_json, load_corpus
 from support.factories import NOW
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 
 OLDER = "0002"
 
 
 @pytest.fixture
 def sig(database):
-    return the_sample_group(database)
+    return import_sample_group(database)
 
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
-def found(database, caller, words):
+def find_refs(database, caller, words):
     page = search(database, lambda: NOW, caller, words=f"in:practices {words}")
     return [hit.record.ref for hit in page.hits if hit.is_exact]
 
@@ -37,7 +37,7 @@ def run(database, statement):
         session.connection().exec_driver_sql(statement)
 
 
-def contents(database):
+def dump_index(database):
     """Return the index without its row ids."""
     refresh_index(database)
     with database.read() as session:
@@ -55,46 +55,46 @@ def contents(database):
 
 
 def test_imported_text_is_found_immediately(database, sig, chair):
-    corpus = the_corpus()
+    corpus = load_corpus()
     corpus["practices"][0]["title"] = "Beehives on hospital roofs"
 
-    take(database, corpus)
+    import_json(database, corpus)
 
-    assert found(database, chair, "beehives") == ["P-1"]
-    assert found(database, chair, "digital prescriptions 97 beehives") == ["P-1"]
+    assert find_refs(database, chair, "beehives") == ["P-1"]
+    assert find_refs(database, chair, "digital prescriptions 97 beehives") == ["P-1"]
 
 
 def test_edited_practice_keeps_its_rank(database, sig, chair):
-    before = found(database, chair, "eprescription")
+    before = find_refs(database, chair, "eprescription")
     run(database, "UPDATE practice_revision SET evidence = 'New' WHERE practice_id = 1")
 
     assert "P-1" in before[1:]
-    assert found(database, chair, "eprescription") == before
+    assert find_refs(database, chair, "eprescription") == before
 
 
 def test_imported_theme_label_is_found(database, sig, chair):
-    corpus = the_corpus()
+    corpus = load_corpus()
     corpus["themes"][0]["label"] = "Beekeeping"
 
-    take(database, {"themes": corpus["themes"]})
+    import_json(database, {"themes": corpus["themes"]})
 
-    assert len(found(database, chair, "beekeeping")) == 5
+    assert len(find_refs(database, chair, "beekeeping")) == 5
 
 
 def test_renamed_theme_is_found_by_new_name(database, sig, chair):
     refresh_index(database)
     run(database, "UPDATE theme SET label = 'Beekeeping' WHERE slug = 'eprescription'")
 
-    assert len(found(database, chair, "beekeeping")) == 5
-    assert len(found(database, chair, "eprescription")) == 5  # by its slug
+    assert len(find_refs(database, chair, "beekeeping")) == 5
+    assert len(find_refs(database, chair, "eprescription")) == 5  # by its slug
 
 
 def test_deleted_practice_leaves_no_words(database, sig):
-    assert "digiretsept" in str(contents(database))
+    assert "digiretsept" in str(dump_index(database))
 
     run(database, "DELETE FROM practice WHERE number = 1")
 
-    assert "digiretsept" not in str(contents(database))
+    assert "digiretsept" not in str(dump_index(database))
 
 
 CHANGES = (
@@ -116,26 +116,26 @@ CHANGES = (
 
 
 def test_index_equals_rebuild_after_raw_sql_changes(database, sig):
-    updated = contents(database)
+    updated = dump_index(database)
     for change in CHANGES:
         before = updated
         run(database, change)
-        updated = contents(database)
+        updated = dump_index(database)
         assert updated != before, change
 
     with database.begin() as session:
         tables.drop(session.connection())
         tables.create(session.connection())
 
-    assert contents(database) == updated
+    assert dump_index(database) == updated
 
 
 def test_concurrent_searches_index_each_change_once(database, sig, chair):
     with ThreadPoolExecutor(3) as pool:
-        pages = pool.map(lambda _: found(database, chair, "prescription"), range(3))
+        pages = pool.map(lambda _: find_refs(database, chair, "prescription"), range(3))
 
     assert [len(page) for page in pages] == [5, 5, 5]
-    assert (sig.id, "digiretsept", 1) in [row[:3] for row in contents(database)[1]]
+    assert (sig.id, "digiretsept", 1) in [row[:3] for row in dump_index(database)[1]]
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
@@ -154,14 +154,14 @@ def older_url(request, tmp_path):
 def test_existing_practices_are_found_after_upgrade(older_url):
     migrate.upgrade(older_url)
     database = open_database(older_url)
-    chair = a_caller(database, the_sample_group(database), Role.CHAIR)
-    before = found(database, chair, "prescription")
+    chair = add_caller(database, import_sample_group(database), Role.CHAIR)
+    before = find_refs(database, chair, "prescription")
     database.close()
     migrate.downgrade(older_url, OLDER)
 
     migrate.upgrade(older_url)
 
     database = open_database(older_url)
-    assert found(database, chair, "prescription") == before
+    assert find_refs(database, chair, "prescription") == before
     assert len(before) == 5
     database.close()

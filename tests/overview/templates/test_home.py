@@ -13,7 +13,7 @@ from bot.domain.inbox import Inbox
 from bot.domain.meetings import Rsvp
 from bot.domain.meetings.quorum import AttendanceForecast
 from bot.domain.overview.home import (
-    SIZES,
+    PAGE_SIZES,
     ChairAlerts,
     Home,
     HomeList,
@@ -35,38 +35,38 @@ from templates.group import picker
 from templates.overview import conversation
 from templates.overview.home import page, summary
 
-from support.factories import NOW, a_content, a_practice
-from support.factories_paper import a_recommendation
-from support.meeting_group import a_meeting
+from support.factories import NOW, make_content, make_practice
+from support.factories_paper import make_recommendation
+from support.meeting_group import make_meeting
 
 SIG = Sig(id=3, name="Digital & <health>", channel_id="CSIG")
 EVIL = "<!channel> <@U1> *bold* & `code`"
 TODAY = NOW.date()
 
 
-def filled(part, *items):
+def page_of(part, *items):
     return HomePage(part=part, items=items, total=len(items))
 
 
-def a_home(**changes):
+def make_home(**changes):
     values = {
         "sig": SIG,
         "as_of": NOW,
         "today": TODAY,
         "next": None,
-        "actions": filled(HomeList.ACTIONS),
-        "practices": filled(HomeList.PRACTICES),
-        "reviews": filled(HomeList.REVIEWS),
-        "polls": filled(HomeList.POLLS),
-        "rounds": filled(HomeList.ROUNDS),
-        "sections": filled(HomeList.SECTIONS),
+        "actions": page_of(HomeList.ACTIONS),
+        "practices": page_of(HomeList.PRACTICES),
+        "reviews": page_of(HomeList.REVIEWS),
+        "polls": page_of(HomeList.POLLS),
+        "rounds": page_of(HomeList.ROUNDS),
+        "sections": page_of(HomeList.SECTIONS),
         "edition": None,
         "is_unfolded": True,
     }
     return Home(**(values | changes))
 
 
-def shown(home, **changes):
+def render(home, **changes):
     """Validate Home against Slack's rules and return it as JSON."""
     screen = HomeScreen(groups=(SIG,), sig=SIG, home=home, **changes)
     view = page.view(screen, notice=EVIL).to_dict()
@@ -80,7 +80,7 @@ def test_action_renders_in_every_status(status):
     later = replace(late, number=2, due_on=None, snoozed_until=date(2026, 12, 1))
     today = replace(late, number=3, due_on=TODAY, reason=EVIL)
 
-    text = shown(a_home(actions=filled(HomeList.ACTIONS, late, later, today)))
+    text = render(make_home(actions=page_of(HomeList.ACTIONS, late, later, today)))
 
     assert ":warning: was due on 1 November 2026" in text
     assert ":zzz: snoozed until 1 December 2026" in text
@@ -89,12 +89,14 @@ def test_action_renders_in_every_status(status):
 
 @pytest.mark.parametrize("status", list(PracticeStatus))
 def test_practice_renders_in_every_status(status):
-    practice = a_practice(
-        status=status, content=a_content(title=EVIL), label=PracticeLabel.PROMISING
+    practice = make_practice(
+        status=status, content=make_content(title=EVIL), label=PracticeLabel.PROMISING
     )
-    tasks = filled(HomeList.REVIEWS, ReviewTask(practice=practice, asked_at=NOW))
+    tasks = page_of(HomeList.REVIEWS, ReviewTask(practice=practice, asked_at=NOW))
 
-    text = shown(a_home(practices=filled(HomeList.PRACTICES, practice), reviews=tasks))
+    text = render(
+        make_home(practices=page_of(HomeList.PRACTICES, practice), reviews=tasks)
+    )
 
     assert "<!channel>" not in text.split('"home_notice"')[1].partition("divider")[2]
 
@@ -103,11 +105,11 @@ def test_pending_round_has_button_and_escaped_title():
     record = RecommendationRecord(
         id=1,
         sig_id=3,
-        recommendation=a_recommendation(4, title=EVIL),
+        recommendation=make_recommendation(4, title=EVIL),
         round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
     )
 
-    text = shown(a_home(rounds=filled(HomeList.ROUNDS, record)))
+    text = render(make_home(rounds=page_of(HomeList.ROUNDS, record)))
 
     _, _, part = text.partition("Waiting for your cluster's response")
     assert "recommendation_open" in part
@@ -116,7 +118,7 @@ def test_pending_round_has_button_and_escaped_title():
 
 
 def test_praise_requires_finished_action():
-    newcomer, worker = shown(a_home()), shown(a_home(has_finished=True))
+    newcomer, worker = render(make_home()), render(make_home(has_finished=True))
 
     assert "Well done" not in newcomer
     assert "No open actions." in newcomer
@@ -125,7 +127,7 @@ def test_praise_requires_finished_action():
 
 @pytest.mark.parametrize("asks_cluster", [True, False])
 def test_join_prompt_mentions_cluster_only_if_asked(asks_cluster):
-    on_home = shown(None, asks_cluster=asks_cluster)
+    on_home = render(None, asks_cluster=asks_cluster)
     in_message = conversation.join_prompt(SIG, asks_cluster=asks_cluster).text
 
     for text in (on_home, in_message):
@@ -137,19 +139,19 @@ def test_join_prompt_mentions_cluster_only_if_asked(asks_cluster):
 @pytest.mark.parametrize("answer", [None, *Rsvp])
 def test_next_meeting_renders_with_every_rsvp(answer):
     forecast = AttendanceForecast(silent=frozenset("ab"), needed=1)
-    upcoming = NextMeeting(meeting=a_meeting(), forecast=forecast, reply=answer)
+    upcoming = NextMeeting(meeting=make_meeting(), forecast=forecast, reply=answer)
 
-    text = shown(a_home(next=upcoming, may_submit=True, may_record=True))
+    text = render(make_home(next=upcoming, may_submit=True, may_record=True))
 
     assert "rsvp_yes" in text
 
 
 def test_home_starts_with_summary_and_expands():
     upcoming = NextMeeting(
-        meeting=a_meeting(),
+        meeting=make_meeting(),
         forecast=AttendanceForecast(needed=1, silent=frozenset("a")),
     )
-    home = a_home(next=upcoming, may_submit=True, is_unfolded=False)
+    home = make_home(next=upcoming, may_submit=True, is_unfolded=False)
     message = summary.screen(home).content()["blocks"]
 
     collapsed, expanded = (
@@ -170,7 +172,7 @@ def test_full_home_fits_slack_limits():
     action = OpenAction(
         number=1, title="x" * 9000, status=ActionStatus.BLOCKED, reason="y"
     )
-    practice = a_practice(content=a_content(title="x" * 9000))
+    practice = make_practice(content=make_content(title="x" * 9000))
     poll = Poll(
         id=1,
         number=1,
@@ -183,7 +185,7 @@ def test_full_home_fits_slack_limits():
     record = RecommendationRecord(
         id=1,
         sig_id=3,
-        recommendation=a_recommendation(title="x" * 9000),
+        recommendation=make_recommendation(title="x" * 9000),
         round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
     )
     section = OwnSection(
@@ -195,13 +197,13 @@ def test_full_home_fits_slack_limits():
             replace(item, number=at + 1)
             if isinstance(item, (OpenAction, Poll))
             else item
-            for at in range(SIZES[part])
+            for at in range(PAGE_SIZES[part])
         )
-        return HomePage(part=part, items=items, total=500, offset=SIZES[part])
+        return HomePage(part=part, items=items, total=500, offset=PAGE_SIZES[part])
 
-    home = a_home(
+    home = make_home(
         next=NextMeeting(
-            meeting=a_meeting(title="x" * 9000, place="y" * 900),
+            meeting=make_meeting(title="x" * 9000, place="y" * 900),
             forecast=AttendanceForecast(declined=frozenset("abc"), needed=2),
         ),
         actions=many(HomeList.ACTIONS, action),

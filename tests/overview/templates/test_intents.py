@@ -11,13 +11,13 @@ from bot.intents.catalogue import INTENTS
 from bot.intents.context import ClusterName, Context
 from templates.common import help as helps
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.paths import DATA
 
 # Model-written regression sets. All three have guided the training sentences, so they
 # no longer measure how unseen requests fare.
 REQUESTS = json.loads((DATA / "requests.json").read_text("utf-8"))
-EVERY = {name: {"", "new", *helps.subcommands(name)} for name in helps.COMMANDS}
+ALL_COMMANDS = {name: {"", "new", *helps.subcommands(name)} for name in helps.COMMANDS}
 LISTS_BY_TOPIC = {
     "/sig search in:decisions": "/decision list",
     "/sig search in:recommendations": "/whitepaper recommendations",
@@ -88,7 +88,7 @@ def test_small_talk_and_noise_give_no_command(text):
     assert wanted(text, COMMANDS) == ()
 
 
-def meant(command):
+def without_slots(command):
     """Return a command without its slots, which the labels of this set leave out.
 
     A list that is narrowed to a topic counts as that list.
@@ -104,7 +104,7 @@ def meant(command):
 
 @pytest.mark.parametrize("cannot", ["can't", "can’t", "cannot", "can not", "Can not"])
 def test_cannot_attend_is_recognised_in_any_spelling(cannot):
-    (wish,) = wanted(f"I {cannot} come on Monday", EVERY)
+    (wish,) = wanted(f"I {cannot} come on Monday", ALL_COMMANDS)
 
     assert wish[:2] == ("/meeting", "rsvp")
 
@@ -112,13 +112,14 @@ def test_cannot_attend_is_recognised_in_any_spelling(cannot):
 def test_first_regression_set_accuracy():
     right = offered = wrong = 0
     for request in REQUESTS:
-        wishes = wanted(request["said"], EVERY)
-        lines = [meant(f"{w.command} {w.about}".strip()) for w in wishes]
+        wishes = wanted(request["said"], ALL_COMMANDS)
+        lines = [without_slots(f"{w.command} {w.about}".strip()) for w in wishes]
         right += any(
-            meant(label) in (lines or ["start"])[:1] for label in request["wants"]
+            without_slots(label) in (lines or ["start"])[:1]
+            for label in request["wants"]
         )
         is_offered = any(
-            meant(label) in (lines or ["start"]) for label in request["wants"]
+            without_slots(label) in (lines or ["start"]) for label in request["wants"]
         )
         offered += is_offered
         # This runs without confirmation, so it has to be right.
@@ -148,7 +149,7 @@ def test_first_regression_set_accuracy():
     ],
 )
 def test_change_request_needs_confirmation(text, expected):
-    wish, *_ = wanted(text, EVERY)
+    wish, *_ = wanted(text, ALL_COMMANDS)
 
     assert f"{wish.command} {wish.about}".strip() == expected
     assert wish.asks_first or expected == "/meeting rsvp"
@@ -162,30 +163,30 @@ def test_change_request_needs_confirmation(text, expected):
     ],
 )
 def test_read_only_request_needs_no_confirmation(text, expected):
-    assert wanted(text, EVERY)[0] == (*expected, False)
+    assert wanted(text, ALL_COMMANDS)[0] == (*expected, False)
 
 
 def test_model_is_trained_on_current_sentences():
     assert classifier.model().source == classifier.source_hash(), "run `make intents`"
 
 
-def a_meeting_on(number, *day):
-    return a_meeting(datetime(*day, 14), number=number)  # noqa: DTZ001 - wall time
+def meeting_on(number, *day):
+    return make_meeting(datetime(*day, 14), number=number)  # noqa: DTZ001 - wall time
 
 
 CONTEXT = Context(
     today=date(2026, 12, 26),
     upcoming=[
-        a_meeting_on(5, 2027, 1, 12),
-        a_meeting_on(6, 2027, 2, 9),
-        a_meeting_on(7, 2027, 3, 9),
+        meeting_on(5, 2027, 1, 12),
+        meeting_on(6, 2027, 2, 9),
+        meeting_on(7, 2027, 3, 9),
     ],
     past=[
-        a_meeting_on(4, 2026, 12, 8),
-        a_meeting_on(3, 2026, 11, 10),
-        a_meeting_on(2, 2026, 10, 13),
+        meeting_on(4, 2026, 12, 8),
+        meeting_on(3, 2026, 11, 10),
+        meeting_on(2, 2026, 10, 13),
     ],
-    cancelled=[a_meeting_on(8, 2027, 4, 13)],
+    cancelled=[meeting_on(8, 2027, 4, 13)],
     clusters=[ClusterName("DanHealth", "DK"), ClusterName("LitBio", "LT")],
     due_dates={"A-23": date(2027, 1, 10)},
 )
@@ -193,7 +194,7 @@ CONTEXT = Context(
 
 def outcome(text):
     """Return the command that a request becomes, or else the name of its intent."""
-    recognition = recognise(text, EVERY, CONTEXT)
+    recognition = recognise(text, ALL_COMMANDS, CONTEXT)
     if recognition.is_sure and recognition.choices:
         return recognition.choices[0].wish.line
     return recognition.intent
@@ -243,14 +244,14 @@ def test_slots_are_filled_from_request_and_context(text, expected):
     ["don't cancel the meeting", "no not that one", "delete it", "is M-5 cancelled?"],
 )
 def test_destructive_intent_is_never_guessed(text):
-    assert not [wish for wish in wanted(text, EVERY) if "cancel" in wish.about]
+    assert not [wish for wish in wanted(text, ALL_COMMANDS) if "cancel" in wish.about]
 
 
 @pytest.mark.parametrize(
     "text", ["meeting end", "action done A-13", "whitepaper publish"]
 )
 def test_change_without_slash_needs_confirmation(text):
-    assert all(wish.asks_first for wish in wanted(text, EVERY))
+    assert all(wish.asks_first for wish in wanted(text, ALL_COMMANDS))
 
 
 @pytest.mark.parametrize(("name", "least_right"), [("a", 149), ("b", 135)])
@@ -273,12 +274,12 @@ def test_trained_intents_are_in_catalogue_with_commands():
     assert commands <= set(INTENTS)
     for intent in INTENTS.values():
         command, word, *_ = intent.line.replace("[", " ").split()
-        assert word in EVERY[command] or word == "{text}", intent
+        assert word in ALL_COMMANDS[command] or word == "{text}", intent
 
 
 def test_every_subcommand_has_intent():
     covered = {tuple(name.split()[:2]) for name in classifier.model().intents}
-    words = {(name, word) for name in EVERY for word in helps.subcommands(name)}
+    words = {(name, word) for name in ALL_COMMANDS for word in helps.subcommands(name)}
 
     # The bot's own answers stand in for help, and /sig pause for the digest's settings.
     assert {word for _, word in words - covered} == {"help", "reminders"}

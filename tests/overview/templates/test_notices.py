@@ -12,7 +12,7 @@ from templates.common import notices
 CODES = [*sorted(notices._REASONS), "fatal_error", "as_user_not_supported"]
 
 
-def a_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
+def make_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
     return OutboxMessage(
         key="k",
         kind=kind,
@@ -23,8 +23,8 @@ def a_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
     )
 
 
-def said(reason, *args, more=()):
-    post = notices.delivery_failed(a_message(*args), *more, reason=reason)
+def notice_text(reason, *args, more=()):
+    post = notices.delivery_failed(make_message(*args), *more, reason=reason)
     playground_validation.check_message(post.arguments())
     return post.text
 
@@ -32,7 +32,7 @@ def said(reason, *args, more=()):
 @pytest.mark.parametrize("code", CODES)
 def test_notice_shows_no_internal_codes(code):
     for kind in MessageKind:
-        text = said(code, kind)
+        text = notice_text(code, kind)
 
         assert not re.search(r"[a-z]_[a-z]", text)
         assert text.startswith("A message ")
@@ -40,27 +40,29 @@ def test_notice_shows_no_internal_codes(code):
 
 
 def test_notice_gives_subject_reason_and_remedy():
-    assert said("not_in_channel") == (
+    assert notice_text("not_in_channel") == (
         "A message about a practice to the channel couldn't be delivered: I'm not "
         "in the channel. Type /invite @Convenor in that channel."
     )
-    assert said("user_disabled", MessageKind.PRACTICE_SUBMITTED, "UGONE").startswith(
+    assert notice_text(
+        "user_disabled", MessageKind.PRACTICE_SUBMITTED, "UGONE"
+    ).startswith(
         "A message about a practice to a member couldn't be delivered: the account "
         "has been deactivated. Check /sig members"
     )
-    assert "whether it was posted. Please tell your Convenor" in said(
+    assert "whether it was posted. Please tell your Convenor" in notice_text(
         "I cannot find out whether it was posted"
     )
 
 
 def test_several_failures_are_counted_by_subject():
     more = [
-        a_message(MessageKind.MEETING_MOVED),
-        a_message(MessageKind.MEETING_FILE, "file:CSIG"),
-        a_message(MessageKind.MEETING_REMINDER, "UMEMBER"),
+        make_message(MessageKind.MEETING_MOVED),
+        make_message(MessageKind.MEETING_FILE, "file:CSIG"),
+        make_message(MessageKind.MEETING_REMINDER, "UMEMBER"),
     ]
 
-    assert said("not_in_channel", more=more) == (
+    assert notice_text("not_in_channel", more=more) == (
         "4 messages couldn't be delivered: I'm not in the channel. Type /invite "
         "@Convenor in that channel.\n• 2 about a meeting to the channel"
         "\n• 1 about a practice to the channel\n• 1 about a meeting to a member"
@@ -68,9 +70,9 @@ def test_several_failures_are_counted_by_subject():
 
 
 def test_long_list_of_subjects_is_truncated():
-    more = [a_message(kind) for kind in MessageKind]
+    more = [make_message(kind) for kind in MessageKind]
 
-    text = said("not_in_channel", more=more)
+    text = notice_text("not_in_channel", more=more)
 
     assert text.count("\n") == 6
     assert text.endswith("and others; /sig status lists the most recent")

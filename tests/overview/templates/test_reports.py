@@ -18,35 +18,37 @@ from templates.common.files import UploadOutcome
 from templates.common.messages import SECTION_LIMIT
 from templates.overview import reports as report_views
 
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 
 GOLDEN = DATA / "golden"
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
-SOME = Figures(attended=3, submitted=2, accepted=1, closed_late=1, recommendations=1)
+FIGURES = Figures(attended=3, submitted=2, accepted=1, closed_late=1, recommendations=1)
 
 
-def a_row(name="Cluster", **changes):
-    return ClusterYear(**({"name": name, "country": "EE", "figures": SOME} | changes))
+def make_row(name="Cluster", **changes):
+    return ClusterYear(
+        **({"name": name, "country": "EE", "figures": FIGURES} | changes)
+    )
 
 
-def a_report(*rows, **changes):
+def make_report(*rows, **changes):
     values = {
         "group": "Group",
         "year": 2021,
         "until": None,
         "held": 4,
-        "clusters": rows or (a_row(),),
+        "clusters": rows or (make_row(),),
         "others": Figures(),
-        "total": SOME,
+        "total": FIGURES,
     }
     return YearReport(**(values | changes))
 
 
 @pytest.fixture
 def sample(sqlite_database):
-    sig = the_sample_group(sqlite_database)
-    caller = a_caller(sqlite_database, sig, Role.MEMBER)
+    sig = import_sample_group(sqlite_database)
+    caller = add_caller(sqlite_database, sig, Role.MEMBER)
     return services.read(sqlite_database, lambda: NOW, caller=caller, year="2021")
 
 
@@ -84,7 +86,7 @@ def test_plain_text_has_no_slack_markup(sample):
 
 
 def test_empty_year_says_so():
-    report = a_report(held=0, total=Figures())
+    report = make_report(held=0, total=Figures())
 
     assert report_views.summary(report).text == (
         "No meetings, practices or action items were recorded in 2021."
@@ -92,9 +94,9 @@ def test_empty_year_says_so():
 
 
 def test_many_clusters_fit_message_and_all_are_in_csv():
-    rows = [a_row(f"{number} " + "<&*" * 300) for number in range(100)]
+    rows = [make_row(f"{number} " + "<&*" * 300) for number in range(100)]
 
-    post = report_views.summary(a_report(*rows, others=SOME, undated=2))
+    post = report_views.summary(make_report(*rows, others=FIGURES, undated=2))
 
     assert len(post.blocks) <= 50
     for block in post.blocks:
@@ -102,21 +104,21 @@ def test_many_clusters_fit_message_and_all_are_in_csv():
     assert "See the table for 60 more clusters" in str(
         [block.to_dict() for block in post.blocks]
     )
-    assert len(read_table(a_report(*rows))) == 1 + 100 + 2
+    assert len(read_table(make_report(*rows))) == 1 + 100 + 2
 
 
 def test_former_cluster_names_successor():
-    merged = a_row("Old", is_former=True, now_part_of=("New",))
-    closed = a_row("Closed", is_former=True)
+    merged = make_row("Old", is_former=True, now_part_of=("New",))
+    closed = make_row("Closed", is_former=True)
 
-    text = report_views.summary(a_report(merged, closed)).text
+    text = report_views.summary(make_report(merged, closed)).text
 
     assert "*Old (now part of New)*" in text
     assert "*Closed (no longer active)*" in text
 
 
 def test_csv_has_bom_quoting_and_crlf():
-    content = report_views.table(a_report(a_row('Health, "North"')))
+    content = report_views.table(make_report(make_row('Health, "North"')))
 
     assert content.startswith(b"\xef\xbb\xbfYear,")
     assert b'2021,"Health, ""North""",Estonia,3,4,2,1,0,1,1\r\n' in content
@@ -125,14 +127,14 @@ def test_csv_has_bom_quoting_and_crlf():
 
 @pytest.mark.parametrize("sign", ["=", "+", "-", "@", "\t=", " =", "\uff1d"])
 def test_csv_escapes_formulas(sign):
-    cell = read_table(a_report(a_row(f"{sign}HYPERLINK()")))[1][1]
+    cell = read_table(make_report(make_row(f"{sign}HYPERLINK()")))[1][1]
 
     assert cell.lstrip().startswith("'")
 
 
 @given(st.lists(st.text(st.characters(exclude_categories=("Cs",))), max_size=5))
 def test_csv_survives_any_name(names):
-    rows = read_table(a_report(*map(a_row, names)))
+    rows = read_table(make_report(*map(make_row, names)))
 
     assert all(len(row) == 10 for row in rows)
     assert len(rows) == len(names or ["Cluster"]) + 3
@@ -152,22 +154,22 @@ def test_chart_is_deterministic(sample):
     ],
 )
 def test_chart_renders_any_names(names):
-    width, height = size_of(report_views.chart(a_report(*map(a_row, names))))
+    width, height = size_of(report_views.chart(make_report(*map(make_row, names))))
 
     assert width == 1400
     assert 400 < height < 2**13
 
 
 def test_chart_renders_all_zeros():
-    row = a_row(figures=Figures())
+    row = make_row(figures=Figures())
 
     assert size_of(
-        report_views.chart(a_report(row, held=0, total=Figures(submitted=1)))
+        report_views.chart(make_report(row, held=0, total=Figures(submitted=1)))
     )
 
 
 def test_no_chart_without_clusters():
-    files = report_views.files(a_report(clusters=()))
+    files = report_views.files(make_report(clusters=()))
 
     assert [file.name for file in files.files] == ["report-2021.csv"]
     assert "no clusters yet" in files.warning
@@ -178,19 +180,19 @@ def test_alt_text_describes_chart_within_limit(sample):
 
     assert "8 clusters" in text
     assert "10 meetings" in text
-    long = a_report(group="x" * 3000)
+    long = make_report(group="x" * 3000)
     assert len(report_views.alternative_text(long)) <= 1000
 
 
 def test_missing_typesetter_gives_csv_and_advice(monkeypatch):
     monkeypatch.setitem(sys.modules, "typst", None)
 
-    files = report_views.files(a_report())
+    files = report_views.files(make_report())
 
     assert [file.name for file in files.files] == ["report-2021.csv"]
     assert "convenor doctor shows how" in files.warning
     text = (
-        report_views.sending(a_report())
+        report_views.sending(make_report())
         .delivered(UploadOutcome.DONE, warning=files.warning)
         .text
     )
@@ -198,7 +200,7 @@ def test_missing_typesetter_gives_csv_and_advice(monkeypatch):
 
 
 def test_current_year_shows_cutoff_date():
-    report = a_report(until=date(2021, 11, 15))
+    report = make_report(until=date(2021, 11, 15))
 
     assert (
         "*Group in 2021*, up to 15 November 2021" in report_views.summary(report).text

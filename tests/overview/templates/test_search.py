@@ -13,8 +13,8 @@ from bot.playground.validation import check_message
 from templates.overview import search
 from templates.practices import lists as practice_views
 
-from support.factories import NOW, a_content, a_practice
-from support.search_pages import a_page
+from support.factories import NOW, make_content, make_practice
+from support.search_pages import make_results
 
 
 def rows(post):
@@ -30,9 +30,11 @@ def buttons(post):
 
 
 def test_hit_is_highlighted_with_field_name():
-    practice = a_practice(content=a_content(evidence="Now (2019) *all* drugs, mostly."))
+    practice = make_practice(
+        content=make_content(evidence="Now (2019) *all* drugs, mostly.")
+    )
 
-    (row,) = rows(search.results(a_page("drugs", practice)))
+    (row,) = rows(search.results(make_results("drugs", practice)))
 
     assert "*P-7* Digital prescriptions" in row.text.text
     assert f"{NOW:%-d %B %Y} · accepted" in row.text.text
@@ -42,9 +44,11 @@ def test_hit_is_highlighted_with_field_name():
 
 def test_user_text_cannot_ping():
     nasty = "<!channel> & `@here` *bold* <https://evil.example|click>"
-    practice = a_practice(content=a_content(title=nasty, summary=f"{nasty} drugs"))
+    practice = make_practice(
+        content=make_content(title=nasty, summary=f"{nasty} drugs")
+    )
 
-    post = search.results(a_page("drugs", practice))
+    post = search.results(make_results("drugs", practice))
 
     output = post.text + str([block.to_dict() for block in post.blocks])
     assert "<!channel>" not in output
@@ -53,12 +57,14 @@ def test_user_text_cannot_ping():
 
 
 def test_untitled_draft_has_continue_button():
-    content = a_content(title="")
+    content = make_content(title="")
     (row,) = rows(
         search.results(
-            a_page(
+            make_results(
                 "paper",
-                a_practice(content=content, number=None, status=PracticeStatus.DRAFT),
+                make_practice(
+                    content=content, number=None, status=PracticeStatus.DRAFT
+                ),
             )
         )
     )
@@ -68,8 +74,10 @@ def test_untitled_draft_has_continue_button():
 
 
 def test_paging_buttons_keep_query_and_offset():
-    practice = a_practice()
-    post = search.results(a_page("päper “x”", *[practice] * 10, total=35, offset=10))
+    practice = make_practice()
+    post = search.results(
+        make_results("päper “x”", *[practice] * 10, total=35, offset=10)
+    )
 
     assert "*35 results* for “päper “x””, 11 to 20." in post.text
     earlier, later = buttons(post)["Previous"], buttons(post)["Next"]
@@ -79,21 +87,21 @@ def test_paging_buttons_keep_query_and_offset():
 
 
 def test_first_and_last_page_omit_one_button():
-    practice = a_practice()
+    practice = make_practice()
 
     assert set(
-        buttons(search.results(a_page("paper", *[practice] * 10, total=11)))
+        buttons(search.results(make_results("paper", *[practice] * 10, total=11)))
     ) == {"Next"}
     assert set(
-        buttons(search.results(a_page("paper", practice, total=11, offset=10)))
+        buttons(search.results(make_results("paper", practice, total=11, offset=10)))
     ) == {"Previous"}
-    assert buttons(search.results(a_page("paper", practice))) == {}
+    assert buttons(search.results(make_results("paper", practice))) == {}
 
 
 def test_total_above_limit_is_not_exact():
-    practice = a_practice()
+    practice = make_practice()
     post = search.results(
-        a_page("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490)
+        make_results("paper", *[practice] * 10, total=MAX_COUNT + 1, offset=490)
     )
 
     assert "*More than 500 results* for “paper”, 491 to 500." in post.text
@@ -101,7 +109,7 @@ def test_total_above_limit_is_not_exact():
 
 
 def test_no_results_suggests_other_words():
-    post = search.results(a_page("bees & <honey>"))
+    post = search.results(make_results("bees & <honey>"))
 
     assert "No results for “bees &amp; &lt;honey&gt;”" in post.text
     assert "Try other words" in post.text
@@ -111,30 +119,32 @@ def test_no_results_suggests_other_words():
 @given(st.lists(st.text(), min_size=5, max_size=5), st.text(max_size=200))
 def test_every_page_is_valid_message(texts, more):
     title, summary, problem, evidence, organisation = texts
-    content = a_content(
+    content = make_content(
         title=title + "word",
         summary=summary + "&<>" * 800,
         problem=problem + "*_~`" * 600,
         evidence=evidence + "\U0001f3fd" * 300,
         organisation=organisation,
     )
-    page = a_page("word", *[a_practice(content=content)] * 10, total=99, offset=20)
+    page = make_results(
+        "word", *[make_practice(content=content)] * 10, total=99, offset=20
+    )
 
-    check_message(as_slack_gets_it(search.results(page)))
-    check_message(as_slack_gets_it(practice_views.offer(more or "x")))
+    check_message(payload_of(search.results(page)))
+    check_message(payload_of(practice_views.share_or_search(more or "x")))
 
 
-def as_slack_gets_it(post):
+def payload_of(post):
     return json.loads(json.dumps(post.arguments()))
 
 
 def test_free_text_is_offered_as_title_and_search():
-    post = practice_views.offer("Remote heart check in <villages>")
+    post = practice_views.share_or_search("Remote heart check in <villages>")
 
     assert "recognise `/practice Remote heart check in &lt;villages&gt;`" in post.text
     share, find = buttons(post).values()
     assert (
-        practice_views.read_beginning(share.value).title
+        practice_views.read_initial_content(share.value).title
         == "Remote heart check in <villages>"
     )
     assert search.read_button(find.value) == (
@@ -145,20 +155,23 @@ def test_free_text_is_offered_as_title_and_search():
 
 
 def test_invalid_query_is_offered_only_as_title():
-    assert set(buttons(practice_views.offer("!?"))) == {"Share as a practice"}
-    assert set(buttons(practice_views.offer("word " * 60))) == {"Share as a practice"}
+    assert set(buttons(practice_views.share_or_search("!?"))) == {"Share as a practice"}
+    assert set(buttons(practice_views.share_or_search("word " * 60))) == {
+        "Share as a practice"
+    }
 
 
 def test_typo_suggests_command():
     assert (
-        "Did you mean `/practice search`?" in practice_views.offer("serach bees").text
+        "Did you mean `/practice search`?"
+        in practice_views.share_or_search("serach bees").text
     )
 
 
 @pytest.mark.parametrize("text", ["short", "word " * 60, "x" * 400])
 def test_long_text_is_kept_whole(text):
-    content = practice_views.read_beginning(
-        buttons(practice_views.offer(text))["Share as a practice"].value
+    content = practice_views.read_initial_content(
+        buttons(practice_views.share_or_search(text))["Share as a practice"].value
     )
 
     assert len(content.title) <= LIMITS["title"]

@@ -21,7 +21,7 @@ from bot.services.overview import status as services
 from templates.common.messages import SECTION_LIMIT
 from templates.overview import status as status_views
 
-from support.groups import a_caller, the_sample_group
+from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 
 GOLDEN = DATA / "golden"
@@ -29,7 +29,7 @@ NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 HOSTILE = "<!channel> *x* & `y` " * 40
 
 
-def a_status(**changes):
+def make_status(**changes):
     values = {
         "sig": Sig(name="Group"),
         "today": NOW.date(),
@@ -46,35 +46,35 @@ def a_status(**changes):
     return GroupStatus(**(values | changes))
 
 
-def a_cluster(number, name="C"):
+def make_cluster(number, name="C"):
     return Cluster(id=number, key=f"c{number}", name=name, country="EE")
 
 
-def a_network(number, name="N"):
+def make_network(number, name="N"):
     return Network(slug=f"n{number}", name=name, kind="network", relation="liaison")
 
 
-def said(status):
+def status_text(status):
     return status_views.screen(status).text
 
 
 @pytest.mark.parametrize("role", [Role.MEMBER, Role.CHAIR])
 def test_sample_status_matches_golden_file(sqlite_database, role):
-    sig = the_sample_group(sqlite_database)
-    caller = a_caller(sqlite_database, sig, role)
+    sig = import_sample_group(sqlite_database)
+    caller = add_caller(sqlite_database, sig, role)
 
     status = services.read(sqlite_database, lambda: NOW, caller=caller)
 
     path = GOLDEN / f"status_{role}.txt"
-    text = said(status) + "\n"
+    text = status_text(status) + "\n"
     if os.environ.get("UPDATE_GOLDEN"):
         path.write_text(text, encoding="utf-8")
     assert text == path.read_text(encoding="utf-8")
 
 
 def test_empty_group_gets_first_steps():
-    status = a_status(leaders=LeaderStatus(delivery=DeliveryStats()))
-    text = said(status)
+    status = make_status(leaders=LeaderStatus(delivery=DeliveryStats()))
+    text = status_text(status)
 
     assert text.count(status_views._ADVICE_PREFIX) == 2
     content = str(status_views.screen(status).content())
@@ -90,14 +90,14 @@ def test_worst_case_fits_one_message():
     )
     gaps = tuple(Gap(kind=GapKind.THEME_EMPTY, subject=HOSTILE) for _ in range(50))
     post = status_views.screen(
-        a_status(
+        make_status(
             sig=Sig(name=HOSTILE, state=SigState.ARCHIVED),
             actions=ActionCounts(open=9, overdue=3, blocked=2, without_owner=1),
             missing=gaps,
-            clusters=tuple(a_cluster(n, HOSTILE) for n in range(30)),
-            silent=tuple(a_cluster(n, HOSTILE) for n in range(30)),
+            clusters=tuple(make_cluster(n, HOSTILE) for n in range(30)),
+            silent=tuple(make_cluster(n, HOSTILE) for n in range(30)),
             networks=60,
-            quiet=tuple(a_network(n, HOSTILE) for n in range(60)),
+            quiet=tuple(make_network(n, HOSTILE) for n in range(60)),
             leaders=LeaderStatus(
                 delivery=DeliveryStats(
                     late=1,
@@ -122,7 +122,7 @@ def test_worst_case_fits_one_message():
 
 
 def test_archived_channel_warning_comes_first():
-    text = said(a_status(sig=Sig(name="Group", state=SigState.ARCHIVED)))
+    text = status_text(make_status(sig=Sig(name="Group", state=SigState.ARCHIVED)))
 
     assert "archived or deleted, or I'm no longer in it" in text.splitlines()[1]
     assert "`/sig setup`" in text.splitlines()[2]
@@ -138,9 +138,9 @@ def test_archived_channel_warning_comes_first():
     ],
 )
 def test_cluster_count_is_compared_with_range(number, advice):
-    clusters = tuple(a_cluster(n) for n in range(number))
+    clusters = tuple(make_cluster(n) for n in range(number))
 
-    text = said(a_status(clusters=clusters))
+    text = status_text(make_status(clusters=clusters))
 
     assert f"*Clusters:* {number} (5 to 10 expected)." in text
     if advice is None:
@@ -153,7 +153,7 @@ def test_cluster_count_is_compared_with_range(number, advice):
 def test_delivery_failure_shows_reasons_and_remedy():
     delivery = DeliveryStats(failed=3, reasons=(("is_archived", 2), ("", 1)))
 
-    text = said(a_status(leaders=LeaderStatus(delivery=delivery)))
+    text = status_text(make_status(leaders=LeaderStatus(delivery=delivery)))
 
     assert "3 failed (is archived: 2; no reason given: 1)" in text
     assert "`convenor doctor`" in text
@@ -164,7 +164,11 @@ def test_every_gap_kind_has_advice(kind):
     detail = "in_review" if kind is GapKind.WITHHELD else ""
     gap = Gap(kind=kind, subject="Introduction", detail=detail, count=2)
 
-    paper = said(a_status(missing=(gap,))).split("*White paper:*")[1].split("\n\n")[0]
+    paper = (
+        status_text(make_status(missing=(gap,)))
+        .split("*White paper:*")[1]
+        .split("\n\n")[0]
+    )
 
     assert paper.count(f"\n{status_views._ADVICE_PREFIX} ") == 1
 
@@ -184,6 +188,6 @@ def test_person_without_account_is_named_by_role():
     person = PersonRef(description="patient <adviser>", expires_on=date(2021, 12, 1))
     leaders = LeaderStatus(delivery=DeliveryStats(), leaving=(person,))
 
-    text = said(replace(a_status(), leaders=leaders))
+    text = status_text(replace(make_status(), leaders=leaders))
 
     assert "patient &lt;adviser&gt; (last day 1 December 2021)" in text

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from bot.domain.polls.drafts import (
     MAX_SLOTS,
     PollDraft,
-    blank,
+    new_draft,
     read_poll,
-    with_more,
+    with_more_slots,
     with_suggestions,
 )
 from bot.domain.polls.suggestions import outside_hours, suggest_times
@@ -114,7 +114,7 @@ def test_end_after_midnight_is_late():
 
 def test_default_deadline_is_weekday_after_a_week():
     for days in range(7):
-        draft = blank(BRUSSELS, zones={}, now=NOW + timedelta(days=days))
+        draft = new_draft(BRUSSELS, zones={}, now=NOW + timedelta(days=days))
 
         last = date.fromisoformat(draft.values["deadline_day"])
         assert last >= NOW.date() + timedelta(days=days + 7)
@@ -126,7 +126,7 @@ def with_times(draft):
 
 
 def test_suggestions_fill_only_empty_slots():
-    draft = blank(BRUSSELS, zones={BRUSSELS: 2}, now=NOW)
+    draft = new_draft(BRUSSELS, zones={BRUSSELS: 2}, now=NOW)
     entered = {"title": "Kick-off", "day_2": "2026-12-01", "time_2": "08:15"}
 
     after = with_times(PollDraft(values={**draft.values, **entered}, zones=draft.zones))
@@ -140,7 +140,7 @@ def test_suggestions_fill_only_empty_slots():
 
 
 def test_repeated_suggestions_stop_at_max_slots():
-    draft = blank(BRUSSELS, zones={}, now=NOW)
+    draft = new_draft(BRUSSELS, zones={}, now=NOW)
 
     for _ in range(5):
         draft = with_times(draft)
@@ -151,7 +151,7 @@ def test_repeated_suggestions_stop_at_max_slots():
 
 @pytest.mark.parametrize("broken", ["day_1", "time_1", "deadline_day", "zone"])
 def test_invalid_input_is_left_unchanged(broken):
-    values = {**blank(BRUSSELS, zones={}, now=NOW).values, "day_1": "2026-12-01"}
+    values = {**new_draft(BRUSSELS, zones={}, now=NOW).values, "day_1": "2026-12-01"}
     values[broken] = "nonsense" if broken != "zone" else None
 
     after = with_times(PollDraft(values=values))
@@ -163,4 +163,4 @@ def test_invalid_input_is_left_unchanged(broken):
 def test_slot_count_is_capped():
     draft = PollDraft(values={}, slot_count=MAX_SLOTS)
 
-    assert with_more(draft).slot_count == MAX_SLOTS
+    assert with_more_slots(draft).slot_count == MAX_SLOTS

@@ -14,7 +14,7 @@ from storage.tables import SigRow
 from support.clocks import Clock
 from support.factories import NOW
 from support.groups import TEAM
-from support.scenarios_forms import fill, seen, unfold
+from support.scenarios_forms import expand_form, fill, messages_with
 
 CHANNEL = "CSIG"
 DEADLINE = datetime.fromisoformat("2026-11-30T16:00:00+00:00")
@@ -87,10 +87,10 @@ def people(slack, convenor):
 
 def command(slack, person, text, words):
     """Run a command and return the newest private reply containing ``words``."""
-    before = len(seen(person, CHANNEL, words))
+    before = len(messages_with(person, CHANNEL, words))
     assert person.command("/meeting", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def open_form(slack, person):
@@ -98,12 +98,12 @@ def open_form(slack, person):
     assert person.command("/meeting", "poll", channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
     person.fill({"times": []})
-    unfold(slack, person)
+    expand_form(slack, person)
 
 
 def posted(person):
     """Return the poll's current channel post."""
-    posts = [m for m in seen(person, CHANNEL, "Poll 1: ") if not m.ephemeral]
+    posts = [m for m in messages_with(person, CHANNEL, "Poll 1: ") if not m.ephemeral]
     return posts[0] if posts else None
 
 
@@ -193,13 +193,13 @@ def test_double_click_schedules_one_meeting(slack, convenor, chair, member):
     vote(slack, member, "Yes", "No")
     card = command(slack, chair, "poll 1", "Poll 1: ")
     chair.press(card, "Close now")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Select a time and"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Select a time and"))
 
-    result = seen(chair, CHANNEL, "Select a time and")[-1]
+    result = messages_with(chair, CHANNEL, "Select a time and")[-1]
     block = {"block_id": result.blocks[1]["block_id"]}
     chair.press(result, "poll_decide", **block)
     slack.redeliver_last()
-    slack.wait_until(lambda: seen(chair, CHANNEL, "scheduled as *M-1*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "scheduled as *M-1*"))
     slack.wait_until(lambda: "has been scheduled" in posted(member).text)
 
     assert len(all_meetings(convenor)) == 1
@@ -270,10 +270,10 @@ def test_non_voter_gets_private_refusal(slack, chair, member, user, message):
     question, intruder = create_poll(slack, chair), slack.person(user)
 
     intruder.press(question, "Vote")
-    slack.wait_until(lambda: seen(intruder, CHANNEL, message))
+    slack.wait_until(lambda: messages_with(intruder, CHANNEL, message))
 
     assert intruder.view is None
-    assert seen(member, CHANNEL, message) == []
+    assert messages_with(member, CHANNEL, message) == []
 
 
 def test_zone_change_notifies_voters(slack, convenor, chair, member):
@@ -330,7 +330,7 @@ def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
 
 def test_member_cannot_create_poll(slack, member):
     assert member.command("/meeting", "poll", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "the chair or secretariat"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "the chair or secretariat"))
 
     assert member.view is None
 

@@ -101,7 +101,7 @@ class PollFixture:
             members.save_person(session, replace(caller.person, zone=zone))
 
     def load(self, kind, user=None):
-        return polls.for_message(self.database, self.message(kind, user))
+        return polls.load_poll(self.database, self.message(kind, user))
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from bot.domain.polls import PollAnswer
 from bot.services import polls
 from storage.group import sigs
 
-from support.groups import a_caller, remove_membership
+from support.groups import add_caller, remove_membership
 from support.people import Group, reload
 
 REMINDER = MessageKind.POLL_REMINDER
@@ -39,7 +39,7 @@ def test_invalid_form_stores_nothing(env):
 
     assert error.value.fields.keys() == {"join_url", "day_1"}
     assert env.group.messages() == []
-    assert env.do(polls.listed, env.chair) == ()
+    assert env.do(polls.list_polls, env.chair) == ()
 
 
 def test_answers_count_by_cluster_and_can_be_changed(env):
@@ -252,7 +252,7 @@ def test_form_defaults_use_member_zones(env):
 def test_poll_is_found_by_number(env, text):
     env.open()
 
-    assert env.do(polls.numbered, env.one, text=text).poll.number == 1
+    assert env.do(polls.get_by_number, env.one, text=text).poll.number == 1
 
 
 @pytest.mark.parametrize(
@@ -260,17 +260,17 @@ def test_poll_is_found_by_number(env, text):
 )
 def test_invalid_poll_number_error_has_hint(env, text, error):
     with pytest.raises(error, match="/meeting poll"):
-        env.do(polls.numbered, env.one, text=text)
+        env.do(polls.get_by_number, env.one, text=text)
 
 
 def test_guest_cannot_see_polls(env):
     poll = env.open()
-    caller = a_caller(env.database, env.group.sig, Role.EXTERNAL, "UEXTERNAL")
+    caller = add_caller(env.database, env.group.sig, Role.EXTERNAL, "UEXTERNAL")
 
     for use_case, arguments in (
-        (polls.listed, {}),
+        (polls.list_polls, {}),
         (polls.get_poll, {"poll_id": poll.id}),
-        (polls.numbered, {"text": "1"}),
+        (polls.get_by_number, {"text": "1"}),
     ):
         with pytest.raises(NotAllowedError):
             env.do(use_case, caller, **arguments)

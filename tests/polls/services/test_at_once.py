@@ -93,7 +93,7 @@ def test_concurrent_duplicate_forms_create_one_poll(env):
     first, second = concurrently(env.open, env.open)
 
     assert first == second
-    assert len(env.do(polls.listed, env.chair)) == 1
+    assert len(env.do(polls.list_polls, env.chair)) == 1
     assert len(env.rows(MessageKind.POLL_OPENED)) == 1
 
 

@@ -155,7 +155,7 @@ def test_decide_refreshes_all_chairs_results(env):
     refreshes = env.rows(MessageKind.POLL_RESULT_REFRESH)
     assert {row.recipient for row in refreshes} == {"UCHAIR", "UOFFICE"}
     message = env.message(MessageKind.POLL_RESULT_REFRESH, "UOFFICE")
-    assert polls.result_of(env.database, message).recipient == "UOFFICE"
+    assert polls.load_result(env.database, message).recipient == "UOFFICE"
     assert env.rendered(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
 
 
@@ -297,7 +297,7 @@ def test_stale_version_is_rejected(env, change, values):
         env.change(change, poll, version=poll.version, **values)
 
 
-@pytest.mark.parametrize("step", [polls.close, polls.cancel, polls.to_change])
+@pytest.mark.parametrize("step", [polls.close, polls.cancel, polls.get_editable])
 def test_member_cannot_manage_poll(env, step):
     poll = env.open()
 
@@ -328,7 +328,7 @@ def test_decided_poll_cannot_be_changed(env):
     poll = closed_poll(env)
     env.decide(env.chair, poll)
 
-    for step in (polls.close, polls.cancel, polls.to_change):
+    for step in (polls.close, polls.cancel, polls.get_editable):
         with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
             env.do(step, env.chair, poll_id=poll.id)
 

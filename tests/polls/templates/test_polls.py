@@ -17,7 +17,7 @@ from bot.domain.polls import (
     VoterAnswers,
     tally,
 )
-from bot.domain.polls.drafts import MAX_SLOTS, PollDraft, blank
+from bot.domain.polls.drafts import MAX_SLOTS, PollDraft, new_draft
 from templates import polls as cards
 from templates.common.messages import SECTION_LIMIT
 from templates.meetings import duration
@@ -216,7 +216,7 @@ STATE = PollModalState(sig_id=7, nonce="n", poll_id=4, version=2, zone=BRUSSELS)
 
 @pytest.mark.parametrize("generation", [0, 3])
 def test_new_poll_modal_round_trips(generation):
-    start = blank(BRUSSELS, zones={BRUSSELS: 1}, now=NOW)
+    start = new_draft(BRUSSELS, zones={BRUSSELS: 1}, now=NOW)
     entered = {"title": HOSTILE, "day_1": "2026-12-07", "time_1": "10:00"}
     draft = PollDraft(
         values={**start.values, **entered},

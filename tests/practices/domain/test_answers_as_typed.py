@@ -145,7 +145,7 @@ OTHERS = [("trl", *case) for case in [("TRL 7", 7), ("7", 7)]] + [
 ]
 
 
-def understood(**answers):
+def parse_form(**answers):
     form = read("form.md", as_markdown(answers).encode(), QUESTIONS)
     return form, [str(problem) for problem in form.problems]
 
@@ -160,7 +160,7 @@ def understood(**answers):
     ],
 )
 def test_answer_is_parsed_to_expected_value(name, text, value):
-    form, problems = understood(title="A", **{name: text})
+    form, problems = parse_form(title="A", **{name: text})
 
     assert problems == []
     assert getattr(form.practices[0].content, name) == value
@@ -168,7 +168,7 @@ def test_answer_is_parsed_to_expected_value(name, text, value):
 
 @pytest.mark.parametrize(("text", "value"), AMOUNTS)
 def test_currency_is_taken_from_amount(text, value):
-    form, problems = understood(funding_total=text)
+    form, problems = parse_form(funding_total=text)
 
     assert problems == []
     funding = form.practices[0].content.funding
@@ -177,14 +177,14 @@ def test_currency_is_taken_from_amount(text, value):
 
 @pytest.mark.parametrize(("text", "value"), CURRENCIES)
 def test_currency_is_recognised_by_symbol_or_name(text, value):
-    form, problems = understood(funding_total="5", funding_currency=text)
+    form, problems = parse_form(funding_total="5", funding_currency=text)
 
     assert problems == []
     assert form.practices[0].content.funding.currency == value
 
 
 def test_kroner_are_resolved_by_country():
-    form, problems = understood(country="Danmark", funding_total="5 mio. kr.")
+    form, problems = parse_form(country="Danmark", funding_total="5 mio. kr.")
 
     assert problems == []
     assert form.practices[0].content.funding.currency == "DKK"
@@ -213,13 +213,13 @@ def test_kroner_are_resolved_by_country():
     ],
 )
 def test_ambiguous_answer_gets_helpful_error(name, text, words):
-    _, (problem,) = understood(**{name: text})
+    _, (problem,) = parse_form(**{name: text})
 
     assert [word for word in words if word not in problem] == []
 
 
 def test_conflicting_currencies_are_rejected():
-    _, (problem,) = understood(funding_total="5 EUR", funding_currency="PLN")
+    _, (problem,) = parse_form(funding_total="5 EUR", funding_currency="PLN")
 
     assert "This amount isn't in PLN" in problem
 

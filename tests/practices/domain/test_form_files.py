@@ -20,7 +20,7 @@ FILLED = ANSWERS | {
 }
 
 
-def reading(text, name):
+def parse_form(text, name):
     return read(name, text.encode(), QUESTIONS)
 
 
@@ -28,7 +28,7 @@ def rows():
     return list(csv.reader(io.StringIO(as_table(FILLED), newline=""), delimiter=";"))
 
 
-def written(table, separator=";", **options):
+def to_csv(table, separator=";", **options):
     text = io.StringIO()
     csv.writer(text, delimiter=separator, **options).writerows(table)
     return text.getvalue()
@@ -37,7 +37,7 @@ def written(table, separator=";", **options):
 def with_column(column, heading, cell=""):
     table = [[*row[:column], cell, *row[column:]] for row in rows()]
     table[0][column] = heading
-    return written(table)
+    return to_csv(table)
 
 
 TABLES = {
@@ -46,24 +46,24 @@ TABLES = {
         "# Exported: 2026-03-01\n# By: me\n" + as_table(FILLED)
     ),
     "two rows of headers": lambda: "Form;;Your part\n" + as_table(FILLED),
-    "the header again": lambda: written([*rows()[:9], rows()[0], *rows()[9:]]),
-    "columns the other way round": lambda: written([row[::-1] for row in rows()]),
-    "no help": lambda: written([[row[0], row[2]] for row in rows()]),
-    "no header": lambda: written(rows()[1:]),
-    "no header and no help": lambda: written([[row[0], row[2]] for row in rows()[1:]]),
+    "the header again": lambda: to_csv([*rows()[:9], rows()[0], *rows()[9:]]),
+    "columns the other way round": lambda: to_csv([row[::-1] for row in rows()]),
+    "no help": lambda: to_csv([[row[0], row[2]] for row in rows()]),
+    "no header": lambda: to_csv(rows()[1:]),
+    "no header and no help": lambda: to_csv([[row[0], row[2]] for row in rows()[1:]]),
     "what Excel is told": lambda: "sep=,\r\n" + as_table(FILLED, separator=","),
     "a separator of its own": lambda: as_table(FILLED, separator="|"),
     "tabs": lambda: as_table(FILLED, separator="\t"),
-    "all in quotation marks": lambda: written(rows(), quoting=csv.QUOTE_ALL),
+    "all in quotation marks": lambda: to_csv(rows(), quoting=csv.QUOTE_ALL),
     "the fence of a chat": lambda: f"```csv\n{as_table(FILLED)}\n```\n",
     "numbers in front": lambda: with_column(0, "No.", "1"),
     "remarks behind": lambda: with_column(3, "Remarks", "checked"),
     "an empty column": lambda: with_column(2, ""),
-    "questions in capitals": lambda: written(
+    "questions in capitals": lambda: to_csv(
         [[row[0].upper(), *row[1:]] for row in rows()]
     ),
-    "questions across": lambda: written(zip(*rows(), strict=True)),
-    "a cell in two rows": lambda: written(
+    "questions across": lambda: to_csv(zip(*rows(), strict=True)),
+    "a cell in two rows": lambda: to_csv(
         [
             part
             for row in rows()
@@ -82,10 +82,10 @@ TABLES = {
 
 @pytest.mark.parametrize("change", TABLES)
 def test_rearranged_table_yields_same_answers(change):
-    form = reading(TABLES[change](), "form.csv")
+    form = parse_form(TABLES[change](), "form.csv")
 
     assert [str(problem) for problem in form.problems] == []
-    expected = reading(as_table(FILLED), "form.csv")
+    expected = parse_form(as_table(FILLED), "form.csv")
     assert [practice.content for practice in form.practices] == [
         practice.content for practice in expected.practices
     ]
@@ -97,16 +97,16 @@ def test_excel_unicode_text_is_read_as_table():
     form = read("form.txt", data, QUESTIONS)
 
     assert form.is_valid
-    assert form.practices == reading(as_table(FILLED), "form.csv").practices
+    assert form.practices == parse_form(as_table(FILLED), "form.csv").practices
 
 
 def test_skipped_column_is_reported():
-    (note,) = reading(with_column(3, "Remarks", "checked"), "form.csv").notes
+    (note,) = parse_form(with_column(3, "Remarks", "checked"), "form.csv").notes
 
     assert note.startswith("I skipped the column “Remarks”.")
 
 
-def broken(text, prefix=""):
+def wrap_lines(text, prefix=""):
     """Wrap long lines as editors do."""
     return "\n".join(
         "\n".join(
@@ -123,7 +123,7 @@ def broken(text, prefix=""):
     )
 
 
-def named(text):
+def add_heading_ids(text):
     """Add identifiers to the headings as Pandoc does."""
     lines = text.split("\n")
     return "\n".join(
@@ -135,9 +135,9 @@ def named(text):
 
 
 TEXTS = {
-    "lines broken": broken,
-    "lines broken as quotations": lambda text: broken(text, "> "),
-    "headings with names": named,
+    "lines broken": wrap_lines,
+    "lines broken as quotations": lambda text: wrap_lines(text, "> "),
+    "headings with names": add_heading_ids,
     "bent quotation marks": lambda text: text.replace("'", "\u2019"),
     "numbered headings": lambda text: text.replace("\n## ", "\n## 1. "),
     "bold headings": lambda text: text.replace("## Title\n", "## **Title**\n"),
@@ -155,10 +155,10 @@ TEXTS = {
 
 @pytest.mark.parametrize("change", TEXTS)
 def test_reformatted_markdown_yields_same_answers(change):
-    form = reading(TEXTS[change](as_markdown(FILLED)), "form.md")
+    form = parse_form(TEXTS[change](as_markdown(FILLED)), "form.md")
 
     assert [str(problem) for problem in form.problems] == []
-    expected = reading(as_markdown(FILLED), "form.md")
+    expected = parse_form(as_markdown(FILLED), "form.md")
     assert form.practices == expected.practices
 
 
@@ -195,7 +195,7 @@ Telehealth and remote care Skills and workforce
 
 
 def test_pandoc_changes_are_undone():
-    form = reading(PANDOC, "form.md")
+    form = parse_form(PANDOC, "form.md")
 
     assert [str(problem) for problem in form.problems] == []
     (practice,) = form.practices
@@ -217,7 +217,7 @@ def test_pandoc_changes_are_undone():
     ],
 )
 def test_text_next_to_heading_or_help_is_answer(text, title):
-    form = reading(text, "form.md")
+    form = parse_form(text, "form.md")
 
     assert form.practices[0].content.title == title
 
@@ -242,7 +242,7 @@ def test_text_next_to_heading_or_help_is_answer(text, title):
     ],
 )
 def test_table_errors_name_their_cell(text, message):
-    assert message in str(reading(text, "form.csv").problems[0])
+    assert message in str(parse_form(text, "form.csv").problems[0])
 
 
 def test_cell_names_follow_spreadsheet_convention():

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from rapidfuzz import fuzz
 
 from bot.domain.practices import PracticeContent
-from bot.domain.practices.duplicates import THRESHOLD, folded, gist_of, most_similar
+from bot.domain.practices.duplicates import THRESHOLD, fold_gist, gist_of, most_similar
 
 from support.paths import ROOT
 
@@ -28,11 +28,11 @@ def sample():
     ]
 
 
-def known():
+def sample_gists():
     return [gist_of(content, index) for index, content in enumerate(sample())]
 
 
-def mistyped(text, seed):
+def add_typos(text, seed):
     """Swap two neighbouring letters in every third word."""
     rng, words = Random(seed), text.split()  # noqa: S311 - the same each time
     for index in range(0, len(words), 3):
@@ -61,7 +61,9 @@ VARIATIONS = {
         content, title=content.title.replace("e", "é").replace("o", "ö")
     ),
     "typing mistakes": lambda content: replace(
-        content, title=mistyped(content.title, 1), summary=mistyped(content.summary, 2)
+        content,
+        title=add_typos(content.title, 1),
+        summary=add_typos(content.summary, 2),
     ),
     "other punctuation": lambda content: replace(
         content,
@@ -86,25 +88,27 @@ VARIATIONS = {
 
 
 def similar(content, others, limit=3):
-    return most_similar(folded(gist_of(content)), map(folded, others), limit)
+    return most_similar(fold_gist(gist_of(content)), map(fold_gist, others), limit)
 
 
 def test_sample_practices_are_not_duplicates():
     for one, other in combinations(range(24), 2):
-        assert similar(sample()[one], [known()[other]]) == ()
+        assert similar(sample()[one], [sample_gists()[other]]) == ()
 
 
 @pytest.mark.parametrize("variation", sorted(VARIATIONS))
 def test_retyped_practice_matches_only_its_original(variation):
     for index, content in enumerate(sample()):
-        matches = similar(VARIATIONS[variation](content), known())
+        matches = similar(VARIATIONS[variation](content), sample_gists())
 
         assert [match.practice_id for match in matches] == [index]
 
 
 def test_threshold_has_margin_for_changed_title():
     retitle = VARIATIONS["another title"]
-    scores = [similar(retitle(content), known())[0].score for content in sample()]
+    scores = [
+        similar(retitle(content), sample_gists())[0].score for content in sample()
+    ]
 
     assert min(scores) > THRESHOLD + 3
 
@@ -126,7 +130,7 @@ def test_organisation_and_country_alone_do_not_match():
 
 
 def test_empty_content_matches_nothing():
-    assert similar(PracticeContent(), known()) == ()
+    assert similar(PracticeContent(), sample_gists()) == ()
     assert similar(PracticeContent(), [gist_of(PracticeContent())]) == ()
     assert similar(sample()[0], []) == ()
 
@@ -162,7 +166,7 @@ def score(one, other):
     def ratio(mine, theirs):
         return fuzz.ratio(mine, theirs) if mine and theirs else 0
 
-    one, other = folded(gist_of(one)), folded(other)
+    one, other = fold_gist(gist_of(one)), fold_gist(other)
     titles = [
         ratio(mine, theirs)
         for mine in (one.title, one.title_original)

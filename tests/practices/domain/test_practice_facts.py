@@ -26,7 +26,7 @@ from bot.domain.practices.validation import (
     without_other_region,
 )
 
-from support.factories import a_content
+from support.factories import make_content
 
 DAY = date(2026, 11, 21)
 
@@ -51,7 +51,7 @@ DAY = date(2026, 11, 21)
     ],
 )
 def test_invalid_funding_is_reported_at_its_field(changes, field, message):
-    problems = check_details(a_content(funding=Funding(**changes)))
+    problems = check_details(make_content(funding=Funding(**changes)))
 
     assert list(problems) == [field]
     assert message in problems[field]
@@ -67,7 +67,7 @@ def test_invalid_funding_is_reported_at_its_field(changes, field, message):
     ],
 )
 def test_partial_funding_is_valid(funding):
-    assert check_details(a_content(funding=funding)) == {}
+    assert check_details(make_content(funding=funding)) == {}
 
 
 def test_currencies_have_names_and_euro_is_first():
@@ -80,29 +80,29 @@ def test_currencies_have_names_and_euro_is_first():
     "as_of", [None, "2025", "2026", "2026-11", "2026-11-21", "20x"]
 )
 def test_as_of_accepts_past_and_current_dates(as_of):
-    assert check_as_of(a_content(valid_as_of=as_of), DAY) == {}
+    assert check_as_of(make_content(valid_as_of=as_of), DAY) == {}
 
 
 @pytest.mark.parametrize("as_of", ["2027", "2026-12", "2026-11-22"])
 def test_as_of_rejects_future_dates(as_of):
-    problems = check_as_of(a_content(valid_as_of=as_of), DAY)
+    problems = check_as_of(make_content(valid_as_of=as_of), DAY)
 
     assert "21.11.2026" in problems["valid_as_of"]
 
 
 @given(st.dates(max_value=DAY), st.sampled_from([4, 7, 10]))
 def test_as_of_accepts_any_past_date_at_any_precision(day, length):
-    assert check_as_of(a_content(valid_as_of=str(day)[:length]), DAY) == {}
+    assert check_as_of(make_content(valid_as_of=str(day)[:length]), DAY) == {}
 
 
 @pytest.mark.parametrize("level", [0, 10, -1])
 def test_trl_must_be_between_1_and_9(level):
-    assert "trl" in check_details(a_content(trl=level))
-    assert check_details(a_content(trl=9)) == {}
+    assert "trl" in check_details(make_content(trl=level))
+    assert check_details(make_content(trl=9)) == {}
 
 
 def test_region_must_be_in_country():
-    greek = replace(a_content(country="GR"), nuts="EL30", nuts_version="2024")
+    greek = replace(make_content(country="GR"), nuts="EL30", nuts_version="2024")
 
     assert check_details(greek) == {}
     assert "nuts" in check_details(replace(greek, country="EE"))
@@ -110,7 +110,9 @@ def test_region_must_be_in_country():
 
 
 def test_region_name_is_cleared_when_code_changes():
-    estonia = replace(a_content(), nuts="EE00", nuts_name="Eesti", nuts_version="2021")
+    estonia = replace(
+        make_content(), nuts="EE00", nuts_name="Eesti", nuts_version="2021"
+    )
 
     assert with_region(estonia, " ee00 ") == estonia
     moved = with_region(estonia, "EE001")
@@ -120,14 +122,14 @@ def test_region_name_is_cleared_when_code_changes():
 
 @given(st.sampled_from(sorted(COUNTRIES)))
 def test_region_of_other_country_is_cleared(country):
-    content = without_other_region(replace(a_content(country=country), nuts="EE00"))
+    content = without_other_region(replace(make_content(country=country), nuts="EE00"))
 
     assert content.nuts == ("EE00" if country == "EE" else None)
 
 
 def test_contacts_in_scans_texts_but_not_links_or_grant():
     funding = Funding(programme="Call 12345678", grant="101057466")
-    content = a_content(
+    content = make_content(
         title="a@b.org",
         problem="**a\\_b@c.org**",
         formatted=("problem",),
@@ -175,7 +177,7 @@ def test_defaults_come_from_cluster():
 
 
 def test_merge_prefers_new_values():
-    fallback = a_content(nuts="EE00", nuts_name="Eesti", trl=9)
+    fallback = make_content(nuts="EE00", nuts_name="Eesti", trl=9)
     new = PracticeContent(title="New", nuts="EE001", attribution=Attribution.ANONYMOUS)
 
     result = merge_content(new, fallback)
@@ -188,7 +190,7 @@ def test_merge_prefers_new_values():
 @given(st.sets(st.sampled_from(FORMATTABLE)), st.sets(st.sampled_from(FORMATTABLE)))
 def test_merge_keeps_formatting_per_field(above, under):
     new = PracticeContent(problem="- a", evidence="b", formatted=tuple(above))
-    fallback = a_content(formatted=tuple(under))
+    fallback = make_content(formatted=tuple(under))
 
     formatted = merge_content(new, fallback).formatted
 

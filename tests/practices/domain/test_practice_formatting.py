@@ -25,20 +25,24 @@ from bot.domain.practices.texts import (
     readable_text,
     with_document,
 )
-from bot.domain.practices.validation import ADVISED, changed_fields, check_lengths
+from bot.domain.practices.validation import (
+    RECOMMENDED_LENGTHS,
+    changed_fields,
+    check_lengths,
+)
 
-from support.factories import a_content
+from support.factories import make_content
 from support.rich_text_strategies import BLOCKS
 
 NAMES = st.sampled_from(FORMATTABLE)
-A_LIST = "Two parts:\n\n- **one**\n- two"
+LIST_TEXT = "Two parts:\n\n- **one**\n- two"
 
 
-def a_formatted(name="description", text=A_LIST, **changes):
-    return replace(a_content(**changes), formatted=(name,), **{name: text})
+def make_formatted(name="description", text=LIST_TEXT, **changes):
+    return replace(make_content(**changes), formatted=(name,), **{name: text})
 
 
-def through_the_editor(content, name):
+def editor_round_trip(content, name):
     """Return the content after an untouched round trip through Slack's editor."""
     blocks = to_slack(document_of(content, name))
     return with_document(content, name, from_slack(blocks))
@@ -48,7 +52,7 @@ def through_the_editor(content, name):
 def test_document_round_trips_through_content(name, blocks):
     document = tidy_document(blocks)
 
-    content = with_document(a_content(), name, document)
+    content = with_document(make_content(), name, document)
 
     restored = document_of(content, name)
     assert [block.text for block in restored] == [block.text for block in document]
@@ -57,30 +61,30 @@ def test_document_round_trips_through_content(name, blocks):
 
 @given(NAMES, st.text())
 def test_plain_text_survives_editor_round_trip(name, text):
-    content = tidy(a_content(**{name: text}))
+    content = tidy(make_content(**{name: text}))
 
-    assert through_the_editor(content, name) == content
+    assert editor_round_trip(content, name) == content
 
 
 @given(NAMES, BLOCKS)
 def test_formatted_text_survives_editor_round_trip(name, blocks):
-    content = with_document(a_content(), name, tidy_document(blocks))
+    content = with_document(make_content(), name, tidy_document(blocks))
 
-    assert readable_text(through_the_editor(content, name), name) == readable_text(
+    assert readable_text(editor_round_trip(content, name), name) == readable_text(
         content, name
     )
 
 
 @given(st.text())
 def test_plain_text_keeps_special_characters(text):
-    content = with_document(a_content(), "problem", plain_document(text))
+    content = with_document(make_content(), "problem", plain_document(text))
 
     assert content.formatted == ()
     assert content.problem == "\n\n".join(block.text for block in plain_document(text))
 
 
 def test_typed_markdown_syntax_stays_literal():
-    content = with_document(a_content(), "problem", plain_document("*not* `bold`"))
+    content = with_document(make_content(), "problem", plain_document("*not* `bold`"))
 
     assert (content.problem, content.formatted) == ("*not* `bold`", ())
 
@@ -91,7 +95,7 @@ def test_list_is_stored_as_markdown_and_read_as_bullets():
         RichBlock(kind=BlockKind.ITEM, spans=(TextSpan("two & *"),)),
     )
 
-    content = with_document(a_content(), "transfer", document)
+    content = with_document(make_content(), "transfer", document)
 
     assert content.transfer == "- **one**\n- two & \\*"
     assert content.formatted == ("transfer",)
@@ -99,13 +103,13 @@ def test_list_is_stored_as_markdown_and_read_as_bullets():
 
 
 def test_formatted_text_can_become_plain():
-    content = with_document(a_formatted(), "description", plain_document("Plain."))
+    content = with_document(make_formatted(), "description", plain_document("Plain."))
 
     assert (content.description, content.formatted) == ("Plain.", ())
 
 
 def test_autolinked_url_in_untouched_text_adds_no_formatting():
-    content = a_content(description="See https://example.org now.")
+    content = make_content(description="See https://example.org now.")
     linked = (
         RichBlock(
             spans=(
@@ -117,13 +121,13 @@ def test_autolinked_url_in_untouched_text_adds_no_formatting():
     )
 
     assert with_document(content, "description", linked) == content
-    edited = with_document(a_content(), "description", linked)
+    edited = with_document(make_content(), "description", linked)
     assert edited.description == "See <https://example.org> now."
 
 
 def test_tidy_drops_unused_formatted_flags():
-    content = tidy(a_formatted(text="just words"))
-    unknown = tidy(replace(a_content(title=" x "), formatted=("title",)))
+    content = tidy(make_formatted(text="just words"))
+    unknown = tidy(replace(make_content(title=" x "), formatted=("title",)))
 
     assert (content.description, content.formatted) == ("just words", ())
     assert (unknown.title, unknown.formatted) == ("x", ())
@@ -131,7 +135,7 @@ def test_tidy_drops_unused_formatted_flags():
 
 @given(NAMES, st.text())
 def test_tidy_canonicalises_any_markdown(name, text):
-    content = tidy(a_formatted(name, text))
+    content = tidy(make_formatted(name, text))
 
     assert tidy(content) == content
     assert (
@@ -141,23 +145,23 @@ def test_tidy_canonicalises_any_markdown(name, text):
 
 
 def test_length_ignores_markdown_syntax():
-    fits = a_formatted("problem", "**" + "x" * LIMITS["problem"] + "**")
-    too_long = a_formatted("problem", "**" + "x" * (LIMITS["problem"] + 1) + "**")
+    fits = make_formatted("problem", "**" + "x" * LIMITS["problem"] + "**")
+    too_long = make_formatted("problem", "**" + "x" * (LIMITS["problem"] + 1) + "**")
 
     assert check_lengths(fits) == {}
     assert list(check_lengths(too_long)) == ["problem"]
 
 
 def test_description_limit_exceeds_recommended_length():
-    assert ADVISED["description"] < LIMITS["description"] == 40_000
+    assert RECOMMENDED_LENGTHS["description"] < LIMITS["description"] == 40_000
 
 
 def test_formatting_change_counts_as_change():
-    before = a_content(description="one")
-    after = a_formatted(text="**one**")
+    before = make_content(description="one")
+    after = make_formatted(text="**one**")
 
     assert changed_fields(before, after) == ("description",)
-    assert changed_fields(a_formatted(text="one"), before) == ("description",)
+    assert changed_fields(make_formatted(text="one"), before) == ("description",)
 
 
 # --- texts from files ---------------------------------------------------------------
@@ -182,7 +186,7 @@ def test_text_file_encodings_are_detected(data, text):
 def test_markdown_file_keeps_formatting():
     document = read_text_file("Story.MD", b"# Head\n\n- **one**\n  - two\n")
 
-    content = with_document(a_content(), "description", document)
+    content = with_document(make_content(), "description", document)
     assert content.description == "**Head**\n\n- **one**\n    - two"
 
 

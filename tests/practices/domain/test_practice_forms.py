@@ -43,11 +43,11 @@ from support.paths import DATA
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
 
 
-def reading(text, name="form.md"):
+def parse_form(text, name="form.md"):
     return read(name, text.encode() if isinstance(text, str) else text, QUESTIONS)
 
 
-def said(form):
+def problems_of(form):
     return [str(problem) for problem in form.problems]
 
 
@@ -107,9 +107,9 @@ def test_any_content_round_trips_through_form(content):
         return
 
     for name, text in (("f.md", as_markdown(answers)), ("f.csv", as_table(answers))):
-        form = reading(text, name)
+        form = parse_form(text, name)
 
-        assert said(form) == []
+        assert problems_of(form) == []
         (practice,) = form.practices
         assert practice.content == content
 
@@ -118,7 +118,7 @@ def test_any_content_round_trips_through_form(content):
 @given(st.text() | any_text(4000), st.sampled_from(["a.md", "b.csv", "c.txt"]))
 def test_any_text_is_parsed_or_rejected(text, name):
     try:
-        form = reading(text.encode("utf-8", "replace"), name)
+        form = parse_form(text.encode("utf-8", "replace"), name)
     except InvalidInputError:
         return
     assert form.is_valid or form.problems
@@ -128,13 +128,13 @@ def test_any_text_is_parsed_or_rejected(text, name):
 @given(st.binary(), st.sampled_from(["a.md", "b.csv"]))
 def test_any_bytes_are_parsed_or_rejected(data, name):
     try:
-        form = reading(data, name)
+        form = parse_form(data, name)
     except InvalidInputError as error:
         form = error
     assert form
 
 
-def hostile():
+def hostile_cases():
     for entry in ADVERSARIAL:
         for number, case in enumerate(entry["inputs"]):
             kind, _, name = case["target"].partition(".")
@@ -142,26 +142,26 @@ def hostile():
                 yield pytest.param(name, case["value"], id=f"{entry['id']}-{number}")
 
 
-@pytest.mark.parametrize(("name", "value"), list(hostile()))
+@pytest.mark.parametrize(("name", "value"), list(hostile_cases()))
 @pytest.mark.parametrize("write", [as_markdown, as_table])
 def test_hostile_value_stays_in_its_field_or_is_rejected(write, name, value):
     text = write(ANSWERS | {name: value})
     file = "form.md" if write is as_markdown else "form.csv"
 
-    form = reading(text.encode("utf-8", "replace"), file)
+    form = parse_form(text.encode("utf-8", "replace"), file)
 
-    plain = reading(write(ANSWERS), file).practices[0].content
+    plain = parse_form(write(ANSWERS), file).practices[0].content
     expected = tidy(replace(plain, **{name: value}))
     if len(getattr(expected, name)) > LIMITS[name]:
         assert [problem.field for problem in form.problems] == [LABELS[name]]
         return
-    assert said(form) == []
+    assert problems_of(form) == []
     assert form.practices[0].content == expected
 
 
 def test_markdown_and_csv_yield_same_practice():
-    from_text = reading(as_markdown(ANSWERS))
-    from_table = reading(as_table(ANSWERS), "form.CSV")
+    from_text = parse_form(as_markdown(ANSWERS))
+    from_table = parse_form(as_table(ANSWERS), "form.CSV")
 
     assert from_text.is_valid
     assert from_text.practices == from_table.practices
@@ -177,16 +177,16 @@ def test_markdown_and_csv_yield_same_practice():
 def test_csv_dialects_and_encodings_are_read(separator, newline, encoding):
     text = as_table(ANSWERS, separator=separator, newline=newline)
 
-    form = reading(text.encode(encoding), "form.csv")
+    form = parse_form(text.encode(encoding), "form.csv")
 
-    assert said(form) == []
-    assert form.practices == reading(as_table(ANSWERS), "form.csv").practices
+    assert problems_of(form) == []
+    assert form.practices == parse_form(as_table(ANSWERS), "form.csv").practices
 
 
 def test_windows_1252_is_read_with_note():
     text = as_table(ANSWERS | {"title": "Pôle santé – “õ”"})
 
-    form = reading(text.encode("cp1252"), "form.csv")
+    form = parse_form(text.encode("cp1252"), "form.csv")
 
     assert form.practices[0].content.title == "Pôle santé – “õ”"
     assert "Windows-1252" in form.notes[0]
@@ -199,13 +199,13 @@ def test_file_can_hold_several_practices():
         (as_markdown(ANSWERS, others), "f.md"),
         (as_table(ANSWERS, others), "f.csv"),
     ):
-        form = reading(text, name)
+        form = parse_form(text, name)
         titles = [practice.content.title for practice in form.practices]
         assert titles == [ANSWERS["title"], "Another"]
 
 
 def test_missing_answers_are_listed_but_not_errors():
-    form = reading(as_markdown({"title": "Half a practice"}))
+    form = parse_form(as_markdown({"title": "Half a practice"}))
 
     assert form.is_valid
     assert form.practices[0].missing == (
@@ -263,7 +263,7 @@ def test_invalid_answer_is_reported_with_line_and_question(answers, message):
     if len(answers) > 1:
         first = list(answers.values())[1]
 
-    (problem,) = said(reading(text))
+    (problem,) = problems_of(parse_form(text))
 
     assert problem.startswith("Line ")
     assert message in problem
@@ -289,9 +289,9 @@ def test_invalid_answer_is_reported_with_line_and_question(answers, message):
     ],
 )
 def test_informal_answers_are_parsed(text, field, value):
-    form = reading(as_markdown({field: text}))
+    form = parse_form(as_markdown({field: text}))
 
-    assert said(form) == []
+    assert problems_of(form) == []
     expected = value or ("https://a.example", "https://b.example")
     assert getattr(form.practices[0].content, field) == expected
 
@@ -300,7 +300,7 @@ def test_informal_answers_are_parsed(text, field, value):
 def test_amount_accepts_any_thousands_separator(text):
     answers = {"funding_total": text, "funding_currency": "eur"}
 
-    form = reading(as_markdown(answers)).practices[0].content
+    form = parse_form(as_markdown(answers)).practices[0].content
 
     assert form.funding == Funding(total=1_200_000, currency="EUR")
 
@@ -310,7 +310,7 @@ def test_stray_text_and_unknown_or_repeated_headings_are_reported():
         "Dear colleague,\nhere it is\n# Practice\n## Titel\nA\n## Title\nB\n## title\n"
     )
 
-    before, unknown, twice = said(reading(text))
+    before, unknown, twice = problems_of(parse_form(text))
 
     assert before.startswith("Line 1: This text comes before the first question")
     assert unknown.startswith("Line 4: I don't recognise the question “Titel”.")
@@ -320,7 +320,7 @@ def test_stray_text_and_unknown_or_repeated_headings_are_reported():
 
 
 def test_other_heading_levels_belong_to_answer():
-    form = reading("## What is done?\n# One\n### Two\n> Three\n\\## Four\n")
+    form = parse_form("## What is done?\n# One\n### Two\n> Three\n\\## Four\n")
 
     text = form.practices[0].content.description
     assert text == "# One\n### Two\n> Three\n## Four"
@@ -349,11 +349,11 @@ def test_other_heading_levels_belong_to_answer():
 def test_empty_or_malformed_form_is_rejected(text, message):
     name = "f.csv" if text.startswith(("Title", "Question")) else "f.md"
 
-    assert message in said(reading(text, name))[0]
+    assert message in problems_of(parse_form(text, name))[0]
 
 
 def test_blank_table_is_rejected():
-    assert said(reading(TABLE, "f.csv")) == [
+    assert problems_of(parse_form(TABLE, "f.csv")) == [
         "None of the questions in this form has been answered."
     ]
 
@@ -379,7 +379,7 @@ def test_blank_table_is_rejected():
 )
 def test_non_text_file_is_rejected(name, data, message):
     with pytest.raises(InvalidInputError) as caught:
-        reading(data, name)
+        parse_form(data, name)
 
     assert message in caught.value.fields["file"]
 
@@ -387,12 +387,17 @@ def test_non_text_file_is_rejected(name, data, message):
 def test_parsing_stops_at_error_limit():
     text = "".join(f"## Nonsense {number}\nx\n" for number in range(9000))
 
-    assert len(reading(text).problems) <= 61
+    assert len(parse_form(text).problems) <= 61
 
 
 def test_more_than_20_practices_are_rejected():
-    assert "up to 20 practices" in said(reading(as_markdown(*[ANSWERS] * 21)))[0]
-    assert "up to 20 practices" in said(reading(as_table(*[ANSWERS] * 21), "f.csv"))[0]
+    assert (
+        "up to 20 practices" in problems_of(parse_form(as_markdown(*[ANSWERS] * 21)))[0]
+    )
+    assert (
+        "up to 20 practices"
+        in problems_of(parse_form(as_table(*[ANSWERS] * 21), "f.csv"))[0]
+    )
 
 
 def test_blank_form_states_limits_and_options():

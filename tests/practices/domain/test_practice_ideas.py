@@ -6,12 +6,14 @@ from bot.domain.practices import PracticeContent, ShortFormAnswers, check_limits
 from bot.domain.practices.short_form import is_ready_to_print, needs_title
 from bot.domain.practices.validation import contacts_in
 
-from support.typed_ideas import TYPED
+from support.typed_ideas import IDEA_EXAMPLES
 
 CLUSTER = PracticeContent(organisation="Cluster", country="EE", nuts="EE00")
 
 
-@pytest.mark.parametrize("example", TYPED, ids=lambda example: example.title[:20])
+@pytest.mark.parametrize(
+    "example", IDEA_EXAMPLES, ids=lambda example: example.title[:20]
+)
 def test_hurried_answers_are_valid_and_lose_no_text(example):
     idea = ShortFormAnswers(
         what=example.what, where=example.where, result=example.result

@@ -18,18 +18,18 @@ from bot.domain.practices.filters import (
     parse,
 )
 
-from support.factories import NOW, a_content, a_practice
+from support.factories import NOW, make_content, make_practice
 
 CLUSTERS = (
     Cluster(id=4, key="cl-ee", name="Connected Health Eesti", country="EE"),
     Cluster(id=5, key="cl-fr", name="Pôle Santé", acronym="PS", country="FR"),
 )
-OLD = Theme(slug="erx", label="eRx", position=40, merged_into="eprescription")
-KNOWN = FilterOptions(themes=(*DEFAULT_THEMES, OLD), clusters=CLUSTERS)
+MERGED_THEME = Theme(slug="erx", label="eRx", position=40, merged_into="eprescription")
+OPTIONS = FilterOptions(themes=(*DEFAULT_THEMES, MERGED_THEME), clusters=CLUSTERS)
 
 
-def asked(text):
-    return parse(text, KNOWN)
+def parse_filters(text):
+    return parse(text, OPTIONS)
 
 
 @pytest.mark.parametrize(
@@ -67,8 +67,8 @@ def asked(text):
     ],
 )
 def test_filters_are_parsed_to_canonical_text(text, canonical):
-    assert asked(text).text == canonical
-    assert asked(canonical).text == canonical
+    assert parse_filters(text).text == canonical
+    assert parse_filters(canonical).text == canonical
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_filters_are_parsed_to_canonical_text(text, canonical):
 )
 def test_unknown_filter_error_lists_valid_options(text, message):
     with pytest.raises(InvalidInputError) as caught:
-        asked(text)
+        parse_filters(text)
 
     assert message in str(caught.value)
     assert len(str(caught.value)) < 500
@@ -140,26 +140,26 @@ def labels():
 
 @given(FILTERS)
 def test_filters_round_trip_through_text(filters):
-    assert asked(filters.text) == filters
+    assert parse_filters(filters.text) == filters
 
 
 @given(st.text(max_size=80))
 def test_any_text_is_parsed_or_rejected(typed):
     try:
-        filters = asked(typed)
+        filters = parse_filters(typed)
     except InvalidInputError:
         return
-    assert asked(filters.text) == filters
+    assert parse_filters(filters.text) == filters
 
 
 PRACTICES = [
-    a_practice(
+    make_practice(
         id=number,
         number=number,
         author_id=number % 2,
         cluster_id=4 + number % 2,
         status=status,
-        content=a_content(themes=(theme,), country=country),
+        content=make_content(themes=(theme,), country=country),
     )
     for number, (status, theme, country) in enumerate(
         (status, theme, country)
@@ -188,7 +188,7 @@ def test_different_filters_are_anded_and_repeats_ored(filters):
 
 
 def test_filters_are_described_in_phrases():
-    filters = asked("mine theme:ai country:EE country:FR status:under_review")
+    filters = parse_filters("mine theme:ai country:EE country:FR status:under_review")
 
     assert filters.words == (
         "yours",
@@ -198,18 +198,18 @@ def test_filters_are_described_in_phrases():
     )
 
 
-def accepted(number, days, **changes):
+def make_accepted(number, days, **changes):
     moment = None if days is None else NOW + timedelta(days=days)
-    return a_practice(id=number, number=number, accepted_at=moment, **changes)
+    return make_practice(id=number, number=number, accepted_at=moment, **changes)
 
 
 def test_oldest_unpresented_practice_comes_first():
     practices = [
-        accepted(1, 5),
-        accepted(2, 1),
-        accepted(3, 3, status=PracticeStatus.PUBLISHED),
-        accepted(4, 0, status=PracticeStatus.SUBMITTED),
-        accepted(5, 0, status=PracticeStatus.WITHDRAWN),
+        make_accepted(1, 5),
+        make_accepted(2, 1),
+        make_accepted(3, 3, status=PracticeStatus.PUBLISHED),
+        make_accepted(4, 0, status=PracticeStatus.SUBMITTED),
+        make_accepted(5, 0, status=PracticeStatus.WITHDRAWN),
     ]
 
     assert [practice.number for practice in not_yet_presented(practices, set())] == [
@@ -222,7 +222,7 @@ def test_oldest_unpresented_practice_comes_first():
 
 
 def test_undated_practice_comes_first_and_ties_go_by_number():
-    practices = [accepted(7, 0), accepted(3, None), accepted(2, 0)]
+    practices = [make_accepted(7, 0), make_accepted(3, None), make_accepted(2, 0)]
 
     assert [practice.number for practice in not_yet_presented(practices, ())] == [
         3,
@@ -237,7 +237,7 @@ def test_undated_practice_comes_first_and_ties_go_by_number():
 )
 def test_presented_or_unaccepted_practices_are_never_suggested(kinds, presented):
     practices = [
-        accepted(number, days, status=status)
+        make_accepted(number, days, status=status)
         for number, (status, days) in enumerate(kinds)
     ]
 

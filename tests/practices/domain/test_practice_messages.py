@@ -8,9 +8,9 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.practices import LIMITS, tidy
 from bot.domain.practices.drafts import (
     document_of_message,
-    mentioned,
+    mentioned_users,
     nonce_of_text,
-    practice_from,
+    practice_from_document,
 )
 from bot.domain.practices.texts import readable_text
 
@@ -21,7 +21,7 @@ def rich(*elements):
     return {"type": "rich_text", "elements": list(elements)}
 
 
-def words(*parts):
+def rich_section(*parts):
     return {"type": "rich_text_section", "elements": list(parts)}
 
 
@@ -30,7 +30,7 @@ def text(value, **style):
 
 
 def bullets(*lines):
-    items = [words(text(line)) for line in lines]
+    items = [rich_section(text(line)) for line in lines]
     return {"type": "rich_text_list", "style": "bullet", "elements": items}
 
 
@@ -39,12 +39,12 @@ def message(*elements, **fields):
 
 
 def content_of(source, *, names=lambda _: None, permalink=""):
-    return practice_from(document_of_message(source, names), permalink)
+    return practice_from_document(document_of_message(source, names), permalink)
 
 
 def test_first_line_becomes_title_and_rest_description():
     source = message(
-        words(text("A nurse with a tablet", bold=True), text("\nIt works:")),
+        rich_section(text("A nurse with a tablet", bold=True), text("\nIt works:")),
         bullets("ECG at home", "doctor by video"),
     )
 
@@ -58,7 +58,7 @@ def test_first_line_becomes_title_and_rest_description():
 
 
 def test_single_line_is_only_title():
-    content = content_of(message(words(text("Just this"))))
+    content = content_of(message(rich_section(text("Just this"))))
 
     assert (content.title, content.description, content.links) == ("Just this", "", ())
 
@@ -66,7 +66,7 @@ def test_single_line_is_only_title():
 def test_long_first_line_is_not_title():
     line = "word " * 40
 
-    content = content_of(message(words(text(line))))
+    content = content_of(message(rich_section(text(line))))
 
     assert content.title == ""
     assert content.description == line.strip()
@@ -81,7 +81,7 @@ def test_leading_list_stays_in_description():
 
 def test_mentions_become_plain_names():
     source = message(
-        words(
+        rich_section(
             text("Thanks "),
             {"type": "user", "user_id": "U1"},
             text(" and "),
@@ -92,7 +92,7 @@ def test_mentions_become_plain_names():
         text="Thanks <@U1> and <@U2|x> <!channel>",
     )
 
-    assert mentioned(source) == ("U1", "U2")
+    assert mentioned_users(source) == ("U1", "U2")
     assert content_of(source, names={"U1": "maria"}.get).description == (
         "Thanks @maria and @member @channel"
     )
@@ -118,7 +118,7 @@ def test_message_without_blocks_uses_plain_text():
         {"ts": "1.2", "text": " \u200b "},
         {"ts": "1.2", "files": [{"id": "F1"}]},
         {"ts": "1.2", "text": "<@U1> has joined", "subtype": "channel_join"},
-        message(words()),
+        message(rich_section()),
         {"ts": "1.2", "blocks": [{"type": "section", "text": {"text": "x"}}]},
     ],
 )
@@ -128,14 +128,18 @@ def test_message_without_user_text_is_rejected(source):
 
 
 def test_invalid_permalink_is_dropped():
-    assert content_of(message(words(text("x"))), permalink="slack://x").links == ()
+    assert (
+        content_of(message(rich_section(text("x"))), permalink="slack://x").links == ()
+    )
 
 
 @settings(max_examples=60)
 @given(st.text(), st.text(max_size=300))
 def test_any_message_yields_valid_title(first, rest):
     try:
-        extracted = content_of(message(words(text(f"{first}\n{rest}")), text=first))
+        extracted = content_of(
+            message(rich_section(text(f"{first}\n{rest}")), text=first)
+        )
     except InvalidInputError:
         return
     content = tidy(extracted)
@@ -146,7 +150,7 @@ def test_any_message_yields_valid_title(first, rest):
 
 def test_longest_message_is_kept_in_full():
     parts = [f"{number} " + "word " * 300 for number in range(26)]
-    source = message(words(text("\n\n".join(["A long story", *parts]))))
+    source = message(rich_section(text("\n\n".join(["A long story", *parts]))))
 
     description = readable_text(content_of(source), "description")
 

@@ -9,13 +9,13 @@ from hypothesis import strategies as st
 
 from bot.domain.practices import FOLLOW_UP_FIELDS, REQUIRED, PracticeContent
 from bot.domain.practices.follow_ups import (
-    is_time,
-    key_of,
-    next_morning,
+    is_question_age,
+    next_question_time,
     open_questions,
+    question_key,
 )
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 
 ZONES = ("Europe/Lisbon", "Europe/Tallinn", "Pacific/Auckland")
 SOME_DAY = datetime(2026, 1, 1, tzinfo=UTC)
@@ -26,8 +26,8 @@ def test_follow_ups_cover_all_required_fields():
 
 
 def test_questions_are_ordered_and_skip_filled_or_unknown_fields():
-    empty = a_practice(content=PracticeContent(), unknown=("evidence", "transfer"))
-    full = a_practice(content=a_content(resources="Two people"))
+    empty = make_practice(content=PracticeContent(), unknown=("evidence", "transfer"))
+    full = make_practice(content=make_content(resources="Two people"))
 
     questions = open_questions(empty, has_themes=True)
 
@@ -37,7 +37,9 @@ def test_questions_are_ordered_and_skip_filled_or_unknown_fields():
 
 def test_facts_stated_in_text_are_not_asked():
     text = "We call people.\n\nChallenge\nPeople are alone.\n\nBudget: EUR 40,000"
-    practice = a_practice(content=PracticeContent(description=text, nuts_name="Tartu"))
+    practice = make_practice(
+        content=PracticeContent(description=text, nuts_name="Tartu")
+    )
 
     questions = open_questions(practice, has_themes=False)
 
@@ -49,15 +51,15 @@ def test_facts_stated_in_text_are_not_asked():
 def test_questions_are_one_week_apart(later, name):
     now, zone = SOME_DAY + later, ZoneInfo(name)
 
-    first = next_morning(now, zone)
-    second = next_morning(first, zone)
+    first = next_question_time(now, zone)
+    second = next_question_time(first, zone)
 
     assert now < first <= now + timedelta(days=7, hours=1)
     assert (first.hour, first.weekday()) == (9, 1)
     assert second.date() - first.date() == timedelta(days=7)
-    assert key_of(1, first, zone) != key_of(1, second, zone)
+    assert question_key(1, first, zone) != question_key(1, second, zone)
 
 
 @pytest.mark.parametrize(("days", "is_asked"), [(1, False), (4, True), (200, False)])
 def test_question_is_asked_only_within_age_window(days, is_asked):
-    assert is_time(SOME_DAY, SOME_DAY + timedelta(days=days)) is is_asked
+    assert is_question_age(SOME_DAY, SOME_DAY + timedelta(days=days)) is is_asked

@@ -15,7 +15,7 @@ from bot.domain.practices.models import (
     next_status,
 )
 
-from support.factories import NOW, a_content, a_practice
+from support.factories import NOW, make_content, make_practice
 
 # Event -> source statuses and target, independent of the production table.
 EXPECTED = {
@@ -87,7 +87,7 @@ STEPS = {
 
 @given(st.booleans(), st.lists(st.sampled_from(sorted(STEPS)), max_size=12))
 def test_any_event_sequence_follows_transition_table(is_idea, steps):
-    draft = a_practice(number=None, status=PracticeStatus.DRAFT)
+    draft = make_practice(number=None, status=PracticeStatus.DRAFT)
     practice = draft.share(7, NOW) if is_idea else draft.submit(7, NOW)
 
     for name in steps:
@@ -105,8 +105,8 @@ def test_any_event_sequence_follows_transition_table(is_idea, steps):
 
 
 def test_accept_requires_evidence():
-    practice = a_practice(
-        status=PracticeStatus.SUBMITTED, content=a_content(evidence=" ")
+    practice = make_practice(
+        status=PracticeStatus.SUBMITTED, content=make_content(evidence=" ")
     )
 
     with pytest.raises(InvalidTransitionError, match="no evidence that it works"):
@@ -114,12 +114,12 @@ def test_accept_requires_evidence():
 
 
 def test_rejected_revision_reverts_to_accepted_content():
-    accepted = a_content(title="Before")
-    practice = a_practice(
+    accepted = make_content(title="Before")
+    practice = make_practice(
         status=PracticeStatus.UNDER_REVIEW,
         revision=2,
         accepted_revision=1,
-        content=a_content(title="After"),
+        content=make_content(title="After"),
     )
 
     reverted = practice.reject("Too short.", accepted)
@@ -137,7 +137,7 @@ def test_rejected_revision_reverts_to_accepted_content():
 
 
 def test_accept_records_label_and_ruling():
-    practice = a_practice(status=PracticeStatus.UNDER_REVIEW)
+    practice = make_practice(status=PracticeStatus.UNDER_REVIEW)
 
     reviewed = practice.accept(NOW, label=PracticeLabel.PROMISING, is_ruling=False)
     ruled = practice.accept(NOW)

@@ -15,33 +15,33 @@ from bot.domain.practices import (
 )
 from bot.domain.practices.validation import changed_fields, is_web_link
 
-from support.factories import NOW, a_consent, a_content, a_practice
+from support.factories import NOW, make_consent, make_content, make_practice
 
 
 def test_complete_content_has_no_errors():
-    assert check_submission(a_content()) == {}
+    assert check_submission(make_content()) == {}
 
 
 @pytest.mark.parametrize("name", REQUIRED)
 def test_missing_required_field_is_reported(name):
     empty = {"themes": (), "country": None}.get(name, "")
 
-    problems = check_submission(a_content(**{name: empty}))
+    problems = check_submission(make_content(**{name: empty}))
 
     assert list(problems) == [name]
     assert problems[name].startswith("Please enter")
 
 
 def test_whitespace_counts_as_empty():
-    content = tidy(a_content(title=" \n\t\u200b "))
+    content = tidy(make_content(title=" \n\t\u200b "))
 
     assert "title" in check_submission(content)
 
 
 @pytest.mark.parametrize(("name", "limit"), LIMITS.items())
 def test_length_limit_is_inclusive(name, limit):
-    fits = check_limits(a_content(**{name: "x" * limit}))
-    too_long = check_limits(a_content(**{name: "x" * (limit + 1)}))
+    fits = check_limits(make_content(**{name: "x" * limit}))
+    too_long = check_limits(make_content(**{name: "x" * (limit + 1)}))
 
     assert name not in fits
     assert str(limit) in too_long[name]
@@ -50,16 +50,16 @@ def test_length_limit_is_inclusive(name, limit):
 def test_length_is_counted_after_nfc_normalisation():
     decomposed = "e\N{COMBINING ACUTE ACCENT}" * 100
 
-    content = tidy(a_content(title=decomposed))
+    content = tidy(make_content(title=decomposed))
 
     assert content.title == "é" * 100
     assert check_limits(content) == {}
 
 
 def test_end_is_compared_with_start_at_shared_precision():
-    assert check_limits(a_content(start="2021-06", end="2021")) == {}
-    assert "end" in check_limits(a_content(start="2021-06", end="2021-05-30"))
-    assert "end" in check_limits(a_content(start="2021", end="2020-12"))
+    assert check_limits(make_content(start="2021-06", end="2021")) == {}
+    assert "end" in check_limits(make_content(start="2021-06", end="2021-05-30"))
+    assert "end" in check_limits(make_content(start="2021", end="2020-12"))
 
 
 @pytest.mark.parametrize(
@@ -86,23 +86,23 @@ def test_http_urls_are_valid_links(link):
 )
 def test_other_strings_are_invalid_links(link):
     assert not is_web_link(link)
-    assert "links" in check_limits(a_content(links=(link,)))
+    assert "links" in check_limits(make_content(links=(link,)))
 
 
 def test_too_many_links_or_themes_are_rejected():
     links = tuple(f"https://example.org/{n}" for n in range(6))
 
-    assert "links" in check_limits(a_content(links=links))
-    assert "themes" in check_limits(a_content(themes=tuple("abcdef")))
+    assert "links" in check_limits(make_content(links=links))
+    assert "themes" in check_limits(make_content(themes=tuple("abcdef")))
 
 
 def test_nuts_prefix_is_not_valid_country_code():
-    assert "country" in check_limits(a_content(country="EL"))
-    assert check_limits(a_content(country="GR")) == {}
+    assert "country" in check_limits(make_content(country="EL"))
+    assert check_limits(make_content(country="GR")) == {}
 
 
 def test_draft_can_be_submitted_and_accepted():
-    draft = a_practice(number=None, status=PracticeStatus.DRAFT)
+    draft = make_practice(number=None, status=PracticeStatus.DRAFT)
 
     submitted = draft.submit(7, NOW)
     accepted = submitted.accept(NOW)
@@ -117,7 +117,7 @@ def test_draft_can_be_submitted_and_accepted():
 )
 def test_only_drafts_and_ideas_can_be_submitted(status):
     with pytest.raises(InvalidTransitionError, match="P-7 is"):
-        a_practice(status=status).submit(8, NOW)
+        make_practice(status=status).submit(8, NOW)
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_only_drafts_and_ideas_can_be_submitted(status):
 )
 def test_only_practices_in_review_can_be_accepted(status):
     with pytest.raises(InvalidTransitionError):
-        a_practice(status=status).accept(NOW)
+        make_practice(status=status).accept(NOW)
 
 
 @pytest.mark.parametrize(
@@ -138,25 +138,27 @@ def test_only_practices_in_review_can_be_accepted(status):
         pytest.param({"status": PracticeStatus.PUBLISHED}, True, id="published"),
         pytest.param({"status": PracticeStatus.SUBMITTED}, False, id="submitted"),
         pytest.param({"consent": None}, False, id="no consent"),
-        pytest.param({"consent": a_consent(publish=False)}, False, id="not to print"),
         pytest.param(
-            {"consent": a_consent(withdrawn_on=date(2026, 11, 22))},
+            {"consent": make_consent(publish=False)}, False, id="not to print"
+        ),
+        pytest.param(
+            {"consent": make_consent(withdrawn_on=date(2026, 11, 22))},
             False,
             id="consent taken back",
         ),
         pytest.param(
-            {"content": a_content(visibility=Visibility.SIG_ONLY)},
+            {"content": make_content(visibility=Visibility.SIG_ONLY)},
             False,
             id="for members only",
         ),
     ],
 )
 def test_is_printable_needs_acceptance_visibility_and_consent(changes, expected):
-    assert a_practice(**changes).is_printable is expected
+    assert make_practice(**changes).is_printable is expected
 
 
 def test_changed_fields_lists_differences():
-    after = a_content(title="Another", links=("https://example.org",))
+    after = make_content(title="Another", links=("https://example.org",))
 
-    assert changed_fields(a_content(), after) == ("title", "links")
+    assert changed_fields(make_content(), after) == ("title", "links")
     assert changed_fields(PracticeContent(), PracticeContent()) == ()

@@ -26,20 +26,20 @@ from bot.domain.practices.reviews import (
     check_opinion,
     choose_reviewers,
     label_of,
-    outcome,
     parse_label,
     require_independent,
+    review_outcome,
     tidy_opinion,
 )
-from bot.domain.practices.texts import DiffKind, differences
+from bot.domain.practices.texts import DiffKind, word_diff
 
-from support.factories import NOW, a_practice
+from support.factories import NOW, make_practice
 
 ALL_YES = dict.fromkeys(Criterion, CriterionAnswer.YES)
-PRACTICE = a_practice(author_id=1, cluster_id=1)
+PRACTICE = make_practice(author_id=1, cluster_id=1)
 
 
-def a_candidate(person_id, **changes):
+def make_candidate(person_id, **changes):
     values = {
         "person_id": person_id,
         "user_id": f"U{person_id}",
@@ -49,7 +49,7 @@ def a_candidate(person_id, **changes):
     return ReviewerCandidate(**(values | changes))
 
 
-def a_review(verdict=None, **changes):
+def make_review(verdict=None, **changes):
     opinion = changes.pop("opinion", Opinion(verdict=verdict))
     state = ReviewState.OPEN if verdict is None else ReviewState.GIVEN
     values = {
@@ -64,7 +64,7 @@ def a_review(verdict=None, **changes):
     return Review(**(values | changes))
 
 
-def chosen(candidates, **changes):
+def chosen_ids(candidates, **changes):
     options = {"taken": (), "count": 2} | changes
     return [
         candidate.person_id
@@ -73,38 +73,38 @@ def chosen(candidates, **changes):
 
 
 def test_least_busy_reviewers_are_chosen_first():
-    busy = a_candidate(2, open_reviews=3)
-    experienced = a_candidate(3, all_reviews=5)
-    recent = a_candidate(4, last_asked_at=NOW)
-    long_ago = a_candidate(5, last_asked_at=NOW - timedelta(days=30))
+    busy = make_candidate(2, open_reviews=3)
+    experienced = make_candidate(3, all_reviews=5)
+    recent = make_candidate(4, last_asked_at=NOW)
+    long_ago = make_candidate(5, last_asked_at=NOW - timedelta(days=30))
 
-    assert chosen([busy, experienced, recent, long_ago], count=4) == [5, 4, 3, 2]
+    assert chosen_ids([busy, experienced, recent, long_ago], count=4) == [5, 4, 3, 2]
 
 
 def test_one_reviewer_per_other_cluster_is_chosen():
-    author = a_candidate(1, cluster_id=9)
-    same = a_candidate(2, cluster_id=1)
-    other, colleague = a_candidate(3), a_candidate(4, cluster_id=3)
-    no_cluster = a_candidate(5, cluster_id=None)
-    unreachable = a_candidate(6, user_id=None)
+    author = make_candidate(1, cluster_id=9)
+    same = make_candidate(2, cluster_id=1)
+    other, colleague = make_candidate(3), make_candidate(4, cluster_id=3)
+    no_cluster = make_candidate(5, cluster_id=None)
+    unreachable = make_candidate(6, user_id=None)
 
-    assert chosen([author, same, other, colleague, no_cluster, unreachable]) == [3]
-    assert chosen([other, a_candidate(7)], taken=[3]) == [7]
+    assert chosen_ids([author, same, other, colleague, no_cluster, unreachable]) == [3]
+    assert chosen_ids([other, make_candidate(7)], taken=[3]) == [7]
 
 
 def test_leaders_are_chosen_last():
-    chair = a_candidate(2, role=Role.CHAIR)
-    editor = a_candidate(3, role=Role.EDITOR, open_reviews=9)
+    chair = make_candidate(2, role=Role.CHAIR)
+    editor = make_candidate(3, role=Role.EDITOR, open_reviews=9)
 
-    assert chosen([chair, editor]) == [3]
-    assert chosen([chair, editor], with_leaders=True) == [3, 2]
-    assert chosen([chair, editor], with_leaders=True, count=1) == [3]
+    assert chosen_ids([chair, editor]) == [3]
+    assert chosen_ids([chair, editor], with_leaders=True) == [3, 2]
+    assert chosen_ids([chair, editor], with_leaders=True, count=1) == [3]
 
 
 @given(
     st.lists(
         st.builds(
-            a_candidate,
+            make_candidate,
             st.integers(1, 12),
             cluster_id=st.none() | st.integers(1, 6),
             role=st.sampled_from([Role.CHAIR, Role.EDITOR, Role.REVIEWER]),
@@ -152,7 +152,7 @@ FOR, AGAINST, ASK = Verdict.ACCEPT, Verdict.DECLINE, Verdict.CHANGES
     ],
 )
 def test_outcome_follows_verdicts(verdicts, expected):
-    assert outcome(map(a_review, verdicts), needed=2) is expected
+    assert review_outcome(map(make_review, verdicts), needed=2) is expected
 
 
 @pytest.mark.parametrize(
@@ -165,35 +165,37 @@ def test_outcome_follows_verdicts(verdicts, expected):
     ],
 )
 def test_referee_decides(verdict, expected):
-    referee = a_review(verdict, kind=ReviewKind.REFEREE)
+    referee = make_review(verdict, kind=ReviewKind.REFEREE)
 
-    result = outcome([a_review(FOR), a_review(AGAINST), referee], needed=2)
+    result = review_outcome([make_review(FOR), make_review(AGAINST), referee], needed=2)
 
     assert result is expected
 
 
 def test_one_review_suffices_if_one_is_needed():
-    assert outcome([a_review(FOR)], needed=1) is ReviewOutcome.ACCEPT
-    assert outcome([a_review(AGAINST)], needed=1) is ReviewOutcome.ADVISE_AGAINST
+    assert review_outcome([make_review(FOR)], needed=1) is ReviewOutcome.ACCEPT
+    assert (
+        review_outcome([make_review(AGAINST)], needed=1) is ReviewOutcome.ADVISE_AGAINST
+    )
 
 
 def test_more_cautious_label_wins():
-    good = a_review(FOR, opinion=Opinion(label=PracticeLabel.GOOD))
-    promising = a_review(FOR, opinion=Opinion(label=PracticeLabel.PROMISING))
+    good = make_review(FOR, opinion=Opinion(label=PracticeLabel.GOOD))
+    promising = make_review(FOR, opinion=Opinion(label=PracticeLabel.PROMISING))
     referee = replace(good, kind=ReviewKind.REFEREE)
 
     assert label_of([good, good]) is PracticeLabel.GOOD
     assert label_of([good, promising]) is PracticeLabel.PROMISING
-    assert label_of([promising, a_review(AGAINST), referee]) is PracticeLabel.GOOD
+    assert label_of([promising, make_review(AGAINST), referee]) is PracticeLabel.GOOD
     assert label_of([]) is None
 
 
 def test_remarks_are_grouped_in_form_order():
-    first = a_review(ASK, opinion=Opinion(remarks={"evidence": "Since when?"}))
-    second = a_review(
+    first = make_review(ASK, opinion=Opinion(remarks={"evidence": "Since when?"}))
+    second = make_review(
         ASK, opinion=Opinion(remarks={"title": "Shorter.", "evidence": "Which year?"})
     )
-    other = a_review(FOR, opinion=Opinion(remarks={"title": "Left over"}))
+    other = make_review(FOR, opinion=Opinion(remarks={"title": "Left over"}))
 
     remarks = remarks_of([first, second, other])
 
@@ -242,7 +244,7 @@ def test_tidy_opinion_drops_fields_unused_by_verdict():
 
 @given(st.text(max_size=300), st.text(max_size=300))
 def test_diff_reassembles_both_texts(before, later):
-    pieces = differences(before, later)
+    pieces = word_diff(before, later)
 
     def joined(*kinds):
         return "".join(piece.text for piece in pieces if piece.kind in kinds)
@@ -252,7 +254,7 @@ def test_diff_reassembles_both_texts(before, later):
 
 
 def test_diff_marks_only_changed_words():
-    pieces = differences("97 % of them in 2019.", "98 % of them in 2020.")
+    pieces = word_diff("97 % of them in 2019.", "98 % of them in 2020.")
 
     assert [(piece.kind.value, piece.text) for piece in pieces] == [
         ("removed", "97 "),
@@ -273,7 +275,7 @@ def test_diff_marks_only_changed_words():
     ],
 )
 def test_diff_of_repetitive_texts_completes(before, after):
-    pieces = differences(before, after)
+    pieces = word_diff(before, after)
 
     removed = (piece.text for piece in pieces if piece.kind is not DiffKind.ADDED)
     assert "".join(removed) == before

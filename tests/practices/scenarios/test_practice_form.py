@@ -9,8 +9,15 @@ from bot.domain.practices import LIMITS
 from storage import practices
 from storage.group import clusters
 
-from support.groups import seat
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share, typed_in
+from support.groups import assign_role
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
 DETAILS = {
@@ -39,12 +46,12 @@ def member(slack, convenor):
     return slack.person("UMEMBER")
 
 
-def newest(convenor, number=1):
+def load_practice(convenor, number=1):
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)
 
 
-def second_step(slack, member, **values):
+def go_to_step_2(slack, member, **values):
     """Fill the first step and go on to the second."""
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | values)
@@ -57,17 +64,19 @@ def press(slack, member, button, callback_id):
     slack.wait_until(lambda: member.view["callback_id"] == callback_id)
 
 
-def send(slack, member, text=STEP_2):
+def submit_step_2(slack, member, text=STEP_2):
     member.fill(text)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
 
 
 # --- details ------------------------------------------------------------------------
 
 
 def test_details_are_saved_and_step_2_input_is_kept(slack, convenor, member):
-    second_step(slack, member)
+    go_to_step_2(slack, member)
     member.fill(STEP_2 | {"printed_name": "A name", "difficulties": "Snow."})
     press(slack, member, "Add details", "practice_details")
     member.fill(DETAILS)
@@ -75,20 +84,24 @@ def test_details_are_saved_and_step_2_input_is_kept(slack, convenor, member):
 
     assert member.view["callback_id"] == "practice_step_2"
     assert "Details (11 added)" in str(member.view["blocks"])
-    assert typed_in(member.view, "difficulties") == "Snow."
-    assert typed_in(member.view, "printed_name") == "A name"
+    assert field_text(member.view, "difficulties") == "Snow."
+    assert field_text(member.view, "printed_name") == "A name"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
 
-    content = newest(convenor).content
+    content = load_practice(convenor).content
     assert (content.title_original, content.language) == ("Südametest külas", "et")
     assert (content.nuts, content.nuts_version, content.trl) == ("EE00", "2024", 8)
     assert (content.funding.total, content.funding.eu) == (1_200_000, 600_000)
     assert content.funding.currency == "EUR"
     assert content.twinning_role == "offers"
     member.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "The vendor paid the tablets."))
-    (card,) = seen(member, CHANNEL, "The vendor paid the tablets.")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "The vendor paid the tablets.")
+    )
+    (card,) = messages_with(member, CHANNEL, "The vendor paid the tablets.")
     assert "EUR 1,200,000, of which EUR 600,000 from the EU" in str(card.blocks)
     assert slack.complaints == []
 
@@ -103,7 +116,7 @@ def test_details_are_saved_and_step_2_input_is_kept(slack, convenor, member):
     ],
 )
 def test_invalid_detail_is_reported_inline(slack, member, values, field, message):
-    second_step(slack, member)
+    go_to_step_2(slack, member)
     press(slack, member, "Add details", "practice_details")
     member.fill({"looking_for": "A partner."} | values)
 
@@ -111,17 +124,17 @@ def test_invalid_detail_is_reported_inline(slack, member, values, field, message
 
     assert list(errors) == [field]
     assert message in errors[field]
-    assert typed_in(member.view, "looking_for") == "A partner."
+    assert field_text(member.view, "looking_for") == "A partner."
 
 
 def test_as_of_date_must_be_valid_and_not_in_future(slack, member):
-    second_step(slack, member)
+    go_to_step_2(slack, member)
     member.fill(STEP_2 | {"valid_as_of": "2999-01"})
     assert "can't be later than today" in member.submit().errors["valid_as_of"]
 
     member.fill({"valid_as_of": "20x"})
     assert "Enter a date" in member.submit().errors["valid_as_of"]
-    send(slack, member, {"valid_as_of": "2024"})
+    submit_step_2(slack, member, {"valid_as_of": "2024"})
 
 
 # --- formatting ---------------------------------------------------------------------
@@ -129,14 +142,16 @@ def test_as_of_date_must_be_valid_and_not_in_future(slack, member):
 
 def test_formatting_survives_saving_viewing_and_editing(slack, convenor, member):
     rich = to_slack(from_markdown(FORMATTED))
-    second_step(slack, member, description=rich)
-    send(slack, member)
+    go_to_step_2(slack, member, description=rich)
+    submit_step_2(slack, member)
 
-    content = newest(convenor).content
+    content = load_practice(convenor).content
     assert (content.description, content.formatted) == (FORMATTED, ("description",))
     member.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "1. A nurse comes\n  • with a"))
-    (card,) = seen(member, CHANNEL, "1. A nurse comes")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "1. A nurse comes\n  • with a")
+    )
+    (card,) = messages_with(member, CHANNEL, "1. A nurse comes")
     member.press(card, "Read in full")
     slack.wait_until(lambda: member.view is not None)
     assert "rich_text_list" in str(member.view["blocks"])
@@ -147,16 +162,18 @@ def test_formatting_survives_saving_viewing_and_editing(slack, convenor, member)
     assert editor["element"]["initial_value"] == rich
     assert member.submit().errors == {}
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
-    assert newest(convenor).revision == 1
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your changes to"))
+    assert load_practice(convenor).revision == 1
     assert slack.complaints == []
 
 
 def test_mentions_are_stored_as_plain_names(slack, convenor, member):
-    second_step(slack, member, problem="Ask @other in #sig, not @channel.")
-    send(slack, member)
+    go_to_step_2(slack, member, problem="Ask @other in #sig, not @channel.")
+    submit_step_2(slack, member)
 
-    assert newest(convenor).content.problem == "Ask @other in #sig, not @channel."
+    assert (
+        load_practice(convenor).content.problem == "Ask @other in #sig, not @channel."
+    )
     assert slack.said("<!channel") == []
 
 
@@ -168,14 +185,14 @@ def test_description_limit_is_enforced_and_input_kept(slack, convenor, member):
     assert (
         "40001 characters; the limit is 40000" in member.submit().errors["description"]
     )
-    assert typed_in(member.view, "description") == "x" * (limit + 1)
+    assert field_text(member.view, "description") == "x" * (limit + 1)
     member.fill({"description": "x y " * (limit // 4)})
     assert member.submit().errors == {}
-    send(slack, member)
+    submit_step_2(slack, member)
     chair = slack.person("UCHAIR")
     chair.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "x y x y"))
-    chair.press(seen(chair, CHANNEL, "x y x y")[0], "Read in full")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "x y x y"))
+    chair.press(messages_with(chair, CHANNEL, "x y x y")[0], "Read in full")
     slack.wait_until(lambda: chair.view is not None)
 
     assert str(chair.view["blocks"]).count("x y ") >= limit // 4 - 60
@@ -188,27 +205,31 @@ def test_stacked_accents_are_stored_and_displayed(slack, convenor, member, field
     fits = tower[: LIMITS[field]] if field != "description" else tower
     form = {field: tower} if field == "description" else {field: fits}
 
-    share(
+    share_practice(
         slack,
         member,
         channel=CHANNEL,
         step_1=STEP_1 | (form if field != "evidence" else {}),
         step_2=STEP_2 | (form if field == "evidence" else {}),
     )
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
     member.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Remote") or field == "title")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "Remote") or field == "title"
+    )
     member.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "waiting for approval"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "waiting for approval"))
 
     assert slack.complaints == []
-    assert len(getattr(newest(convenor).content, field)) > 90
+    assert len(getattr(load_practice(convenor).content, field)) > 90
 
 
 # --- a text from a file -------------------------------------------------------------
 
 
-def from_file(slack, member, name, data):
+def upload_description(slack, member, name, data):
     """Upload a description file; return the form's errors."""
     press(slack, member, "Upload description", "practice_from_file")
     member.fill({"file": [member.new_file(name, data)]})
@@ -222,15 +243,15 @@ def test_uploaded_description_keeps_other_inputs(slack, convenor, member):
     member.fill({name: text for name, text in STEP_1.items() if name != "description"})
     story = FORMATTED + "\n\n" + "A long story. " * 600
 
-    assert from_file(slack, member, "story.md", story.encode("utf-16")) == {}
+    assert upload_description(slack, member, "story.md", story.encode("utf-16")) == {}
 
     assert member.view["callback_id"] == "practice_step_1"
     assert "loaded the *description* from story.md" in str(member.view["blocks"][0])
-    assert typed_in(member.view, "title") == STEP_1["title"]
-    assert "1. A nurse comes" in typed_in(member.view, "description")
+    assert field_text(member.view, "title") == STEP_1["title"]
+    assert "1. A nurse comes" in field_text(member.view, "description")
     assert member.submit().errors == {}
-    send(slack, member)
-    assert newest(convenor).content.description == story.strip()
+    submit_step_2(slack, member)
+    assert load_practice(convenor).content.description == story.strip()
 
 
 @pytest.mark.parametrize(
@@ -249,12 +270,12 @@ def test_non_text_upload_is_rejected_inline(slack, member, name, data, message):
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
 
-    errors = from_file(slack, member, name, data)
+    errors = upload_description(slack, member, name, data)
 
     assert list(errors) == ["file"]
     assert message in errors["file"]
     press(slack, member, "Back", "practice_step_1")
-    assert typed_in(member.view, "description") == STEP_1["description"]
+    assert field_text(member.view, "description") == STEP_1["description"]
     assert member.submit().errors == {}
 
 
@@ -275,7 +296,7 @@ def test_upload_without_read_scope_names_scope(slack, convenor, member):
     open_form(slack, member, channel=CHANNEL)
     slack.installation.scopes.discard("files:read")
 
-    errors = from_file(slack, member, "story.txt", b"A story.")
+    errors = upload_description(slack, member, "story.txt", b"A story.")
 
     assert "files:read" in errors["file"]
 
@@ -283,7 +304,7 @@ def test_upload_without_read_scope_names_scope(slack, convenor, member):
 # --- drafts and defaults ------------------------------------------------------------
 
 
-def keep(slack, member, **values):
+def save_draft(slack, member, **values):
     open_form(slack, member, channel=CHANNEL)
     member.fill(values)
     member.press(member.view, "Save and finish later")
@@ -292,21 +313,21 @@ def keep(slack, member, **values):
 
 
 def test_form_offers_existing_drafts(slack, convenor, member):
-    keep(slack, member, title="First", problem="One.")
-    keep(slack, member, title="Second", problem="Two.", country="DK")
+    save_draft(slack, member, title="First", problem="One.")
+    save_draft(slack, member, title="Second", problem="Two.", country="DK")
     open_form(slack, member, channel=CHANNEL)
     assert "You have 2 unfinished drafts" in str(member.view["blocks"])
     member.fill({"title": "Third", "problem": "Three."})
 
     member.choose(member.view, "practice_resume", "First")
-    slack.wait_until(lambda: typed_in(member.view, "title") == "First")
+    slack.wait_until(lambda: field_text(member.view, "title") == "First")
 
-    assert typed_in(member.view, "problem") == "One."
+    assert field_text(member.view, "problem") == "One."
     assert "unfinished drafts" not in str(member.view["blocks"])
     member.fill({name: text for name, text in STEP_1.items() if name != "title"})
     assert member.submit().errors == {}
-    send(slack, member)
-    assert newest(convenor).content.title == "First"
+    submit_step_2(slack, member)
+    assert load_practice(convenor).content.title == "First"
     open_form(slack, member, channel=CHANNEL)
     menu = str(member.view["blocks"])
     assert "You have 2 unfinished drafts" in menu
@@ -316,10 +337,10 @@ def test_form_offers_existing_drafts(slack, convenor, member):
 
 
 def test_resuming_from_empty_form_saves_no_draft(slack, member):
-    keep(slack, member, title="First")
+    save_draft(slack, member, title="First")
     open_form(slack, member, channel=CHANNEL)
     member.choose(member.view, "practice_resume", "First")
-    slack.wait_until(lambda: typed_in(member.view, "title") == "First")
+    slack.wait_until(lambda: field_text(member.view, "title") == "First")
     member.close_view()
 
     open_form(slack, member, channel=CHANNEL)
@@ -328,41 +349,41 @@ def test_resuming_from_empty_form_saves_no_draft(slack, member):
 
 
 def test_form_is_prefilled_from_cluster(slack, convenor, member):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     with convenor.deps.db.begin() as session:
         (cluster,) = clusters.clusters(session, 1)
         changes = {"nuts": "EE00", "nuts_version": "2024", "scope": "national"}
         clusters.update_cluster(session, 1, replace(cluster, **changes))
 
     open_form(slack, member, channel=CHANNEL)
-    assert typed_in(member.view, "organisation") == "Cluster EE"
+    assert field_text(member.view, "organisation") == "Cluster EE"
     country = member.view["state"]["values"]["country"]["value"]["selected_option"]
     assert country["value"] == "EE"
     values = {k: v for k, v in STEP_1.items() if k not in {"organisation", "country"}}
     member.fill(values)
     assert member.submit().errors == {}
-    send(slack, member)
-    content = newest(convenor).content
+    submit_step_2(slack, member)
+    content = load_practice(convenor).content
     assert (content.nuts, content.scope) == ("EE00", "national")
 
 
 def test_region_is_cleared_when_country_changes(slack, convenor, member):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     with convenor.deps.db.begin() as session:
         (cluster,) = clusters.clusters(session, 1)
         clusters.update_cluster(session, 1, replace(cluster, nuts="EE00"))
 
-    second_step(slack, member, country="DK")
-    send(slack, member)
+    go_to_step_2(slack, member, country="DK")
+    submit_step_2(slack, member)
 
-    assert newest(convenor).content.nuts is None
+    assert load_practice(convenor).content.nuts is None
 
 
 def test_invalid_amount_keeps_other_inputs(slack, member):
-    second_step(slack, member)
+    go_to_step_2(slack, member)
     press(slack, member, "Add details", "practice_details")
     member.fill({"funding_total": "a lot", "looking_for": "A partner."})
 
     assert "funding_total" in member.submit().errors
-    assert typed_in(member.view, "funding_total") == "a lot"
-    assert typed_in(member.view, "looking_for") == "A partner."
+    assert field_text(member.view, "funding_total") == "a lot"
+    assert field_text(member.view, "looking_for") == "A partner."

@@ -13,41 +13,51 @@ from storage.common import outbox
 from storage.group import members
 from storage.tables import PracticeRow
 
-from support.groups import seat
-from support.scenarios_forms import STEP_1, STEP_2, open_small_form, seen, typed_in
+from support.groups import assign_role
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_short_form,
+)
 
 CHANNEL = "CSIG"
-SAID = {"what": "We call every patient.", "result": "Fewer come back"}
+ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
 
 
 @pytest.fixture
 def member(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     return slack.person("UMEMBER")
 
 
-def newest(convenor, number=1):
+def load_practice(convenor, number=1):
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)
 
 
-def send(slack, person, **values):
-    person.fill(SAID | values)
+def share_idea(slack, person, **values):
+    person.fill(ANSWERS | values)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "has been saved as an idea"))
-    return seen(person, CHANNEL, "has been saved as an idea")[-1]
+    slack.wait_until(
+        lambda: messages_with(person, CHANNEL, "has been saved as an idea")
+    )
+    return messages_with(person, CHANNEL, "has been saved as an idea")[-1]
 
 
 def test_short_form_shares_idea_with_group(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    assert typed_in(member.view, "where") == "Estonia"
+    open_short_form(slack, member, channel=CHANNEL)
+    assert field_text(member.view, "where") == "Estonia"
 
-    reply = send(slack, member)
+    reply = share_idea(slack, member)
 
     assert reply.ephemeral
     other = slack.person("UOTHER")
-    slack.wait_until(lambda: seen(other, CHANNEL, "has been shared as an idea"))
-    (announcement,) = seen(other, CHANNEL, "has been shared as an idea")
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "has been shared as an idea")
+    )
+    (announcement,) = messages_with(other, CHANNEL, "has been shared as an idea")
     assert (
         announcement.text
         == "*P-1* “We call every patient” (Estonia) has been shared as an idea."
@@ -59,100 +69,106 @@ def test_short_form_shares_idea_with_group(slack, convenor, member):
 
 
 def test_short_form_input_carries_over_to_long_form(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    member.fill(SAID | {"where": "Riga, Latvia"})
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"where": "Riga, Latvia"})
     member.press(member.view, "More questions")
     slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
 
-    assert typed_in(member.view, "title") == "We call every patient"
-    assert typed_in(member.view, "description") == "We call every patient."
+    assert field_text(member.view, "title") == "We call every patient"
+    assert field_text(member.view, "description") == "We call every patient."
     member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
     assert member.submit().errors == {}
-    assert typed_in(member.view, "evidence") == "Fewer come back"
+    assert field_text(member.view, "evidence") == "Fewer come back"
     member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
-    assert newest(convenor).status is PracticeStatus.SUBMITTED
-    assert newest(convenor).content.country == "LV"
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+    assert load_practice(convenor).content.country == "LV"
 
 
 def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    member.press(send(slack, member), "More questions")
+    open_short_form(slack, member, channel=CHANNEL)
+    member.press(share_idea(slack, member), "More questions")
     slack.wait_until(lambda: member.view is not None)
     member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
     assert member.submit().errors == {}
     member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
-    assert newest(convenor).status is PracticeStatus.SUBMITTED
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
     other = slack.person("UOTHER")
-    slack.wait_until(lambda: seen(other, CHANNEL, "has been submitted"))
-    assert len(seen(other, CHANNEL, "P-1")) == 1
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "has been submitted"))
+    assert len(messages_with(other, CHANNEL, "P-1")) == 1
 
 
 def test_contact_details_warning_is_shown_once(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    member.fill(SAID | {"result": "Ask anna@example.org"})
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"result": "Ask anna@example.org"})
 
     assert member.submit().errors == {}
 
     assert "looks like contact details" in str(member.view)
-    assert typed_in(member.view, "result") == "Ask anna@example.org"
+    assert field_text(member.view, "result") == "Ask anna@example.org"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
-    assert newest(convenor).content.evidence == "Ask anna@example.org"
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
+    )
+    assert load_practice(convenor).content.evidence == "Ask anna@example.org"
 
 
 def test_contact_details_in_place_trigger_warning(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    member.fill(SAID | {"where": "Tartu, +372 5123 4567"})
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"where": "Tartu, +372 5123 4567"})
 
     assert member.submit().errors == {}
 
     assert "looks like contact details" in str(member.view)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
+    )
 
 
 def test_newcomer_joins_through_short_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
-    open_small_form(slack, newcomer, channel=CHANNEL)
+    open_short_form(slack, newcomer, channel=CHANNEL)
     assert "*Your data:* I store" in str(newcomer.view)
 
-    reply = send(slack, newcomer, cluster="Cluster EE")
+    reply = share_idea(slack, newcomer, cluster="Cluster EE")
 
     assert "You represent *Cluster EE*" in reply.text
-    idea = newest(convenor)
+    idea = load_practice(convenor)
     assert (idea.cluster_name, idea.content.country) == ("Cluster EE", "EE")
-    open_small_form(slack, newcomer, channel=CHANNEL)
+    open_short_form(slack, newcomer, channel=CHANNEL)
     assert newcomer.view["callback_id"] == "practice_idea"
     assert slack.complaints == []
 
 
 def test_newcomer_can_add_unlisted_cluster(slack, convenor, member):
     newcomer = slack.person("UNEW")
-    open_small_form(slack, newcomer, channel=CHANNEL)
+    open_short_form(slack, newcomer, channel=CHANNEL)
 
-    send(slack, newcomer, cluster="unlisted")
+    share_idea(slack, newcomer, cluster="unlisted")
 
     assert newcomer.view["callback_id"] == "members_not_listed"
     newcomer.fill({"name": "Health Lithuania", "country": "LT"})
     assert newcomer.submit().errors == {}
-    assert newest(convenor).cluster_name == "Health Lithuania"
+    assert load_practice(convenor).cluster_name == "Health Lithuania"
 
 
 def test_allow_publication_button_submits_idea(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    reply = send(slack, member, title="Calls after discharge")
-    assert newest(convenor).consent is None
+    open_short_form(slack, member, channel=CHANNEL)
+    reply = share_idea(slack, member, title="Calls after discharge")
+    assert load_practice(convenor).consent is None
 
     member.press(reply, "Allow publication")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
-    assert newest(convenor).consent.publish
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    assert load_practice(convenor).consent.publish
     chair = slack.person("UCHAIR")
     (request,) = slack.wait_until(chair.direct_messages)
     assert "needs your approval" in request.text
@@ -160,9 +176,9 @@ def test_allow_publication_button_submits_idea(slack, convenor, member):
 
 
 def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
+    open_short_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."
-    member.press(send(slack, member, what=what), "Add missing details")
+    member.press(share_idea(slack, member, what=what), "Add missing details")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"publish": ["publish"]})
 
@@ -170,22 +186,22 @@ def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     member.fill({"title": "Calls after discharge"})
     assert member.submit().errors == {}
 
-    practice = newest(convenor)
+    practice = load_practice(convenor)
     assert practice.status is PracticeStatus.SUBMITTED
     assert practice.content.title == "Calls after discharge"
     assert practice.content.description == what
 
 
 def test_duplicate_delivery_creates_one_idea(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
+    open_short_form(slack, member, channel=CHANNEL)
     slack.faults.duplicate_next()
 
-    send(slack, member)
+    share_idea(slack, member)
 
-    open_small_form(slack, member, channel=CHANNEL)
-    member.fill(SAID)
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "*P-2*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*P-2*"))
 
 
 def test_guest_is_refused_before_form_opens(slack, convenor):
@@ -193,11 +209,11 @@ def test_guest_is_refused_before_form_opens(slack, convenor):
 
     guest.command("/practice", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(guest, CHANNEL, "Guests need an invitation"))
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "Guests need an invitation"))
     assert guest.view is None
 
 
-def asked(slack, convenor, person):
+def trigger_follow_up(slack, convenor, person):
     """Trigger the weekly follow-up question, and return its message."""
     with convenor.deps.db.begin() as session:
         author = members.find_person(session, slack.team_id, person.user.id)
@@ -228,10 +244,10 @@ def asked(slack, convenor, person):
 
 
 def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    send(slack, member)
+    open_short_form(slack, member, channel=CHANNEL)
+    share_idea(slack, member)
 
-    question = asked(slack, convenor, member)
+    question = trigger_follow_up(slack, convenor, member)
     assert "Resources needed" in question.text
     member.press(question, "Answer")
     slack.wait_until(lambda: member.view is not None)
@@ -248,14 +264,14 @@ def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     member.press(member.direct_messages()[1], "Not now")
     slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
 
-    idea = newest(convenor)
+    idea = load_practice(convenor)
     assert (idea.content.resources, idea.unknown) == ("Two people", ("transfer",))
     assert slack.complaints == []
 
 
 def test_author_consents_after_editor_completes_idea(slack, convenor, member):
-    open_small_form(slack, member, channel=CHANNEL)
-    send(slack, member)
+    open_short_form(slack, member, channel=CHANNEL)
+    share_idea(slack, member)
     chair = slack.person("UCHAIR")
     chair.command("/practice", "edit P-1", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
@@ -271,6 +287,6 @@ def test_author_consents_after_editor_completes_idea(slack, convenor, member):
     member.press(question, "Allow publication")
 
     slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)
-    assert newest(convenor).status is PracticeStatus.SUBMITTED
-    assert newest(convenor).consent.publish
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+    assert load_practice(convenor).consent.publish
     assert slack.complaints == []

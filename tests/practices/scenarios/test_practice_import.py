@@ -13,9 +13,9 @@ from storage import practices as practice_rows
 from storage.group import members, sigs
 
 from support.filled_forms import ANSWERS, TEXTS, as_markdown, as_table
-from support.groups import TEAM, onboard, seat
+from support.groups import TEAM, assign_role, onboard
 from support.paths import DATA
-from support.scenarios_forms import STEP_2, come_in, seen
+from support.scenarios_forms import STEP_2, complete_welcome, messages_with
 
 CHANNEL = "CSIG"
 FORM = as_markdown(ANSWERS).encode()
@@ -28,50 +28,54 @@ def drafts(convenor, user="UMEMBER"):
         return practice_rows.drafts_of(session, sig.id, person.id) if person else ()
 
 
-def direct(person, text):
+def direct_messages(person, text):
     return [message for message in person.direct_messages() if text in message.text]
 
 
-def share(slack, person, name="form.md", data=FORM, *, answer="practice"):
+def send_file(slack, person, name="form.md", data=FORM, *, answer="practice"):
     """Send a file to the bot in a direct message, and wait for its reply."""
     channel_id = slack.workspace.direct_channel(person.id).id
     person.upload(channel_id, name, data)
-    slack.wait_until(lambda: direct(person, answer))
-    return direct(person, answer)[-1]
+    slack.wait_until(lambda: direct_messages(person, answer))
+    return direct_messages(person, answer)[-1]
 
 
 def test_form_sent_by_dm_becomes_draft_then_practice(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
 
-    post = share(slack, member, answer="*form.md*: 1 practice, no problems.")
+    post = send_file(slack, member, answer="*form.md*: 1 practice, no problems.")
     assert drafts(convenor) == ()
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
+    slack.wait_until(lambda: direct_messages(member, "*1 draft has been saved.*"))
     (draft,) = drafts(convenor)
     assert draft.content.title == ANSWERS["title"]
     assert draft.consent is None
     assert other.direct_messages() == []
 
-    member.press(direct(member, "*1 draft has been saved.*")[-1], "Continue")
+    member.press(direct_messages(member, "*1 draft has been saved.*")[-1], "Continue")
     slack.wait_until(lambda: member.view is not None)
     assert member.submit().errors == {}
     assert "permission to share this text" in member.submit().errors["consent"]
     member.fill(STEP_2)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, f"“{ANSWERS['title']}” (Estonia)"))
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, f"“{ANSWERS['title']}” (Estonia)")
+    )
     assert slack.complaints == []
 
 
 def test_same_file_twice_creates_one_draft(slack, convenor):
     member = slack.person("UMEMBER")
-    first = share(slack, member, answer="*form.md*: 1 practice")
+    first = send_file(slack, member, answer="*form.md*: 1 practice")
     with ThreadPoolExecutor(2) as pool:
         list(pool.map(lambda _: member.press(first, "Import"), range(2)))
     slack.wait_until(lambda: drafts(convenor))
 
-    second = share(slack, member, "again.md", answer="*again.md*: 1 practice")
+    second = send_file(slack, member, "again.md", answer="*again.md*: 1 practice")
     member.press(second, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft has already been imported*"))
+    slack.wait_until(
+        lambda: direct_messages(member, "*1 draft has already been imported*")
+    )
 
     assert len(drafts(convenor)) == 1
 
@@ -79,11 +83,11 @@ def test_same_file_twice_creates_one_draft(slack, convenor):
 def test_redelivered_file_event_is_answered_once(slack, convenor):
     member = slack.person("UMEMBER")
     slack.faults.duplicate_next()
-    share(slack, member, answer="*form.md*")
+    send_file(slack, member, answer="*form.md*")
 
-    share(slack, member, "next.md", answer="*next.md*")
+    send_file(slack, member, "next.md", answer="*next.md*")
 
-    assert len(direct(member, "*form.md*")) == 1
+    assert len(direct_messages(member, "*form.md*")) == 1
 
 
 def test_errors_are_listed_and_nothing_is_saved(slack, convenor):
@@ -92,7 +96,9 @@ def test_errors_are_listed_and_nothing_is_saved(slack, convenor):
         ANSWERS | {"title": "x" * 130}, ANSWERS | {"country": "<!channel>"}
     )
 
-    post = share(slack, member, "form.csv", table.encode("utf-8-sig"), answer="problem")
+    post = send_file(
+        slack, member, "form.csv", table.encode("utf-8-sig"), answer="problem"
+    )
 
     assert "*form.csv*: 2 practices, 2 problems." in post.text
     assert "Cell C2, Title: That's 130 characters; the limit is 100." in post.text
@@ -104,9 +110,9 @@ def test_errors_are_listed_and_nothing_is_saved(slack, convenor):
 def test_incomplete_form_can_be_imported(slack, convenor):
     member = slack.person("UMEMBER")
 
-    post = share(slack, member, data=b"## Title\nHalf", answer="1 practice")
+    post = send_file(slack, member, data=b"## Title\nHalf", answer="1 practice")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
+    slack.wait_until(lambda: direct_messages(member, "*1 draft has been saved.*"))
 
     assert "Half. Still needed: Description; Country" in post.text
 
@@ -115,12 +121,12 @@ def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):
     member = slack.person("UMEMBER")
     data = "## Title\nSainte-Hélène".encode("cp1252")
 
-    post = share(slack, member, data=data, answer="Which spelling is right?")
+    post = send_file(slack, member, data=data, answer="Which spelling is right?")
     assert "Import" not in str(post.blocks)
     member.press(post, "Sainte-Hélène")
-    slack.wait_until(lambda: direct(member, "Sainte-Hélène. Still needed"))
-    member.press(direct(member, "Sainte-Hélène. Still needed")[-1], "Import")
-    slack.wait_until(lambda: direct(member, "*1 draft has been saved.*"))
+    slack.wait_until(lambda: direct_messages(member, "Sainte-Hélène. Still needed"))
+    member.press(direct_messages(member, "Sainte-Hélène. Still needed")[-1], "Import")
+    slack.wait_until(lambda: direct_messages(member, "*1 draft has been saved.*"))
 
     (draft,) = drafts(convenor)
     assert draft.content.title == "Sainte-Hélène"
@@ -144,7 +150,7 @@ def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):
 def test_non_form_file_gets_clear_reply(slack, convenor, name, data, answer):
     member = slack.person("UMEMBER")
 
-    post = share(slack, member, name, data, answer=answer)
+    post = send_file(slack, member, name, data, answer=answer)
 
     assert "<!" not in post.text
     assert "<@" not in post.text
@@ -157,7 +163,7 @@ def test_file_in_channel_is_not_downloaded(slack, convenor, caplog):
     file.base_url = "http://evil.example"  # downloading it would be refused and logged
     slack.event("file_shared", file_id=file.id, user_id=member.id, channel_id=CHANNEL)
 
-    share(slack, member, "mine.md", answer="*mine.md*")
+    send_file(slack, member, "mine.md", answer="*mine.md*")
 
     assert "is stored outside Slack" not in caplog.text
 
@@ -168,19 +174,21 @@ def test_bot_ignores_its_own_files(slack, convenor):
     slack.wait_until(lambda: member.view is not None)
 
     member.press(member.view, "Send me the blank form")
-    slack.wait_until(lambda: direct(member, "the blank form, as a text file and as a"))
+    slack.wait_until(
+        lambda: direct_messages(member, "the blank form, as a text file and as a")
+    )
 
     files = [file for message in member.direct_messages() for file in message.files]
     assert [file.name for file in files] == ["practice-form.md", "practice-form.csv"]
     assert member.download(files[0]).startswith(b"# Practice")
-    assert direct(member, "None of the questions in this form") == []
+    assert direct_messages(member, "None of the questions in this form") == []
 
 
-def add(slack, person, *, name="form.md", data=FORM):
+def upload_in_modal(slack, person, *, name="form.md", data=FORM):
     """Upload a form through `/practice import` and submit the modal."""
     person.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: person.view is not None)
-    come_in(slack, person)
+    complete_welcome(slack, person)
     person.fill({"file": [person.new_file(name, data)]})
     return person.submit()
 
@@ -188,36 +196,38 @@ def add(slack, person, *, name="form.md", data=FORM):
 def test_modal_upload_is_previewed_privately(slack, convenor):
     member = slack.person("UMEMBER")
 
-    assert add(slack, member).errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "*form.md*: 1 practice"))
-    (post,) = seen(member, CHANNEL, "*form.md*: 1 practice")
+    assert upload_in_modal(slack, member).errors == {}
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*form.md*: 1 practice"))
+    (post,) = messages_with(member, CHANNEL, "*form.md*: 1 practice")
     assert post.ephemeral
     member.press(post, "Import")
-    slack.wait_until(lambda: seen(member, CHANNEL, "*1 draft has been saved.*"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "*1 draft has been saved.*")
+    )
 
     assert len(drafts(convenor)) == 1
-    assert seen(member, CHANNEL, "*form.md*") == []
+    assert messages_with(member, CHANNEL, "*form.md*") == []
 
 
 def test_modal_validation_error_causes_no_failure_notice(slack, convenor, caplog):
     member = slack.person("UMEMBER")
     member.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
-    come_in(slack, member)
+    complete_welcome(slack, member)
 
     assert member.submit().errors == {"file": "Please upload a file or paste a table."}
     member.fill({"file": [member.new_file("form.md", FORM)]})
     member.submit()
-    slack.wait_until(lambda: seen(member, CHANNEL, "*form.md*: 1 practice"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*form.md*: 1 practice"))
 
-    assert not seen(member, CHANNEL, "something went wrong")
+    assert not messages_with(member, CHANNEL, "something went wrong")
     assert "KeyError" not in caplog.text
 
 
 def test_oversized_file_is_rejected_inline(slack, convenor):
     member = slack.person("UMEMBER")
 
-    outcome = add(slack, member, data=b"x" * 26_000_000)
+    outcome = upload_in_modal(slack, member, data=b"x" * 26_000_000)
 
     assert "over the 25 MB limit" in outcome.errors["file"]
     assert member.view is not None
@@ -227,33 +237,38 @@ def test_missing_read_scope_is_named(slack, convenor):
     slack.installation.scopes.discard("files:read")
     member = slack.person("UMEMBER")
 
-    assert add(slack, member).errors == {}
+    assert upload_in_modal(slack, member).errors == {}
 
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "I don't have permission to read files here.")
+        lambda: messages_with(
+            member, CHANNEL, "I don't have permission to read files here."
+        )
     )
     assert (
-        "files:read" in seen(member, CHANNEL, "I don't have permission to read")[0].text
+        "files:read"
+        in messages_with(member, CHANNEL, "I don't have permission to read")[0].text
     )
 
 
 def test_deleted_file_and_slack_outage_are_reported(slack, convenor):
     member = slack.person("UMEMBER")
-    post = share(slack, member, answer="*form.md*")
+    post = send_file(slack, member, answer="*form.md*")
 
     slack.faults.refuse("file_not_found", method="files.info")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "This file is no longer available."))
+    slack.wait_until(
+        lambda: direct_messages(member, "This file is no longer available.")
+    )
     slack.faults.server_error(method="files.info")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "I couldn't download the file"))
+    slack.wait_until(lambda: direct_messages(member, "I couldn't download the file"))
 
     assert drafts(convenor) == ()
 
 
 def test_file_of_other_user_is_not_imported(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
-    post = share(slack, member, answer="*form.md*")
+    post = send_file(slack, member, answer="*form.md*")
     stolen = slack.workspace.find_message(post.channel, post.ts)
     theirs = other.new_file("theirs.md", FORM)
     value = stolen.blocks[-1]["elements"][0]["value"]
@@ -262,7 +277,7 @@ def test_file_of_other_user_is_not_imported(slack, convenor):
 
     member.press(stolen.snapshot(), "Import")
 
-    slack.wait_until(lambda: direct(member, "Someone else shared this file."))
+    slack.wait_until(lambda: direct_messages(member, "Someone else shared this file."))
     assert drafts(convenor) == ()
 
 
@@ -278,23 +293,25 @@ def test_external_file_is_not_downloaded(slack, convenor):
         channel_id=slack.workspace.direct_channel(member.id).id,
     )
 
-    slack.wait_until(lambda: direct(member, "This file is stored outside Slack"))
+    slack.wait_until(
+        lambda: direct_messages(member, "This file is stored outside Slack")
+    )
 
 
 def test_observer_newcomer_and_guest_are_told_why_not(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.OBSERVER)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.OBSERVER)
 
-    share(slack, slack.person("UOTHER"), answer="can submit a practice")
-    share(slack, slack.person("UNEW"), answer="Please join")
-    share(slack, slack.person("UGUEST"), answer="Guests need an invitation")
+    send_file(slack, slack.person("UOTHER"), answer="can submit a practice")
+    send_file(slack, slack.person("UNEW"), answer="Please join")
+    send_file(slack, slack.person("UGUEST"), answer="Guests need an invitation")
 
 
 def test_newcomer_joins_through_import_command(slack, convenor):
     newcomer = slack.person("UNEW")
 
-    assert add(slack, newcomer).errors == {}
+    assert upload_in_modal(slack, newcomer).errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "*form.md*: 1 practice"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "*form.md*: 1 practice"))
 
 
 def test_member_of_two_groups_is_asked_which(slack, convenor):
@@ -305,21 +322,21 @@ def test_member_of_two_groups_is_asked_which(slack, convenor):
 
     member = slack.person("UMEMBER")
 
-    member.press(share(slack, member, answer="in several groups"), "Second")
+    member.press(send_file(slack, member, answer="in several groups"), "Second")
 
-    slack.wait_until(lambda: direct(member, "*form.md*: 1 practice"))
+    slack.wait_until(lambda: direct_messages(member, "*form.md*: 1 practice"))
 
 
 def test_flood_of_errors_is_truncated(slack, convenor):
     member = slack.person("UMEMBER")
     wide = b"## Title\n" * 20_000
 
-    post = share(slack, member, "wide.md", wide, answer="*wide.md*")
+    post = send_file(slack, member, "wide.md", wide, answer="*wide.md*")
 
     assert "… and" in post.text
 
 
-def hostile():
+def hostile_answers():
     """Yield the hostile practice values, each cut to its field's limit."""
     path = DATA / "adversarial.json"
     for entry in json.loads(path.read_text("utf-8"))["entries"]:
@@ -331,20 +348,22 @@ def hostile():
 
 def test_hostile_answers_are_never_rendered_as_markup(slack, convenor):
     member = slack.person("UMEMBER")
-    answers = [ANSWERS | answer for answer in hostile()]
+    answers = [ANSWERS | answer for answer in hostile_answers()]
     files = [answers[start : start + 20] for start in range(0, len(answers), 20)]
 
     for number, part in enumerate(files):
         name = f"hostile-{number}.csv"
         data = as_table(*part).encode("utf-8", "replace")
-        post = share(slack, member, name, data, answer=f"*{name}*")
+        post = send_file(slack, member, name, data, answer=f"*{name}*")
         assert f"{len(part)} practices, no problems" in post.text
         member.press(post, "Import")
         slack.wait_until(
-            lambda: direct(member, f"*{len(part)} drafts have been saved.*")  # noqa: B023
+            lambda: direct_messages(member, f"*{len(part)} drafts have been saved.*")  # noqa: B023
         )
     member.command("/practice", "list mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, f"*{len(answers)} practices*"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, f"*{len(answers)} practices*")
+    )
 
     rendered = "\n".join(
         message.text + str(message.blocks)

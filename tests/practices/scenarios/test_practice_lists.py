@@ -8,25 +8,25 @@ import pytest
 
 from bot.domain.common.permissions import Role
 
-from support.groups import seat, the_sample_group_in
-from support.scenarios_forms import seen
+from support.groups import assign_role, import_sample_group_at
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
 
 @pytest.fixture
 def convenor(start, database_url):
-    the_sample_group_in(database_url)
+    import_sample_group_at(database_url)
     return start()
 
 
-def ask(slack, person, text, *, answer):
+def run_command(slack, person, text, *, answer):
     assert person.command("/practice", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(person, CHANNEL, answer))
-    return seen(person, CHANNEL, answer)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, answer))
+    return messages_with(person, CHANNEL, answer)[-1]
 
 
-def direct(person, words):
+def direct_messages(person, words):
     return [message for message in person.direct_messages() if words in message.text]
 
 
@@ -37,20 +37,24 @@ def files(person):
 def test_paging_keeps_filter(slack, convenor):
     member = slack.person("UMEMBER")
 
-    first = ask(slack, member, "list status:accepted", answer="status: accepted, 1 to")
+    first = run_command(
+        slack, member, "list status:accepted", answer="status: accepted, 1 to"
+    )
     total = int(first.text.split("*")[1].split()[0])
     assert first.ephemeral
     assert total > 20
     assert len([block for block in first.blocks if block.get("accessory")]) == 10
 
     member.press(first, "Next")
-    slack.wait_until(lambda: seen(member, CHANNEL, "status: accepted, 11 to 20"))
-    (second,) = seen(member, CHANNEL, "status: accepted, 11 to 20")
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "status: accepted, 11 to 20")
+    )
+    (second,) = messages_with(member, CHANNEL, "status: accepted, 11 to 20")
     member.press(second, "Next")
-    slack.wait_until(lambda: seen(member, CHANNEL, f"accepted, 21 to {total}"))
-    (last,) = seen(member, CHANNEL, f"accepted, 21 to {total}")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, f"accepted, 21 to {total}"))
+    (last,) = messages_with(member, CHANNEL, f"accepted, 21 to {total}")
     member.press(last, "Previous")
-    slack.wait_until(lambda: seen(member, CHANNEL, "accepted, 11 to 20"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "accepted, 11 to 20"))
 
     assert (
         len([message for message in member.messages(CHANNEL) if message.ephemeral]) == 1
@@ -61,11 +65,13 @@ def test_paging_keeps_filter(slack, convenor):
 def test_row_shows_country_and_status_and_opens_practice(slack, convenor):
     member = slack.person("UMEMBER")
 
-    post = ask(
+    post = run_command(
         slack, member, "list country:Eesti", answer="I don't recognise the country"
     )
     assert "Try, for example, Estonia" in post.text
-    post = ask(slack, member, "list country:estonia theme:ePresc", answer="of 2")
+    post = run_command(
+        slack, member, "list country:estonia theme:ePresc", answer="of 2"
+    )
 
     assert "country: Estonia" in post.text
     row = next(block for block in post.blocks if block.get("accessory"))
@@ -94,7 +100,7 @@ def test_row_shows_country_and_status_and_opens_practice(slack, convenor):
 def test_invalid_command_gets_ephemeral_reply(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
-    post = ask(slack, member, text, answer=answer)
+    post = run_command(slack, member, text, answer=answer)
 
     assert post.ephemeral
     assert member.direct_messages() == []
@@ -102,7 +108,7 @@ def test_invalid_command_gets_ephemeral_reply(slack, convenor, text, answer):
 
 def test_empty_list_offers_share_button(slack, start):
     start()
-    post = ask(
+    post = run_command(
         slack,
         slack.person("UMEMBER"),
         "list",
@@ -115,8 +121,8 @@ def test_empty_list_offers_share_button(slack, start):
 def test_csv_export_arrives_by_dm(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
-    ask(slack, member, "export csv country:EE", answer="in a direct message")
-    slack.wait_until(lambda: direct(member, "as a CSV file."))
+    run_command(slack, member, "export csv country:EE", answer="in a direct message")
+    slack.wait_until(lambda: direct_messages(member, "as a CSV file."))
 
     (file,) = files(member)
     assert file.name == "practices.csv"
@@ -128,11 +134,11 @@ def test_csv_export_arrives_by_dm(slack, convenor):
 
 
 def test_json_export_omits_authors(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.CHAIR)
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.CHAIR)
     member = slack.person("UMEMBER")
 
-    ask(slack, member, "export json", answer="in a direct message")
-    slack.wait_until(lambda: direct(member, "as a JSON file"))
+    run_command(slack, member, "export json", answer="in a direct message")
+    slack.wait_until(lambda: direct_messages(member, "as a JSON file"))
 
     value = json.loads(member.download(files(member)[0]))
     assert value["schema_version"] == "1.0"
@@ -143,15 +149,17 @@ def test_json_export_omits_authors(slack, convenor):
 
 def test_markdown_export_matches_list(slack, convenor):
     member = slack.person("UMEMBER")
-    listing = ask(slack, member, "list theme:ePrescription", answer="theme: ePr").text
+    listing = run_command(
+        slack, member, "list theme:ePrescription", answer="theme: ePr"
+    ).text
 
-    ask(
+    run_command(
         slack,
         member,
         "export MD theme:ePrescription",
         answer="in a direct message",
     )
-    slack.wait_until(lambda: direct(member, "as a Markdown file"))
+    slack.wait_until(lambda: direct_messages(member, "as a Markdown file"))
 
     text = member.download(files(member)[0]).decode()
     headings = [line for line in text.split("\n") if line.startswith("## ")]
@@ -162,19 +170,23 @@ def test_markdown_export_matches_list(slack, convenor):
 def test_export_reports_missing_upload_or_dm_permission(slack, convenor):
     member = slack.person("UMEMBER")
     slack.installation.scopes.discard("files:write")
-    ask(slack, member, "export csv", answer="in a direct message")
-    slack.wait_until(lambda: direct(member, "I'm not allowed to upload files here."))
+    run_command(slack, member, "export csv", answer="in a direct message")
+    slack.wait_until(
+        lambda: direct_messages(member, "I'm not allowed to upload files here.")
+    )
 
     slack.installation.methods_off.add("chat.postMessage")
-    ask(slack, member, "export csv", answer="I can't send you direct messages")
+    run_command(slack, member, "export csv", answer="I can't send you direct messages")
 
 
 def test_suggestion_is_for_members_only(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UGUEST", Role.EXTERNAL)
+    assign_role(convenor.deps.db, CHANNEL, "UGUEST", Role.EXTERNAL)
     member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
 
-    post = ask(slack, member, "suggest", answer="*Practice of the month:*")
-    ask(slack, guest, "suggest", answer="Only members of the group can read this")
+    post = run_command(slack, member, "suggest", answer="*Practice of the month:*")
+    run_command(
+        slack, guest, "suggest", answer="Only members of the group can read this"
+    )
 
     assert post.ephemeral
     member.press(post, "Read")
@@ -183,10 +195,12 @@ def test_suggestion_is_for_members_only(slack, convenor):
 
 def test_card_fallback_text_is_complete(slack, convenor):
     member = slack.person("UMEMBER")
-    listing = ask(slack, member, "list country:EE status:accepted", answer="of ")
+    listing = run_command(
+        slack, member, "list country:EE status:accepted", answer="of "
+    )
     ref = listing.text.split("\n")[1].split("*")[1]
 
-    card = ask(slack, member, f"show {ref}", answer=f"{ref} ")
+    card = run_command(slack, member, f"show {ref}", answer=f"{ref} ")
 
     head = card.text.split("\n")[1]
     assert "🇪🇪 Estonia" in head

@@ -4,11 +4,18 @@ import pytest
 
 from storage import practices
 
-from support.groups import seat
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share, typed_in
+from support.groups import assign_role
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
-LIKE = {
+SIMILAR = {
     "title": "In villages: remote heart checks",
     "summary": "A nurse with a tablet, and a cardiologist on call.",
 }
@@ -16,24 +23,24 @@ LIKE = {
 
 @pytest.fixture
 def member(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     return slack.person("UMEMBER")
 
 
 @pytest.fixture
 def other(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UOTHER", "member", "DK")
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", "member", "DK")
     return slack.person("UOTHER")
 
 
 @pytest.fixture
 def existing_practice(slack, member):
     """Submit P-1 as the member."""
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-1"))
 
 
-def to_the_end(slack, person, step_1=None, step_2=STEP_2):
+def fill_both_steps(slack, person, step_1=None, step_2=STEP_2):
     """Fill in both steps without submitting the second."""
     open_form(slack, person, channel=CHANNEL)
     person.fill(STEP_1 | (step_1 or {}))
@@ -41,7 +48,7 @@ def to_the_end(slack, person, step_1=None, step_2=STEP_2):
     person.fill(step_2)
 
 
-def newest(convenor, number):
+def load_practice(convenor, number):
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)
 
@@ -62,7 +69,7 @@ def person_of(session, user_id):
 
 def test_contact_warning_is_shown_once_and_keeps_input(slack, convenor, member):
     problem = "Write to doctor@example.org or call +372 5123 4567."
-    to_the_end(slack, member, {"problem": problem})
+    fill_both_steps(slack, member, {"problem": problem})
 
     assert member.submit().errors == {}
 
@@ -70,20 +77,20 @@ def test_contact_warning_is_shown_once_and_keeps_input(slack, convenor, member):
     assert "Please check before you continue" in warning
     assert "*What problem does it solve?*: doctor@example.org, +372 5123" in warning
     assert "Submit* again" in warning
-    assert typed_in(member.view, "evidence") == STEP_2["evidence"]
+    assert field_text(member.view, "evidence") == STEP_2["evidence"]
     ticked = member.view["state"]["values"]["consent"]["value"]["selected_options"]
     assert len(ticked) == 3
-    assert seen(member, CHANNEL, "has been sent to the chair") == []
+    assert messages_with(member, CHANNEL, "has been sent to the chair") == []
     assert drafts(convenor, "UMEMBER") == [STEP_1["title"]]
 
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
-    assert newest(convenor, 1).content.problem == problem
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-1"))
+    assert load_practice(convenor, 1).content.problem == problem
     assert slack.complaints == []
 
 
 def test_contact_added_after_warning_triggers_new_warning(slack, member):
-    to_the_end(slack, member, {"problem": "Write to doctor@example.org."})
+    fill_both_steps(slack, member, {"problem": "Write to doctor@example.org."})
     assert member.submit().errors == {}
 
     member.fill({"evidence": "Patient 12345678901 said so."})
@@ -95,7 +102,7 @@ def test_contact_added_after_warning_triggers_new_warning(slack, member):
 
 
 def test_contact_can_be_removed_by_going_back(slack, convenor, member):
-    to_the_end(slack, member, {"problem": "Write to doctor@example.org."})
+    fill_both_steps(slack, member, {"problem": "Write to doctor@example.org."})
     assert member.submit().errors == {}
     member.press(member.view, "Back")
     slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
@@ -103,8 +110,8 @@ def test_contact_can_be_removed_by_going_back(slack, convenor, member):
     assert member.submit().errors == {}
 
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
-    assert newest(convenor, 1).content.problem == "Ask in the group."
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-1"))
+    assert load_practice(convenor, 1).content.problem == "Ask in the group."
 
 
 def test_edit_warns_only_about_new_contacts(slack, convenor, member, existing_practice):
@@ -116,20 +123,22 @@ def test_edit_warns_only_about_new_contacts(slack, convenor, member, existing_pr
 
     edit("Write to doctor@example.org.")
     assert "Save* again" in str(member.view["blocks"][0])
-    assert newest(convenor, 1).revision == 1
+    assert load_practice(convenor, 1).revision == 1
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your changes to"))
 
     edit("Please write to doctor@example.org.")
-    slack.wait_until(lambda: len(seen(member, CHANNEL, "Your changes to")) == 2)
-    assert newest(convenor, 1).revision == 3
+    slack.wait_until(
+        lambda: len(messages_with(member, CHANNEL, "Your changes to")) == 2
+    )
+    assert load_practice(convenor, 1).revision == 3
 
 
 # --- duplicates ---------------------------------------------------------------------
 
 
 def test_duplicate_can_be_submitted_as_new(slack, convenor, existing_practice, other):
-    to_the_end(slack, other, LIKE)
+    fill_both_steps(slack, other, SIMILAR)
     assert other.submit().errors == {}
 
     assert other.view["callback_id"] == "practice_alike"
@@ -137,7 +146,7 @@ def test_duplicate_can_be_submitted_as_new(slack, convenor, existing_practice, o
     assert "This looks similar to *P-1*" in blocks
     assert f"“{STEP_1['title']}” (Cluster EE)" in blocks
     assert "new version" not in blocks
-    assert drafts(convenor, "UOTHER") == [LIKE["title"]]
+    assert drafts(convenor, "UOTHER") == [SIMILAR["title"]]
 
     other.press(other.view, "Read P-1")
     slack.wait_until(lambda: other.view["title"]["text"] == "P-1")
@@ -145,33 +154,33 @@ def test_duplicate_can_be_submitted_as_new(slack, convenor, existing_practice, o
     other.fill({"choice": "new"})
     slack.faults.duplicate_next()
     assert other.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "sent to the chair", "P-2"))
 
-    assert newest(convenor, 2).content.title == LIKE["title"]
-    assert newest(convenor, 2).consent.publish
+    assert load_practice(convenor, 2).content.title == SIMILAR["title"]
+    assert load_practice(convenor, 2).consent.publish
     assert drafts(convenor, "UOTHER") == []
-    assert seen(other, CHANNEL, "P-3") == []
+    assert messages_with(other, CHANNEL, "P-3") == []
     assert slack.complaints == []
 
 
 def test_closing_duplicate_modal_keeps_draft(slack, convenor, existing_practice, other):
-    to_the_end(slack, other, LIKE)
+    fill_both_steps(slack, other, SIMILAR)
     assert other.submit().errors == {}
     other.close_view()
 
     other.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "Your practices: 1"))
-    other.press(seen(other, CHANNEL, "Your practices: 1")[0], "Continue")
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "Your practices: 1"))
+    other.press(messages_with(other, CHANNEL, "Your practices: 1")[0], "Continue")
     slack.wait_until(lambda: other.view is not None)
-    assert typed_in(other.view, "title") == LIKE["title"]
+    assert field_text(other.view, "title") == SIMILAR["title"]
     assert other.submit().errors == {}
-    assert typed_in(other.view, "evidence") == STEP_2["evidence"]
+    assert field_text(other.view, "evidence") == STEP_2["evidence"]
 
 
 def test_back_from_duplicate_modal_keeps_text_and_consent(
     slack, convenor, existing_practice, other
 ):
-    to_the_end(slack, other, LIKE)
+    fill_both_steps(slack, other, SIMILAR)
     assert other.submit().errors == {}
     other.press(other.view, "Back to my draft")
     slack.wait_until(lambda: other.view["callback_id"] == "practice_step_1")
@@ -179,28 +188,28 @@ def test_back_from_duplicate_modal_keeps_text_and_consent(
     assert other.submit().errors == {}
 
     assert other.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "sent to the chair", "P-2"))
 
 
 def test_author_can_save_duplicate_as_new_version(
     slack, convenor, member, existing_practice
 ):
-    to_the_end(slack, member, LIKE)
+    fill_both_steps(slack, member, SIMILAR)
     assert member.submit().errors == {}
-    member.fill({"choice": f"version:{newest(convenor, 1).id}"})
+    member.fill({"choice": f"version:{load_practice(convenor, 1).id}"})
 
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
-    practice = newest(convenor, 1)
-    assert (practice.content.title, practice.revision) == (LIKE["title"], 2)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your changes to"))
+    practice = load_practice(convenor, 1)
+    assert (practice.content.title, practice.revision) == (SIMILAR["title"], 2)
     assert drafts(convenor, "UMEMBER") == []
-    assert seen(member, CHANNEL, "P-2") == []
+    assert messages_with(member, CHANNEL, "P-2") == []
 
 
 def test_duplicate_can_be_discarded(slack, convenor, existing_practice, other):
-    to_the_end(slack, other, LIKE)
+    fill_both_steps(slack, other, SIMILAR)
     assert other.submit().errors == {}
     other.fill({"choice": "discard"})
 
@@ -209,20 +218,20 @@ def test_duplicate_can_be_discarded(slack, convenor, existing_practice, other):
 
     assert "Your draft has been deleted" in str(other.view["blocks"])
     assert drafts(convenor, "UOTHER") == []
-    assert seen(other, CHANNEL, "P-2") == []
+    assert messages_with(other, CHANNEL, "P-2") == []
 
 
 def test_new_version_of_withdrawn_practice_fails_inline(
     slack, convenor, member, existing_practice
 ):
-    to_the_end(slack, member, LIKE)
+    fill_both_steps(slack, member, SIMILAR)
     assert member.submit().errors == {}
-    member.fill({"choice": f"version:{newest(convenor, 1).id}"})
+    member.fill({"choice": f"version:{load_practice(convenor, 1).id}"})
     member.command("/practice", "withdraw P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
-    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Withdraw *P-1*"))
+    member.press(messages_with(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn and won't")
+        lambda: messages_with(member, CHANNEL, "*P-1* has been withdrawn and won't")
     )
 
     errors = member.submit().errors
@@ -230,13 +239,13 @@ def test_new_version_of_withdrawn_practice_fails_inline(
     assert "withdrawn, so it can no longer be changed" in errors["choice"]
     member.fill({"choice": "new"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-2"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-2"))
 
 
 def test_contact_warning_precedes_duplicate_warning(
     slack, convenor, existing_practice, other
 ):
-    to_the_end(slack, other, LIKE | {"problem": "Write to doctor@example.org."})
+    fill_both_steps(slack, other, SIMILAR | {"problem": "Write to doctor@example.org."})
     assert other.submit().errors == {}
     assert "Please check before you continue" in str(other.view["blocks"][0])
     assert other.submit().errors == {}
@@ -244,4 +253,4 @@ def test_contact_warning_precedes_duplicate_warning(
     other.fill({"choice": "new"})
     assert other.submit().errors == {}
 
-    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "sent to the chair", "P-2"))

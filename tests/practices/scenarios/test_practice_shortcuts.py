@@ -8,8 +8,8 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from storage import practices as practice_rows
 from storage.group import members, sigs, themes
 
-from support.groups import TEAM, onboard, seat
-from support.scenarios_forms import ask_more, come_in, seen
+from support.groups import TEAM, assign_role, onboard
+from support.scenarios_forms import complete_welcome, messages_with, open_more_questions
 
 CHANNEL, ELSEWHERE = "CSIG", "CELSE"
 TEXT = "A nurse with a tablet\nShe records an ECG. Thanks @other"
@@ -52,7 +52,9 @@ def test_message_becomes_draft_then_practice(slack, convenor):
     assert drafts(convenor, "UOTHER") == ()
     member.fill(REST)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, "“A nurse with a tablet” (Estonia)"))
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "“A nurse with a tablet” (Estonia)")
+    )
     assert slack.complaints == []
 
 
@@ -61,7 +63,7 @@ def test_same_message_reopens_existing_draft(slack, convenor):
     message = other.say(CHANNEL, TEXT)
     save(slack, member, message)
     member.fill({"title": "A better title"})
-    ask_more(slack, member)
+    open_more_questions(slack, member)
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
@@ -85,7 +87,7 @@ def test_duplicate_shortcut_delivery_creates_one_draft(slack, convenor):
     save(slack, member, message)
 
     assert len(drafts(convenor, "UMEMBER")) == 1
-    assert seen(member, CHANNEL, "went wrong") == []
+    assert messages_with(member, CHANNEL, "went wrong") == []
 
 
 def test_message_outside_bot_channels_has_no_permalink(slack, convenor):
@@ -129,7 +131,7 @@ def test_deleted_message_is_not_saved(slack, convenor):
 def test_bot_message_or_message_without_text_is_rejected(slack, convenor):
     member = slack.person("UMEMBER")
     member.command("/practice", "help", channel=CHANNEL)
-    bot_message = convenor_says(slack, "Hello")
+    bot_message = post_as_bot(slack, "Hello")
     member.message_shortcut("save_as_practice", CHANNEL, bot_message.ts)
     slack.wait_until(lambda: "one of my own messages" in str(member.view))
     member.close_view()
@@ -142,7 +144,7 @@ def test_bot_message_or_message_without_text_is_rejected(slack, convenor):
     assert drafts(convenor, "UMEMBER") == ()
 
 
-def convenor_says(slack, text):
+def post_as_bot(slack, text):
     workspace = slack.workspace
     return workspace.post(
         workspace.channels[CHANNEL],
@@ -161,7 +163,9 @@ def test_closing_loading_modal_keeps_draft(slack, convenor):
 
     member.close_view()
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "You closed the window, but"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "You closed the window, but")
+    )
     assert len(drafts(convenor, "UMEMBER")) == 1
 
 
@@ -171,7 +175,7 @@ def test_newcomer_joins_before_message_is_saved(slack, convenor):
 
     view = save(slack, newcomer, message)
     assert view["callback_id"] == "members_welcome"
-    come_in(slack, newcomer)
+    complete_welcome(slack, newcomer)
     slack.wait_until(lambda: newcomer.view["callback_id"] == "practice_idea")
 
     (draft,) = drafts(convenor, "UNEW")
@@ -179,7 +183,7 @@ def test_newcomer_joins_before_message_is_saved(slack, convenor):
 
 
 def test_observer_is_told_why_they_cannot_submit(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.OBSERVER)
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.OBSERVER)
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
 
@@ -194,7 +198,7 @@ def test_submitted_practice_reopens_from_its_message(slack, convenor):
     save(slack, member, message)
     member.fill(REST)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
 
     save(slack, member, message)
 
@@ -214,7 +218,9 @@ def test_propose_opens_form_in_only_group(slack, convenor):
     assert member.view["callback_id"] == "practice_idea"
     member.fill({"what": "We call every patient"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
+    )
 
 
 def test_user_without_group_gets_instructions(slack, convenor):
@@ -250,7 +256,7 @@ def test_member_of_two_groups_is_asked_which(slack, convenor, two_groups):
     slack.wait_until(
         lambda: member.view and member.view["callback_id"] == "practice_idea"
     )
-    ask_more(slack, member)
+    open_more_questions(slack, member)
     member.fill({"title": "For the second"})
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "has been saved" in str(member.view))

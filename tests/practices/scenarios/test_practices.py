@@ -6,7 +6,14 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from support.groups import onboard
-from support.scenarios_forms import STEP_1, STEP_2, open_form, seen, share, typed_in
+from support.scenarios_forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
 
@@ -19,24 +26,28 @@ def database_url(request):
 def test_practice_goes_from_form_to_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-1"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
 
-    (confirmation,) = seen(member, CHANNEL, "sent to the chair", "P-1")
+    (confirmation,) = messages_with(member, CHANNEL, "sent to the chair", "P-1")
     assert confirmation.ephemeral
     assert "Your own name won't be published" in confirmation.text
-    assert seen(chair, CHANNEL, "has been sent to the chair") == []
-    (announcement,) = seen(chair, CHANNEL, "P-1")
+    assert messages_with(chair, CHANNEL, "has been sent to the chair") == []
+    (announcement,) = messages_with(chair, CHANNEL, "P-1")
     assert STEP_1["title"] in announcement.text
 
     chair.press(announcement, "Accept")
     slack.wait_until(member.direct_messages)
-    slack.wait_until(lambda: seen(member, CHANNEL, "(Estonia) has been accepted"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "(Estonia) has been accepted")
+    )
 
     assert "has been accepted. Thank you!" in member.direct_messages()[0].text
     (announcement,) = (
-        message for message in seen(member, CHANNEL, "*P-1*") if not message.ephemeral
+        message
+        for message in messages_with(member, CHANNEL, "*P-1*")
+        if not message.ephemeral
     )
     assert "Accept" not in str(announcement.blocks)
     assert slack.complaints == []
@@ -53,7 +64,7 @@ def test_error_is_shown_inline_and_input_is_kept(slack, convenor):
         "start": "“2024-13” isn't a valid date: there's no month 13. Enter a date "
         "such as 2021, 2021-03 or 2021-03-15."
     }
-    assert typed_in(member.view, "description") == STEP_1["description"]
+    assert field_text(member.view, "description") == STEP_1["description"]
 
     member.fill({"start": "Jan-24"})
     assert member.submit().errors == {}
@@ -88,16 +99,16 @@ def test_missing_consent_is_reported_inline(slack, convenor):
 
 def test_redelivered_submission_creates_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
 
     slack.redeliver_last()
     slack.wait_until(
-        lambda: len(seen(member, CHANNEL, "has been sent to the chair")) == 2
+        lambda: len(messages_with(member, CHANNEL, "has been sent to the chair")) == 2
     )
 
-    assert seen(member, CHANNEL, "P-2") == []
-    assert len(seen(member, CHANNEL, "has been submitted")) == 1
+    assert messages_with(member, CHANNEL, "P-2") == []
+    assert len(messages_with(member, CHANNEL, "has been submitted")) == 1
 
 
 def test_concurrent_deliveries_create_one_practice(slack, convenor):
@@ -110,11 +121,11 @@ def test_concurrent_deliveries_create_one_practice(slack, convenor):
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
     slack.wait_until(
-        lambda: len(seen(member, CHANNEL, "sent to the chair", "P-1")) == 2
+        lambda: len(messages_with(member, CHANNEL, "sent to the chair", "P-1")) == 2
     )
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been submitted"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
 
-    assert seen(member, CHANNEL, "P-2") == []
+    assert messages_with(member, CHANNEL, "P-2") == []
 
 
 def test_saved_draft_can_be_resumed(slack, convenor):
@@ -134,13 +145,13 @@ def test_saved_draft_can_be_resumed(slack, convenor):
     assert "You have an unfinished draft" in str(member.view["blocks"][1])
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your practices: 1"))
-    (listing,) = seen(member, CHANNEL, "Your practices: 1")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your practices: 1"))
+    (listing,) = messages_with(member, CHANNEL, "Your practices: 1")
     assert listing.ephemeral
     member.press(listing, "Continue")
     slack.wait_until(lambda: member.view is not None)
 
-    assert {name: typed_in(member.view, name) for name in half} == half
+    assert {name: field_text(member.view, name) for name in half} == half
 
 
 def test_back_keeps_step_2_input(slack, convenor):
@@ -154,8 +165,8 @@ def test_back_keeps_step_2_input(slack, convenor):
     slack.wait_until(lambda: "1 of 2" in str(member.view["blocks"][0]))
     assert member.submit().errors == {}
 
-    assert typed_in(member.view, "evidence") == "Half a sentence"
-    assert typed_in(member.view, "difficulties") == "The first winter."
+    assert field_text(member.view, "evidence") == "Half a sentence"
+    assert field_text(member.view, "difficulties") == "The first winter."
 
 
 def test_draft_is_private(slack, convenor):
@@ -166,9 +177,13 @@ def test_draft_is_private(slack, convenor):
     slack.wait_until(lambda: "has been saved" in str(member.view))
 
     other.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "haven't shared any practices yet"))
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "haven't shared any practices yet")
+    )
     other.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, "No one has shared a practice yet"))
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "No one has shared a practice yet")
+    )
 
     texts = [message.text for message in other.messages(CHANNEL)]
     assert not any("Secret" in text for text in texts)
@@ -182,8 +197,8 @@ def test_draft_can_be_discarded(slack, convenor):
     slack.wait_until(lambda: "has been saved" in str(member.view))
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your practices: 1"))
-    member.press(seen(member, CHANNEL, "Your practices: 1")[0], "Continue")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your practices: 1"))
+    member.press(messages_with(member, CHANNEL, "Your practices: 1")[0], "Continue")
     slack.wait_until(lambda: member.view is not None)
 
     slack.faults.duplicate_next()
@@ -192,26 +207,28 @@ def test_draft_can_be_discarded(slack, convenor):
     member.close_view()
     member.command("/practice", "mine", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "haven't shared any practices yet"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "haven't shared any practices yet")
+    )
 
 
 def test_withdrawal_removes_title_from_channel(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(other, CHANNEL, STEP_1["title"]))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(other, CHANNEL, STEP_1["title"]))
 
     other.command("/practice", "withdraw P-1", channel=CHANNEL)
     slack.wait_until(
-        lambda: seen(other, CHANNEL, "can withdraw someone else's practice")
+        lambda: messages_with(other, CHANNEL, "can withdraw someone else's practice")
     )
 
     member.command("/practice", "withdraw P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Withdraw *P-1*"))
-    member.press(seen(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Withdraw *P-1*"))
+    member.press(messages_with(member, CHANNEL, "Withdraw *P-1*")[0], "Withdraw")
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "*P-1* has been withdrawn and won't")
+        lambda: messages_with(member, CHANNEL, "*P-1* has been withdrawn and won't")
     )
-    slack.wait_until(lambda: seen(other, CHANNEL, "*P-1* has been withdrawn."))
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "*P-1* has been withdrawn."))
 
     texts = [
         message.text for message in other.messages(CHANNEL) if not message.ephemeral
@@ -253,14 +270,14 @@ def test_any_subcommand_gets_ephemeral_reply(slack, convenor, text, answer):
     member = slack.person("UMEMBER")
 
     member.command("/practice", text, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, answer))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, answer))
 
     assert all(message.ephemeral for message in member.messages(CHANNEL))
     assert slack.said("<!channel") == []
 
 
 def test_concurrent_submissions_get_consecutive_numbers(slack, convenor):
-    people = [another(slack, number) for number in range(20)]
+    people = [add_person(slack, number) for number in range(20)]
     onboard(convenor.deps.db, CHANNEL, *(person.id for person in people))
     for person in people:
         open_form(slack, person, channel=CHANNEL)
@@ -274,10 +291,12 @@ def test_concurrent_submissions_get_consecutive_numbers(slack, convenor):
         list(pool.map(submit_until_saved, people))
 
     chair = slack.person("UCHAIR")
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "has been submitted")) == 20)
+    slack.wait_until(
+        lambda: len(messages_with(chair, CHANNEL, "has been submitted")) == 20
+    )
     numbers = sorted(
         int(message.text.split("*")[1].removeprefix("P-"))
-        for message in seen(chair, CHANNEL, "has been submitted")
+        for message in messages_with(chair, CHANNEL, "has been submitted")
     )
     assert numbers == list(range(1, 21))
 
@@ -288,7 +307,7 @@ def submit_until_saved(person):
         assert "the database is busy. Please try again" in errors
 
 
-def another(slack, number):
+def add_person(slack, number):
     user = slack.workspace.add_user(id=f"U{number:04}", name=f"person-{number}")
     slack.workspace.channels[CHANNEL].members.append(user.id)
     return slack.person(user.id)

@@ -6,8 +6,8 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from storage.group import sigs
 
-from support.groups import TEAM, seat
-from support.meeting_group import plan, seated
+from support.groups import TEAM, assign_role
+from support.meeting_group import add_meeting, seat_members
 
 CHANNEL = "CSIG"
 
@@ -22,7 +22,7 @@ def slack(slack):
 
 @pytest.fixture
 def sig(convenor):
-    return seated(convenor.deps.db, CHANNEL)
+    return seat_members(convenor.deps.db, CHANNEL)
 
 
 def second_group(convenor, user):
@@ -30,22 +30,22 @@ def second_group(convenor, user):
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
-    seat(db, "CELSE", user, Role.MEMBER, "PT")
+    assign_role(db, "CELSE", user, Role.MEMBER, "PT")
     return second
 
 
-def opened(slack, person, callback_id):
+def wait_for_modal(slack, person, callback_id):
     slack.wait_until(lambda: person.view and person.view["callback_id"] == callback_id)
     return str(person.view["blocks"])
 
 
 def test_next_meeting_shortcut_shows_meeting_and_takes_rsvp(slack, convenor, sig):
-    plan(convenor.deps.db, sig.id, now=convenor.deps.clock())
+    add_meeting(convenor.deps.db, sig.id, now=convenor.deps.clock())
     member = slack.person("UMEMBER")
 
     assert member.shortcut("next_meeting").ok
 
-    assert "M-1: Monthly meeting" in opened(slack, member, "answer")
+    assert "M-1: Monthly meeting" in wait_for_modal(slack, member, "answer")
     member.press(member.view, "Attending")
     slack.wait_until(lambda: "You're attending" in str(member.view["blocks"]))
     assert slack.complaints == []
@@ -56,7 +56,7 @@ def test_new_action_shortcut_opens_form(slack, sig):
 
     assert member.shortcut("new_action").ok
 
-    opened(slack, member, "action_new")
+    wait_for_modal(slack, member, "action_new")
     member.fill({"title": "Send the figures"})
     assert member.submit().errors == {}
     assert slack.complaints == []
@@ -64,14 +64,16 @@ def test_new_action_shortcut_opens_form(slack, sig):
 
 def test_member_of_several_groups_chooses_first(slack, convenor, sig):
     second = second_group(convenor, "UMEMBER")
-    plan(convenor.deps.db, second.id, now=convenor.deps.clock(), title="Of the second")
+    add_meeting(
+        convenor.deps.db, second.id, now=convenor.deps.clock(), title="Of the second"
+    )
     member = slack.person("UMEMBER")
     for callback_id, view in (("next_meeting", "answer"), ("new_action", "action_new")):
         assert member.shortcut(callback_id).ok
-        opened(slack, member, "home_which_group")
+        wait_for_modal(slack, member, "home_which_group")
         member.fill({"group": str(second.id)})
         assert member.submit().errors == {}
-        blocks = opened(slack, member, view)
+        blocks = wait_for_modal(slack, member, view)
         assert view == "action_new" or "Of the second" in blocks
         member.close_view()
     assert slack.complaints == []

@@ -22,9 +22,9 @@ from storage import practices as practice_rows
 from storage.group import sigs, themes
 from storage.tables import PracticeRow
 
-from support.factories import a_content
+from support.factories import make_content
 from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 from support.people import CHAIR, EXTERNAL, MEMBER, Group
 
 
@@ -41,23 +41,23 @@ def member(group):
     return group.add(MEMBER, "UMEMBER", group.estonia)
 
 
-def a_reading(*answers):
+def make_form(*answers):
     return read("form.md", as_markdown(*(answers or [ANSWERS])).encode(), QUESTIONS)
 
 
-def collect(group, caller, nonce="n1", **changes):
-    content = a_content(themes=(), **changes)
+def save_text(group, caller, nonce="n1", **changes):
+    content = make_content(themes=(), **changes)
     return group.do(practices.draft_from_text, caller, text=nonce, content=content)
 
 
-def stored(group):
+def count_practices(group):
     with group.database.read() as session:
         return len(session.exec(select(PracticeRow)).all())
 
 
 def test_same_text_creates_one_draft_for_cluster(group, member):
-    first = collect(group, member, title="First")
-    repeated = collect(group, member, title="Typed anew")
+    first = save_text(group, member, title="First")
+    repeated = save_text(group, member, title="Typed anew")
 
     assert (first.is_new, repeated.is_new) == (True, False)
     assert repeated.practice == first.practice
@@ -70,34 +70,34 @@ def test_same_text_creates_one_draft_for_cluster(group, member):
 
 def test_concurrent_saves_create_one_draft(group, member):
     with ThreadPoolExecutor(4) as pool:
-        results = list(pool.map(lambda _: collect(group, member), range(4)))
+        results = list(pool.map(lambda _: save_text(group, member), range(4)))
 
     assert len({result.practice.id for result in results}) == 1
-    assert stored(group) == 1
+    assert count_practices(group) == 1
     assert group.log() == ["collected"]
 
 
 def test_discarded_draft_can_be_created_again(group, member):
-    draft = collect(group, member).practice
+    draft = save_text(group, member).practice
     group.do(practices.discard, member, nonce=draft.nonce)
 
-    assert collect(group, member).is_new
+    assert save_text(group, member).is_new
 
 
 def test_drafts_are_separate_per_person(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
-    draft = collect(group, member).practice
+    draft = save_text(group, member).practice
 
-    assert collect(group, other).practice.id != draft.id
+    assert save_text(group, other).practice.id != draft.id
     with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
         group.do(practices.discard, other, nonce=draft.nonce)
 
 
 def test_overlong_content_saves_nothing(group, member):
     with pytest.raises(InvalidInputError):
-        collect(group, member, title="x" * 101)
+        save_text(group, member, title="x" * 101)
 
-    assert stored(group) == 0
+    assert count_practices(group) == 0
 
 
 @pytest.mark.parametrize("role", [Role.OBSERVER])
@@ -105,22 +105,22 @@ def test_observer_cannot_save_or_import(group, role):
     caller = group.add(role, "UOBSERVER")
 
     with pytest.raises(NotAllowedError):
-        collect(group, caller)
+        save_text(group, caller)
     with pytest.raises(NotAllowedError):
-        group.do(practices.import_form, caller, form=a_reading())
-    assert stored(group) == 0
+        group.do(practices.import_form, caller, form=make_form())
+    assert count_practices(group) == 0
 
 
 def test_guest_imports_for_sponsoring_cluster(group):
     guest = group.add(EXTERNAL, "UGUEST", sponsor_cluster_id=group.latvia.id)
 
-    (result,) = group.do(practices.import_form, guest, form=a_reading())
+    (result,) = group.do(practices.import_form, guest, form=make_form())
 
     assert result.practice.cluster_id == group.latvia.id
 
 
 def test_form_import_is_complete_and_idempotent(group, member):
-    form = a_reading(ANSWERS, ANSWERS | {"title": "Second"})
+    form = make_form(ANSWERS, ANSWERS | {"title": "Second"})
 
     first = group.do(practices.import_form, member, form=form)
     repeated = group.do(practices.import_form, member, form=form)
@@ -133,28 +133,28 @@ def test_form_import_is_complete_and_idempotent(group, member):
         result.practice for result in first
     ]
     assert not any(result.is_new for result in repeated)
-    assert stored(group) == 2
+    assert count_practices(group) == 2
     assert first[0].practice.content.themes == ("telehealth",)
 
 
 def test_each_importer_gets_own_draft(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
 
-    (mine,) = group.do(practices.import_form, member, form=a_reading())
-    (theirs,) = group.do(practices.import_form, other, form=a_reading())
+    (mine,) = group.do(practices.import_form, member, form=make_form())
+    (theirs,) = group.do(practices.import_form, other, form=make_form())
 
     assert mine.practice.id != theirs.practice.id
     assert theirs.practice.author_id == other.person.id
 
 
 def test_form_with_errors_is_not_imported(group, member):
-    form = a_reading(ANSWERS, ANSWERS | {"country": "Narnia"})
+    form = make_form(ANSWERS, ANSWERS | {"country": "Narnia"})
 
     with pytest.raises(
         InvalidInputError, match="This form has errors that need correcting"
     ):
         group.do(practices.import_form, member, form=form)
-    assert stored(group) == 0
+    assert count_practices(group) == 0
 
 
 def test_failed_import_is_rolled_back(group, member):
@@ -163,31 +163,31 @@ def test_failed_import_is_rolled_back(group, member):
         group_themes = themes.themes(session, group.sig.id)
         (skills,) = [theme for theme in group_themes if theme.slug == "skills"]
         themes.remove(session, skills)
-    form = a_reading(ANSWERS, ANSWERS | {"themes": "Skills and workforce"})
+    form = make_form(ANSWERS, ANSWERS | {"themes": "Skills and workforce"})
 
     with pytest.raises(InvalidInputError):
         group.do(practices.import_form, member, form=form)
-    assert stored(group) == 0
+    assert count_practices(group) == 0
 
 
 # --- command line ---------------------------------------------------------------------
 
 
-def take_in_for(group, cluster="Estonia", form=None):
+def import_for(group, cluster="Estonia", form=None):
     return practices.import_form_for(
         group.database,
         group.clock,
         sig=group.sig,
         cluster=cluster,
-        form=form or a_reading(),
+        form=form or make_form(),
     )
 
 
 def test_sponsor_is_notified_once(group, member):
     group.add(Role.ALTERNATE, "UALTERNATE", group.estonia)
 
-    (result,) = take_in_for(group)
-    (repeated,) = take_in_for(group, "EE")
+    (result,) = import_for(group)
+    (repeated,) = import_for(group, "EE")
 
     assert result.practice.author_id == member.person.id
     assert (result.is_new, repeated.is_new) == (True, False)
@@ -198,7 +198,7 @@ def test_sponsor_is_notified_once(group, member):
 
 
 def test_sponsor_message_is_obsolete_after_discard(group, member):
-    (result,) = take_in_for(group)
+    (result,) = import_for(group)
     (row,) = group.messages(MessageKind.PRACTICE_IMPORTED)
     message = OutboxMessage(
         key=row.key,
@@ -208,7 +208,7 @@ def test_sponsor_message_is_obsolete_after_discard(group, member):
         recipient=row.recipient,
         due_at=group.clock(),
     )
-    find = practices.imported_for_message
+    find = practices.load_imported_draft
 
     assert find(group.database, message) == result.practice
     group.do(practices.discard, member, nonce=result.practice.nonce)
@@ -228,11 +228,11 @@ def test_sponsor_message_is_obsolete_after_discard(group, member):
 )
 def test_import_without_valid_sponsor_fails(group, member, cluster, message):
     with pytest.raises(NotFoundError, match="(?s)" + message[:40].replace("?", ".")):
-        practices.sponsor(group.database, group.sig, cluster)
+        practices.find_sponsor(group.database, group.sig, cluster)
     with pytest.raises(NotFoundError) as caught:
-        take_in_for(group, cluster)
+        import_for(group, cluster)
     assert message in str(caught.value)
-    assert stored(group) == 0
+    assert count_practices(group) == 0
 
 
 # --- choosing the group and form ------------------------------------------------------
@@ -242,13 +242,13 @@ def test_channel_group_takes_precedence_over_memberships(group, member):
     with group.database.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         second = sigs.bind(session, second.id, team_id=TEAM, channel_id="CTWO")
-    a_caller(group.database, second, Role.MEMBER, "UBOTH")
+    add_caller(group.database, second, Role.MEMBER, "UBOTH")
     origin = group.origin("UMEMBER")
 
     def group_names(**changes):
         values = {"team_id": TEAM, "user_id": "UMEMBER", "channel_id": None} | changes
         where = type(origin)(**values)
-        return [sig.name for sig in practices.groups(group.database, where)]
+        return [sig.name for sig in practices.candidate_groups(group.database, where)]
 
     assert group_names() == ["Digitalisation"]
     assert group_names(channel_id="CTWO") == ["Second"]
@@ -264,27 +264,27 @@ def test_offline_form_uses_group_themes(group):
     with group.database.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
 
-    form_themes, sig = practices.form_for(group.database, group.sig.id)
+    form_themes, sig = practices.offline_form_themes(group.database, group.sig.id)
 
     assert [theme.slug for theme in form_themes] == [
         theme.slug for theme in DEFAULT_THEMES
     ]
     assert sig.name == "Digitalisation"
-    assert practices.form_for(group.database, second.id)[0] == ()
+    assert practices.offline_form_themes(group.database, second.id)[0] == ()
     with pytest.raises(NotFoundError, match="choose one with --sig"):
-        practices.form_for(group.database, None)
+        practices.offline_form_themes(group.database, None)
 
 
 def test_file_event_is_claimed_once(group):
     def is_new(file_id):
-        return practices.is_first_sight(group.database, group.clock, file_id=file_id)
+        return practices.claim_file_event(group.database, group.clock, file_id=file_id)
 
     assert [is_new("F1"), is_new("F1"), is_new("F2")] == [True, False, True]
 
 
 def test_chair_owns_imported_draft(group):
     chair = group.add(CHAIR, "UCHAIR")
-    (result,) = group.do(practices.import_form, chair, form=a_reading())
+    (result,) = group.do(practices.import_form, chair, form=make_form())
 
     with group.database.read() as session:
         assert practice_rows.drafts_of(session, group.sig.id, chair.person.id) == (

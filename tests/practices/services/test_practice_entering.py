@@ -17,8 +17,8 @@ from bot.services import practices
 from storage import practices as practice_rows
 from storage.group import clusters
 
-from support.factories import a_content
-from support.review_board import DECLARED, Board
+from support.factories import make_content
+from support.review_board import DECLARED, ReviewGroup
 
 OTHER = {
     "title": "Remote heart check in villages",
@@ -28,16 +28,18 @@ OTHER = {
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
-def doubts(group, name="author", nonce="new", *, confirmed=frozenset(), **content):
+def warnings_for(
+    group, name="author", nonce="new", *, confirmed=frozenset(), **content
+):
     return practices.submission_warnings(
         group.database,
         group.clock,
         caller=group.people[name],
         nonce=nonce,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
         declaration=DECLARED,
         confirmed=confirmed,
     )
@@ -49,12 +51,12 @@ def save(group, name="author", nonce="new", **content):
         group.clock,
         caller=group.people[name],
         nonce=nonce,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
     )
 
 
-def become(group, practice, name="author", nonce="new", declared=DECLARED):
-    return practices.become_version(
+def merge(group, practice, name="author", nonce="new", declared=DECLARED):
+    return practices.merge_into_practice(
         group.database,
         group.clock,
         caller=group.people[name],
@@ -65,7 +67,7 @@ def become(group, practice, name="author", nonce="new", declared=DECLARED):
 
 
 def drafts(group, name="author"):
-    own = practices.mine(group.database, group.clock, caller=group.people[name])
+    own = practices.list_own(group.database, group.clock, caller=group.people[name])
     return [practice for practice in own if practice.status is PracticeStatus.DRAFT]
 
 
@@ -73,13 +75,15 @@ def drafts(group, name="author"):
 
 
 def test_confirmed_contacts_are_not_warned_about_again(group):
-    first = doubts(group, problem="Write to a@b.org.")
+    first = warnings_for(group, problem="Write to a@b.org.")
 
     assert first.contacts == {"problem": ("a@b.org",)}
     assert not first.duplicates
-    second = doubts(group, problem="Do write to a@b.org.", confirmed=first.confirmed)
+    second = warnings_for(
+        group, problem="Do write to a@b.org.", confirmed=first.confirmed
+    )
     assert not second
-    more = doubts(
+    more = warnings_for(
         group, problem="a@b.org, 12345678", confirmed=first.confirmed, title="7" * 9
     )
     assert more.contacts == {"title": ("7" * 9,), "problem": ("12345678",)}
@@ -87,7 +91,7 @@ def test_confirmed_contacts_are_not_warned_about_again(group):
 
 def test_validation_errors_precede_warnings(group):
     with pytest.raises(InvalidInputError) as caught:
-        doubts(group, evidence="", valid_as_of="2027", title="a@b.org")
+        warnings_for(group, evidence="", valid_as_of="2027", title="a@b.org")
 
     assert list(caught.value.fields) == ["evidence", "valid_as_of"]
 
@@ -114,47 +118,47 @@ def test_edit_warns_only_about_new_contacts(group):
 def test_duplicate_is_reported_without_saving(group):
     practice = group.submit()
 
-    warnings = doubts(
+    warnings = warnings_for(
         group, "denmark", title="In all pharmacies: digital prescriptions"
     )
 
     assert [practice.ref for practice in warnings.duplicates] == [practice.ref]
     assert warnings.editable == ()
     assert drafts(group, "denmark") == []
-    assert not doubts(group, **OTHER)
+    assert not warnings_for(group, **OTHER)
 
 
 def test_new_version_is_offered_only_to_those_who_may_edit(group):
     practice = group.submit()
 
-    assert doubts(group, "author").editable == (practice.id,)
-    assert doubts(group, "france").editable == (practice.id,)
-    assert doubts(group, "portugal").editable == ()
+    assert warnings_for(group, "author").editable == (practice.id,)
+    assert warnings_for(group, "france").editable == (practice.id,)
+    assert warnings_for(group, "portugal").editable == ()
 
 
 def test_submitted_form_has_no_warnings(group):
     practice = group.submit()
 
-    assert not doubts(group, nonce=practice.nonce)
+    assert not warnings_for(group, nonce=practice.nonce)
 
 
 def test_unreadable_practice_is_not_reported_as_duplicate(group):
     group.submit(visibility=Visibility.SIG_ONLY)
 
-    assert doubts(group, "denmark").duplicates
-    assert not doubts(group, "external").duplicates
+    assert warnings_for(group, "denmark").duplicates
+    assert not warnings_for(group, "external").duplicates
 
 
 def test_observer_cannot_request_warnings(group):
     with pytest.raises(NotAllowedError):
-        doubts(group, "observer")
+        warnings_for(group, "observer")
 
 
 def test_draft_of_other_user_is_refused(group):
     save(group)
 
     with pytest.raises(NotAllowedError):
-        doubts(group, "denmark")
+        warnings_for(group, "denmark")
 
 
 # --- a new version ------------------------------------------------------------------
@@ -164,7 +168,7 @@ def test_draft_becomes_new_revision_and_is_deleted(group):
     practice = group.submit(trl=9, difficulties="The first winter.")
     save(group, title="Digital prescriptions everywhere", difficulties="")
 
-    newer = become(group, practice)
+    newer = merge(group, practice)
 
     assert newer.number == practice.number
     assert newer.content.title == "Digital prescriptions everywhere"
@@ -179,11 +183,11 @@ def test_accepted_revision_stays_listed_after_merge(group):
     group.decide(practices.accept, "chair", practice)
     save(group, title="Digital prescriptions everywhere")
 
-    newer = become(group, practice)
+    newer = merge(group, practice)
 
     assert newer.status is PracticeStatus.SUBMITTED
     assert newer.accepted_revision == 1
-    readable = practices.listed(
+    readable = practices.list_practices(
         group.database, group.clock, caller=group.people["member"]
     )
     assert [practice.content.title for practice in readable] == [practice.content.title]
@@ -192,16 +196,16 @@ def test_accepted_revision_stays_listed_after_merge(group):
 def test_merge_is_idempotent(group):
     practice = group.submit()
     save(group, title="Digital prescriptions everywhere")
-    first = become(group, practice)
+    first = merge(group, practice)
 
-    assert become(group, practice) == first
+    assert merge(group, practice) == first
 
 
 def test_editor_merge_keeps_attribution_and_consent(group):
     practice = group.submit(attribution=Attribution.ANONYMOUS)
     save(group, "france", attribution=Attribution.ORGANISATION, title="Better")
 
-    newer = become(group, practice, "france", declared=Declaration())
+    newer = merge(group, practice, "france", declared=Declaration())
 
     assert newer.content.attribution is Attribution.ANONYMOUS
     assert newer.content.title == "Better"
@@ -213,9 +217,9 @@ def test_author_merge_renews_consent(group):
     save(group, visibility=Visibility.SIG_ONLY)
 
     with pytest.raises(InvalidInputError):
-        become(group, practice, declared=Declaration(has_rights=True))
+        merge(group, practice, declared=Declaration(has_rights=True))
     assert len(drafts(group)) == 1
-    newer = become(group, practice, declared=replace(DECLARED, may_publish=False))
+    newer = merge(group, practice, declared=replace(DECLARED, may_publish=False))
 
     assert newer.content.visibility is Visibility.SIG_ONLY
     assert not newer.consent.publish
@@ -228,7 +232,7 @@ def test_others_cannot_merge_into_practice(group, name):
     save(group, "saver", nonce="theirs")
 
     with pytest.raises(NotAllowedError):
-        become(group, practice, name, nonce="theirs")
+        merge(group, practice, name, nonce="theirs")
     assert group.now(practice).revision == 1
 
 
@@ -237,7 +241,7 @@ def test_draft_of_other_user_cannot_be_merged(group):
     save(group, "denmark", nonce="theirs")
 
     with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
-        become(group, practice, nonce="theirs")
+        merge(group, practice, nonce="theirs")
     assert len(drafts(group, "denmark")) == 1
 
 
@@ -246,12 +250,12 @@ def test_submitted_draft_cannot_be_merged(group):
     other = group.submit(**OTHER)
 
     with pytest.raises(NotAllowedError, match="You've already submitted this as P-2"):
-        become(group, practice, nonce=other.nonce)
+        merge(group, practice, nonce=other.nonce)
 
 
 def test_merge_is_refused_while_working_copy_exists(group):
     practice = group.submit()
-    practices.keep_edit(
+    practices.save_edit(
         group.database,
         group.clock,
         caller=group.people["author"],
@@ -264,7 +268,7 @@ def test_merge_is_refused_while_working_copy_exists(group):
     with pytest.raises(
         NotAllowedError, match="Please finish those first with /practice edit P-1"
     ):
-        become(group, practice)
+        merge(group, practice)
     with group.database.read() as session:
         author = group.people["author"].person.id
         working_copy = practice_rows.working_copy(session, practice.id, author)
@@ -278,16 +282,16 @@ def test_withdrawn_practice_cannot_be_merged_into(group):
     group.decide(practices.withdraw, "author", practice)
 
     with pytest.raises(NotAllowedError, match="withdrawn"):
-        become(group, practice)
+        merge(group, practice)
     assert len(drafts(group)) == 1
 
 
 def test_practice_of_other_group_is_not_found(group):
-    theirs = Board(group.database, "COTHER").submit()
+    theirs = ReviewGroup(group.database, "COTHER").submit()
     save(group)
 
     with pytest.raises(NotFoundError):
-        become(group, theirs)
+        merge(group, theirs)
 
 
 # --- defaults -----------------------------------------------------------------------
@@ -303,7 +307,7 @@ def test_defaults_come_from_author_cluster(group):
             replace(cluster, nuts="EE00", scope="national", language="et"),
         )
 
-    options = practices.choices(group.database, group.clock, author)
+    options = practices.form_options(group.database, group.clock, author)
     draft = practices.save_draft(
         group.database,
         group.clock,
@@ -320,7 +324,7 @@ def test_defaults_come_from_author_cluster(group):
 def test_defaults_are_empty_without_cluster(group):
     caller = group.people["secretariat"]
 
-    options = practices.choices(group.database, group.clock, caller)
+    options = practices.form_options(group.database, group.clock, caller)
 
     assert options.defaults == PracticeContent()
 
@@ -330,7 +334,9 @@ def test_form_options_list_own_drafts(group):
     save(group, nonce="2", title="Second")
     save(group, "denmark", nonce="3")
 
-    options = practices.choices(group.database, group.clock, group.people["author"])
+    options = practices.form_options(
+        group.database, group.clock, group.people["author"]
+    )
 
     assert [practice.content.title for practice in options.drafts] == [
         "First",
@@ -358,7 +364,7 @@ def test_no_patient_declaration_is_required_and_stored(group):
             group.clock,
             caller=group.people["author"],
             nonce="x",
-            change=lambda _: a_content(**OTHER),
+            change=lambda _: make_content(**OTHER),
             declaration=replace(DECLARED, names_no_patient=False),
         )
     assert (

@@ -16,15 +16,15 @@ from templates.practices import cards, form
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
-from support.factories import NOW, a_content
+from support.factories import NOW, make_content
 from support.hostile_texts import (
     PRINTED,
     SENTINEL,
     TEXTS,
-    assert_paper_holds,
+    assert_paper_is_safe,
     assert_slack_shows_text,
 )
-from support.review_board import DECLARED, Board
+from support.review_board import DECLARED, ReviewGroup
 
 # Dates, codes, links and amounts have their own validation.
 NOT_TEXTS = {"start", "end", "valid_as_of", "links", "nuts", "printed_name"}
@@ -44,12 +44,12 @@ def views(content, themes):
 
 
 @cache
-def shown_for(content, themes):
+def serialised_views(content, themes):
     """Return the serialised views, cached because every text is entered into them."""
     return [view.to_dict() for view in views(content, themes)]
 
 
-def filled(view, text, *, styled):
+def fill_view(view, text, *, styled):
     """Return what Slack submits when every text input of a view holds this text."""
     values = {}
     for block in view["blocks"]:
@@ -90,26 +90,26 @@ def rich(text, *, styled):
     return {"type": "rich_text", "elements": [bold, items]}
 
 
-def typed(group, text, *, styled):
+def enter_text(group, text, *, styled):
     """Return the content after entering the text, and the fields that rejected it."""
-    themes = practices.choices(group.database, group.clock, group.people["author"])
-    content = a_content(country="EE")
-    for view in shown_for(content, themes.themes):
-        state = filled(view, text, styled=styled)
+    themes = practices.form_options(group.database, group.clock, group.people["author"])
+    content = make_content(country="EE")
+    for view in serialised_views(content, themes.themes):
+        state = fill_view(view, text, styled=styled)
         content = form.read_answers(state).apply_to(content)
     content = tidy(content)
     refused = check_lengths(content) | check_details(content)
     for name in refused:
         base, _, part = name.partition("_")
         if base == "funding":
-            content = replaced(content, funding=None)
+            content = replace_fields(content, funding=None)
         else:
-            content = replaced(content, **{name: "Shortened by its author"})
+            content = replace_fields(content, **{name: "Shortened by its author"})
     assert check_details(content) == {}, part
     return content, set(refused)
 
 
-def replaced(content, **changes):
+def replace_fields(content, **changes):
     formatted = tuple(name for name in content.formatted if name not in changes)
     values = {name: getattr(content, name) for name in content.__dataclass_fields__} | {
         "formatted": formatted
@@ -131,7 +131,7 @@ def submit(group, number, content):
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
 def test_hostile_text_in_every_field_stays_text(group):
@@ -140,7 +140,7 @@ def test_hostile_text_in_every_field_stays_text(group):
     printed = []
     for number, text in enumerate(TEXTS):
         for styled in (False, True):
-            content, refused = typed(group, text, styled=styled)
+            content, refused = enter_text(group, text, styled=styled)
             if not normalise(text):
                 continue
             practice = submit(group, f"{number}-{styled}", content)
@@ -151,12 +151,12 @@ def test_hostile_text_in_every_field_stays_text(group):
     group.decide(practices.accept, "chair", group.submit(description=SENTINEL))
 
     snapshot = whitepaper.snapshot_for_operator(group.database, group.sig.id)
-    assert_paper_holds(snapshot, bare=bare, as_of=NOW.date(), printed=printed)
+    assert_paper_is_safe(snapshot, bare=bare, as_of=NOW.date(), printed=printed)
 
 
 def test_hostile_text_round_trips_through_database(group):
     for number, text in enumerate(TEXTS):
-        content, _ = typed(group, text, styled=True)
+        content, _ = enter_text(group, text, styled=True)
 
         draft = practices.save_draft(
             group.database,
@@ -174,7 +174,7 @@ def test_hostile_region_is_name_or_invalid_code(text):
     line = " ".join(text.split())
     state = {"state": {"values": {"nuts": {"value": {"value": line}}}}}
     answers = form.read_answers(state | {"callback_id": form.DETAILS})
-    content = answers.apply_to(a_content())
+    content = answers.apply_to(make_content())
 
     problems = check_details(content)
 

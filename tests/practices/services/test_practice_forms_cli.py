@@ -18,7 +18,7 @@ from storage.tables import OutboxRow, PracticeRow
 
 from support import moments
 from support.filled_forms import ANSWERS, as_markdown, as_table
-from support.groups import TEAM, seat
+from support.groups import TEAM, assign_role
 
 # The sample group's themes have other labels but the same slugs.
 FILLED = ANSWERS | {"themes": "telehealth"}
@@ -45,7 +45,7 @@ def database(run, sample_sqlite, tmp_path):
     with db.begin() as session:
         (sig,) = sigs.all_sigs(session)
         sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
-    seat(db, "CSIG", "UESTONIA", Role.MEMBER, "EE")
+    assign_role(db, "CSIG", "UESTONIA", Role.MEMBER, "EE")
     yield db
     db.close()
 
@@ -90,7 +90,7 @@ def test_csv_form_is_written_to_stdout_as_bytes(tmp_path):
     with path.open("wb") as out:
         subprocess.run(  # noqa: S603 - our own command line
             [sys.executable, *argv],
-            env=os.environ | moments.handed_over(),
+            env=os.environ | moments.subprocess_environment(),
             stdout=out,
             check=True,
         )

@@ -12,7 +12,7 @@ from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
 from storage import practices as practice_rows
 
-from support.review_board import ACCEPT, CAST, CHANGES, DECLINE, Board
+from support.review_board import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup
 
 GROUPS = count(1)
 
@@ -21,12 +21,12 @@ def printable(group):
     with group.database.read() as session:
         return {
             practice.number: practice
-            for practice in practice_rows.numbered(session, group.sig.id)
+            for practice in practice_rows.list_numbered(session, group.sig.id)
             if practice.is_printable
         }
 
 
-PEOPLE = st.sampled_from(sorted(CAST))
+PEOPLE = st.sampled_from(sorted(MEMBERS))
 VERDICTS = {"for": ACCEPT, "ask": CHANGES, "against": DECLINE}
 DECISIONS = ["accept", "reject", "withdraw", "supersede", "publish"]
 STEPS = st.tuples(
@@ -114,7 +114,7 @@ class History:
 
     def _all(self):
         with self.group.database.read() as session:
-            numbered = practice_rows.numbered(session, self.group.sig.id)
+            numbered = practice_rows.list_numbered(session, self.group.sig.id)
             return tuple(
                 practice_rows.by_id(session, practice.id) for practice in numbered
             )
@@ -173,7 +173,7 @@ class History:
 @given(steps=st.lists(st.one_of(USUAL, USUAL, STEPS), max_size=16))
 @example(steps=REPLACED)
 def test_invariants_hold_for_any_operation_sequence(sqlite_database, steps):
-    group = Board(sqlite_database, f"C{next(GROUPS)}")
+    group = ReviewGroup(sqlite_database, f"C{next(GROUPS)}")
     history = History(group)
     for step in [("author", "submit", 1), *steps]:
         history.step(*step)

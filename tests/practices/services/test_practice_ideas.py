@@ -14,9 +14,9 @@ from storage import whitepaper as papers
 from storage.common import outbox
 from storage.tables import OutboxRow
 
-from support.factories import a_content
-from support.review_board import CAST, DECLARED, Board
-from support.typed_ideas import TYPED
+from support.factories import make_content
+from support.review_board import DECLARED, MEMBERS, ReviewGroup
+from support.typed_ideas import IDEA_EXAMPLES
 
 IDEA = {
     "what": "We call every patient.",
@@ -27,7 +27,7 @@ IDEA = {
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
 def complete(group, name, practice, declaration=None):
@@ -37,7 +37,7 @@ def complete(group, name, practice, declaration=None):
         group.people[name],
         practice_id=practice.id,
         revision=practice.revision,
-        change=lambda _: a_content(),
+        change=lambda _: make_content(),
         declaration=declaration,
     )
 
@@ -51,10 +51,10 @@ def test_idea_is_numbered_announced_and_readable(group):
         announcement = outbox.by_key(session, f"practice:{idea.id}:submitted:channel")
     assert announcement.recipient == "CSIG"
     args = group.database, group.clock, group.people["observer"]
-    assert practices.listed(*args) == (idea,)
+    assert practices.list_practices(*args) == (idea,)
     (hit,) = search(*args, words="patient").hits
     assert hit.record.practice == idea
-    assert practices.chosen(*args, filters="status:idea").practices == (idea,)
+    assert practices.filter_practices(*args, filters="status:idea").practices == (idea,)
 
 
 def test_guest_cannot_read_ideas_of_others(group):
@@ -84,7 +84,7 @@ def test_concurrent_shares_create_one_idea(group):
 
 
 def test_hurried_answers_become_ideas(group):
-    for number, example in enumerate(TYPED, start=1):
+    for number, example in enumerate(IDEA_EXAMPLES, start=1):
         idea = group.share(
             what=example.what, where=example.where, result=example.result
         )
@@ -120,8 +120,8 @@ def test_idea_completed_by_author_is_submitted(group):
 
 
 def test_leaders_are_notified_without_reviewers(database):
-    cast = {name: CAST[name] for name in ("chair", "author")}
-    group = Board(database, cast=cast)
+    cast = {name: MEMBERS[name] for name in ("chair", "author")}
+    group = ReviewGroup(database, cast=cast)
 
     complete(group, "author", group.share(**IDEA), DECLARED)
 
@@ -136,5 +136,5 @@ def test_idea_completed_by_editor_stays_idea(group):
 
     assert not edited.is_submitted
     assert edited.practice.status is PracticeStatus.IDEA
-    assert edited.practice.content.title == a_content().title
+    assert edited.practice.content.title == make_content().title
     assert edited.practice.consent is None

@@ -12,42 +12,44 @@ from bot.services import practices
 from storage.group import clusters, sigs
 from storage.tables import AgendaItemRow, AuditEventRow, MeetingRow, PracticeRow
 
-from support.factories import NOW, a_content
-from support.groups import a_caller, a_cluster, the_sample_group
+from support.factories import NOW, make_content
+from support.groups import add_caller, ensure_cluster, import_sample_group
 
 
 @pytest.fixture
 def sig(database):
-    return the_sample_group(database)
+    return import_sample_group(database)
 
 
 @pytest.fixture
 def member(database, sig):
-    return a_caller(database, sig, Role.MEMBER, "UMEMBER")
+    return add_caller(database, sig, Role.MEMBER, "UMEMBER")
 
 
-def chosen(database, caller, filters=""):
-    return practices.chosen(database, lambda: NOW, caller=caller, filters=filters)
+def list_practices(database, caller, filters=""):
+    return practices.filter_practices(
+        database, lambda: NOW, caller=caller, filters=filters
+    )
 
 
 def refs(result):
     return [practice.ref for practice in result.practices]
 
 
-def a_draft(database, caller, title="Mine"):
+def save_draft(database, caller, title="Mine"):
     return practices.save_draft(
         database,
         lambda: NOW,
         caller=caller,
         nonce=title,
-        change=lambda _: a_content(title=title, themes=("ai",)),
+        change=lambda _: make_content(title=title, themes=("ai",)),
     )
 
 
 def test_filters_can_be_combined(database, member):
-    everything = chosen(database, member)
-    estonian = chosen(database, member, "country:Estonia")
-    both = chosen(database, member, "status:accepted country:EE country:DK")
+    everything = list_practices(database, member)
+    estonian = list_practices(database, member, "country:Estonia")
+    both = list_practices(database, member, "status:accepted country:EE country:DK")
 
     assert len(everything.practices) == everything.total
     assert estonian.practices
@@ -61,12 +63,12 @@ def test_filters_can_be_combined(database, member):
 def test_cluster_and_theme_filters_accept_names(database, sig, member):
     example = next(
         practice
-        for practice in chosen(database, member).practices
+        for practice in list_practices(database, member).practices
         if practice.cluster_id
     )
 
-    by_cluster = chosen(database, member, f"cluster:{example.cluster_name}")
-    by_theme = chosen(database, member, f"theme:{example.content.themes[0]}")
+    by_cluster = list_practices(database, member, f"cluster:{example.cluster_name}")
+    by_theme = list_practices(database, member, f"theme:{example.content.themes[0]}")
 
     assert example in by_cluster.practices
     assert {practice.cluster_id for practice in by_cluster.practices} == {
@@ -76,29 +78,31 @@ def test_cluster_and_theme_filters_accept_names(database, sig, member):
 
 
 def test_drafts_are_listed_only_for_author(database, sig, member):
-    other = a_caller(database, sig, Role.CHAIR, "UOTHER")
-    a_draft(database, member)
+    other = add_caller(database, sig, Role.CHAIR, "UOTHER")
+    save_draft(database, member)
 
-    assert refs(chosen(database, member, "mine")) == ["draft"]
-    assert refs(chosen(database, member, "mine status:draft theme:ai")) == ["draft"]
-    assert refs(chosen(database, member, "mine country:FR")) == []
-    assert refs(chosen(database, other, "mine")) == []
-    assert "draft" not in refs(chosen(database, member))
+    assert refs(list_practices(database, member, "mine")) == ["draft"]
+    assert refs(list_practices(database, member, "mine status:draft theme:ai")) == [
+        "draft"
+    ]
+    assert refs(list_practices(database, member, "mine country:FR")) == []
+    assert refs(list_practices(database, other, "mine")) == []
+    assert "draft" not in refs(list_practices(database, member))
 
 
 def test_guest_sees_only_public_practices_and_their_clusters(database, sig):
-    external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
-    chair = a_caller(database, sig, Role.CHAIR, "UCHAIR2")
-    a_cluster(database, sig.id, "MT")
+    external = add_caller(database, sig, Role.EXTERNAL, "UEXT")
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR2")
+    ensure_cluster(database, sig.id, "MT")
 
-    result = chosen(database, external)
+    result = list_practices(database, external)
 
-    assert 0 < len(result.practices) < len(chosen(database, chair).practices)
+    assert 0 < len(result.practices) < len(list_practices(database, chair).practices)
     assert {practice.content.visibility for practice in result.practices} == {
         Visibility.PUBLIC
     }
     with pytest.raises(InvalidInputError) as caught:
-        chosen(database, external, "cluster:zzz")
+        list_practices(database, external, "cluster:zzz")
     visible_ids = {practice.cluster_id for practice in result.practices}
     with database.read() as session:
         all_clusters = clusters.clusters(session, sig.id)
@@ -113,7 +117,9 @@ def test_other_groups_are_excluded(database, member):
         row.sig_id = sigs.add(session, Sig(name="Another")).id
         moved = row.id
 
-    assert moved not in {practice.id for practice in chosen(database, member).practices}
+    assert moved not in {
+        practice.id for practice in list_practices(database, member).practices
+    }
 
 
 def export(database, caller, filters=""):
@@ -121,15 +127,15 @@ def export(database, caller, filters=""):
 
 
 def test_export_respects_read_access_and_is_audited(database, sig, member):
-    external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
+    external = add_caller(database, sig, Role.EXTERNAL, "UEXT")
 
     result = export(database, external, "country:EE")
 
-    assert refs(result) == refs(chosen(database, external, "country:EE"))
-    assert noted(database) == [(external.person.id, "exported", "sig", sig.id)]
+    assert refs(result) == refs(list_practices(database, external, "country:EE"))
+    assert export_events(database) == [(external.person.id, "exported", "sig", sig.id)]
 
 
-def noted(database):
+def export_events(database):
     with database.read() as session:
         rows = session.exec(select(AuditEventRow)).all()
     return [
@@ -140,25 +146,25 @@ def noted(database):
 
 
 def test_empty_export_fails_and_drafts_are_excluded(database, member):
-    a_draft(database, member)
+    save_draft(database, member)
 
     with pytest.raises(NotFoundError, match="You have no practices to export"):
         export(database, member, "mine")
     with pytest.raises(InvalidInputError, match="I don't recognise the theme “zzz”"):
         export(database, member, "theme:zzz")
-    assert noted(database) == []
+    assert export_events(database) == []
 
 
 def test_suggestion_was_not_presented_before(database, sig, member):
     presented = presented_in(database, MeetingStatus.HELD)
 
-    result = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggest(database, lambda: NOW, caller=member)
 
     assert presented
     assert result.practice.id not in presented
     accepted = [
         practice
-        for practice in chosen(database, member).practices
+        for practice in list_practices(database, member).practices
         if practice.status in {"accepted", "published"}
     ]
     remaining = [practice for practice in accepted if practice.id not in presented]
@@ -192,7 +198,7 @@ def test_no_suggestion_when_all_were_presented(database, member):
                 )
             )
 
-    result = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggest(database, lambda: NOW, caller=member)
 
     assert (result.practice, result.waiting) == (None, 0)
 
@@ -202,18 +208,18 @@ def test_scheduled_meeting_does_not_count_as_presented(database, member):
         for meeting in session.exec(select(MeetingRow)).all():
             meeting.status = MeetingStatus.SCHEDULED
 
-    result = practices.suggested(database, lambda: NOW, caller=member)
+    result = practices.suggest(database, lambda: NOW, caller=member)
 
     accepted = [
         practice
-        for practice in chosen(database, member).practices
+        for practice in list_practices(database, member).practices
         if practice.status in {"accepted", "published"}
     ]
     assert result.waiting == len(accepted)
 
 
 def test_guest_gets_no_suggestion(database, sig):
-    external = a_caller(database, sig, Role.EXTERNAL, "UEXT")
+    external = add_caller(database, sig, Role.EXTERNAL, "UEXT")
 
     with pytest.raises(NotAllowedError):
-        practices.suggested(database, lambda: NOW, caller=external)
+        practices.suggest(database, lambda: NOW, caller=external)

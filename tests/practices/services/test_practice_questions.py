@@ -19,8 +19,8 @@ from storage.common import outbox
 from storage.common.statements import update_rows
 from storage.tables import OutboxRow
 
-from support.factories import a_content
-from support.review_board import DECLARED, Board
+from support.factories import make_content
+from support.review_board import DECLARED, ReviewGroup
 
 WEEK = timedelta(days=7)
 REST = {
@@ -33,7 +33,7 @@ REST = {
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def answer(group, idea, **values):
     )
 
 
-def planned(group, message_kind=MessageKind.PRACTICE_QUESTION):
+def outbox_messages(group, message_kind=MessageKind.PRACTICE_QUESTION):
     with group.database.read() as session:
         kind = OutboxRow.kind == message_kind
         keys = session.exec(select(OutboxRow.key).where(kind)).all()
@@ -62,11 +62,11 @@ def planned(group, message_kind=MessageKind.PRACTICE_QUESTION):
 def test_author_gets_one_question_per_week(group, idea):
     group.share(what="Another idea")
     for _ in range(4 * 7):
-        practices.ask_all(group.database, group.clock)
+        practices.schedule_follow_ups(group.database, group.clock)
         group.moment += WEEK / 7
-    practices.ask_all(group.database, group.clock)
+    practices.schedule_follow_ups(group.database, group.clock)
 
-    sent = planned(group)
+    sent = outbox_messages(group)
 
     assert len(sent) == 4
     assert {message.recipient for message in sent} == {
@@ -75,19 +75,19 @@ def test_author_gets_one_question_per_week(group, idea):
     for earlier, later in pairwise(sent):
         assert later.due_at - earlier.due_at >= WEEK - timedelta(hours=1)
     # The first week belongs to the request for permission.
-    assert practices.question_of(group.database, sent[0]) is None
-    assert practices.question_of(group.database, sent[1]).name == "resources"
+    assert practices.load_question(group.database, sent[0]) is None
+    assert practices.load_question(group.database, sent[1]).name == "resources"
 
 
 def pass_weeks(group, weeks):
     """Let time pass, and return the questions that went out."""
     names = []
     for _ in range(7 * weeks):
-        practices.ask_all(group.database, group.clock)
+        practices.schedule_follow_ups(group.database, group.clock)
         group.moment += WEEK / 7
-        for message in planned(group):
+        for message in outbox_messages(group):
             if message.state is MessageState.PENDING and message.due_at <= group.moment:
-                question = practices.question_of(group.database, message)
+                question = practices.load_question(group.database, message)
                 state = MessageState.SENT if question else MessageState.CANCELLED
                 with group.database.begin() as session:
                     update_rows(session, OutboxRow, {"state": state}, id=message.id)
@@ -108,10 +108,13 @@ def test_permission_is_requested_once_for_old_idea(group, idea):
 
     assert pass_weeks(group, 3) == []
 
-    (request,) = planned(group, MessageKind.PRACTICE_PERMISSION)
-    assert practices.permission_of(group.database, request).practice.id == idea.id
+    (request,) = outbox_messages(group, MessageKind.PRACTICE_PERMISSION)
+    assert (
+        practices.load_permission_request(group.database, request).practice.id
+        == idea.id
+    )
     run(group, practices.confirm, idea, revision=1)
-    assert practices.permission_of(group.database, request) is None
+    assert practices.load_permission_request(group.database, request) is None
 
 
 def test_answer_keeps_accepted_revision(group):
@@ -128,7 +131,7 @@ def test_chair_reminds_author_at_most_weekly(group, idea):
     for _ in range(2):
         run(group, practices.remind_author, idea, "chair")
 
-    assert len(planned(group, MessageKind.PRACTICE_PERMISSION)) == 1
+    assert len(outbox_messages(group, MessageKind.PRACTICE_PERMISSION)) == 1
 
 
 def test_answers_chain_to_next_question_and_submission(group, idea):
@@ -150,25 +153,25 @@ def test_answers_chain_to_next_question_and_submission(group, idea):
 
 def test_skipped_question_is_never_repeated(group, idea):
     names = []
-    question = run(group, practices.leave_open, idea, field="resources")
+    question = run(group, practices.skip_question, idea, field="resources")
     while question.name:
         names.append(question.name)
-        question = run(group, practices.leave_open, idea, field=question.name)
+        question = run(group, practices.skip_question, idea, field=question.name)
 
     assert names == list(REST)
     assert pass_weeks(group, 3) == []
     with pytest.raises(InvalidInputError):
-        run(group, practices.leave_open, idea, field="anything")
+        run(group, practices.skip_question, idea, field="anything")
 
 
 def test_answer_is_applied_to_working_copy(group, idea):
     def keep(content):
         return replace(content, summary="Begun in the form")
 
-    run(group, practices.keep_edit, idea, revision=1, change=keep)
+    run(group, practices.save_edit, idea, revision=1, change=keep)
     answer(group, idea, transfer="The list")
 
-    resumed = run(group, practices.resume, idea)
+    resumed = run(group, practices.resume_edit, idea)
 
     assert (resumed.content.summary, resumed.content.transfer) == (
         "Begun in the form",
@@ -182,14 +185,14 @@ def test_only_author_can_skip_and_confirm(group, idea):
         with pytest.raises(NotAllowedError):
             run(group, practices.confirm, idea, other, revision=1)
         with pytest.raises(NotAllowedError):
-            run(group, practices.leave_open, idea, other, field="problem")
+            run(group, practices.skip_question, idea, other, field="problem")
 
 
 def test_confirm_requires_current_revision(group):
     idea = group.share(what="We call every patient.")
 
     def complete(_):
-        return a_content()
+        return make_content()
 
     with pytest.raises(InvalidInputError):
         run(group, practices.confirm, idea, revision=1)
@@ -201,11 +204,11 @@ def test_confirm_requires_current_revision(group):
         kind = OutboxRow.kind == MessageKind.PRACTICE_EDITED
         key = session.exec(select(OutboxRow.key).where(kind)).one()
         message = outbox.by_key(session, key)
-    question = practices.completed(group.database, message)
+    question = practices.load_completed_idea(group.database, message)
     assert (question.name, question.practice.revision) == (None, 2)
     submitted = run(group, practices.confirm, idea, revision=2)
     assert submitted.status is PracticeStatus.SUBMITTED
-    assert practices.completed(group.database, message) is None
+    assert practices.load_completed_idea(group.database, message) is None
 
 
 def test_question_can_be_answered_after_submission(group, idea):
@@ -214,7 +217,7 @@ def test_question_can_be_answered_after_submission(group, idea):
         practices.edit,
         idea,
         revision=1,
-        change=lambda _: a_content(),
+        change=lambda _: make_content(),
         declaration=DECLARED,
     )
 

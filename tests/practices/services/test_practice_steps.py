@@ -19,16 +19,16 @@ from bot.services.whitepaper import publishing
 from bot.services.whitepaper.publishing import PublishRequest
 from storage import practices as practice_rows
 
-from support.factories import a_content
-from support.review_board import ACCEPT, CHANGES, DECLARED, Board
+from support.factories import make_content
+from support.review_board import ACCEPT, CHANGES, DECLARED, ReviewGroup
 
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
-def accepted(group, **content):
+def submit_and_accept(group, **content):
     practice = group.submit(**content)
     return group.decide(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
 
@@ -37,13 +37,13 @@ def printable(group):
     with group.database.read() as session:
         return {
             practice.number: practice
-            for practice in practice_rows.numbered(session, group.sig.id)
+            for practice in practice_rows.list_numbered(session, group.sig.id)
             if practice.is_printable
         }
 
 
 def test_accepted_revision_is_printed_until_next_is_accepted(group):
-    practice = accepted(group, title="First")
+    practice = submit_and_accept(group, title="First")
     edited = group.edit("author", practice, title="Second", declaration=DECLARED)
 
     assert edited.practice.status is PracticeStatus.SUBMITTED
@@ -57,7 +57,7 @@ def test_accepted_revision_is_printed_until_next_is_accepted(group):
 
 
 def test_rejected_revision_keeps_accepted_one(group):
-    practice = accepted(group, title="First")
+    practice = submit_and_accept(group, title="First")
     group.edit("author", practice, title="Second")
 
     after = group.decide(practices.reject, "chair", practice, reason="Too short.")
@@ -80,7 +80,7 @@ def test_concurrent_edit_reports_conflict_and_keeps_both(group):
     assert not second.is_saved
     assert second.others == ("title",)
     assert group.now(practice).content.title == "Of the author"
-    resumed = group.decide(practices.resume, "france", practice)
+    resumed = group.decide(practices.resume_edit, "france", practice)
     assert resumed.content.title == "Of the editor"
     assert resumed.practice.revision == 2
     repeated = group.edit("france", practice, revision=2, title="Of the editor")
@@ -92,24 +92,26 @@ def test_concurrent_edit_reports_conflict_and_keeps_both(group):
 def test_working_copy_is_private(group):
     practice = group.submit()
     group.decide(
-        practices.keep_edit,
+        practices.save_edit,
         "author",
         practice,
         revision=1,
         change=lambda before: replace(before, title="Half a ti"),
     )
 
-    assert group.now(practice).content.title == a_content().title
-    for name, title in [("author", "Half a ti"), ("france", a_content().title)]:
-        assert group.decide(practices.resume, name, practice).content.title == title
+    assert group.now(practice).content.title == make_content().title
+    for name, title in [("author", "Half a ti"), ("france", make_content().title)]:
+        assert (
+            group.decide(practices.resume_edit, name, practice).content.title == title
+        )
     edited = group.edit("author", practice, evidence="500.")
     assert edited.practice.content.title == "Half a ti"
-    resumed = group.decide(practices.resume, "author", practice)
+    resumed = group.decide(practices.resume_edit, "author", practice)
     assert resumed.content == edited.practice.content
 
 
 def test_unchanged_save_creates_no_revision(group):
-    practice = accepted(group)
+    practice = submit_and_accept(group)
 
     edited = group.edit("author", practice, declaration=DECLARED)
 
@@ -145,7 +147,7 @@ def test_unrelated_user_cannot_edit_or_withdraw(group, name):
     with pytest.raises(NotAllowedError):
         group.edit(name, practice, title="Mine now")
     with pytest.raises(NotAllowedError):
-        group.decide(practices.resume, name, practice)
+        group.decide(practices.resume_edit, name, practice)
     with pytest.raises(NotAllowedError):
         group.decide(practices.withdraw, name, practice)
     assert group.now(practice) == practice
@@ -168,7 +170,7 @@ def test_reject_needs_leader_and_reason(group, name):
 
 
 def test_supersede_needs_other_accepted_practice(group):
-    old, new = accepted(group), accepted(group)
+    old, new = submit_and_accept(group), submit_and_accept(group)
     waiting = group.submit()
 
     def supersede(name, by):
@@ -195,7 +197,7 @@ def test_only_author_can_discard_draft(group):
     database, clock = group.database, group.clock
     author, chair = group.people["author"], group.people["chair"]
     practices.save_draft(
-        database, clock, caller=author, nonce="n", change=lambda _: a_content()
+        database, clock, caller=author, nonce="n", change=lambda _: make_content()
     )
 
     with pytest.raises(NotAllowedError):
@@ -203,15 +205,15 @@ def test_only_author_can_discard_draft(group):
     practices.discard(database, clock, caller=author, nonce="n")
     practices.discard(database, clock, caller=author, nonce="n")
 
-    assert practices.mine(database, clock, caller=author) == ()
+    assert practices.list_own(database, clock, caller=author) == ()
     submitted = group.submit()
     with pytest.raises(InvalidTransitionError, match="P-1 has already been submitted"):
         practices.discard(database, clock, caller=author, nonce=submitted.nonce)
 
 
 def test_publishing_edition_publishes_its_practices(group):
-    practice = accepted(group)
-    hidden = accepted(group, visibility=Visibility.SIG_ONLY)
+    practice = submit_and_accept(group)
+    hidden = submit_and_accept(group, visibility=Visibility.SIG_ONLY)
     edition = Edition(
         version="1.0",
         as_of=group.moment.date(),
@@ -266,7 +268,7 @@ def test_button_is_stale_after_status_or_revision_change(group):
     chair = group.people["chair"]
 
     def is_stale(event, revision=None):
-        stale = practices.if_stale(
+        stale = practices.get_if_stale(
             group.database,
             group.clock,
             caller=chair,

@@ -8,24 +8,26 @@ from templates.practices import form, offline_form
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
-from support.factories import a_content
-from support.review_board import DECLARED, Board
+from support.factories import make_content
+from support.review_board import DECLARED, ReviewGroup
 
 
 @pytest.fixture
 def group(database):
-    group = Board(database)
+    group = ReviewGroup(database)
     with database.begin() as session:
         session.connection().exec_driver_sql("DELETE FROM theme")
     return group
 
 
 def test_form_explains_missing_theme_menu(group):
-    options = practices.choices(group.database, group.clock, group.people["author"])
+    options = practices.form_options(
+        group.database, group.clock, group.people["author"]
+    )
     assert options.themes == ()
 
     view = form.step_1(
-        PracticeModalState(nonce="n"), a_content(), PracticeFormContext(themes=())
+        PracticeModalState(nonce="n"), make_content(), PracticeFormContext(themes=())
     ).to_dict()
 
     playground_validation.check_view(view, kind="modal")
@@ -36,7 +38,7 @@ def test_form_explains_missing_theme_menu(group):
 
 def test_practice_without_theme_can_be_accepted(group):
     author = group.people["author"]
-    content = a_content(themes=())
+    content = make_content(themes=())
     arguments = {"db": group.database, "clock": group.clock, "caller": author}
     warnings = practices.submission_warnings(
         **arguments, nonce="n", change=lambda _: content, declaration=DECLARED
@@ -51,4 +53,4 @@ def test_practice_without_theme_can_be_accepted(group):
 
 
 def test_themes_are_optional(database):
-    assert Board(database).submit(themes=()).number == 1
+    assert ReviewGroup(database).submit(themes=()).number == 1

@@ -19,7 +19,7 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
 
-from support.factories import NOW, a_content
+from support.factories import NOW, make_content
 
 TEAM = "T1"
 DECLARED = Declaration(has_rights=True, may_publish=True, names_no_patient=True)
@@ -31,17 +31,17 @@ def clock():
 
 @pytest.fixture
 def sig(database):
-    return a_sig(database, "CSIG")
+    return make_group(database, "CSIG")
 
 
-def a_sig(database, channel):
+def make_group(database, channel):
     with database.begin() as session:
         sig = sig_rows.add(session, Sig(name=channel))
         theme_rows.ensure_themes(session, sig.id, DEFAULT_THEMES)
         return sig_rows.bind(session, sig.id, team_id=TEAM, channel_id=channel)
 
 
-def a_caller(database, sig, role, user=None, **membership):
+def add_caller(database, sig, role, user=None, **membership):
     """Add a member to the group and return them as a caller."""
     user = user or f"U{role.value.upper()}"
     with database.begin() as session:
@@ -55,13 +55,13 @@ def a_caller(database, sig, role, user=None, **membership):
     )
 
 
-def a_submitted(database, caller, nonce="nonce", declared=DECLARED, **content):
+def submit(database, caller, nonce="nonce", declared=DECLARED, **content):
     return practices.submit(
         database,
         clock,
         caller=caller,
         nonce=nonce,
-        change=lambda _: a_content(**content),
+        change=lambda _: make_content(**content),
         declaration=declared,
     )
 
@@ -76,45 +76,45 @@ def read(database, caller, practice):
 
 @pytest.mark.parametrize("role", [Role.OBSERVER, Role.EXTERNAL])
 def test_caller_without_permission_cannot_save_or_submit(database, sig, role):
-    caller = a_caller(database, sig, role, may_submit=False)
+    caller = add_caller(database, sig, role, may_submit=False)
 
     with pytest.raises(NotAllowedError):
-        a_submitted(database, caller)
+        submit(database, caller)
     with pytest.raises(NotAllowedError):
         practices.save_draft(
             database, clock, caller=caller, nonce="n", change=lambda content: content
         )
     with pytest.raises(NotAllowedError):
-        practices.choices(database, clock, caller)
-    assert practices.mine(database, clock, caller=caller) == ()
+        practices.form_options(database, clock, caller)
+    assert practices.list_own(database, clock, caller=caller) == ()
 
 
 def test_guest_reads_only_public_and_own_practices(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
-    chair = a_caller(database, sig, Role.CHAIR)
-    external = a_caller(
+    member = add_caller(database, sig, Role.MEMBER)
+    chair = add_caller(database, sig, Role.CHAIR)
+    external = add_caller(
         database, sig, Role.EXTERNAL, expires_on=(NOW + timedelta(days=1)).date()
     )
-    public = accept(database, chair, a_submitted(database, member, "1"))
-    secret = a_submitted(database, member, "2", visibility=Visibility.SIG_ONLY)
+    public = accept(database, chair, submit(database, member, "1"))
+    secret = submit(database, member, "2", visibility=Visibility.SIG_ONLY)
     secret = accept(database, chair, secret)
-    waiting = a_submitted(database, member, "3")
-    own = a_submitted(database, external, "4")
+    waiting = submit(database, member, "3")
+    own = submit(database, external, "4")
 
     assert read(database, external, public).id == public.id
     assert read(database, external, own).id == own.id
     for hidden in (secret, waiting):
         with pytest.raises(NotAllowedError):
             read(database, external, hidden)
-    readable = practices.listed(database, clock, caller=external)
+    readable = practices.list_practices(database, clock, caller=external)
     assert [practice.id for practice in readable] == [public.id, own.id]
 
 
 def test_draft_of_other_user_is_not_found(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
-    chair = a_caller(database, sig, Role.CHAIR)
+    member = add_caller(database, sig, Role.MEMBER)
+    chair = add_caller(database, sig, Role.CHAIR)
     draft = practices.save_draft(
-        database, clock, caller=member, nonce="n", change=lambda _: a_content()
+        database, clock, caller=member, nonce="n", change=lambda _: make_content()
     )
 
     with pytest.raises(NotFoundError):
@@ -122,15 +122,15 @@ def test_draft_of_other_user_is_not_found(database, sig):
     with pytest.raises(NotFoundError):
         accept(database, chair, draft)
     with pytest.raises(NotAllowedError, match="This draft belongs to someone else"):
-        a_submitted(database, chair, "n")
+        submit(database, chair, "n")
     assert read(database, member, draft).number is None
 
 
 def test_practice_of_other_group_is_not_found(database, sig):
-    other = a_sig(database, "COTHER")
-    other_chair = a_caller(database, other, Role.CHAIR, user="UTHERE")
-    chair = a_caller(database, sig, Role.CHAIR, user="UHERE")
-    practice = a_submitted(database, other_chair)
+    other = make_group(database, "COTHER")
+    other_chair = add_caller(database, other, Role.CHAIR, user="UTHERE")
+    chair = add_caller(database, sig, Role.CHAIR, user="UHERE")
+    practice = submit(database, other_chair)
 
     with pytest.raises(NotFoundError):
         read(database, chair, practice)
@@ -138,8 +138,8 @@ def test_practice_of_other_group_is_not_found(database, sig):
         accept(database, chair, practice)
     with pytest.raises(NotFoundError):
         practices.find(database, clock, caller=chair, number=1)
-    assert practices.listed(database, clock, caller=chair) == ()
-    assert a_submitted(database, chair, "nonce").number == 1
+    assert practices.list_practices(database, clock, caller=chair) == ()
+    assert submit(database, chair, "nonce").number == 1
 
 
 def test_chosen_cluster_is_remembered(database, sig):
@@ -147,26 +147,26 @@ def test_chosen_cluster_is_remembered(database, sig):
         cluster = cluster_rows.add_cluster(
             session, sig.id, Cluster(key="cl-ee", name="Estonia", country="EE")
         )
-    member = a_caller(database, sig, Role.MEMBER)
-    assert practices.choices(database, clock, member).clusters == (cluster,)
+    member = add_caller(database, sig, Role.MEMBER)
+    assert practices.form_options(database, clock, member).clusters == (cluster,)
 
     practices.save_draft(
         database,
         clock,
         caller=member,
         nonce="n",
-        change=lambda _: a_content(),
+        change=lambda _: make_content(),
         cluster_id=cluster.id,
     )
-    practice = a_submitted(database, member, "n")
+    practice = submit(database, member, "n")
 
     assert practice.cluster_id == cluster.id
-    member = a_caller_again(database, member, sig)
+    member = reload_caller(database, member, sig)
     assert member.actor.cluster_id == cluster.id
-    assert practices.choices(database, clock, member).clusters == ()
+    assert practices.form_options(database, clock, member).clusters == ()
 
 
-def a_caller_again(database, caller, sig):
+def reload_caller(database, caller, sig):
     origin = Origin(
         team_id=TEAM, user_id=caller.person.user_id, channel_id=sig.channel_id
     )
@@ -174,7 +174,7 @@ def a_caller_again(database, caller, sig):
 
 
 def test_unknown_cluster_is_rejected(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
+    member = add_caller(database, sig, Role.MEMBER)
 
     with pytest.raises(InvalidInputError) as caught:
         practices.save_draft(
@@ -187,23 +187,23 @@ def test_unknown_cluster_is_rejected(database, sig):
         )
 
     assert "cluster" in caught.value.fields
-    assert practices.mine(database, clock, caller=member) == ()
+    assert practices.list_own(database, clock, caller=member) == ()
 
 
 def test_name_is_stored_only_if_credited(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
+    member = add_caller(database, sig, Role.MEMBER)
     declared = replace(DECLARED, printed_name="  A\u200b  name ")
 
-    a_submitted(database, member, "1", declared)
-    assert a_caller_again(database, member, sig).person.display_name == ""
+    submit(database, member, "1", declared)
+    assert reload_caller(database, member, sig).person.display_name == ""
     named = Attribution.NAME_AND_ORGANISATION
-    a_submitted(database, member, "2", declared, attribution=named)
+    submit(database, member, "2", declared, attribution=named)
 
-    assert a_caller_again(database, member, sig).person.display_name == "A name"
+    assert reload_caller(database, member, sig).person.display_name == "A name"
 
 
 def test_draft_may_be_invalid_but_not_overlong(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
+    member = add_caller(database, sig, Role.MEMBER)
 
     def save(**content):
         return practices.save_draft(
@@ -218,13 +218,13 @@ def test_draft_may_be_invalid_but_not_overlong(database, sig):
     with pytest.raises(InvalidInputError) as caught:
         save(title="x" * 101)
     assert list(caught.value.fields) == ["title"]
-    (draft,) = practices.mine(database, clock, caller=member)
+    (draft,) = practices.list_own(database, clock, caller=member)
     assert (draft.content.title, draft.content.links) == ("", ("nowhere",))
 
 
 def test_saving_submitted_form_changes_nothing(database, sig):
-    member = a_caller(database, sig, Role.MEMBER)
-    practice = a_submitted(database, member, "n")
+    member = add_caller(database, sig, Role.MEMBER)
+    practice = submit(database, member, "n")
 
     repeated = practices.save_draft(
         database,
@@ -242,17 +242,17 @@ def test_saving_submitted_form_changes_nothing(database, sig):
     [(Role.EDITOR, True), (Role.SECRETARIAT, True), (Role.MEMBER, False)],
 )
 def test_only_editors_may_edit_practices_of_others(database, sig, role, allowed):
-    author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
-    other = a_caller(database, sig, role, user="UOTHER")
-    practice = a_submitted(database, author)
+    author = add_caller(database, sig, Role.MEMBER, user="UAUTHOR")
+    other = add_caller(database, sig, role, user="UOTHER")
+    practice = submit(database, author)
 
     assert practices.may_edit(clock, other, practice) is allowed
 
 
 def test_editor_change_keeps_consent(database, sig):
-    author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
-    editor = a_caller(database, sig, Role.EDITOR)
-    practice = a_submitted(database, author)
+    author = add_caller(database, sig, Role.MEMBER, user="UAUTHOR")
+    editor = add_caller(database, sig, Role.EDITOR)
+    practice = submit(database, author)
 
     edited = practices.edit(
         database,
@@ -269,9 +269,9 @@ def test_editor_change_keeps_consent(database, sig):
 
 
 def test_consent_withdrawn_in_edit_prevents_printing(database, sig):
-    author = a_caller(database, sig, Role.MEMBER, user="UAUTHOR")
-    chair = a_caller(database, sig, Role.CHAIR)
-    practice = a_submitted(database, author)
+    author = add_caller(database, sig, Role.MEMBER, user="UAUTHOR")
+    chair = add_caller(database, sig, Role.CHAIR)
+    practice = submit(database, author)
 
     edited = practices.edit(
         database,
@@ -290,9 +290,9 @@ def test_consent_withdrawn_in_edit_prevents_printing(database, sig):
 
 
 def test_member_of_two_groups_is_asked_which(database, sig):
-    other = a_sig(database, "COTHER")
+    other = make_group(database, "COTHER")
     for group in (sig, other):
-        a_caller(database, group, Role.MEMBER, user="UBOTH")
+        add_caller(database, group, Role.MEMBER, user="UBOTH")
 
     with pytest.raises(Exception, match="You're in several groups"):
         members.find(database, Origin(team_id=TEAM, user_id="UBOTH"))

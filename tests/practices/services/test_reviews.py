@@ -21,13 +21,13 @@ from bot.services import practices
 from bot.services.practices import reviews
 from bot.services.practices.reviews import ReviewSubmission
 
-from support.factories import NOW, a_content
-from support.review_board import ACCEPT, CHANGES, DECLARED, DECLINE, Board
+from support.factories import NOW, make_content
+from support.review_board import ACCEPT, CHANGES, DECLARED, DECLINE, ReviewGroup
 
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
 def queue(group, name):
@@ -35,7 +35,7 @@ def queue(group, name):
     return reviews.queue(group.database, group.clock, caller=caller)
 
 
-def asked(group, practice):
+def pending_reviewers(group, practice):
     """Return the names of those with a pending review of the practice."""
     return [
         name
@@ -48,9 +48,9 @@ def asked(group, practice):
 def test_reviewers_of_other_clusters_are_asked_in_rotation(group):
     first, second, third = (group.submit() for _ in range(3))
 
-    assert asked(group, first) == ["denmark", "portugal"]
-    assert asked(group, second) == ["denmark", "france"]
-    assert asked(group, third) == ["portugal", "france"]
+    assert pending_reviewers(group, first) == ["denmark", "portugal"]
+    assert pending_reviewers(group, second) == ["denmark", "france"]
+    assert pending_reviewers(group, third) == ["portugal", "france"]
     assert group.messages("review_asked")[:2] == ["denmark", "portugal"]
     assert group.messages("review_missing") == []
 
@@ -58,18 +58,18 @@ def test_reviewers_of_other_clusters_are_asked_in_rotation(group):
 def test_too_few_reviewers_notifies_leaders(database):
     cast = {"chair": (Role.CHAIR, "EE"), "author": (Role.MEMBER, "EE")}
     cast["denmark"] = (Role.REVIEWER, "DK")
-    group = Board(database, cast=cast)
+    group = ReviewGroup(database, cast=cast)
 
     practice = group.submit()
 
-    assert asked(group, practice) == ["denmark"]
+    assert pending_reviewers(group, practice) == ["denmark"]
     assert group.messages("review_missing") == ["chair"]
 
 
 def test_too_few_reviews_refer_decision_to_leaders(database):
     cast = {"chair": (Role.CHAIR, "BE"), "author": (Role.MEMBER, "EE")}
     cast["denmark"] = (Role.REVIEWER, "DK")
-    group = Board(database, cast=cast)
+    group = ReviewGroup(database, cast=cast)
     practice = group.submit()
 
     task = group.review("denmark", practice, ACCEPT)
@@ -80,11 +80,11 @@ def test_too_few_reviews_refer_decision_to_leaders(database):
 
 def test_group_without_reviewers_gets_no_warning(database):
     cast = {"chair": (Role.CHAIR, "BE"), "author": (Role.MEMBER, "EE")}
-    group = Board(database, cast=cast)
+    group = ReviewGroup(database, cast=cast)
 
     practice = group.submit()
 
-    assert asked(group, practice) == []
+    assert pending_reviewers(group, practice) == []
     assert group.messages("review_missing") == []
 
 
@@ -124,13 +124,13 @@ def test_reviewer_cannot_review_own_practice(group):
 
     with pytest.raises(NotAllowedError, match="is your own"):
         group.take_up("denmark", practice)
-    assert "denmark" not in asked(group, practice)
+    assert "denmark" not in pending_reviewers(group, practice)
 
 
 def test_reviewer_needs_cluster_unless_secretariat(database):
     cast = {"author": (Role.MEMBER, "EE"), "reviewer": (Role.REVIEWER, None)}
     cast["secretariat"] = (Role.SECRETARIAT, None)
-    group = Board(database, cast=cast)
+    group = ReviewGroup(database, cast=cast)
     practice = group.submit()
 
     with pytest.raises(
@@ -229,7 +229,7 @@ def test_second_change_request_reaches_author(group):
 def test_resubmission_asks_same_reviewers_and_keeps_answers(group):
     practice = group.submit()
     unfinished = group.take_up("portugal", practice)
-    reviews.keep(
+    reviews.save_first_page(
         group.database,
         group.clock,
         caller=group.people["portugal"],
@@ -241,7 +241,7 @@ def test_resubmission_asks_same_reviewers_and_keeps_answers(group):
     edited = group.edit("author", practice, evidence="412 checks since 2024.")
 
     assert edited.practice.status is PracticeStatus.SUBMITTED
-    assert asked(group, practice) == ["denmark", "portugal"]
+    assert pending_reviewers(group, practice) == ["denmark", "portugal"]
     (danish,) = queue(group, "denmark")
     (portuguese,) = queue(group, "portugal")
     assert danish.review.opinion.answers == CHANGES.answers
@@ -310,7 +310,7 @@ def test_referee_is_asked_and_decides(group):
 def test_leaders_decide_if_no_referee_is_available(database):
     cast = {"chair": (Role.CHAIR, "EE"), "author": (Role.MEMBER, "EE")}
     cast |= {"denmark": (Role.REVIEWER, "DK"), "portugal": (Role.REVIEWER, "PT")}
-    group = Board(database, cast=cast)
+    group = ReviewGroup(database, cast=cast)
     practice = group.submit()
     group.review("denmark", practice, ACCEPT)
     group.review("portugal", practice, DECLINE)
@@ -353,7 +353,7 @@ def test_editor_cannot_accept_practice_of_own_cluster(group):
 
 
 def test_review_of_other_group_is_not_found(group, database):
-    other = Board(database, "COTHER")
+    other = ReviewGroup(database, "COTHER")
     practice = group.submit()
     task = group.take_up("denmark", practice)
 
@@ -362,7 +362,7 @@ def test_review_of_other_group_is_not_found(group, database):
     with pytest.raises(NotFoundError):
         other.submit_review("denmark", task, ACCEPT)
     with pytest.raises(NotFoundError):
-        other.run(reviews.of_practice, "chair", practice)
+        other.run(reviews.get_summary, "chair", practice)
     with pytest.raises(NotFoundError):
         group.submit_review("portugal", task, ACCEPT)
     assert queue(other, "denmark") == ()
@@ -374,8 +374,8 @@ def test_only_decision_makers_read_reviews(group, name):
     group.review("denmark", practice, DECLINE)
 
     with pytest.raises(NotAllowedError):
-        group.decide(reviews.of_practice, name, practice)
-    summary = group.decide(reviews.of_practice, "chair", practice)
+        group.decide(reviews.get_summary, name, practice)
+    summary = group.decide(reviews.get_summary, "chair", practice)
     assert [review.opinion.comment for review in summary.reviews] == ["No.", ""]
     assert [cluster.country for cluster in summary.asked] == ["DK", "PT"]
 
@@ -391,7 +391,7 @@ def test_incomplete_review_is_rejected_and_not_saved(group):
     assert group.take_up("denmark", practice).review == task.review
 
 
-def nudges(group, state="pending"):
+def reminders(group, state="pending"):
     rows = group.rows(
         "SELECT due_at, recipient, state FROM outbox WHERE kind = 'review_nudge' "
         "ORDER BY due_at"
@@ -408,12 +408,12 @@ def nudges(group, state="pending"):
     ],
 )
 def test_reminders_respect_quiet_hours(sqlite_database, asked_at, due):
-    group = Board(sqlite_database)
+    group = ReviewGroup(sqlite_database)
     group.moment = datetime.fromisoformat(asked_at).replace(tzinfo=UTC)
 
     group.submit()
 
-    first, second = nudges(group)
+    first, second = reminders(group)
     expected = datetime.fromisoformat(due)
     assert str(first[0]).startswith(expected.strftime("%Y-%m-%d %H:%M"))
     later = expected + timedelta(days=14)
@@ -431,22 +431,22 @@ def test_reminder_is_obsolete_after_review(group):
         recipient="U",
         due_at=NOW,
     )
-    assert reviews.task_of(group.database, message).review.id == task.review.id
+    assert reviews.load_task(group.database, message).review.id == task.review.id
 
     group.submit_review("denmark", task, ACCEPT)
 
-    assert reviews.task_of(group.database, message) is None
-    assert len(nudges(group, "cancelled")) == 2
+    assert reviews.load_task(group.database, message) is None
+    assert len(reminders(group, "cancelled")) == 2
 
 
 def test_concurrent_submission_asks_reviewers_once(postgresql_url, engines):
     with closing(engines.open(postgresql_url)) as database:
-        group = Board(database)
+        group = ReviewGroup(database)
         args = (database, group.clock, group.people["author"])
         send = partial(
             practices.submit, *args, nonce="n", declaration=DECLARED, needed=1
         )
-        practices.save_draft(*args, nonce="n", change=lambda _: a_content())
+        practices.save_draft(*args, nonce="n", change=lambda _: make_content())
 
         def overtaken(content):
             send(change=lambda _: content)

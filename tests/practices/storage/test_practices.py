@@ -108,21 +108,21 @@ def author(database):
         )
 
 
-def a_draft(database, sig, nonce="n1", **changes):
+def add_draft(database, sig, nonce="n1", **changes):
     practice = Practice(sig_id=sig.id, content=FULL)
     with database.begin() as session:
         return practices.add_draft(session, replace(practice, **changes), nonce)
 
 
-def submitted(database, sig, nonce="n1", **changes):
-    draft = a_draft(database, sig, nonce, **changes)
+def add_submitted(database, sig, nonce="n1", **changes):
+    draft = add_draft(database, sig, nonce, **changes)
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         return practices.submit(session, draft.submit(number, NOW), nonce)
 
 
 def test_every_content_field_round_trips(database, sig):
-    draft = a_draft(database, sig)
+    draft = add_draft(database, sig)
 
     with database.read() as session:
         assert practices.by_id(session, draft.id).content == FULL
@@ -137,7 +137,7 @@ def test_every_content_field_round_trips(database, sig):
 
 
 def test_empty_draft_can_be_stored(database, sig):
-    draft = a_draft(database, sig, content=PracticeContent())
+    draft = add_draft(database, sig, content=PracticeContent())
 
     assert draft.content == PracticeContent()
     assert draft.number is None
@@ -145,14 +145,14 @@ def test_empty_draft_can_be_stored(database, sig):
 
 
 def test_same_nonce_returns_same_draft(database, sig):
-    first = a_draft(database, sig)
-    repeated = a_draft(database, sig, content=PracticeContent(title="Other"))
+    first = add_draft(database, sig)
+    repeated = add_draft(database, sig, content=PracticeContent(title="Other"))
 
     assert repeated == first
 
 
 def test_saving_draft_bumps_version_but_not_revision(database, sig):
-    draft = a_draft(database, sig)
+    draft = add_draft(database, sig)
     with database.begin() as session:
         content = replace(FULL, title="Changed", themes=("ai",), networks=())
         saved = practices.save_draft(session, replace(draft, content=content))
@@ -162,7 +162,7 @@ def test_saving_draft_bumps_version_but_not_revision(database, sig):
 
 
 def test_stale_draft_save_raises(database, sig):
-    draft = a_draft(database, sig)
+    draft = add_draft(database, sig)
     with database.begin() as session:
         practices.save_draft(session, draft)
 
@@ -176,7 +176,7 @@ def test_stale_draft_save_raises(database, sig):
 
 def test_unknown_theme_is_rejected_and_rolled_back(database, sig, author):
     with pytest.raises(InvalidInputError, match="I can't find the theme alchemy"):
-        a_draft(
+        add_draft(
             database,
             sig,
             author_id=author.id,
@@ -187,9 +187,9 @@ def test_unknown_theme_is_rejected_and_rolled_back(database, sig, author):
 
 
 def test_drafts_of_returns_only_own_drafts(database, sig, author):
-    mine = a_draft(database, sig, "n1", author_id=author.id)
-    a_draft(database, sig, "n2")
-    submitted(database, sig, "n3", author_id=author.id)
+    mine = add_draft(database, sig, "n1", author_id=author.id)
+    add_draft(database, sig, "n2")
+    add_submitted(database, sig, "n3", author_id=author.id)
 
     with database.read() as session:
         loaded = practices.drafts_of(session, sig.id, author.id)
@@ -199,7 +199,7 @@ def test_drafts_of_returns_only_own_drafts(database, sig, author):
 
 
 def test_practice_is_found_by_number_and_nonce(database, sig):
-    practice = submitted(database, sig)
+    practice = add_submitted(database, sig)
 
     with database.read() as session:
         assert practices.get(session, sig.id, 1) == practice
@@ -222,7 +222,7 @@ def test_practice_can_be_submitted_without_draft(database, sig):
 
 
 def test_submission_reuses_saved_draft(database, sig):
-    draft = a_draft(database, sig, content=PracticeContent(title="Half"))
+    draft = add_draft(database, sig, content=PracticeContent(title="Half"))
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         complete = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
@@ -233,7 +233,7 @@ def test_submission_reuses_saved_draft(database, sig):
 
 
 def test_repeated_submission_returns_first_and_releases_number(database, sig):
-    first = submitted(database, sig)
+    first = add_submitted(database, sig)
     with database.begin() as session:
         number = sigs.next_number(session, sig.id, RecordKind.PRACTICE)
         new = Practice(sig_id=sig.id, content=FULL).submit(number, NOW)
@@ -245,7 +245,7 @@ def test_repeated_submission_returns_first_and_releases_number(database, sig):
 
 
 def test_submitted_revision_is_immutable(database, sig):
-    practice = submitted(database, sig)
+    practice = add_submitted(database, sig)
     with database.begin() as session:
         edited = practices.save_draft(
             session, replace(practice, content=replace(FULL, title="Edited"))
@@ -261,7 +261,7 @@ def test_submitted_revision_is_immutable(database, sig):
 
 
 def test_stale_status_change_raises(database, sig):
-    practice = submitted(database, sig)
+    practice = add_submitted(database, sig)
     accepted = practice.accept(NOW)
     with database.begin() as session:
         practices.change_status(session, practice, accepted)
@@ -275,7 +275,7 @@ def test_stale_status_change_raises(database, sig):
 
 
 def test_accepted_revision_is_listed_until_next_is_accepted(database, sig):
-    practice = submitted(database, sig)
+    practice = add_submitted(database, sig)
     with database.begin() as session:
         practice = practices.change_status(session, practice, practice.accept(NOW))
         waiting = replace(
@@ -285,11 +285,11 @@ def test_accepted_revision_is_listed_until_next_is_accepted(database, sig):
         )
         newer = practices.revise(session, practice, waiting)
     with database.read() as session:
-        (printed,) = practices.numbered(session, sig.id)
+        (printed,) = practices.list_numbered(session, sig.id)
     with database.begin() as session:
         practices.change_status(session, newer, newer.accept(NOW))
     with database.read() as session:
-        (printed_later,) = practices.numbered(session, sig.id)
+        (printed_later,) = practices.list_numbered(session, sig.id)
 
     assert (printed.content.title, printed.status) == (FULL.title, "accepted")
     assert (newer.content.title, newer.status) == ("Newer", "submitted")
@@ -297,28 +297,32 @@ def test_accepted_revision_is_listed_until_next_is_accepted(database, sig):
 
 
 def test_withdrawn_practice_is_not_printable(database, sig):
-    practice = submitted(database, sig)
+    practice = add_submitted(database, sig)
     with database.begin() as session:
         practice = practices.change_status(session, practice, practice.accept(NOW))
         withdrawn = replace(practice, status=PracticeStatus.WITHDRAWN)
         practices.change_status(session, practice, withdrawn)
 
     with database.read() as session:
-        (loaded,) = practices.numbered(session, sig.id)
+        (loaded,) = practices.list_numbered(session, sig.id)
     assert loaded.status is PracticeStatus.WITHDRAWN
     assert not loaded.is_printable
 
 
 def test_listing_is_ordered_and_uses_constant_queries(database, sig):
     for index in range(3):
-        submitted(database, sig, f"n{index}")
-    few = count_queries(database, lambda session: practices.numbered(session, sig.id))
+        add_submitted(database, sig, f"n{index}")
+    few = count_queries(
+        database, lambda session: practices.list_numbered(session, sig.id)
+    )
     for index in range(3, 12):
-        submitted(database, sig, f"n{index}")
-    many = count_queries(database, lambda session: practices.numbered(session, sig.id))
+        add_submitted(database, sig, f"n{index}")
+    many = count_queries(
+        database, lambda session: practices.list_numbered(session, sig.id)
+    )
 
     with database.read() as session:
-        loaded = practices.numbered(session, sig.id)
+        loaded = practices.list_numbered(session, sig.id)
     assert [practice.number for practice in loaded] == list(range(1, 13))
     assert few == many <= 3
 
@@ -333,7 +337,7 @@ def count_queries(database, work):
 
 
 def test_consent_history_is_kept(database, sig, author):
-    practice = submitted(database, sig, author_id=author.id)
+    practice = add_submitted(database, sig, author_id=author.id)
     consent = PublicationConsent(
         publish=True,
         licence="CC-BY-4.0",
@@ -360,7 +364,7 @@ def test_cluster_key_and_name_are_loaded(database, sig):
         cluster = clusters.add_cluster(
             session, sig.id, Cluster(key="cl-ee", name="Cluster, Estonia", country="EE")
         )
-    practice = submitted(database, sig, cluster_id=cluster.id)
+    practice = add_submitted(database, sig, cluster_id=cluster.id)
 
     assert (practice.cluster_key, practice.cluster_name) == (
         "cl-ee",

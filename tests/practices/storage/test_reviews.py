@@ -27,10 +27,10 @@ from storage import practices as stored
 from storage.practices import queries as practice_queries
 from storage.practices import reviews
 
-from support.factories import NOW, a_content
-from support.review_board import ACCEPT, Board
+from support.factories import NOW, make_content
+from support.review_board import ACCEPT, ReviewGroup
 
-FULL = a_content(
+FULL = make_content(
     title_original="Digiretsept",
     language="et",
     nuts="EE00",
@@ -67,10 +67,10 @@ FULL = a_content(
 
 @pytest.fixture
 def group(database):
-    return Board(database)
+    return ReviewGroup(database)
 
 
-def an_edit(practice, person_id, **changes):
+def make_working_copy(practice, person_id, **changes):
     values = {
         "practice_id": practice.id,
         "person_id": person_id,
@@ -85,7 +85,7 @@ def test_every_working_copy_field_round_trips(group):
     practice = group.submit()
     author = group.people["author"].person.id
     with group.database.begin() as session:
-        stored.save_working_copy(session, an_edit(practice, author))
+        stored.save_working_copy(session, make_working_copy(practice, author))
     with group.database.read() as session:
         loaded = stored.working_copy(session, practice.id, author)
 
@@ -103,8 +103,10 @@ def test_working_copy_is_per_person_and_replaced_on_save(group):
     practice = group.submit()
     author, editor = (group.people[name].person.id for name in ("author", "france"))
     with group.database.begin() as session:
-        stored.save_working_copy(session, an_edit(practice, author))
-        newer = an_edit(practice, author, revision=2, content=PracticeContent())
+        stored.save_working_copy(session, make_working_copy(practice, author))
+        newer = make_working_copy(
+            practice, author, revision=2, content=PracticeContent()
+        )
         stored.save_working_copy(session, newer)
         assert stored.working_copy(session, practice.id, author) == newer
         assert stored.working_copy(session, practice.id, editor) is None
@@ -117,17 +119,17 @@ def test_earlier_revision_is_loaded_with_its_themes(group):
     group.edit("author", practice, title="Other", themes=("funding",))
     with group.database.read() as session:
         newest = practice_rows.by_id(session, practice.id)
-        first = practice_queries.text(session, newest, 1)
+        first = practice_queries.revision_content(session, newest, 1)
         with pytest.raises(
             NotFoundError, match="P-1 has no version 3; the latest is 2"
         ):
-            practice_queries.text(session, newest, 3)
+            practice_queries.revision_content(session, newest, 3)
 
     assert first.themes == ("telehealth", "ai")
-    assert first.title == a_content().title
+    assert first.title == make_content().title
 
 
-def the_review(group, practice, name="denmark"):
+def review_of(group, practice, name="denmark"):
     with group.database.read() as session:
         for review in reviews.of_revision(session, practice.id, 1):
             if review.reviewer_id == group.people[name].person.id:
@@ -136,7 +138,7 @@ def the_review(group, practice, name="denmark"):
 
 
 def test_review_round_trips(group):
-    review = the_review(group, group.submit())
+    review = review_of(group, group.submit())
     submitted = replace(
         review,
         opinion=replace(ACCEPT, remarks={"title": "«Shorter»"}, comment="Fine."),
@@ -153,7 +155,7 @@ def test_review_round_trips(group):
 
 
 def test_stale_review_save_raises(group):
-    review = the_review(group, group.submit())
+    review = review_of(group, group.submit())
     with group.database.begin() as session:
         reviews.save(session, review)
 
@@ -167,7 +169,7 @@ def test_stale_review_save_raises(group):
 
 def test_reviewer_is_added_once_per_revision(group):
     practice = group.submit()
-    review = the_review(group, practice)
+    review = review_of(group, practice)
     repeated = Review(
         sig_id=group.sig.id,
         practice_id=practice.id,

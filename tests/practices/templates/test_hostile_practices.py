@@ -20,7 +20,7 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import LIMITS, PracticeStatus, tidy
 from bot.domain.practices.drafts import (
     document_of_message,
-    practice_from,
+    practice_from_document,
     read_text_file,
 )
 from bot.domain.practices.filters import PracticeFilters
@@ -34,32 +34,32 @@ from templates.practices import modals as practice_modals
 from templates.practices import notifications as practice_notifications
 from templates.practices.form import PracticeModalState
 
-from support.factories import a_content
-from support.factories_paper import AS_OF, a_practice, a_snapshot
+from support.factories import make_content
+from support.factories_paper import AS_OF, make_practice, make_snapshot
 from support.filled_forms import ANSWERS, LABELS, QUESTIONS, as_markdown, as_table
 from support.hostile_texts import (
     MORE_TEXTS,
-    OUTSIDERS,
     PRINTED,
     SENTINEL,
     TEXTS,
-    assert_paper_holds,
+    UNSAFE_TAGS,
+    assert_paper_is_safe,
     assert_slack_shows_text,
 )
-from support.paper_readers import READERS, folded
-from support.search_pages import a_page
+from support.paper_readers import READERS, collapse_spaces
+from support.search_pages import make_results
 
 THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
 KINDS = {question.name: question.kind for question in QUESTIONS}
 LINES = {name for name in LIMITS if KINDS.get(name) == "line"}
-TYPED = [name for name in LABELS if name in LIMITS]
+TEXT_FIELDS = [name for name in LABELS if name in LIMITS]
 MONEY = ("funding_programme", "funding_grant")
 
 
 def answers(text, refused=frozenset()):
     """Return form answers with this text in every text field."""
     line = " ".join(text.split())
-    values = {name: line if name in LINES else text for name in TYPED}
+    values = {name: line if name in LINES else text for name in TEXT_FIELDS}
     values |= dict.fromkeys(MONEY, line)
     return ANSWERS | {
         name: "Shortened by its author" if name in refused else value
@@ -83,7 +83,7 @@ def from_form(name, write, text):
     assert form.is_valid, [str(problem) for problem in form.problems]
     assert all(len(normalise(text)) > LIMITS.get(field, 20) for field in refused)
     (practice,) = form.practices
-    return practice.content, set(TYPED) - refused
+    return practice.content, set(TEXT_FIELDS) - refused
 
 
 def from_file(name, _write, text):
@@ -92,7 +92,7 @@ def from_file(name, _write, text):
     except InvalidInputError:
         assert "\0" in text or len(text) > LIMITS["description"]  # the only reasons
         return None, set()
-    content = with_document(a_content(), "description", document)
+    content = with_document(make_content(), "description", document)
     return content, {"description"} if name.endswith(".txt") else set()
 
 
@@ -102,11 +102,11 @@ def from_message(_name, _write, text):
     except InvalidInputError:
         assert not normalise(text)
         return None, set()
-    content = practice_from(document, "https://team.slack.com/p1")
+    content = practice_from_document(document, "https://team.slack.com/p1")
     if not content.description:
         content = replace(content, description="Nothing more was said.")
     return replace(
-        a_content(),
+        make_content(),
         title=content.title or "Added by its author",
         description=content.description,
         formatted=content.formatted,
@@ -123,7 +123,7 @@ def as_bytes(text):
     return text.encode("utf-8", "replace")
 
 
-WAYS = {
+INPUTS = {
     "a form file": (from_form, "form.md", as_markdown),
     "a form table": (from_form, "form.csv", as_table),
     "a text file": (from_file, "text.txt", None),
@@ -132,10 +132,10 @@ WAYS = {
 }
 
 
-@pytest.fixture(scope="module", params=sorted(WAYS))
+@pytest.fixture(scope="module", params=sorted(INPUTS))
 def imported(request):
     """Return (text, practice, fields holding it) for each text through one input."""
-    parse, name, write = WAYS[request.param]
+    parse, name, write = INPUTS[request.param]
     cases = []
     for text in TEXTS + MORE_TEXTS:
         if not normalise(text):
@@ -145,21 +145,21 @@ def imported(request):
             continue
         content = replace(tidy(content), themes=("one",))
         assert check_details(content) == {}
-        practice = a_practice(len(cases) + 2, id=len(cases) + 2)
+        practice = make_practice(len(cases) + 2, id=len(cases) + 2)
         cases.append((text, replace(practice, content=content), fields))
     assert len(cases) > 30
     return cases
 
 
 def test_paper_shows_hostile_text_literally(imported):
-    first = a_practice(1, description=SENTINEL)
-    last = a_practice(len(imported) + 2, description=SENTINEL)
+    first = make_practice(1, description=SENTINEL)
+    last = make_practice(len(imported) + 2, description=SENTINEL)
     practices = (first, *(practice for _, practice, _ in imported), last)
     themes = (Theme(slug="one", label="Theme one", position=1),)
 
-    assert_paper_holds(
-        a_snapshot(practices=practices, themes=themes),
-        bare=a_snapshot(practices=(first, last), themes=themes),
+    assert_paper_is_safe(
+        make_snapshot(practices=practices, themes=themes),
+        bare=make_snapshot(practices=(first, last), themes=themes),
         as_of=AS_OF,
         printed=[(text, fields) for text, _, fields in imported],
     )
@@ -167,7 +167,7 @@ def test_paper_shows_hostile_text_literally(imported):
 
 def test_slack_shows_hostile_text_literally(imported):
     for text, practice, _ in imported:
-        before = a_content(summary=text[:160])
+        before = make_content(summary=text[:160])
         fields = changed_fields(before, practice.content)
         draft = replace(practice, number=None, status=PracticeStatus.DRAFT)
         remarks = {"evidence": (text[:500],), "": (text[:500],)}
@@ -202,13 +202,13 @@ def test_slack_shows_hostile_text_literally(imported):
                 practice_notifications.accepted(practice),
                 practice_notifications.edited(practice),
                 practice_notifications.submitted_for_author(practice),
-                *([found_by(text, practice)] if is_query(text) else []),
+                *([search_results(text, practice)] if is_query(text) else []),
             ],
         )
 
 
-def found_by(text, practice):
-    return search.results(a_page(" ".join(text[:150].split()[:12]), practice))
+def search_results(text, practice):
+    return search.results(make_results(" ".join(text[:150].split()[:12]), practice))
 
 
 def test_csv_export_has_no_formulas_or_broken_rows(imported):
@@ -240,8 +240,8 @@ def test_markdown_export_has_no_injected_elements(imported):
     for read_page in READERS.values():
         page = read_page(exported)
         lines = [line for _, line in page.outline]
-        assert lines == [folded(line) for line in expected]
-        assert not OUTSIDERS & set(page.elements)
+        assert lines == [collapse_spaces(line) for line in expected]
+        assert not UNSAFE_TAGS & set(page.elements)
         assert not page.tables
 
 
@@ -258,8 +258,8 @@ def test_json_export_keeps_text_verbatim(imported):
 
 def test_csv_export_writes_links_and_target_groups_readably():
     link = "https://example.org/a_b?c_d=1"
-    content = a_content(links=(link,), target_groups=("citizens_patients", "smes"))
-    practice = a_practice(1, id=1)
+    content = make_content(links=(link,), target_groups=("citizens_patients", "smes"))
+    practice = make_practice(1, id=1)
 
     (row,) = list(
         csv.DictReader(

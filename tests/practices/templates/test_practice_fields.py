@@ -11,14 +11,14 @@ from bot.domain.practices.content import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FI
 from bot.domain.practices.filters import PracticeFilters
 from templates.practices import cards, exports, offline_form
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 
-ASKED = (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
+FORM_FIELDS = (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
 
 
-@pytest.mark.parametrize("name", [name for name in ASKED if name in LIMITS])
+@pytest.mark.parametrize("name", [name for name in FORM_FIELDS if name in LIMITS])
 def test_every_form_text_appears_in_views_and_exports(name):
-    practice = a_practice(content=a_content(**{name: "Zebra"}), key="P-7")
+    practice = make_practice(content=make_content(**{name: "Zebra"}), key="P-7")
 
     assert "Zebra" in str(cards.reading_view(practice).to_dict())
     assert b"Zebra" in exports.to_csv([practice], {})
@@ -32,7 +32,7 @@ def test_every_form_text_appears_in_views_and_exports(name):
 def test_offline_form_asks_same_fields():
     names = {question.name for question in offline_form.questions(())}
 
-    assert {*ASKED} - names == {"cluster", "nuts", "funding"}
+    assert {*FORM_FIELDS} - names == {"cluster", "nuts", "funding"}
     assert {"funding_total", "funding_currency"} < names
 
 

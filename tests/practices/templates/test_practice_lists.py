@@ -27,27 +27,27 @@ from templates.practices import lists as practice_lists
 from templates.practices.exports import ExportFormat
 from templates.practices.imports import ImportTarget
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
 from support.paths import DATA
 
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
 THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
-WORST = a_content(
+WORST = make_content(
     title="&" * 100, organisation="<" * 150, themes=tuple(list(THEMES)[:5])
 )
 
 
-def post_is_fine(post):
+def assert_valid_post(post):
     playground_validation.check_message(post.arguments())
     assert post.text
 
 
-def view_is_fine(view):
+def assert_valid_view(view):
     playground_validation.check_view(view.to_dict(), kind="modal")
 
 
-def show(practices, filters=None, *, offset=0):
+def render_list(practices, filters=None, *, offset=0):
     return practice_lists.listing(
         practices, filters or PracticeFilters(), total=99, themes=THEMES, offset=offset
     )
@@ -56,7 +56,7 @@ def show(practices, filters=None, *, offset=0):
 @pytest.mark.parametrize("count", [0, 1, 10, 11, 200])
 def test_list_of_any_length_is_valid(count):
     many = [
-        a_practice(id=n, number=n, content=WORST, cluster_name="*" * 200)
+        make_practice(id=n, number=n, content=WORST, cluster_name="*" * 200)
         for n in range(1, count + 1)
     ]
     all_themes = parse(
@@ -66,31 +66,33 @@ def test_list_of_any_length_is_valid(count):
 
     for offset in range(0, max(count, 1), 10):
         for filters in (PracticeFilters(), all_themes):
-            post_is_fine(show(many, filters, offset=offset))
+            assert_valid_post(render_list(many, filters, offset=offset))
 
 
-def pages(post):
+def paging_targets(post):
     last = post.blocks[-1].to_dict()
     return [
-        (element["text"]["text"], practice_lists.read_place(element["value"]))
+        (element["text"]["text"], practice_lists.read_position(element["value"]))
         for element in last.get("elements", [])
     ]
 
 
 def test_paging_buttons_keep_filter():
-    many = [a_practice(id=n, number=n) for n in range(1, 32)]
+    many = [make_practice(id=n, number=n) for n in range(1, 32)]
     filters = PracticeFilters(mine=True, countries={"EE": "Estonia"})
     text = "mine country:EE"
 
-    assert pages(show(many, filters)) == [("Next", (text, 10))]
-    assert pages(show(many, filters, offset=10)) == [
+    assert paging_targets(render_list(many, filters)) == [("Next", (text, 10))]
+    assert paging_targets(render_list(many, filters, offset=10)) == [
         ("Previous", (text, 0)),
         ("Next", (text, 20)),
     ]
-    assert pages(show(many, filters, offset=30)) == [("Previous", (text, 20))]
+    assert paging_targets(render_list(many, filters, offset=30)) == [
+        ("Previous", (text, 20))
+    ]
     # A list may have become shorter since the button was shown.
-    assert pages(show(many[:5], filters, offset=30)) == []
-    assert practice_lists.read_place("15") == ("", 15)
+    assert paging_targets(render_list(many[:5], filters, offset=30)) == []
+    assert practice_lists.read_position("15") == ("", 15)
 
 
 def test_heading_shows_count_and_filters():
@@ -98,7 +100,7 @@ def test_heading_shows_count_and_filters():
         countries={"EE": "Estonia"}, statuses=(PracticeStatus.ACCEPTED,)
     )
 
-    text = show([a_practice()], filters).text
+    text = render_list([make_practice()], filters).text
 
     assert text.startswith("*1 practice* of 99: country: Estonia; status: accepted.\n")
     assert (
@@ -107,9 +109,9 @@ def test_heading_shows_count_and_filters():
 
 
 def test_draft_row_has_continue_button():
-    draft = a_practice(number=None, status=PracticeStatus.DRAFT)
+    draft = make_practice(number=None, status=PracticeStatus.DRAFT)
 
-    row = show([draft]).blocks[1].to_dict()
+    row = render_list([draft]).blocks[1].to_dict()
 
     assert row["accessory"]["text"]["text"] == "Continue"
 
@@ -123,22 +125,22 @@ def test_country_label_has_flag_and_name(code, label):
 
 
 def test_suggestion_gives_reason():
-    post_is_fine(practice_lists.suggestion(None, waiting=0))
-    post = practice_lists.suggestion(a_practice(cluster_name="<!here>"), waiting=3)
+    assert_valid_post(practice_lists.suggestion(None, waiting=0))
+    post = practice_lists.suggestion(make_practice(cluster_name="<!here>"), waiting=3)
 
-    post_is_fine(post)
+    assert_valid_post(post)
     assert "Of the 3 not yet presented, it has been waiting the longest." in post.text
     assert "<!" not in post.text
 
 
 def test_card_fallback_text_is_complete():
-    practice = a_practice(
-        cluster_name="Connected Health", content=a_content(valid_as_of="2021-03-01")
+    practice = make_practice(
+        cluster_name="Connected Health", content=make_content(valid_as_of="2021-03-01")
     )
 
     post = cards.card(practice)
 
-    post_is_fine(post)
+    assert_valid_post(post)
     title, facts, *rest = post.text.split("\n")
     assert title == "P-7 Digital prescriptions in all pharmacies"
     assert facts.startswith("🇪🇪 Estonia · National health insurance fund")
@@ -159,16 +161,16 @@ def test_card_fallback_text_is_complete():
     ],
 )
 def test_as_of_date_is_shown_at_its_precision(raw_text, expected):
-    post = cards.card(a_practice(content=a_content(valid_as_of=raw_text)))
+    post = cards.card(make_practice(content=make_content(valid_as_of=raw_text)))
 
-    post_is_fine(post)
+    assert_valid_post(post)
     assert expected in post.text
 
 
 # --- Files ----------------------------------------------------------------------------
 
 
-def made(kind, *practices):
+def export_content(kind, *practices):
     file = exports.export_file(
         kind, practices, group="<Group> #1", filters=PracticeFilters(), themes=THEMES
     )
@@ -181,7 +183,7 @@ def rows_of(data):
 
 
 def test_csv_uses_labels_and_escapes_formulas():
-    content = a_content(
+    content = make_content(
         title="=cmd|' /C calc'!A0",
         summary="+1",
         problem="-1\n=2",
@@ -189,7 +191,7 @@ def test_csv_uses_labels_and_escapes_formulas():
         links=("https://a.example",),
     )
 
-    (row,) = rows_of(made(ExportFormat.CSV, a_practice(content=content)))
+    (row,) = rows_of(export_content(ExportFormat.CSV, make_practice(content=content)))
 
     assert row["Practice"] == "P-7"
     assert row["Title"] == "'=cmd|' /C calc'!A0"
@@ -203,16 +205,18 @@ def test_csv_uses_labels_and_escapes_formulas():
 @settings(max_examples=40)
 @given(st.text(max_size=60), st.text(max_size=60))
 def test_no_csv_cell_is_formula(title, cluster):
-    practice = a_practice(content=a_content(title=title), cluster_name=cluster)
+    practice = make_practice(content=make_content(title=title), cluster_name=cluster)
 
-    (row,) = rows_of(made(ExportFormat.CSV, practice))
+    (row,) = rows_of(export_content(ExportFormat.CSV, practice))
 
     for value in row.values():
         assert not re.match(r"\s*[=+\-@\t\r]", value)
 
 
 def test_json_export_omits_author():
-    value = json.loads(made(ExportFormat.JSON, a_practice(author_name="Somebody")))
+    value = json.loads(
+        export_content(ExportFormat.JSON, make_practice(author_name="Somebody"))
+    )
 
     (record,) = value["practices"]
     assert record["id"] == "P-7"
@@ -231,39 +235,41 @@ def test_hostile_text_stays_text_in_every_export(entry):
         if case["target"].startswith("practice.")
     ]
     practices = [
-        a_practice(id=n, number=n, content=a_content(title=value, description=value))
+        make_practice(
+            id=n, number=n, content=make_content(title=value, description=value)
+        )
         for n, value in enumerate(values, 1)
     ]
     if not practices:
         return
 
-    text = made(ExportFormat.MARKDOWN, *practices).decode()
-    table = made(ExportFormat.CSV, *practices).decode("utf-8-sig")
+    text = export_content(ExportFormat.MARKDOWN, *practices).decode()
+    table = export_content(ExportFormat.CSV, *practices).decode("utf-8-sig")
 
     for pattern in entry["checks"].get("md_must_not_match", ()):
         assert not re.search(pattern, text)
     for pattern in entry["checks"].get("csv_must_not_match", ()):
         assert not re.search(pattern, table)
-    assert json.loads(made(ExportFormat.JSON, *practices))["practices"]
+    assert json.loads(export_content(ExportFormat.JSON, *practices))["practices"]
     headings = [line for line in text.split("\n") if line.startswith("## ")]
     assert len(headings) == len(practices)
 
 
 def test_export_messages_are_valid():
     for kind in ExportFormat:
-        post_is_fine(paragraph(exports.sending(kind, 1).progress))
-        post_is_fine(paragraph(exports.sending(kind, 24).started))
+        assert_valid_post(paragraph(exports.delivery_messages(kind, 1).progress))
+        assert_valid_post(paragraph(exports.delivery_messages(kind, 24).started))
         for upload in UploadOutcome:
-            post_is_fine(exports.sending(kind, 24).delivered(upload))
+            assert_valid_post(exports.delivery_messages(kind, 24).delivered(upload))
     for raw_text in ("", "<!channel>" * 99):
-        post_is_fine(exports.format_prompt(raw_text))
+        assert_valid_post(exports.format_prompt(raw_text))
         assert "<!" not in exports.format_prompt(raw_text).text
 
 
 # --- Imports and messages -------------------------------------------------------------
 
 
-def a_reading(*answers):
+def make_form(*answers):
     return read("form.md", as_markdown(*answers).encode(), QUESTIONS)
 
 
@@ -277,40 +283,40 @@ def a_reading(*answers):
     ],
 )
 def test_preview_is_valid_and_mentions_nobody(answers):
-    form = a_reading(*answers)
+    form = make_form(*answers)
 
     post = imports.preview("<!here>.md", form, ImportTarget("F" * 20, 1))
 
-    post_is_fine(post)
+    assert_valid_post(post)
     assert "<!" not in post.text
     assert "<@" not in post.text
     assert ("Import" in str(post.content()["blocks"])) is form.is_valid
 
 
 def test_import_messages_are_valid():
-    view_is_fine(imports.import_modal(1))
-    many = [a_practice(id=n, number=None, content=WORST) for n in range(1, 21)]
+    assert_valid_view(imports.import_modal(1))
+    many = [make_practice(id=n, number=None, content=WORST) for n in range(1, 21)]
     for is_repeat in (True, False):
-        post_is_fine(imports.imported(many, is_repeat=is_repeat))
-        post_is_fine(imports.imported(many[:1], is_repeat=is_repeat))
-    post_is_fine(imports.for_sponsor(many[0]))
+        assert_valid_post(imports.imported(many, is_repeat=is_repeat))
+        assert_valid_post(imports.imported(many[:1], is_repeat=is_repeat))
+    assert_valid_post(imports.for_sponsor(many[0]))
     groups, source = [Sig(name="<!here>" * 20)] * 30, ContentSource(file_id="F1")
-    post_is_fine(uploads.group_prompt(groups, source))
-    post_is_fine(uploads.join_prompt(groups[:1], source))
+    assert_valid_post(uploads.group_prompt(groups, source))
+    assert_valid_post(uploads.join_prompt(groups[:1], source))
     for upload in UploadOutcome:
-        post_is_fine(imports.SENDING.delivered(upload))
+        assert_valid_post(imports.SENDING.delivered(upload))
 
 
 def test_group_modal_carries_message():
     document = plain_document("One\n\nTwo")
     groups = [Sig(id=n, name="&" * 200) for n in range(1, 150)]
 
-    view = imports.which_group(groups, document=document, permalink="https://a.b")
+    view = imports.group_modal(groups, document=document, permalink="https://a.b")
 
-    view_is_fine(view)
-    view_is_fine(imports.which_group(groups))
-    view_is_fine(info_modal(imports.SAVE_AS, imports.SAVING))
-    view_is_fine(warning_modal(imports.SAVE_AS, "<!channel>" * 500))
+    assert_valid_view(view)
+    assert_valid_view(imports.group_modal(groups))
+    assert_valid_view(info_modal(imports.SAVE_AS, imports.SAVING))
+    assert_valid_view(warning_modal(imports.SAVE_AS, "<!channel>" * 500))
     blocks = {block.block_id: block.to_dict() for block in view.blocks}
     state = {
         "group": {"value": {"selected_option": {"value": "3"}}},

@@ -31,19 +31,19 @@ from templates.practices import notifications as practice_notifications
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
-from support.factories import a_content, a_practice
+from support.factories import make_content, make_practice
 
-ABOUT = PracticeModalState(
+STATE = PracticeModalState(
     nonce="n" * 32, sig_id=1, practice_id=9, number=7, revision=3
 )
-CHOICES = PracticeFormContext(
+CONTEXT = PracticeFormContext(
     themes=DEFAULT_THEMES,
     clusters=tuple(
         Cluster(id=n, key=f"cl-{n}", name=f"Cluster {n} " + "x" * 140, country="EE")
         for n in range(1, 120)
     ),
     declared=Declaration(has_rights=True, names_no_patient=True, printed_name="A name"),
-    drafts=tuple(a_practice(id=n, number=None) for n in range(1, 120)),
+    drafts=tuple(make_practice(id=n, number=None) for n in range(1, 120)),
     contacts={"title": ("a@b.org", "1" * 3000), "problem": ("<!channel>@b.org",) * 40},
     note="Something happened.",
 )
@@ -65,30 +65,30 @@ DETAILS = {
     "interest_disclosure": "Paid by a vendor",
     "valid_as_of": "2024-05",
 }
-NASTY = st.text(
+HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     max_size=1500,
 )
 CONTENTS = st.builds(
     lambda texts: tidy(
         replace(
-            a_content(links=("https://example.org/a&b",) * 5),
+            make_content(links=("https://example.org/a&b",) * 5),
             **{name: text[: LIMITS[name]] for name, text in texts.items()},
         )
     ),
     st.fixed_dictionaries(
         dict.fromkeys(
-            ("title", "summary", "problem", "description", "organisation"), NASTY
+            ("title", "summary", "problem", "description", "organisation"), HOSTILE_TEXT
         )
     ),
 )
 
 
-def view_is_fine(view):
+def assert_valid_view(view):
     playground_validation.check_view(view.to_dict(), kind="modal")
 
 
-def post_is_fine(post):
+def assert_valid_post(post):
     arguments = {k: v for k, v in post.arguments().items() if v is not None}
     playground_validation.check_message(arguments)
 
@@ -96,21 +96,23 @@ def post_is_fine(post):
 @settings(max_examples=30)
 @given(CONTENTS)
 def test_any_text_makes_valid_views_and_messages(content):
-    practice = a_practice(content=content)
+    practice = make_practice(content=content)
 
-    view_is_fine(form.step_1(ABOUT, content, CHOICES))
-    view_is_fine(form.step_2(ABOUT, content, CHOICES))
-    view_is_fine(form.details_view(ABOUT, content))
-    view_is_fine(practice_modals.saved(content.title))
-    view_is_fine(practice_modals.upload_modal(ABOUT))
-    view_is_fine(practice_modals.duplicate_modal(ABOUT, [practice] * 3, [practice.id]))
-    view_is_fine(cards.reading_view(practice))
+    assert_valid_view(form.step_1(STATE, content, CONTEXT))
+    assert_valid_view(form.step_2(STATE, content, CONTEXT))
+    assert_valid_view(form.details_view(STATE, content))
+    assert_valid_view(practice_modals.saved(content.title))
+    assert_valid_view(practice_modals.upload_modal(STATE))
+    assert_valid_view(
+        practice_modals.duplicate_modal(STATE, [practice] * 3, [practice.id])
+    )
+    assert_valid_view(cards.reading_view(practice))
     for view in (
         cards.announcement,
         cards.stale_button,
         practice_notifications.accepted,
         practice_notifications.accepted_for_actor,
-        practice_notifications.ask_to_withdraw,
+        practice_notifications.withdrawal_prompt,
         practice_notifications.edited,
         practice_notifications.edited_for_author,
         practice_notifications.changes_reminder,
@@ -125,16 +127,16 @@ def test_any_text_makes_valid_views_and_messages(content):
         practice_notifications.withdrawn,
         practice_notifications.withdrawn_for_author,
     ):
-        post_is_fine(view(practice))
-    post_is_fine(cards.card(practice, events=set(PracticeEvent)))
+        assert_valid_post(view(practice))
+    assert_valid_post(cards.card(practice, events=set(PracticeEvent)))
 
 
 @pytest.mark.parametrize("count", [0, 1, 15, 16, 200])
 def test_own_list_of_any_length_is_valid(count):
-    worst = a_content(title="&" * 100, organisation="<" * 150)
-    many = [a_practice(id=n, number=n, content=worst) for n in range(1, count + 1)]
+    worst = make_content(title="&" * 100, organisation="<" * 150)
+    many = [make_practice(id=n, number=n, content=worst) for n in range(1, count + 1)]
 
-    post_is_fine(cards.own_practices(many))
+    assert_valid_post(cards.own_practices(many))
 
 
 def state_of(view):
@@ -163,13 +165,13 @@ def test_untouched_form_round_trips(content):
     content = replace(content, stage="pilot", start="2024", **DETAILS)
     parsed = replace(PracticeContent(), nuts_name="Eesti", nuts="EE00")
     views = (
-        form.step_1(ABOUT, content, CHOICES),
-        form.step_2(ABOUT, content, CHOICES),
-        form.details_view(ABOUT, content),
+        form.step_1(STATE, content, CONTEXT),
+        form.step_2(STATE, content, CONTEXT),
+        form.details_view(STATE, content),
     )
     for view in views:
         state = state_of(view.to_dict())
-        assert form.read_form(state) == ABOUT
+        assert form.read_state(state) == STATE
         parsed = form.read_answers(state).apply_to(parsed)
 
     assert without_doubled_spaces(tidy(parsed)) == without_doubled_spaces(content)
@@ -178,21 +180,21 @@ def test_untouched_form_round_trips(content):
 def without_doubled_spaces(content):
     """Normalise whitespace as the rich text editor does."""
     texts = {
-        name: re.sub(r"\s*\n\s*\n\s*|[^\S\n]*\n[^\S\n]*|[^\S\n]+", folded, text)
+        name: re.sub(r"\s*\n\s*\n\s*|[^\S\n]*\n[^\S\n]*|[^\S\n]+", collapse, text)
         for name in FORMATTABLE
         if (text := getattr(content, name))
     }
     return replace(content, **texts)
 
 
-def folded(match):
+def collapse(match):
     lines = match[0].count("\n")
     return "\n\n" if lines > 1 else "\n" if lines else " "
 
 
 def test_editor_is_not_asked_for_consent():
-    editor = replace(CHOICES, declared=None)
-    view = state_of(form.step_2(ABOUT, a_content(), editor).to_dict())
+    editor = replace(CONTEXT, declared=None)
+    view = state_of(form.step_2(STATE, make_content(), editor).to_dict())
 
     answers = form.read_answers(view)
 
@@ -201,8 +203,8 @@ def test_editor_is_not_asked_for_consent():
 
 
 def test_announcement_hides_members_only_title():
-    secret = a_content(title="Secret", visibility=Visibility.SIG_ONLY)
-    practice = a_practice(content=secret, status=PracticeStatus.SUBMITTED)
+    secret = make_content(title="Secret", visibility=Visibility.SIG_ONLY)
+    practice = make_practice(content=secret, status=PracticeStatus.SUBMITTED)
 
     assert "Secret" not in cards.announcement(practice).text
 
@@ -220,6 +222,6 @@ def test_announcement_hides_members_only_title():
     ],
 )
 def test_confirmation_explains_attribution(changes, expected):
-    practice = a_practice(content=a_content(**changes))
+    practice = make_practice(content=make_content(**changes))
 
     assert expected in practice_notifications.submitted_for_author(practice).text

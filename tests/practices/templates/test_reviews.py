@@ -16,7 +16,7 @@ from bot.domain.practices import (
     Verdict,
 )
 from bot.domain.practices.reviews import (
-    REMARKABLE,
+    COMMENTABLE_FIELDS,
     Criterion,
     CriterionAnswer,
     Opinion,
@@ -32,21 +32,21 @@ from templates.practices import reviews as review_form
 from templates.practices.buttons import PracticeTarget, read_target, value_of
 from templates.practices.form import PracticeModalState
 
-from support.factories import NOW, a_content, a_practice
+from support.factories import NOW, make_content, make_practice
 
-NASTY = st.text(
+HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     max_size=300,
 )
 FULL = Opinion(
     answers=dict.fromkeys(Criterion, CriterionAnswer.PARTLY),
     verdict=Verdict.CHANGES,
-    remarks=dict.fromkeys(REMARKABLE, "Since when?"),
+    remarks=dict.fromkeys(COMMENTABLE_FIELDS, "Since when?"),
     comment="Fine.",
 )
 
 
-def a_review(**changes):
+def make_review(**changes):
     values = {
         "id": 3,
         "sig_id": 1,
@@ -61,35 +61,39 @@ def a_review(**changes):
     return Review(**(values | changes))
 
 
-def view_is_fine(view):
+def assert_valid_view(view):
     playground_validation.check_view(view.to_dict(), kind="modal")
 
 
-def post_is_fine(post):
+def assert_valid_post(post):
     playground_validation.check_message(
         {k: v for k, v in post.arguments().items() if v is not None}
     )
 
 
 @settings(max_examples=25)
-@given(NASTY, NASTY)
+@given(HOSTILE_TEXT, HOSTILE_TEXT)
 def test_any_text_makes_valid_views_and_messages(raw_text, other):
     title = raw_text[:100]
-    practice = a_practice(content=a_content(title=title), revision=2, reason=raw_text)
-    opinion = replace(
-        FULL, remarks=dict.fromkeys(REMARKABLE, other), comment=raw_text * 3
+    practice = make_practice(
+        content=make_content(title=title), revision=2, reason=raw_text
     )
-    review = a_review(opinion=opinion, revision=2)
+    opinion = replace(
+        FULL, remarks=dict.fromkeys(COMMENTABLE_FIELDS, other), comment=raw_text * 3
+    )
+    review = make_review(opinion=opinion, revision=2)
     cluster = Cluster(id=4, key="cl", name=other[:150], country="DK")
 
-    view_is_fine(
-        review_form.step_1(practice, a_review(id=3, opinion=opinion), is_changed=True)
+    assert_valid_view(
+        review_form.step_1(
+            practice, make_review(id=3, opinion=opinion), is_changed=True
+        )
     )
-    view_is_fine(review_form.step_2(practice, a_review(id=3, opinion=opinion)))
-    view_is_fine(review_form.not_needed(practice, opinion))
-    view_is_fine(review_form.reviews_modal(practice, [review] * 3, {4: cluster}))
-    view_is_fine(practice_modals.reject_form(practice, reason=raw_text * 3))
-    view_is_fine(practice_modals.supersede_form(practice, newer=raw_text))
+    assert_valid_view(review_form.step_2(practice, make_review(id=3, opinion=opinion)))
+    assert_valid_view(review_form.not_needed(practice, opinion))
+    assert_valid_view(review_form.reviews_modal(practice, [review] * 3, {4: cluster}))
+    assert_valid_view(practice_modals.reject_form(practice, reason=raw_text * 3))
+    assert_valid_view(practice_modals.supersede_form(practice, newer=raw_text))
     for post in (
         review_form.review_request(practice, review),
         review_form.review_request(practice, replace(review, kind=ReviewKind.REFEREE)),
@@ -100,22 +104,22 @@ def test_any_text_makes_valid_views_and_messages(raw_text, other):
         review_form.thanks(practice, review),
         review_form.queue([(practice, review)] * 60),
         practice_notifications.changes_requested(
-            practice, dict.fromkeys(REMARKABLE, (other, raw_text))
+            practice, dict.fromkeys(COMMENTABLE_FIELDS, (other, raw_text))
         ),
         practice_notifications.rejected(practice),
         cards.announcement(practice, [cluster]),
     ):
-        post_is_fine(post)
+        assert_valid_post(post)
 
 
 @settings(max_examples=25)
-@given(st.lists(NASTY, min_size=8, max_size=8))
+@given(st.lists(HOSTILE_TEXT, min_size=8, max_size=8))
 def test_any_two_versions_make_valid_comparison(texts):
     names = ("title", "summary", "problem", "description")
-    before = a_content(**dict(zip(names, texts[:4], strict=True)))
-    practice = a_practice(
+    before = make_content(**dict(zip(names, texts[:4], strict=True)))
+    practice = make_practice(
         revision=2,
-        content=a_content(country="FI", **dict(zip(names, texts[4:], strict=True))),
+        content=make_content(country="FI", **dict(zip(names, texts[4:], strict=True))),
     )
     fields = changed_fields(before, practice.content)
 
@@ -123,7 +127,7 @@ def test_any_two_versions_make_valid_comparison(texts):
         view = comparison.compare_view(
             practice, before, first=1, offset=offset, fields=fields, themes={}
         )
-        view_is_fine(view)
+        assert_valid_view(view)
         assert comparison.read_comparison(view.to_dict()) == (1, 1)
 
 
@@ -138,11 +142,11 @@ def texts_of(view):
     ]
 
 
-def compared(old, new):
-    practice = a_practice(revision=2, content=a_content(description=new))
+def comparison_of(old, new):
+    practice = make_practice(revision=2, content=make_content(description=new))
     return comparison.compare_view(
         practice,
-        a_content(description=old),
+        make_content(description=old),
         first=1,
         fields=("description",),
         themes={},
@@ -150,7 +154,7 @@ def compared(old, new):
 
 
 def test_deletions_are_struck_and_additions_bold():
-    view = compared("The nurse comes weekly.", "The nurse comes daily.")
+    view = comparison_of("The nurse comes weekly.", "The nurse comes daily.")
 
     assert texts_of(view) == [
         ("Description\n", ("italic",)),
@@ -162,7 +166,7 @@ def test_deletions_are_struck_and_additions_bold():
 
 def test_long_unchanged_text_is_elided():
     middle = "word " * 200
-    view = compared(f"old {middle}end", f"new {middle}end")
+    view = comparison_of(f"old {middle}end", f"new {middle}end")
 
     rendered = "".join(text for text, _ in texts_of(view))
     assert len(rendered) < 300
@@ -170,13 +174,13 @@ def test_long_unchanged_text_is_elided():
 
 
 def test_heavily_changed_text_shows_old_then_new():
-    view = compared("a b " * 300, "c b " * 300)
+    view = comparison_of("a b " * 300, "c b " * 300)
 
     assert len(texts_of(view)) == 3
 
 
 def test_comparison_has_paging_buttons():
-    practice = a_practice(revision=2)
+    practice = make_practice(revision=2)
     names = tuple(formatting.FIELDS)[: comparison.PAGE + 1]
 
     def buttons(offset):
@@ -214,7 +218,7 @@ def test_version_must_be_number(text):
 
 
 def test_button_value_round_trips_and_old_formats_decode():
-    practice = a_practice(id=12, revision=3, sig_id=4)
+    practice = make_practice(id=12, revision=3, sig_id=4)
 
     target = read_target(value_of(practice))
 
@@ -257,16 +261,16 @@ def state_of(view):
     ],
 )
 def test_untouched_review_form_round_trips(opinion):
-    practice = a_practice()
+    practice = make_practice()
     first = state_of(
-        review_form.step_1(practice, a_review(id=3, opinion=opinion)).to_dict()
+        review_form.step_1(practice, make_review(id=3, opinion=opinion)).to_dict()
     )
     assert review_form.read_id(first) == 3
 
     parsed = review_form.read_answers(first).apply_to(opinion)
     if opinion.remarks:
         second = state_of(
-            review_form.step_2(practice, a_review(id=3, opinion=parsed)).to_dict()
+            review_form.step_2(practice, make_review(id=3, opinion=parsed)).to_dict()
         )
         parsed = review_form.read_answers(second).apply_to(parsed)
 
@@ -277,16 +281,16 @@ def test_untouched_review_form_round_trips(opinion):
 def test_remarks_appear_as_field_hints():
     context = fields.PracticeFormContext(
         themes=(Theme(slug="one", label="Theme one", position=1),),
-        remarks={name: (f"About {name}.",) for name in REMARKABLE},
+        remarks={name: (f"About {name}.",) for name in COMMENTABLE_FIELDS},
     )
     state = PracticeModalState(nonce="n", practice_id=1, number=7)
     hints = {}
     for step in (form.step_1, form.step_2):
-        for block in step(state, a_content(), context).to_dict()["blocks"]:
+        for block in step(state, make_content(), context).to_dict()["blocks"]:
             if block.get("hint"):
                 hints[block["block_id"]] = block["hint"]["text"]
 
-    for name in REMARKABLE:
+    for name in COMMENTABLE_FIELDS:
         assert hints[name] == f"Reviewer's comment: About {name}."
 
 
@@ -302,7 +306,7 @@ def test_form_opens_at_first_step_with_remarks(remarks, step):
     context = fields.PracticeFormContext(themes=(), remarks=remarks)
     state = PracticeModalState(nonce="n", practice_id=1, number=7)
 
-    view = form.initial_step(state, a_content(), context)
+    view = form.initial_step(state, make_content(), context)
 
     assert view.to_dict()["callback_id"] == step
 
@@ -312,12 +316,17 @@ def test_clusters_of_same_country_are_named_in_full():
     other = Cluster(id=2, key="b", name="South", country="DK")
     portuguese = Cluster(id=3, key="c", name="West", country="PT")
 
-    assert formatting.clusters([danish, portuguese]) == "Denmark, Portugal"
-    assert formatting.clusters([danish, other, portuguese]) == "North, South, Portugal"
+    assert formatting.cluster_names([danish, portuguese]) == "Denmark, Portugal"
+    assert (
+        formatting.cluster_names([danish, other, portuguese])
+        == "North, South, Portugal"
+    )
 
 
 def test_change_request_does_not_name_reviewer():
-    practice = a_practice(status=PracticeStatus.CHANGES_REQUESTED, cluster_name="Own")
+    practice = make_practice(
+        status=PracticeStatus.CHANGES_REQUESTED, cluster_name="Own"
+    )
     text = practice_notifications.changes_requested(
         practice, {"title": ("Shorter.",)}
     ).text

@@ -29,40 +29,40 @@ from bot.domain.recommendations.rounds import (
     Stance,
 )
 
-from support.factories_paper import a_recommendation
+from support.factories_paper import make_recommendation
 
 NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
 LATER = NOW + timedelta(days=7)
 OPEN = {Status.PROPOSED, Status.DISCUSSED}
-ALONE = Lineage()
+NO_MERGERS = Lineage()
 
 
-def a_proposal(status=Status.PROPOSED, **changes):
-    value = a_recommendation(3, status=status)
+def make_record(status=Status.PROPOSED, **changes):
+    value = make_recommendation(3, status=status)
     return replace(
         RecommendationRecord(id=1, sig_id=1, recommendation=value), **changes
     )
 
 
-def asked(**changes):
+def with_open_round(**changes):
     return replace(
-        recommendation_rules.open_round(a_proposal(), now=NOW, closes_at=LATER),
+        recommendation_rules.open_round(make_record(), now=NOW, closes_at=LATER),
         **changes,
     )
 
 
-def says(cluster, stance, minutes=0, **changes):
+def reply(cluster, stance, minutes=0, **changes):
     said_at = NOW + timedelta(minutes=minutes)
     return ClusterStance(cluster=cluster, stance=stance, said_at=said_at, **changes)
 
 
-def counted(replies, voters, lineage=ALONE, ended_at=None):
-    record = asked(positions=tuple(replies))
+def count_replies(replies, voters, lineage=NO_MERGERS, ended_at=None):
+    record = with_open_round(positions=tuple(replies))
     record = replace(record, round=replace(record.round, ended_at=ended_at))
     return rounds.tally_round(record, voters, lineage)
 
 
-def becomes(kind, old, new, minutes=0):
+def make_succession(kind, old, new, minutes=0):
     parts = tuple(
         SuccessionPair(predecessor=a, successor=b, predecessor_name=a, successor_name=b)
         for a in old
@@ -72,21 +72,21 @@ def becomes(kind, old, new, minutes=0):
     return Succession(kind=kind, effective_on=NOW.date(), parts=parts, made_at=made_at)
 
 
-def merged(*successions):
+def lineage_of(*successions):
     return Lineage(successions)
 
 
-MERGER = becomes(SuccessionKind.MERGER, ["ee", "lv"], ["baltic"], 5)
-JOINS = becomes(SuccessionKind.MERGER, ["lv"], ["ee"], 5)
-SPLIT = becomes(SuccessionKind.SPLIT, ["ee"], ["north", "south"], 5)
+MERGER = make_succession(SuccessionKind.MERGER, ["ee", "lv"], ["baltic"], 5)
+ABSORPTION = make_succession(SuccessionKind.MERGER, ["lv"], ["ee"], 5)
+SPLIT = make_succession(SuccessionKind.SPLIT, ["ee"], ["north", "south"], 5)
 
 
 # --- counting -----------------------------------------------------------------------
 
 
 def test_latest_reply_counts():
-    tally = counted(
-        [says("ee", Stance.OBJECT, reason="No."), says("ee", Stance.SUPPORT, 5)],
+    tally = count_replies(
+        [reply("ee", Stance.OBJECT, reason="No."), reply("ee", Stance.SUPPORT, 5)],
         ["ee", "lv"],
     )
 
@@ -98,24 +98,27 @@ def test_latest_reply_counts():
 @pytest.mark.parametrize("first", [0, 1])
 def test_objection_survives_merger(first):
     replies = [
-        says("ee", Stance.OBJECT, first, reason="No."),
-        says("lv", Stance.SUPPORT, 1 - first),
+        reply("ee", Stance.OBJECT, first, reason="No."),
+        reply("lv", Stance.SUPPORT, 1 - first),
     ]
 
-    for lineage, voter in ((merged(MERGER), "baltic"), (merged(JOINS), "ee")):
-        (against,) = counted(replies, [voter], lineage).against
+    for lineage, voter in (
+        (lineage_of(MERGER), "baltic"),
+        (lineage_of(ABSORPTION), "ee"),
+    ):
+        (against,) = count_replies(replies, [voter], lineage).against
         assert (against.cluster, against.reason) == (voter, "No.")
-        assert counted(replies, [voter], lineage).silent == ()
+        assert count_replies(replies, [voter], lineage).silent == ()
 
 
 def test_successor_reply_replaces_predecessors():
     replies = [
-        says("ee", Stance.OBJECT, reason="No."),
-        says("lv", Stance.LIVE_WITH, 1),
-        says("baltic", Stance.SUPPORT, 6),
+        reply("ee", Stance.OBJECT, reason="No."),
+        reply("lv", Stance.LIVE_WITH, 1),
+        reply("baltic", Stance.SUPPORT, 6),
     ]
 
-    tally = counted(replies, ["baltic"], merged(MERGER))
+    tally = count_replies(replies, ["baltic"], lineage_of(MERGER))
 
     assert tally.endorsed_by == ("baltic",)
     assert len(tally.said) == 1
@@ -124,57 +127,59 @@ def test_successor_reply_replaces_predecessors():
 @pytest.mark.parametrize(("minutes", "overrides"), [(3, False), (6, True)])
 def test_absorbing_cluster_overrides_only_after_merger(minutes, overrides):
     replies = [
-        says("lv", Stance.OBJECT, reason="No."),
-        says("ee", Stance.SUPPORT, minutes),
+        reply("lv", Stance.OBJECT, reason="No."),
+        reply("ee", Stance.SUPPORT, minutes),
     ]
 
-    assert counted(replies, ["ee"], merged(JOINS)).is_consensus is overrides
+    assert (
+        count_replies(replies, ["ee"], lineage_of(ABSORPTION)).is_consensus is overrides
+    )
 
 
 def test_latest_reply_counts_across_two_mergers():
-    later = becomes(SuccessionKind.MERGER, ["baltic", "fi"], ["north"], 9)
+    later = make_succession(SuccessionKind.MERGER, ["baltic", "fi"], ["north"], 9)
     replies = [
-        says("ee", Stance.OBJECT, reason="No."),
-        says("baltic", Stance.LIVE_WITH, 6),
-        says("fi", Stance.SUPPORT, 7),
+        reply("ee", Stance.OBJECT, reason="No."),
+        reply("baltic", Stance.LIVE_WITH, 6),
+        reply("fi", Stance.SUPPORT, 7),
     ]
 
-    (position,) = counted(replies, ["north"], merged(MERGER, later)).said
+    (position,) = count_replies(replies, ["north"], lineage_of(MERGER, later)).said
 
     assert (position.cluster, position.stance) == ("north", Stance.LIVE_WITH)
 
 
 def test_reply_stands_for_each_successor_after_split():
     replies = [
-        says("ee", Stance.OBJECT, reason="No."),
-        says("north", Stance.SUPPORT, 6),
+        reply("ee", Stance.OBJECT, reason="No."),
+        reply("north", Stance.SUPPORT, 6),
     ]
 
-    tally = counted(replies, ["north", "south"], merged(SPLIT))
+    tally = count_replies(replies, ["north", "south"], lineage_of(SPLIT))
 
     assert tally.endorsed_by == ("north",)
     assert [r.cluster for r in tally.against] == ["south"]
     assert tally.silent == ()
 
 
-@pytest.mark.parametrize("change", [MERGER, JOINS, SPLIT])
+@pytest.mark.parametrize("change", [MERGER, ABSORPTION, SPLIT])
 def test_later_merger_does_not_change_closed_round(change):
-    replies = [says("ee", Stance.SUPPORT), says("lv", Stance.LIVE_WITH, 1)]
+    replies = [reply("ee", Stance.SUPPORT), reply("lv", Stance.LIVE_WITH, 1)]
     ended_at = NOW + timedelta(minutes=2)
 
-    original = counted(replies, ["ee", "lv"], ended_at=ended_at)
+    original = count_replies(replies, ["ee", "lv"], ended_at=ended_at)
     voters = sorted(change.successors)
 
-    assert counted(replies, voters, merged(change), ended_at) == replace(
+    assert count_replies(replies, voters, lineage_of(change), ended_at) == replace(
         original, silent=()
     )
 
 
 def test_only_printable_objections_are_dissent():
-    tally = counted(
+    tally = count_replies(
         [
-            says("ee", Stance.OBJECT, reason="Too dear.", is_printed=True),
-            says("lv", Stance.OBJECT, reason="Between us."),
+            reply("ee", Stance.OBJECT, reason="Too dear.", is_printed=True),
+            reply("lv", Stance.OBJECT, reason="Between us."),
         ],
         ["ee", "lv"],
     )
@@ -183,12 +188,14 @@ def test_only_printable_objections_are_dissent():
 
 
 positions = st.builds(
-    says,
+    reply,
     st.sampled_from(["ee", "lv", "lt", "fi"]),
     st.sampled_from(list(Stance)),
     st.integers(0, 9),
 )
-lineages = st.sampled_from([ALONE, merged(MERGER), merged(JOINS), merged(SPLIT)])
+lineages = st.sampled_from(
+    [NO_MERGERS, lineage_of(MERGER), lineage_of(ABSORPTION), lineage_of(SPLIT)]
+)
 
 
 @given(st.lists(positions, max_size=8), lineages, st.randoms())
@@ -200,18 +207,18 @@ def test_each_voter_counts_once_in_any_order(replies, lineage, random):
     voters = sorted((others | begun) - ended)
     # Simultaneous replies have no order, so keep only one.
     replies = list({(r.cluster, r.said_at): r for r in replies}.values())
-    tally = counted(replies, voters, lineage)
+    tally = count_replies(replies, voters, lineage)
     random.shuffle(replies)
 
     replied = [r.cluster for r in tally.said]
     assert sorted([*replied, *tally.silent]) == voters
-    assert counted(replies, voters, lineage).is_consensus == tally.is_consensus
+    assert count_replies(replies, voters, lineage).is_consensus == tally.is_consensus
 
 
 # --- fingerprints -------------------------------------------------------------------
 
 
-def worded(record, **changes):
+def with_changes(record, **changes):
     return replace(record, recommendation=replace(record.recommendation, **changes))
 
 
@@ -229,50 +236,50 @@ def worded(record, **changes):
     ],
 )
 def test_changed_since_reports_facet(changes, facet):
-    record = a_proposal()
+    record = make_record()
     seen = rounds.fingerprint(record)
 
     assert rounds.changed_since(record, seen) == ()
-    assert rounds.changed_since(worded(record, **changes), seen) == (facet,)
+    assert rounds.changed_since(with_changes(record, **changes), seen) == (facet,)
 
 
 def test_new_round_is_a_change_but_replies_are_not():
-    seen = rounds.fingerprint(a_proposal())
-    before = rounds.fingerprint(asked())
+    seen = rounds.fingerprint(make_record())
+    before = rounds.fingerprint(with_open_round())
 
-    assert rounds.changed_since(asked(), seen) == (Facet.STATUS, Facet.ROUND)
-    answered = asked(positions=(says("ee", Stance.OBJECT, reason="No."),))
+    assert rounds.changed_since(with_open_round(), seen) == (Facet.STATUS, Facet.ROUND)
+    answered = with_open_round(positions=(reply("ee", Stance.OBJECT, reason="No."),))
     assert rounds.changed_since(answered, before) == ()
 
 
 @pytest.mark.parametrize("seen", ["", "x", "0" * 48, "0" * 600])
 def test_malformed_fingerprint_reports_no_changes(seen):
-    assert rounds.changed_since(a_proposal(), seen) == ()
+    assert rounds.changed_since(make_record(), seen) == ()
 
 
 # --- rounds -------------------------------------------------------------------------
 
 
 def test_round_without_objection_adopts():
-    ended = recommendation_rules.end_round(asked(), RoundTally(), now=LATER)
+    ended = recommendation_rules.end_round(with_open_round(), RoundTally(), now=LATER)
 
     assert ended.status is Status.ADOPTED
     assert ended.round.ended_at == LATER
 
 
 def test_objection_leaves_status_discussed():
-    tally = RoundTally(against=(says("ee", Stance.OBJECT, reason="No."),))
+    tally = RoundTally(against=(reply("ee", Stance.OBJECT, reason="No."),))
 
     assert (
-        recommendation_rules.end_round(asked(), tally, now=LATER).status
+        recommendation_rules.end_round(with_open_round(), tally, now=LATER).status
         is Status.DISCUSSED
     )
 
 
 def test_new_round_clears_positions():
     ended = recommendation_rules.end_round(
-        asked(positions=(says("ee", Stance.OBJECT),)),
-        RoundTally(against=(says("ee", Stance.OBJECT),)),
+        with_open_round(positions=(reply("ee", Stance.OBJECT),)),
+        RoundTally(against=(reply("ee", Stance.OBJECT),)),
         now=LATER,
     )
     reopened = recommendation_rules.open_round(
@@ -286,7 +293,7 @@ def test_new_round_clears_positions():
 def test_deadline_out_of_range_is_rejected(days):
     with pytest.raises(InvalidInputError):
         recommendation_rules.open_round(
-            a_proposal(), now=NOW, closes_at=NOW + timedelta(days=days)
+            make_record(), now=NOW, closes_at=NOW + timedelta(days=days)
         )
 
 
@@ -294,18 +301,18 @@ def test_open_round_blocks_editing():
     with pytest.raises(
         InvalidTransitionError, match="can't be edited until the consultation closes"
     ):
-        recommendation_rules.require_editable(asked())
+        recommendation_rules.require_editable(with_open_round())
 
 
 def test_late_reply_is_rejected():
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
-        recommendation_rules.require_answerable(asked(), LATER)
+        recommendation_rules.require_answerable(with_open_round(), LATER)
 
 
 def test_recommendation_cannot_replace_itself():
     with pytest.raises(InvalidTransitionError, match="R-3 can't replace itself"):
         recommendation_rules.apply_decision(
-            a_proposal(), Status.MERGED, other=3, reason="So.", now=NOW
+            make_record(), Status.MERGED, other=3, reason="So.", now=NOW
         )
 
 
@@ -315,7 +322,7 @@ EVENTS = {
     ),
     "agree": lambda p, now: recommendation_rules.end_round(p, RoundTally(), now=now),
     "object": lambda p, now: recommendation_rules.end_round(
-        p, RoundTally(against=(says("ee", Stance.OBJECT),)), now=now
+        p, RoundTally(against=(reply("ee", Stance.OBJECT),)), now=now
     ),
 } | {
     status.value: lambda p, now, status=status: recommendation_rules.apply_decision(
@@ -327,7 +334,7 @@ EVENTS = {
 
 @given(st.lists(st.sampled_from(sorted(EVENTS)), max_size=12))
 def test_decided_has_no_open_round_and_rounds_increase(events):
-    record, numbers, now = a_proposal(), [0], NOW
+    record, numbers, now = make_record(), [0], NOW
     for event in events:
         now += timedelta(hours=1)
         before = record

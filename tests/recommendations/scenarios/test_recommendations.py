@@ -9,11 +9,11 @@ from bot.services.group import members
 from bot.services.group.members import Origin
 from bot.services.recommendations import rounds
 
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import messages_with
 from support.scenarios_papers import CHANNEL
 
-WORDS = {
+VALUES = {
     "title": "Let vouchers cross borders",
     "statement": "Regions should let vouchers be spent elsewhere.",
     "addressees": ["regional"],
@@ -23,13 +23,13 @@ WORDS = {
 def propose(slack, person):
     person.command("/whitepaper", "recommend", channel=CHANNEL)
     slack.wait_until(lambda: person.view is not None)
-    person.fill(WORDS)
+    person.fill(VALUES)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "Saved as *R-1*"))
-    return seen(person, CHANNEL, "Saved as *R-1*")[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, "Saved as *R-1*"))
+    return messages_with(person, CHANNEL, "Saved as *R-1*")[-1]
 
 
-def ask(slack, convenor, chair):
+def consult(slack, convenor, chair):
     """Open a consultation as the chair and return its channel message."""
     chair.press(propose(slack, chair), "Consult clusters…")
     slack.wait_until(lambda: chair.view is not None)
@@ -37,28 +37,32 @@ def ask(slack, convenor, chair):
     chair.fill({"closes_on": day.isoformat()})
     assert chair.submit().errors == {}
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Does your cluster support this recommendation?")
+        lambda: messages_with(
+            chair, CHANNEL, "Does your cluster support this recommendation?"
+        )
     )
-    return seen(chair, CHANNEL, "Does your cluster support this recommendation?")[0]
+    return messages_with(
+        chair, CHANNEL, "Does your cluster support this recommendation?"
+    )[0]
 
 
 def test_objection_in_consultation_goes_to_chair(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
-    question = ask(slack, convenor, chair)
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    question = consult(slack, convenor, chair)
     assert not question.ephemeral
 
     member.press(question, "Object…")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"reason": "Who pays for it?", "is_printed": ["yes"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "objects (R-1)"))
-    assert seen(member, CHANNEL, "objects (R-1)")[0].ephemeral
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "objects (R-1)"))
+    assert messages_with(member, CHANNEL, "objects (R-1)")[0].ephemeral
     chair.command("/whitepaper", "recommend R-1", channel=CHANNEL)
     slack.wait_until(lambda: "Who pays for it?" in str(chair.messages(CHANNEL)))
     chair.press(card(chair), "Close consultation")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "objected"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "objected"))
     assert slack.complaints == []
 
 
@@ -73,17 +77,17 @@ def card(person):
 
 def test_consultation_without_objection_adopts(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
-    question = ask(slack, convenor, chair)
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    question = consult(slack, convenor, chair)
 
     member.press(question, "Support")
-    slack.wait_until(lambda: seen(member, CHANNEL, "supports it (R-1)"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "supports it (R-1)"))
     chair.command("/whitepaper", "recommend R-1", channel=CHANNEL)
     slack.wait_until(lambda: "recommendation_end" in str(chair.messages(CHANNEL)))
     chair.press(card(chair), "Close consultation")
 
     slack.wait_until(
-        lambda: seen(member, CHANNEL, "it has been *adopted* (decision D-1)")
+        lambda: messages_with(member, CHANNEL, "it has been *adopted* (decision D-1)")
     )
     assert slack.complaints == []
 
@@ -106,10 +110,10 @@ def test_members_can_list_recommendations(slack, convenor):
 
     member.command("/whitepaper", "recommendations", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "*1 recommendation*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*1 recommendation*"))
 
 
-def change_words(convenor, **changes):
+def edit_elsewhere(convenor, **changes):
     """Edit the recommendation as the chair, outside the open modal."""
     deps = convenor.deps
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
@@ -123,7 +127,7 @@ def change_words(convenor, **changes):
         caller=chair,
         number=1,
         version=record.version,
-        values=WORDS | changes,
+        values=VALUES | changes,
     )
     assert saved.is_saved
 
@@ -133,7 +137,7 @@ def test_stale_decision_reopens_modal_with_reason(slack, convenor):
     chair.press(propose(slack, chair), "Adopt…")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"reason": "Nobody was against it."})
-    change_words(convenor, statement="Regions must let them.")
+    edit_elsewhere(convenor, statement="Regions must let them.")
 
     assert chair.submit().errors == {}
     view = str(chair.view)
@@ -142,7 +146,9 @@ def test_stale_decision_reopens_modal_with_reason(slack, convenor):
     assert "Nobody was against it." in view
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "It has been *adopted*: Nobody was"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "It has been *adopted*: Nobody was")
+    )
     assert slack.complaints == []
 
 
@@ -151,7 +157,7 @@ def test_conflicting_edit_asks_before_overwriting(slack, convenor):
     chair.press(propose(slack, chair), "Edit")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"title": "Mine"})
-    change_words(convenor, title="Theirs")
+    edit_elsewhere(convenor, title="Theirs")
 
     assert chair.submit().errors == {}
     assert "R-1 has changed since you opened this form: its title." in str(chair.view)
@@ -163,12 +169,12 @@ def test_conflicting_edit_asks_before_overwriting(slack, convenor):
 
 def test_stale_objection_reopens_modal_with_input(slack, convenor):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
-    question = ask(slack, convenor, chair)
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    question = consult(slack, convenor, chair)
     member.press(question, "Object…")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"reason": "Who pays for it?", "is_printed": ["yes"]})
-    end_and_ask_again(convenor, statement="The EU should pay for them.")
+    start_second_round(convenor, statement="The EU should pay for them.")
 
     assert member.submit().errors == {}
     view = str(member.view)
@@ -176,17 +182,19 @@ def test_stale_objection_reopens_modal_with_input(slack, convenor):
     assert "Who pays for it?" in view
     # The first round's button refers to outdated wording.
     member.press(question, "Support")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Your reply hasn't been saved"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "Your reply hasn't been saved")
+    )
 
-    posts = seen(member, CHANNEL, "Your reply hasn't been saved")
+    posts = messages_with(member, CHANNEL, "Your reply hasn't been saved")
     assert "The EU should pay for them." in str(posts[-1].blocks)
     assert slack.complaints == []
 
 
-def end_and_ask_again(convenor, **changes):
+def start_second_round(convenor, **changes):
     """Close the round with an objection, reword, and open a new round."""
     deps = convenor.deps
-    seat(deps.db, CHANNEL, "ULATVIAN", Role.MEMBER, "LV")
+    assign_role(deps.db, CHANNEL, "ULATVIAN", Role.MEMBER, "LV")
     chair, latvian = (
         members.find(deps.db, Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL))
         for user in ("UCHAIR", "ULATVIAN")
@@ -194,7 +202,7 @@ def end_and_ask_again(convenor, **changes):
     objection = RoundReply(stance=Stance.OBJECT, reason="No.")
     rounds.record_reply(deps.db, deps.clock, caller=latvian, number=1, reply=objection)
     rounds.close_round(deps.db, deps.clock, caller=chair, number=1)
-    change_words(convenor, **changes)
+    edit_elsewhere(convenor, **changes)
     record = recommendations.get_recommendation(
         deps.db, deps.clock, caller=chair, text="R-1"
     ).record

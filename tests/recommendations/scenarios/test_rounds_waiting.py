@@ -13,12 +13,12 @@ from bot.services.recommendations import rounds
 from storage.group import sigs
 
 from support.clocks import Clock
-from support.groups import TEAM, seat
+from support.groups import TEAM, assign_role
 from support.time_travel import tick
 
 CHANNEL = "CSIG"
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
-WORDS = {
+VALUES = {
     "title": "Let vouchers cross borders",
     "statement": "Regions should let them.",
     "addressees": ["regional"],
@@ -33,7 +33,7 @@ def clock():
 @pytest.fixture
 def convenor(start):
     convenor = start()
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     return convenor
 
 
@@ -44,17 +44,17 @@ def member(slack, convenor):
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
-    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
-    ask(convenor)
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    consult(convenor)
     return slack.person("UMEMBER")
 
 
-def ask(convenor):
+def consult(convenor):
     db, clock = convenor.deps.db, convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     caller = {"caller": members.find(db, origin)}
     record = recommendations.propose(
-        db, clock, nonce="n", values=WORDS, **caller
+        db, clock, nonce="n", values=VALUES, **caller
     ).record
     day = (clock().date() + timedelta(days=14)).isoformat()
     args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
@@ -95,8 +95,8 @@ def test_cluster_replies_from_weekly_digest(slack, convenor, clock, member):
     assert "1 recommendation." in summary.text
 
     member.press(summary, "Reply")
-    slack.wait_until(lambda: any_with(member, "recommendation_say_object"))
-    card = any_with(member, "recommendation_say_object")[0]
+    slack.wait_until(lambda: messages_with(member, "recommendation_say_object"))
+    card = messages_with(member, "recommendation_say_object")[0]
     member.press(card, "Object…")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"reason": "Who pays for it?"})
@@ -107,7 +107,7 @@ def test_cluster_replies_from_weekly_digest(slack, convenor, clock, member):
     assert slack.complaints == []
 
 
-def any_with(person, action_id):
+def messages_with(person, action_id):
     """Return the direct messages that have this button."""
     messages = person.direct_messages()
     return [m for m in messages if action_id in str(m.blocks)]

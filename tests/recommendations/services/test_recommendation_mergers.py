@@ -21,7 +21,7 @@ from storage.common.database import open_database
 
 from support.people import Group, reload
 
-WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
+VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 ONE, OTHER = "UONE", "UOTHER"
 
 
@@ -34,7 +34,7 @@ def database(request):
 
 
 @dataclass
-class Asking:
+class Consultation:
     """An open consultation of Estonia and Latvia."""
 
     group: Group
@@ -87,17 +87,17 @@ class Asking:
 def vote(database):
     group = Group(database)
     chair = group.add(Role.CHAIR, "UCHAIR")
-    vote = Asking(group, chair)
+    vote = Consultation(group, chair)
     vote.one = group.add(Role.MEMBER, ONE, group.estonia)
     vote.other = group.add(Role.MEMBER, OTHER, group.latvia)
-    record = vote.do(recommendations.propose, None, nonce="n", values=WORDS).proposed
+    record = vote.do(recommendations.propose, None, nonce="n", values=VALUES).proposed
     day = (group.clock.moment.date() + timedelta(days=7)).isoformat()
     args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
     vote.do(rounds.open_round, None, **args)
     return vote
 
 
-def said(view):
+def stances(view):
     """Return each voter's stance by cluster name."""
     return {view.names[r.cluster]: r.stance for r in view.tally.said}
 
@@ -108,12 +108,12 @@ def test_objection_stands_until_merged_cluster_replies(vote):
 
     vote.merge()
 
-    assert said(vote.shown()) == {"Baltic cluster": Stance.OBJECT}
+    assert stances(vote.shown()) == {"Baltic cluster": Stance.OBJECT}
     assert vote.shown().tally.silent == ()
     view = vote.say(vote.other, Stance.LIVE_WITH)
-    assert said(view) == {"Baltic cluster": Stance.LIVE_WITH}
+    assert stances(view) == {"Baltic cluster": Stance.LIVE_WITH}
     assert view.mine.stance is Stance.LIVE_WITH
-    assert said(vote.say(vote.one, Stance.SUPPORT)) == {
+    assert stances(vote.say(vote.one, Stance.SUPPORT)) == {
         "Baltic cluster": Stance.SUPPORT
     }
     assert vote.end().proposed.status is Status.ADOPTED
@@ -138,33 +138,33 @@ def test_replacement_inherits_objection(vote):
     old, successors = (group.estonia,), (group.latvia,)
     vote.change(SuccessionKind.REPLACEMENT, old, successors=successors)
 
-    assert said(vote.shown()) == {"Latvia": Stance.OBJECT}
-    assert said(vote.say(vote.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
+    assert stances(vote.shown()) == {"Latvia": Stance.OBJECT}
+    assert stances(vote.say(vote.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
 
 
 def test_undo_restores_separate_replies(vote):
     vote.say(vote.one, Stance.OBJECT, "Too dear.")
     vote.say(vote.other, Stance.SUPPORT)
-    before = said(vote.shown())
+    before = stances(vote.shown())
     merger = vote.merge()
 
     vote.do(mergers.undo, None, succession_id=merger.id)
 
-    assert said(vote.shown()) == before
+    assert stances(vote.shown()) == before
     assert len(vote.shown().tally.said) == 2
 
 
 def test_reply_by_merged_cluster_blocks_undo(vote):
     merger = vote.merge()
     vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    before = said(vote.shown())
+    before = stances(vote.shown())
 
     with pytest.raises(
         InvalidTransitionError, match=r"1 response to a recommendation \(R-1\)"
     ):
         vote.do(mergers.undo, None, succession_id=merger.id)
 
-    assert said(vote.shown()) == before
+    assert stances(vote.shown()) == before
 
 
 def test_reply_stands_for_both_successors_after_split(vote):
@@ -173,7 +173,7 @@ def test_reply_stands_for_both_successors_after_split(vote):
 
     vote.change(SuccessionKind.SPLIT, (vote.group.estonia,), new=("North", "South"))
 
-    assert said(vote.shown()) == {
+    assert stances(vote.shown()) == {
         "North": Stance.OBJECT,
         "South": Stance.OBJECT,
         "Latvia": Stance.SUPPORT,
@@ -192,7 +192,7 @@ def test_merger_after_round_does_not_change_tally(vote):
 
     vote.merge()
 
-    assert said(vote.shown()) == said(before)
+    assert stances(vote.shown()) == stances(before)
     assert vote.shown().tally.endorsed_by == ("ee",)
 
 

@@ -26,11 +26,11 @@ from bot.services.overview import reports
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import outline
 
-from support.factories import a_content
-from support.paper_group import a_desk
+from support.factories import make_content
+from support.paper_group import seed_paper
 from support.review_board import DECLARED
 
-TYPED = {
+VALUES = {
     "title": "Let vouchers cross borders",
     "statement": "Regions should let vouchers be spent elsewhere.",
     "rationale": "Small companies find partners abroad.",
@@ -43,7 +43,7 @@ TYPED = {
 
 @pytest.fixture
 def ctx(database):
-    ctx = a_desk(database)
+    ctx = seed_paper(database)
     group = ctx.group
     ctx.estonian = group.add(Role.MEMBER, "UEE", group.estonia)
     ctx.latvian = group.add(Role.MEMBER, "ULV", group.latvia)
@@ -53,21 +53,21 @@ def ctx(database):
 def propose(ctx, nonce="form", caller=None, **changes):
     caller = caller or ctx.estonian
     return ctx.do(
-        recommendations.propose, caller, nonce=nonce, values=TYPED | changes
+        recommendations.propose, caller, nonce=nonce, values=VALUES | changes
     ).proposed
 
 
-def a_practice(ctx):
+def accepted_practice(ctx):
     """Submit and accept a practice as the chair."""
-    change = {"nonce": "practice", "change": lambda _: a_content(themes=())}
+    change = {"nonce": "practice", "change": lambda _: make_content(themes=())}
     ctx.do(practices.save_draft, ctx.chair, **change)
     practice = ctx.do(practices.submit, ctx.chair, **change, declaration=DECLARED)
     return ctx.do(practices.accept, ctx.chair, practice_id=practice.id)
 
 
-def ask(ctx, number=1, days=7):
+def consult(ctx, number=1, days=7):
     day = ctx.group.clock().date() + timedelta(days=days)
-    record = shown(ctx, number).proposed
+    record = get_view(ctx, number).proposed
     return ctx.do(
         rounds.open_round,
         ctx.chair,
@@ -77,13 +77,13 @@ def ask(ctx, number=1, days=7):
     )
 
 
-def say(ctx, caller, stance, **changes):
+def reply(ctx, caller, stance, **changes):
     answer = RoundReply(stance=stance, **changes)
     return ctx.do(rounds.record_reply, caller, number=1, reply=answer).standing
 
 
-def rule(ctx, status, number=1, **changes):
-    version = shown(ctx, number).proposed.version
+def decide(ctx, status, number=1, **changes):
+    version = get_view(ctx, number).proposed.version
     ruling = ChairDecision(
         status=status, version=version, **{"reason": "So."} | changes
     )
@@ -92,13 +92,13 @@ def rule(ctx, status, number=1, **changes):
     return result.standing.proposed
 
 
-def shown(ctx, number=1, caller=None):
+def get_view(ctx, number=1, caller=None):
     return ctx.do(
         recommendations.get_recommendation, caller or ctx.estonian, text=number
     )
 
 
-def wait_until_over(ctx):
+def close_overdue(ctx):
     ctx.group.clock.moment += timedelta(days=30)
     return rounds.close_overdue_rounds(ctx.group.database, ctx.group.clock)
 
@@ -111,7 +111,7 @@ def test_propose_is_idempotent(ctx):
 
     assert first == second
     assert first.ref == "R-1"
-    assert shown(ctx).author == "Estonia"
+    assert get_view(ctx).author == "Estonia"
 
 
 @pytest.mark.parametrize(
@@ -139,8 +139,8 @@ def test_invalid_field_is_reported_and_nothing_is_saved(ctx, changes, field):
 
 def test_only_author_and_editors_can_edit(ctx):
     propose(ctx)
-    values = TYPED | {"title": "Other words"}
-    args = {"number": 1, "version": shown(ctx).proposed.version, "typed": values}
+    values = VALUES | {"title": "Other words"}
+    args = {"number": 1, "version": get_view(ctx).proposed.version, "typed": values}
 
     with pytest.raises(
         NotAllowedError,
@@ -150,7 +150,7 @@ def test_only_author_and_editors_can_edit(ctx):
     saved = ctx.do(recommendations.edit, ctx.editor, **args).standing.proposed
 
     assert saved.recommendation.title == "Other words"
-    assert shown(ctx).proposed == saved
+    assert get_view(ctx).proposed == saved
 
 
 def edit(ctx, caller, record, **changes):
@@ -160,7 +160,7 @@ def edit(ctx, caller, record, **changes):
         caller,
         number=record.recommendation.number,
         version=record.version,
-        values=TYPED | changes,
+        values=VALUES | changes,
         seen=fingerprint(record),
     )
 
@@ -172,7 +172,7 @@ def test_conflicting_edit_is_not_saved(ctx):
     refused = edit(ctx, ctx.estonian, before, title="Mine")
 
     assert (refused.is_done, refused.changed) == (False, (Facet.TITLE,))
-    assert shown(ctx).proposed.recommendation.title == "Theirs"
+    assert get_view(ctx).proposed.recommendation.title == "Theirs"
     current = refused.standing.proposed
     assert edit(ctx, ctx.estonian, current, title="Mine").is_done
     assert edit(
@@ -193,14 +193,14 @@ def test_decision_on_stale_wording_is_not_saved(ctx):
 
     assert not refused.is_done
     assert refused.changed == (Facet.STATEMENT, Facet.RATIONALE)
-    assert shown(ctx).proposed.status is Status.PROPOSED
+    assert get_view(ctx).proposed.status is Status.PROPOSED
     assert ctx.group.messages("recommendation_ruled") == []
-    assert rule(ctx, Status.ADOPTED).status is Status.ADOPTED
+    assert decide(ctx, Status.ADOPTED).status is Status.ADOPTED
 
 
 def test_stale_decision_does_not_close_new_round(ctx):
     before = propose(ctx)
-    ask(ctx)
+    consult(ctx)
     ruling = ChairDecision(
         status=Status.REJECTED,
         reason="No.",
@@ -211,7 +211,7 @@ def test_stale_decision_does_not_close_new_round(ctx):
     refused = ctx.do(rounds.decide_as_chair, ctx.chair, number=1, ruling=ruling)
 
     assert refused.changed == (Facet.STATUS, Facet.ROUND)
-    assert shown(ctx).proposed.has_open_round
+    assert get_view(ctx).proposed.has_open_round
 
 
 def test_round_is_not_opened_on_stale_wording(ctx):
@@ -232,21 +232,21 @@ def test_round_is_not_opened_on_stale_wording(ctx):
     assert ctx.group.messages("round_opened") == []
 
 
-def asked_again(ctx, **changes):
+def second_round(ctx, **changes):
     """Open a second round after these edits; return the first round's record."""
     propose(ctx)
-    ask(ctx)
-    first = shown(ctx).proposed
-    say(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.")
+    consult(ctx)
+    first = get_view(ctx).proposed
+    reply(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.")
     ctx.do(rounds.close_round, ctx.chair, number=1)
     if changes:
-        edit(ctx, ctx.estonian, shown(ctx).proposed, **changes)
-    ask(ctx)
+        edit(ctx, ctx.estonian, get_view(ctx).proposed, **changes)
+    consult(ctx)
     return first
 
 
 def test_reply_to_earlier_wording_is_not_saved(ctx):
-    first = asked_again(ctx, statement="Regions may let them.")
+    first = second_round(ctx, statement="Regions may let them.")
     answer = RoundReply(
         stance=Stance.OBJECT, reason="As I said.", seen=fingerprint(first)
     )
@@ -256,15 +256,15 @@ def test_reply_to_earlier_wording_is_not_saved(ctx):
     assert not refused.is_done
     assert Facet.STATEMENT in refused.changed
     assert refused.standing.proposed.positions == ()
-    assert say(ctx, ctx.latvian, Stance.SUPPORT).tally.endorsed_by == ("lv",)
+    assert reply(ctx, ctx.latvian, Stance.SUPPORT).tally.endorsed_by == ("lv",)
 
 
 def test_earlier_round_button_works_if_wording_is_unchanged(
     ctx,
 ):
-    first = asked_again(ctx)
+    first = second_round(ctx)
 
-    view = say(ctx, ctx.latvian, Stance.SUPPORT, seen=fingerprint(first))
+    view = reply(ctx, ctx.latvian, Stance.SUPPORT, seen=fingerprint(first))
 
     assert view.tally.endorsed_by == ("lv",)
 
@@ -274,11 +274,11 @@ def test_earlier_round_button_works_if_wording_is_unchanged(
 
 def test_silence_is_consent_and_decision_is_recorded(ctx):
     propose(ctx)
-    ask(ctx)
-    say(ctx, ctx.estonian, Stance.SUPPORT)
+    consult(ctx)
+    reply(ctx, ctx.estonian, Stance.SUPPORT)
 
-    assert wait_until_over(ctx) == 1
-    view = shown(ctx)
+    assert close_overdue(ctx) == 1
+    view = get_view(ctx)
 
     assert view.proposed.status is Status.ADOPTED
     assert view.proposed.recommendation.decision == 1
@@ -294,23 +294,23 @@ def test_silence_is_consent_and_decision_is_recorded(ctx):
 
 def test_round_is_tallied_once(ctx):
     propose(ctx)
-    ask(ctx)
+    consult(ctx)
 
-    assert (wait_until_over(ctx), wait_until_over(ctx)) == (1, 0)
+    assert (close_overdue(ctx), close_overdue(ctx)) == (1, 0)
 
 
 def test_objection_needs_reason_and_defers_to_chair(ctx):
     propose(ctx)
-    ask(ctx)
+    consult(ctx)
     with pytest.raises(InvalidInputError):
-        say(ctx, ctx.latvian, Stance.OBJECT, reason="  ")
-    say(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.", is_printed=True)
+        reply(ctx, ctx.latvian, Stance.OBJECT, reason="  ")
+    reply(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.", is_printed=True)
 
     ended = ctx.do(rounds.close_round, ctx.chair, number=1)
 
     assert ended.proposed.status is Status.DISCUSSED
     assert len(ctx.group.messages("round_disputed")) == 1
-    adopted = rule(ctx, Status.ADOPTED, reason="The others agree.")
+    adopted = decide(ctx, Status.ADOPTED, reason="The others agree.")
     assert adopted.recommendation.dissent == "Too dear."
     assert adopted.recommendation.decision == 1
 
@@ -318,9 +318,9 @@ def test_objection_needs_reason_and_defers_to_chair(ctx):
 def test_latest_reply_counts_from_any_cluster_member(ctx):
     colleague = ctx.group.add(Role.MEMBER, "UEE2", ctx.group.estonia)
     propose(ctx)
-    ask(ctx)
-    say(ctx, ctx.estonian, Stance.OBJECT, reason="No.")
-    view = say(ctx, colleague, Stance.LIVE_WITH)
+    consult(ctx)
+    reply(ctx, ctx.estonian, Stance.OBJECT, reason="No.")
+    view = reply(ctx, colleague, Stance.LIVE_WITH)
 
     assert view.tally.is_consensus
     assert view.mine.stance is Stance.LIVE_WITH
@@ -329,20 +329,20 @@ def test_latest_reply_counts_from_any_cluster_member(ctx):
 def test_reply_needs_cluster_and_open_round(ctx):
     propose(ctx)
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
-        say(ctx, ctx.estonian, Stance.SUPPORT)
-    ask(ctx)
+        reply(ctx, ctx.estonian, Stance.SUPPORT)
+    consult(ctx)
     with pytest.raises(
         NotAllowedError, match="You don't represent a cluster, so you can't vote"
     ):
-        say(ctx, ctx.editor, Stance.SUPPORT)
+        reply(ctx, ctx.editor, Stance.SUPPORT)
     ctx.group.clock.moment += timedelta(days=30)
     with pytest.raises(InvalidTransitionError, match="no open consultation"):
-        say(ctx, ctx.estonian, Stance.SUPPORT)
+        reply(ctx, ctx.estonian, Stance.SUPPORT)
 
 
 def test_round_message_is_obsolete_after_close(ctx):
     propose(ctx)
-    ask(ctx)
+    consult(ctx)
     (row,) = ctx.group.messages("round_opened")
     message = OutboxMessage(
         key=row.key,
@@ -352,11 +352,11 @@ def test_round_message_is_obsolete_after_close(ctx):
         recipient=row.recipient,
         due_at=row.due_at,
     )
-    assert rounds.for_message(ctx.group.database, message) is not None
+    assert rounds.load_message(ctx.group.database, message) is not None
 
-    wait_until_over(ctx)
+    close_overdue(ctx)
 
-    assert rounds.for_message(ctx.group.database, message) is None
+    assert rounds.load_message(ctx.group.database, message) is None
 
 
 # --- chair's decisions --------------------------------------------------------------
@@ -365,10 +365,10 @@ def test_round_message_is_obsolete_after_close(ctx):
 def test_merge_and_supersede_link_other_recommendation(ctx):
     for nonce in ("one", "two", "three"):
         propose(ctx, nonce, title=f"Number {nonce}")
-    rule(ctx, Status.ADOPTED, 2)
+    decide(ctx, Status.ADOPTED, 2)
 
-    merged = rule(ctx, Status.MERGED, 1, other=2)
-    superseded = rule(ctx, Status.SUPERSEDED, 2, other=3)
+    merged = decide(ctx, Status.MERGED, 1, other=2)
+    superseded = decide(ctx, Status.SUPERSEDED, 2, other=3)
 
     assert (merged.status, merged.other) == (Status.MERGED, 2)
     assert (superseded.status, superseded.other) == (Status.SUPERSEDED, 3)
@@ -376,38 +376,38 @@ def test_merge_and_supersede_link_other_recommendation(ctx):
 
 def test_rejected_recommendation_can_be_reopened(ctx):
     propose(ctx)
-    rule(ctx, Status.REJECTED)
+    decide(ctx, Status.REJECTED)
 
-    assert rule(ctx, Status.PROPOSED).status is Status.PROPOSED
+    assert decide(ctx, Status.PROPOSED).status is Status.PROPOSED
 
 
 def test_decision_needs_reason_and_valid_target(ctx):
     propose(ctx)
 
     with pytest.raises(InvalidInputError):
-        rule(ctx, Status.REJECTED, reason="")
+        decide(ctx, Status.REJECTED, reason="")
     with pytest.raises(InvalidInputError):
-        rule(ctx, Status.MERGED)
+        decide(ctx, Status.MERGED)
     with pytest.raises(NotFoundError):
-        rule(ctx, Status.MERGED, other=9)
+        decide(ctx, Status.MERGED, other=9)
 
 
 def test_repeated_decision_is_announced_once(ctx):
     propose(ctx)
-    rule(ctx, Status.REJECTED)
-    rule(ctx, Status.REJECTED)
+    decide(ctx, Status.REJECTED)
+    decide(ctx, Status.REJECTED)
 
     assert len(ctx.group.messages("recommendation_ruled")) == 1
 
 
 def test_second_decision_with_other_reason_is_rejected(ctx):
     propose(ctx)
-    rule(ctx, Status.REJECTED, reason="Too dear.")
+    decide(ctx, Status.REJECTED, reason="Too dear.")
 
     with pytest.raises(InvalidTransitionError, match="R-1 has already been rejected"):
-        rule(ctx, Status.REJECTED, reason="Too late.")
+        decide(ctx, Status.REJECTED, reason="Too late.")
 
-    assert shown(ctx).proposed.reason == "Too dear."
+    assert get_view(ctx).proposed.reason == "Too dear."
 
 
 # --- in the paper -------------------------------------------------------------------
@@ -415,9 +415,9 @@ def test_second_decision_with_other_reason_is_rejected(ctx):
 
 def test_paper_prints_endorsers_and_decision(ctx):
     propose(ctx)
-    ask(ctx)
-    say(ctx, ctx.estonian, Stance.SUPPORT)
-    wait_until_over(ctx)
+    consult(ctx)
+    reply(ctx, ctx.estonian, Stance.SUPPORT)
+    close_overdue(ctx)
 
     markdown = ctx.draft()
 
@@ -429,45 +429,45 @@ def test_paper_prints_endorsers_and_decision(ctx):
 
 
 def test_practice_lists_citing_recommendations(ctx):
-    practice = a_practice(ctx)
+    practice = accepted_practice(ctx)
     propose(ctx, evidence=practice.ref)
     assert "Related recommendation" not in ctx.draft()
-    rule(ctx, Status.ADOPTED)
+    decide(ctx, Status.ADOPTED)
     propose(ctx, "other", title="Rejected", evidence=practice.ref)
     propose(ctx, "third", title="Rests on nothing")
-    rule(ctx, Status.REJECTED, 2)
+    decide(ctx, Status.REJECTED, 2)
 
     citing = ctx.do(
         recommendations.citing_practice, ctx.latvian, practice=practice.number
     )
 
-    assert [rec.title for rec in citing] == [TYPED["title"]]
+    assert [rec.title for rec in citing] == [VALUES["title"]]
     draft = ctx.draft()
-    assert f"**Related recommendation:** {TYPED['title']} ([R-1](#r-1))" in draft
+    assert f"**Related recommendation:** {VALUES['title']} ([R-1](#r-1))" in draft
     assert f"**Evidence:** {practice.content.title} ([P-1](#p-1))." in draft
 
 
 @pytest.mark.parametrize("evidence", ["P-1 and 1", "p-1, and P-1", ["P-1"]])
 def test_evidence_accepts_selection_or_legacy_text(ctx, evidence):
-    a_practice(ctx)
+    accepted_practice(ctx)
 
     assert propose(ctx, evidence=evidence).recommendation.evidence == (1,)
 
 
 def test_statement_as_default_title_is_printed_once(ctx):
     propose(ctx, title="")
-    rule(ctx, Status.ADOPTED)
+    decide(ctx, Status.ADOPTED)
 
     section = ctx.draft().split("{#sec-recommendations}")[1]
 
-    assert section.count(TYPED["statement"].removesuffix(".")) == 1
+    assert section.count(VALUES["statement"].removesuffix(".")) == 1
 
 
 def test_editor_rewording_adopted_one_is_announced(ctx):
     propose(ctx, caller=ctx.chair)
-    rule(ctx, Status.ADOPTED)
-    change = {"number": 1, "version": shown(ctx).proposed.version, "amends": True}
-    change["typed"] = TYPED | {"statement": "Regions should open their vouchers."}
+    decide(ctx, Status.ADOPTED)
+    change = {"number": 1, "version": get_view(ctx).proposed.version, "amends": True}
+    change["typed"] = VALUES | {"statement": "Regions should open their vouchers."}
 
     with pytest.raises(NotAllowedError):
         ctx.do(recommendations.edit, ctx.latvian, **change)
@@ -478,7 +478,7 @@ def test_editor_rewording_adopted_one_is_announced(ctx):
 
 def test_report_counts_adoption_outside_meeting(ctx):
     propose(ctx)
-    rule(ctx, Status.ADOPTED)
+    decide(ctx, Status.ADOPTED)
 
     report = ctx.do(reports.read, ctx.chair)
 

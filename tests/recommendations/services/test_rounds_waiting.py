@@ -9,23 +9,23 @@ from bot.services import recommendations
 from bot.services.actions import jobs as action_jobs
 from bot.services.recommendations import rounds
 
-from support.reminder_group import MONDAY, START, deliver, pass_by, text_of
-from support.review_board import Board
+from support.reminder_group import MONDAY, START, deliver, run_between, text_of
+from support.review_board import ReviewGroup
 
-WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
+VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 
 
 @pytest.fixture
 def group(database):
-    group = Board(database)
+    group = ReviewGroup(database)
     group.moment = START
     return group
 
 
-def ask(group, nonce="n", days=14):
+def consult(group, nonce="n", days=14):
     caller = {"caller": group.people["chair"]}
     record = recommendations.propose(
-        group.database, group.clock, nonce=nonce, values=WORDS, **caller
+        group.database, group.clock, nonce=nonce, values=VALUES, **caller
     ).record
     day = (group.moment.date() + timedelta(days=days)).isoformat()
     number = record.recommendation.number
@@ -34,7 +34,7 @@ def ask(group, nonce="n", days=14):
     return number
 
 
-def say(group, name, number, stance=Stance.SUPPORT, **changes):
+def reply(group, name, number, stance=Stance.SUPPORT, **changes):
     answer = RoundReply(stance=stance, **changes)
     caller = {"caller": group.people[name]}
     rounds.record_reply(
@@ -42,7 +42,7 @@ def say(group, name, number, stance=Stance.SUPPORT, **changes):
     )
 
 
-def summaries(group):
+def digests(group):
     """Return the digests that ask for a position, by recipient name."""
     action_jobs.plan_all(group.database, group.clock)
     names = {caller.person.user_id: name for name, caller in group.people.items()}
@@ -54,10 +54,10 @@ def summaries(group):
 
 
 def test_digest_asks_one_member_of_each_silent_cluster(group):
-    number = ask(group)
-    say(group, "denmark", number)
+    number = consult(group)
+    reply(group, "denmark", number)
 
-    texts = summaries(group)
+    texts = digests(group)
 
     # Only each cluster's voter is asked.
     assert sorted(texts) == ["author", "chair", "france", "member"]
@@ -65,14 +65,14 @@ def test_digest_asks_one_member_of_each_silent_cluster(group):
 
 
 def test_digest_omits_expired_round(group):
-    ask(group, days=2)
+    consult(group, days=2)
 
-    assert summaries(group) == {}
+    assert digests(group) == {}
 
 
 def test_open_round_alone_triggers_digest(group):
-    ask(group)
-    sent = pass_by(group.database, START, MONDAY + timedelta(hours=12))
+    consult(group)
+    sent = run_between(group.database, START, MONDAY + timedelta(hours=12))
     user = group.people["france"].person.user_id
 
     (post,) = [message for _, to, message in sent if to == user]
@@ -83,9 +83,9 @@ def test_open_round_alone_triggers_digest(group):
 
 def test_digest_shows_at_most_five_rounds(group):
     for index in range(7):
-        ask(group, str(index))
+        consult(group, str(index))
 
-    text = summaries(group)["member"]
+    text = digests(group)["member"]
 
     assert text.count("Please give your cluster's position on") == 5
     assert "… and 2 more recommendations." in text

@@ -12,7 +12,7 @@ from storage.group import sigs
 
 from support import queries
 from support.factories import NOW
-from support.factories_paper import a_recommendation
+from support.factories_paper import make_recommendation
 
 
 @pytest.fixture
@@ -24,7 +24,7 @@ def sig(database):
 def fill(database, sig, first, last):
     """Store recommendations and open a round on every second one."""
     new = [
-        a_recommendation(n, status=RecommendationStatus.PROPOSED)
+        make_recommendation(n, status=RecommendationStatus.PROPOSED)
         for n in range(first, last + 1)
     ]
     with database.begin() as session:
@@ -36,10 +36,10 @@ def fill(database, sig, first, last):
             recommendations.update(session, opened)
 
 
-def cost(database, work):
+def measure(database, work):
     """Return the result of ``work``, its statement count and its row count."""
     with database.read() as session:
-        with queries.noted(database) as sent:
+        with queries.record_statements(database) as sent:
             result = work(session)
         execute = session.connection().exec_driver_sql
         return (
@@ -54,9 +54,9 @@ def test_find_cost_is_independent_of_table_size(database, sig):
         return recommendations.find(session, sig.id, 3)
 
     fill(database, sig, 1, 4)
-    first, few, rows = cost(database, find)
+    first, few, rows = measure(database, find)
     fill(database, sig, 5, 60)
-    second, many, more_rows = cost(database, find)
+    second, many, more_rows = measure(database, find)
 
     assert first == second
     assert few == many
@@ -68,9 +68,9 @@ def test_open_rounds_uses_constant_statement_count(database, sig):
         return recommendations.open_rounds(session, sig.id)
 
     fill(database, sig, 1, 2)
-    first, few, _ = cost(database, load_open)
+    first, few, _ = measure(database, load_open)
     fill(database, sig, 3, 60)
-    second, many, _ = cost(database, load_open)
+    second, many, _ = measure(database, load_open)
 
     assert (len(first), len(second)) == (1, 30)
     assert few == many

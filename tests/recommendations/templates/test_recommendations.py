@@ -25,16 +25,16 @@ from templates.common.forms import RecordModalState
 from templates.recommendations import modals as recommendation_modals
 from templates.whitepaper import editions
 
-from support.factories_paper import a_recommendation
+from support.factories_paper import make_recommendation
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
-ABOUT = RecordModalState(channel="C1", record_id=3)
+STATE = RecordModalState(channel="C1", record_id=3)
 HOSTILE = sorted({*TEXTS, *MORE_TEXTS})
 
 
-def a_standing(text, status=RecommendationStatus.DISCUSSED):
-    value = a_recommendation(
+def make_view(text, status=RecommendationStatus.DISCUSSED):
+    value = make_recommendation(
         3, title=text or "x", statement=text, rationale=text, status=status
     )
     positions = tuple(
@@ -63,7 +63,7 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
 
 @pytest.mark.parametrize("text", HOSTILE)
 def test_recommendation_messages_escape_input(text):
-    view = a_standing(text)
+    view = make_view(text)
     messages = (
         *(
             recommendations.round_opened,
@@ -92,7 +92,7 @@ def test_recommendation_messages_escape_input(text):
         ],
         views=[
             recommendation_modals.edit_modal(
-                ABOUT,
+                STATE,
                 RecommendationOptions(
                     [Theme(slug="a", label=text or "x", position=1)], {"P-1": text}
                 ),
@@ -100,12 +100,12 @@ def test_recommendation_messages_escape_input(text):
                 sig_id=1,
             ),
             *(
-                recommendation_modals.step_modal(name, ABOUT, view.proposed)
+                recommendation_modals.step_modal(name, STATE, view.proposed)
                 for name in steps
             ),
             *(
                 recommendation_modals.step_modal(
-                    name, ABOUT, view.proposed, values=values, outdated=outdated
+                    name, STATE, view.proposed, values=values, outdated=outdated
                 )
                 for name in steps
             ),

@@ -19,20 +19,20 @@ from bot.domain.meetings.agendas import (
     StandingItemKind,
     accepted_items,
     allowed_states,
-    carried_over,
-    moved,
+    carry_over,
+    move_item,
+    move_to,
     next_meeting,
-    placed,
-    read,
+    parse_form,
     require_open,
     require_space,
-    split,
+    split_reference,
     with_state,
 )
 from bot.domain.scheduling import OpenBusiness, standing_items, suggestion, timing
 
-from support.factories import NOW, a_practice
-from support.meeting_group import a_meeting, an_item
+from support.factories import NOW, make_practice
+from support.meeting_group import make_item, make_meeting
 
 TODAY = NOW.date()
 orders = st.lists(
@@ -41,7 +41,7 @@ orders = st.lists(
 )
 # Imported agendas may have gaps or duplicate positions.
 agendas = st.lists(st.integers(0, 12), max_size=8).map(
-    lambda positions: [an_item(n, position) for n, position in enumerate(positions)]
+    lambda positions: [make_item(n, position) for n, position in enumerate(positions)]
 )
 
 
@@ -49,7 +49,7 @@ agendas = st.lists(st.integers(0, 12), max_size=8).map(
 def test_any_moves_leave_permutation(items, moves):
     order = list(items)
     for item_id, step in moves:
-        change = moved if isinstance(step, MoveDirection) else placed
+        change = move_item if isinstance(step, MoveDirection) else move_to
         order = list(change(order, item_id, step))
 
         assert sorted(i.id for i in order) == sorted(i.id for i in items)
@@ -58,17 +58,19 @@ def test_any_moves_leave_permutation(items, moves):
 
 @given(agendas, st.integers(0, 9))
 def test_move_up_then_down_restores_order(items, item_id):
-    before = moved(items, -1, MoveDirection.UP)
+    before = move_item(items, -1, MoveDirection.UP)
     is_first = bool(before) and before[0].id == item_id
 
-    back = moved(moved(before, item_id, MoveDirection.UP), item_id, MoveDirection.DOWN)
+    back = move_item(
+        move_item(before, item_id, MoveDirection.UP), item_id, MoveDirection.DOWN
+    )
 
     assert is_first or back == before
 
 
 @given(agendas, st.integers(0, 9), st.integers(1, 9))
 def test_item_moves_to_given_position(items, item_id, place):
-    order = placed(items, item_id, place)
+    order = move_to(items, item_id, place)
     ids = [i.id for i in order]
 
     if item_id in ids:
@@ -76,8 +78,8 @@ def test_item_moves_to_given_position(items, item_id, place):
 
 
 def test_move_changes_only_swapped_items():
-    items = [an_item(n) for n in range(1, 6)]
-    after_move = moved(items, 3, MoveDirection.UP)
+    items = [make_item(n) for n in range(1, 6)]
+    after_move = move_item(items, 3, MoveDirection.UP)
 
     changed = {i.id for i in after_move if i not in items}
     assert changed == {2, 3}
@@ -92,10 +94,10 @@ def test_move_changes_only_swapped_items():
 )
 def test_timing_sums_accepted_and_done_items(specs, available):
     items = [
-        an_item(n, minutes=minutes, state=state)
+        make_item(n, minutes=minutes, state=state)
         for n, (minutes, state) in enumerate(specs)
     ]
-    meeting = a_meeting(agenda=tuple(items), duration_minutes=available)
+    meeting = make_meeting(agenda=tuple(items), duration_minutes=available)
     counts = {AgendaState.ACCEPTED, AgendaState.DONE}
 
     result = timing(meeting)
@@ -107,7 +109,7 @@ def test_timing_sums_accepted_and_done_items(specs, available):
 
 
 def test_timing_includes_standing_items():
-    meeting = a_meeting(agenda=(an_item(1, minutes=85),))
+    meeting = make_meeting(agenda=(make_item(1, minutes=85),))
     actions = (ActionItem(number=1, title="Send it"),)
     standing = standing_items(meeting, OpenBusiness(actions=actions, today=TODAY))
 
@@ -118,7 +120,7 @@ def test_timing_includes_standing_items():
 @pytest.mark.parametrize("state", AgendaState)
 @pytest.mark.parametrize("to", AgendaState)
 def test_only_allowed_transitions_succeed(state, to):
-    item = an_item(1, state=state)
+    item = make_item(1, state=state)
     if to in allowed_states(item):
         assert with_state(item, to).state is to
     else:
@@ -133,21 +135,23 @@ def test_action_review_lists_overdue_first():
         ActionItem(number=3, title="Soon", due_on=TODAY + timedelta(days=2)),
         ActionItem(number=4, title="Done", status=ActionStatus.DONE),
     )
-    (review,) = standing_items(a_meeting(), OpenBusiness(actions=actions, today=TODAY))
+    (review,) = standing_items(
+        make_meeting(), OpenBusiness(actions=actions, today=TODAY)
+    )
 
     assert [i.number for i in review.actions] == [2, 3, 1]
     assert review.overdue == 1
 
 
 def test_approval_item_requires_circulated_minutes():
-    last = a_meeting(NOW - timedelta(days=20), number=2, status=MeetingStatus.HELD)
+    last = make_meeting(NOW - timedelta(days=20), number=2, status=MeetingStatus.HELD)
     older = replace(
         last,
         number=1,
         starts_at=NOW - timedelta(days=50),
         minutes_status=MinutesStatus.CIRCULATED,
     )
-    meeting = a_meeting(number=3)
+    meeting = make_meeting(number=3)
 
     def kinds(*meetings):
         business = OpenBusiness(meetings=meetings, today=TODAY)
@@ -162,43 +166,43 @@ def test_approval_item_requires_circulated_minutes():
 def test_standing_item_is_skipped_if_agenda_has_its_kind():
     network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
     business = OpenBusiness(networks=(network,), today=TODAY)
-    item = an_item(1, kind="network_liaison")
+    item = make_item(1, kind="network_liaison")
 
-    assert len(standing_items(a_meeting(), business)) == 1
-    assert standing_items(a_meeting(agenda=(item,)), business) == ()
+    assert len(standing_items(make_meeting(), business)) == 1
+    assert standing_items(make_meeting(agenda=(item,)), business) == ()
     withdrawn = replace(item, state=AgendaState.WITHDRAWN)
-    assert len(standing_items(a_meeting(agenda=(withdrawn,)), business)) == 1
-    held = a_meeting(status=MeetingStatus.HELD)
+    assert len(standing_items(make_meeting(agenda=(withdrawn,)), business)) == 1
+    held = make_meeting(status=MeetingStatus.HELD)
     assert standing_items(held, business) == ()
 
 
 def test_practice_is_suggested_unless_one_is_planned():
-    practice = a_practice()
+    practice = make_practice()
     business = OpenBusiness(practice=practice, today=TODAY)
-    planned = an_item(1, kind="practice_presentation", state=AgendaState.PROPOSED)
+    planned = make_item(1, kind="practice_presentation", state=AgendaState.PROPOSED)
 
-    assert suggestion(a_meeting(), business) == practice
-    assert suggestion(a_meeting(agenda=(planned,)), business) is None
+    assert suggestion(make_meeting(), business) == practice
+    assert suggestion(make_meeting(agenda=(planned,)), business) is None
 
 
 def test_carried_item_refers_to_original():
-    item = an_item(7, state=AgendaState.DEFERRED, version=5)
+    item = make_item(7, state=AgendaState.DEFERRED, version=5)
 
-    new = carried_over(item, 3)
+    new = carry_over(item, 3)
 
     assert (new.id, new.position, new.carried_from_id, new.version) == (0, 3, 7, 1)
     assert new.state is AgendaState.ACCEPTED
     proposal = replace(item, state=AgendaState.PROPOSED)
-    assert carried_over(proposal, 1).state is AgendaState.PROPOSED
+    assert carry_over(proposal, 1).state is AgendaState.PROPOSED
 
 
 def test_next_meeting_skips_cancelled():
-    first = a_meeting(number=1)
-    cancelled = a_meeting(
+    first = make_meeting(number=1)
+    cancelled = make_meeting(
         NOW + timedelta(days=20), number=2, status=MeetingStatus.CANCELLED
     )
-    late = a_meeting(NOW + timedelta(days=60), number=3)
-    next_one = a_meeting(NOW + timedelta(days=40), number=4)
+    late = make_meeting(NOW + timedelta(days=60), number=3)
+    next_one = make_meeting(NOW + timedelta(days=40), number=4)
     meetings = (first, cancelled, late, next_one)
 
     assert next_meeting(meetings, first, now=NOW) == next_one
@@ -206,7 +210,7 @@ def test_next_meeting_skips_cancelled():
 
 
 def test_agenda_closes_when_meeting_ends():
-    meeting = a_meeting()
+    meeting = make_meeting()
     require_open(meeting, now=NOW)
     require_open(replace(meeting, status=MeetingStatus.IN_PROGRESS), now=NOW)
     for status in (MeetingStatus.HELD, MeetingStatus.CANCELLED):
@@ -217,11 +221,11 @@ def test_agenda_closes_when_meeting_ends():
 
 
 def test_full_agenda_rejects_new_item():
-    items = tuple(an_item(n) for n in range(MAX_ITEMS))
+    items = tuple(make_item(n) for n in range(MAX_ITEMS))
     with pytest.raises(InvalidInputError, match="already has 60 items"):
-        require_space(a_meeting(agenda=items))
+        require_space(make_meeting(agenda=items))
     withdrawn = replace(items[0], state=AgendaState.WITHDRAWN)
-    require_space(a_meeting(agenda=(withdrawn, *items[1:])))
+    require_space(make_meeting(agenda=(withdrawn, *items[1:])))
 
 
 @pytest.mark.parametrize(
@@ -238,12 +242,12 @@ def test_full_agenda_rejects_new_item():
     ],
 )
 def test_split_takes_leading_meeting_reference(text, meeting, topic):
-    assert split(text) == (meeting, topic)
+    assert split_reference(text) == (meeting, topic)
 
 
 @given(st.text(max_size=200))
 def test_split_loses_no_words(text):
-    meeting, topic = split(text)
+    meeting, topic = split_reference(text)
 
     assert f"{meeting} {topic}".split() == text.split()
 
@@ -251,7 +255,7 @@ def test_split_loses_no_words(text):
 @pytest.mark.parametrize("value", ["", "0", "-5", "481", "1.5", "ten", "٣", "9" * 30])
 def test_invalid_minutes_are_rejected(value):
     form = FormReader({"title": "A point", "kind": "decision", "minutes": value})
-    read(form, an_item(1))
+    parse_form(form, make_item(1))
 
     assert "from 1 to 480" in form.problems["minutes"]
 
@@ -266,7 +270,7 @@ def test_invalid_minutes_are_rejected(value):
 )
 def test_any_form_input_is_parsed_without_exception(typed):
     form = FormReader(typed)
-    draft = read(form, an_item(1))
+    draft = parse_form(form, make_item(1))
 
     assert form.problems or draft.title
     assert 1 <= draft.minutes <= MAX_MINUTES
@@ -275,7 +279,7 @@ def test_any_form_input_is_parsed_without_exception(typed):
 def test_person_and_cluster_cannot_both_present():
     both = {"person": "U1", "cluster": "cl-a"}
     form = FormReader({"title": "A", "kind": "aob", "minutes": "5"} | both)
-    read(form, an_item(1))
+    parse_form(form, make_item(1))
 
     assert form.problems == {
         "cluster": "Select either a person or a cluster, not both."
@@ -285,7 +289,7 @@ def test_person_and_cluster_cannot_both_present():
 def test_action_due_today_is_not_overdue():
     action = ActionItem(number=1, title="Today", due_on=date(2026, 11, 21))
     (review,) = standing_items(
-        a_meeting(), OpenBusiness(actions=(action,), today=TODAY)
+        make_meeting(), OpenBusiness(actions=(action,), today=TODAY)
     )
 
     assert review.overdue == 0

@@ -12,8 +12,8 @@ from storage import meetings
 from storage.group import members, sigs
 from storage.meetings import series
 
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen, unfold
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import expand_form, messages_with
 
 CHANNEL = "CSIG"
 
@@ -25,7 +25,7 @@ def chair(slack, convenor):
 
 @pytest.fixture
 def second(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
     return slack.person("UOTHER")
 
 
@@ -72,7 +72,9 @@ def schedule_series(slack, person, **values):
     preview_of(slack, person)
     assert person.submit().errors == {}
     slack.wait_until(
-        lambda: seen(person, CHANNEL, "Saved. The series repeats on the second Tuesday")
+        lambda: messages_with(
+            person, CHANNEL, "Saved. The series repeats on the second Tuesday"
+        )
     )
 
 
@@ -87,7 +89,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     skipped = (day.month + 1) % 12 + 1
     set_zones(convenor, UMEMBER="Europe/Tallinn", UOTHER="Europe/Lisbon")
     open_form(slack, chair)
-    unfold(slack, chair)
+    expand_form(slack, chair)
     fill_in(
         chair,
         skip_months=[str(skipped)],
@@ -101,7 +103,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     reopened = preview_of(slack, chair)
     chair.fill({"ahead": "4"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been scheduled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been scheduled"))
 
     assert reopened == preview
     assert "On the second Tuesday of every month at 14:00 Brussels time" in preview
@@ -110,7 +112,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     assert "Lisbon 13:00 (1 person)" in preview
     assert preview.count("*Tuesday ") == 6
     assert chair.view is None
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 is coming up"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 is coming up"))
     stored, (rule,) = load_all(convenor)
     assert [m.number for m in stored] == [1, 2, 3, 4]
     assert stored[0].starts_local == datetime.combine(day, rule.local_time)
@@ -123,7 +125,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
 
 def test_invalid_input_shows_field_errors(slack, chair):
     open_form(slack, chair)
-    unfold(slack, chair)
+    expand_form(slack, chair)
     fill_in(
         chair,
         day="2021-01-12",
@@ -143,12 +145,12 @@ def test_invalid_input_shows_field_errors(slack, chair):
 
 def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     open_form(slack, chair)
-    unfold(slack, chair)
+    expand_form(slack, chair)
     fill_in(chair, repeats="once", join_url="https://example.org/room")
     preview_of(slack, chair)
     chair.fill({"reason": "Bring your questions."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 is coming up"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 is coming up"))
 
     day = second_tuesday() + timedelta(days=1)
     open_form(slack, chair, "move m1")
@@ -156,15 +158,17 @@ def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
         {"day": day.isoformat(), "time": "15:30", "reason": "The chair travels."}
     )
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been rescheduled"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been updated (see below)"))
-    assert seen(chair, CHANNEL, "M-1 is coming up") == []
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 has been rescheduled"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been updated (see below)")
+    )
+    assert messages_with(chair, CHANNEL, "M-1 is coming up") == []
     open_form(slack, chair, "cancel M-1")
     chair.fill({"reason": "Nobody can come."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been cancelled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 has been cancelled"))
     assert chair.command("/meeting", "reopen M-1", channel=CHANNEL).ok
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is going ahead after all"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "is going ahead after all"))
 
     (meeting,), _ = load_all(convenor)
     assert meeting.starts_local == datetime.combine(day, datetime.min.time()).replace(
@@ -172,8 +176,8 @@ def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     )
     assert (meeting.sequence, meeting.status) == (3, "scheduled")
     assert meeting.moved_from == day - timedelta(days=1)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "(see below)")) == 3)
-    assert len(seen(chair, CHANNEL, "is going ahead after all")) == 1
+    slack.wait_until(lambda: len(messages_with(chair, CHANNEL, "(see below)")) == 3)
+    assert len(messages_with(chair, CHANNEL, "is going ahead after all")) == 1
 
 
 def test_concurrent_edit_warns_and_keeps_input(slack, convenor, chair, second):
@@ -211,7 +215,7 @@ def test_new_rule_applies_to_all_upcoming_meetings(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Edit series")
     preview = preview_of(slack, chair)
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been rescheduled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been rescheduled"))
 
     assert re.search(r"M-2 \(.*\) won't change", preview)
     stored, (old, new) = load_all(convenor)
@@ -231,7 +235,9 @@ def test_series_change_keeps_ahead_count(slack, convenor, chair):
     chair.fill({"ahead": "5"})
     assert chair.submit().errors == {}
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Saved. The series repeats on the second Tuesday")
+        lambda: messages_with(
+            chair, CHANNEL, "Saved. The series repeats on the second Tuesday"
+        )
     )
 
     open_form(slack, chair, "move M-1")
@@ -250,7 +256,7 @@ def test_cancelling_following_meetings_ends_series(slack, convenor, chair):
     open_form(slack, chair, "cancel M-2")
     chair.fill({"scope": "following", "reason": "The project is over."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, ") is ending."))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, ") is ending."))
 
     stored, _ = load_all(convenor)
     assert [m.status for m in stored] == ["scheduled", "cancelled", "cancelled"]
@@ -265,18 +271,18 @@ def test_list_filters_by_period(slack, convenor, chair):
     assert chair.submit().errors == {}
 
     member.command("/meeting", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Upcoming meetings:* 2"))
-    listing = seen(member, CHANNEL, "Upcoming meetings")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Upcoming meetings:* 2"))
+    listing = messages_with(member, CHANNEL, "Upcoming meetings")[-1]
     assert "Schedule" not in str(listing.blocks)
     member.press(listing, "Cancelled")
-    slack.wait_until(lambda: seen(member, CHANNEL, "Cancelled meetings"))
-    member.press(seen(member, CHANNEL, "Cancelled meetings")[-1], "View")
-    slack.wait_until(lambda: seen(member, CHANNEL, "*Cancelled.* August"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Cancelled meetings"))
+    member.press(messages_with(member, CHANNEL, "Cancelled meetings")[-1], "View")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*Cancelled.* August"))
     member.command("/meeting", "next", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Repeats "))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Repeats "))
 
     member.command("/meeting", "schedule", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "Please ask your chair"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Please ask your chair"))
     assert member.view is None
 
 
@@ -295,7 +301,7 @@ def disable_quiet_hours(convenor):
 def test_chair_resolves_holiday_with_button(slack, convenor, chair):
     disable_quiet_hours(convenor)
     open_form(slack, chair)
-    unfold(slack, chair)
+    expand_form(slack, chair)
     fill_in(
         chair,
         day=next_christmas().isoformat(),
@@ -319,7 +325,7 @@ def test_chair_resolves_holiday_with_button(slack, convenor, chair):
     (meeting,), _ = load_all(convenor)
     assert meeting.starts_local.date() > next_christmas() + timedelta(days=1)
     assert meeting.starts_local.weekday() < 5
-    slack.wait_until(lambda: seen(chair, CHANNEL, "M-1 has been rescheduled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 has been rescheduled"))
 
 
 def test_preview_warns_of_dst_gap(slack, chair):
@@ -339,7 +345,7 @@ def test_help_depends_on_role(slack, convenor, chair):
     member = slack.person("UMEMBER")
     member.command("/meeting", "help", channel=CHANNEL)
     chair.command("/meeting", "help", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "/meeting next"))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "/meeting schedule"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "/meeting next"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "/meeting schedule"))
 
-    assert seen(member, CHANNEL, "/meeting schedule") == []
+    assert messages_with(member, CHANNEL, "/meeting schedule") == []

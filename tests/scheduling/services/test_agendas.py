@@ -21,9 +21,9 @@ from storage import practices as practice_rows
 from storage.group import sigs
 from storage.tables import OutboxRow
 
-from support.factories import NOW, a_practice
-from support.groups import TEAM, a_caller, a_cluster
-from support.meeting_group import change, plan, put, read
+from support.factories import NOW, make_practice
+from support.groups import TEAM, add_caller, ensure_cluster
+from support.meeting_group import add_items, add_meeting, change, read
 
 FORM = {"title": "A point", "kind": "discussion", "minutes": "10"}
 
@@ -39,23 +39,23 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    return add_caller(database, sig, Role.CHAIR, "UCHAIR")
 
 
 @pytest.fixture
 def member(database, sig):
-    return a_caller(
+    return add_caller(
         database,
         sig,
         Role.MEMBER,
         "UMEMBER",
-        cluster_id=a_cluster(database, sig.id, "EE"),
+        cluster_id=ensure_cluster(database, sig.id, "EE"),
     )
 
 
 @pytest.fixture
 def meeting(database, sig):
-    return plan(database, sig.id)
+    return add_meeting(database, sig.id)
 
 
 def add_group(database, channel, name="Group"):
@@ -106,8 +106,8 @@ def titles(database, sig, meeting):
 
 
 def test_unfinished_items_are_carried_over_once(database, sig, chair, member, meeting):
-    later = plan(database, sig.id, days=40)
-    done, left = put(database, sig.id, meeting, "Done", "Left")
+    later = add_meeting(database, sig.id, days=40)
+    done, left = add_items(database, sig.id, meeting, "Done", "Left")
     propose(database, member, meeting, title="Proposed")
     agendas.finish(database, clock, caller=chair, item_id=done.id, version=1)
 
@@ -126,9 +126,9 @@ def test_unfinished_items_are_carried_over_once(database, sig, chair, member, me
 
 
 def test_deferred_item_waits_for_next_meeting(database, sig, meeting):
-    put(database, sig.id, meeting, "Left")
+    add_items(database, sig.id, meeting, "Left")
     assert end(database, sig, meeting) == ()
-    later = plan(database, sig.id, days=40)
+    later = add_meeting(database, sig.id, days=40)
 
     with database.begin() as session:
         work = UnitOfWork(session=session, sig=sig, now=NOW)
@@ -140,8 +140,8 @@ def test_deferred_item_waits_for_next_meeting(database, sig, meeting):
 
 
 def test_old_imported_items_are_not_carried_over(database, sig, meeting):
-    old = plan(database, sig.id, days=-300, status=MeetingStatus.HELD)
-    put(database, sig.id, old, "Of last year")
+    old = add_meeting(database, sig.id, days=-300, status=MeetingStatus.HELD)
+    add_items(database, sig.id, old, "Of last year")
 
     with database.begin() as session:
         assert (
@@ -152,9 +152,9 @@ def test_old_imported_items_are_not_carried_over(database, sig, meeting):
 
 
 def test_item_is_carried_over_repeatedly(database, sig, meeting):
-    second = plan(database, sig.id, days=40)
-    third = plan(database, sig.id, days=70)
-    put(database, sig.id, meeting, "Left")
+    second = add_meeting(database, sig.id, days=40)
+    third = add_meeting(database, sig.id, days=70)
+    add_items(database, sig.id, meeting, "Left")
     end(database, sig, meeting)
     end(database, sig, second)
 
@@ -164,8 +164,8 @@ def test_item_is_carried_over_repeatedly(database, sig, meeting):
 
 
 def test_concurrent_carry_over_copies_each_item_once(database, sig, meeting):
-    later = plan(database, sig.id, days=40)
-    put(database, sig.id, meeting, "One", "Two")
+    later = add_meeting(database, sig.id, days=40)
+    add_items(database, sig.id, meeting, "One", "Two")
     change(database, sig.id, meeting, status=MeetingStatus.HELD)
 
     def run(_):
@@ -180,7 +180,7 @@ def test_concurrent_carry_over_copies_each_item_once(database, sig, meeting):
 
 
 def test_deferred_item_keeps_proposer(database, sig, chair, member, meeting):
-    later = plan(database, sig.id, days=40)
+    later = add_meeting(database, sig.id, days=40)
     propose(database, member, meeting)
     (item,) = read(database, sig.id, meeting).agenda
 
@@ -194,8 +194,8 @@ def test_deferred_item_keeps_proposer(database, sig, chair, member, meeting):
 
 
 def test_concurrent_moves_lose_no_item(database, sig, chair, meeting):
-    other = a_caller(database, sig, Role.SECRETARIAT, "USECRETARY")
-    put(database, sig.id, meeting, *"ABCDEF")
+    other = add_caller(database, sig, Role.SECRETARIAT, "USECRETARY")
+    add_items(database, sig.id, meeting, *"ABCDEF")
     seen = read(database, sig.id, meeting).agenda
 
     def press(n):
@@ -215,7 +215,7 @@ def test_concurrent_moves_lose_no_item(database, sig, chair, meeting):
 
 
 def test_repeated_move_is_stale(database, chair, sig, meeting):
-    put(database, sig.id, meeting, "A", "B", "C")
+    add_items(database, sig.id, meeting, "A", "B", "C")
     (first, *_) = read(database, sig.id, meeting).agenda
     pressed = {"item_id": first.id, "version": first.version, "to": MoveDirection.DOWN}
 
@@ -248,8 +248,8 @@ def test_chair_is_notified_of_proposals_once_per_hour(
 
 def test_item_of_other_group_is_not_found(database, sig, chair, meeting):
     other = add_group(database, "COTHER", "Other")
-    stranger = a_caller(database, other, Role.CHAIR, "UOTHER")
-    (item,) = put(database, sig.id, meeting, "Ours")
+    stranger = add_caller(database, other, Role.CHAIR, "UOTHER")
+    (item,) = add_items(database, sig.id, meeting, "Ours")
     arguments = {"caller": stranger, "item_id": item.id}
 
     for call in (
@@ -271,7 +271,9 @@ def test_item_of_other_group_is_not_found(database, sig, chair, meeting):
 def test_member_can_only_edit_own_pending_proposal(
     database, sig, chair, member, meeting
 ):
-    (item,) = put(database, sig.id, meeting, "Accepted", proposed_by=member.person.id)
+    (item,) = add_items(
+        database, sig.id, meeting, "Accepted", proposed_by=member.person.id
+    )
     with pytest.raises(
         NotAllowedError, match="You can edit your own proposals until they're accepted"
     ):
@@ -295,7 +297,7 @@ def test_member_can_only_edit_own_pending_proposal(
 
 
 def test_past_meeting_that_never_ended_rejects_items(database, member, sig):
-    past = plan(database, sig.id, days=-30)
+    past = add_meeting(database, sig.id, days=-30)
 
     with pytest.raises(ConvenorError, match="M-1 has ended"):
         propose(database, member, past)
@@ -303,7 +305,7 @@ def test_past_meeting_that_never_ended_rejects_items(database, member, sig):
 
 def test_suggested_practice_prefills_item(database, sig, chair, meeting):
     with database.begin() as session:
-        practice = a_practice(
+        practice = make_practice(
             id=0,
             sig_id=sig.id,
             number=None,
@@ -320,7 +322,9 @@ def test_suggested_practice_prefills_item(database, sig, chair, meeting):
 
     agenda = agendas.get_agenda(database, clock, caller=chair, text="")
     assert agenda.suggestion.number == 1
-    options = agendas.choices(database, clock, caller=chair, text="", suggested=True)
+    options = agendas.new_item_options(
+        database, clock, caller=chair, text="", suggested=True
+    )
     assert options.item.title.startswith("P-1 Digital prescriptions")
     propose(database, chair, meeting, kind="practice_presentation", practice="p 1")
     (item,) = read(database, sig.id, meeting).agenda
@@ -333,7 +337,7 @@ def test_suggested_practice_prefills_item(database, sig, chair, meeting):
             "left to present"
         ),
     ):
-        agendas.choices(database, clock, caller=chair, text="", suggested=True)
+        agendas.new_item_options(database, clock, caller=chair, text="", suggested=True)
 
 
 def test_loaders_skip_past_or_cancelled_meeting(database, sig, meeting):
@@ -345,17 +349,17 @@ def test_loaders_skip_past_or_cancelled_meeting(database, sig, meeting):
         recipient="CSIG",
         due_at=NOW,
     )
-    assert agendas.for_message(database, message, now=NOW).meeting.number == 1
-    assert agendas.proposal_of(database, message) is None
+    assert agendas.load_agenda(database, message, now=NOW).meeting.number == 1
+    assert agendas.load_proposals(database, message) is None
     late = NOW + timedelta(days=11)
-    assert agendas.for_message(database, message, now=late) is None
+    assert agendas.load_agenda(database, message, now=late) is None
     change(database, sig.id, meeting, status=MeetingStatus.CANCELLED)
-    assert agendas.for_message(database, message, now=NOW) is None
+    assert agendas.load_agenda(database, message, now=NOW) is None
 
 
 def test_finishing_deferred_item_withdraws_its_copy(database, sig, chair, meeting):
-    later = plan(database, sig.id, days=40)
-    put(database, sig.id, meeting, "Done", "Left")
+    later = add_meeting(database, sig.id, days=40)
+    add_items(database, sig.id, meeting, "Done", "Left")
     end(database, sig, meeting)
     assert titles(database, sig, later) == ["Done", "Left"]
     item = items_by_title(database, sig, meeting)["Done"]

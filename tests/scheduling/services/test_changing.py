@@ -25,8 +25,8 @@ from storage.common import outbox
 from storage.group import sigs
 from storage.tables import AuditEventRow, OutboxRow
 
-from support.factories_meetings import a_meeting
-from support.groups import TEAM, a_caller
+from support.factories_meetings import make_meeting
+from support.groups import TEAM, add_caller
 
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 NOTICES = {
@@ -49,14 +49,14 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
 @pytest.fixture
 def planned(database, sig, chair):
     with database.begin() as session:
         return scheduling_commands.create(
-            UnitOfWork(session=session, sig=sig, now=NOW), a_meeting()
+            UnitOfWork(session=session, sig=sig, now=NOW), make_meeting()
         )
 
 
@@ -136,7 +136,7 @@ def test_second_move_supersedes_first_notice(database, chair, planned):
     with database.read() as session:
         key = f"meeting:{planned.id}:meeting_moved:1:channel"
         superseded = outbox.by_key(session, key)
-    assert meeting_notifications.for_message(database, superseded) is None
+    assert meeting_notifications.load_announcement(database, superseded) is None
 
 
 def test_repeated_move_is_noop(database, chair, planned):
@@ -246,7 +246,7 @@ def test_started_meeting_cannot_be_changed(database, chair, planned, status):
 
 
 def test_meeting_of_other_group_is_not_found(database, planned):
-    other = a_caller(database, add_group(database, "COTHER"), Role.CHAIR, "UELSE")
+    other = add_caller(database, add_group(database, "COTHER"), Role.CHAIR, "UELSE")
 
     with pytest.raises(NotFoundError):
         move(database, other, planned, time="15:00")
@@ -255,7 +255,7 @@ def test_meeting_of_other_group_is_not_found(database, planned):
 
 
 def test_member_cannot_move_meeting(database, sig, planned):
-    member = a_caller(database, sig, Role.MEMBER, "UMEMBER")
+    member = add_caller(database, sig, Role.MEMBER, "UMEMBER")
 
     with pytest.raises(NotAllowedError):
         move(database, member, planned, day=date(2026, 12, 24).isoformat())

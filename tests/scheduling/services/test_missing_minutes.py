@@ -19,8 +19,8 @@ from storage.group import members, sigs
 from storage.tables import OutboxRow
 from templates.minutes import requests as request_views
 
-from support.factories_meetings import a_meeting
-from support.groups import TEAM, a_caller
+from support.factories_meetings import make_meeting
+from support.groups import TEAM, add_caller
 from support.planned_meetings import CHANNEL, LEASE, START, change, schedule
 
 BRUSSELS = ZoneInfo("Europe/Brussels")
@@ -49,9 +49,11 @@ def requests(database, state=MessageState.PENDING):
 @pytest.fixture
 def held(database, sig):
     """A meeting of Tuesday, 14:00 to 15:00 in Brussels, without minutes."""
-    a_caller(database, sig, Role.SECRETARIAT, "USECRETARIAT")
-    a_caller(database, sig, Role.CHAIR, "UCHAIR")
-    meeting = schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
+    add_caller(database, sig, Role.SECRETARIAT, "USECRETARIAT")
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
+    meeting = schedule(
+        database, sig, make_meeting(status=MeetingStatus.HELD), now=START
+    )
     meeting_reminders.plan_all(database, lambda: START)
     return meeting
 
@@ -84,17 +86,17 @@ def due_requests(database, now):
         while message := outbox.claim(session, now, LEASE, "worker"):
             claimed += [message] if message.not_after > now else []
     loaded = [
-        (message, meeting_reminders.missing_minutes_for_message(database, message))
+        (message, meeting_reminders.load_missing_minutes(database, message))
         for message in claimed
     ]
     return [(message, missing) for message, missing in loaded if missing]
 
 
 def test_chair_is_asked_without_secretariat(database, sig):
-    a_caller(database, sig, Role.CHAIR, "UCHAIR")
-    a_caller(database, sig, Role.MEMBER, "UMEMBER")
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
+    add_caller(database, sig, Role.MEMBER, "UMEMBER")
 
-    schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
+    schedule(database, sig, make_meeting(status=MeetingStatus.HELD), now=START)
 
     assert {to for to, _ in requests(database)} == {"UCHAIR"}
 
@@ -114,7 +116,7 @@ def test_request_is_private_and_offers_add_notes(database, sig, held):
 
     ((message, missing),) = due_requests(database, friday)
 
-    text = str(request_views.request(missing).content())
+    text = str(request_views.minutes_request(missing).content())
     assert message.recipient == "USECRETARIAT"
     assert "no minutes yet for *M-1: Monthly meeting*" in text
     assert "Add notes" in text
@@ -135,7 +137,7 @@ def test_obsolete_claimed_request_loads_nothing(database, sig, held, changes):
         claimed = outbox.claim(session, friday, LEASE, "worker")
         meetings.change(session, sig.id, replace(held, **changes))
 
-    assert meeting_reminders.missing_minutes_for_message(database, claimed) is None
+    assert meeting_reminders.load_missing_minutes(database, claimed) is None
 
 
 def test_old_meeting_gets_no_requests(database, sig, held):
@@ -148,10 +150,12 @@ def test_old_meeting_gets_no_requests(database, sig, held):
 
 
 def test_meeting_that_was_never_ended_is_asked_about(database, sig):
-    a_caller(database, sig, Role.CHAIR, "UCHAIR")
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
     schedule(database, sig, now=START)
     friday = datetime(2026, 12, 11, 8, tzinfo=UTC)
 
     claimed = due_requests(database, friday)
 
-    assert "It didn't take place" in str(request_views.request(claimed[0][1]).content())
+    assert "It didn't take place" in str(
+        request_views.minutes_request(claimed[0][1]).content()
+    )

@@ -17,18 +17,18 @@ from storage.group import members, sigs
 from storage.tables import MeetingRow, MeetingSeriesRow
 from templates.meetings import messages as meeting_views
 
-from support.factories_meetings import a_meeting
-from support.groups import TEAM, a_caller
+from support.factories_meetings import make_meeting
+from support.groups import TEAM, add_caller
 from support.planned_meetings import (
     CHANNEL,
     LEASE,
     LONG_BEFORE,
     START,
     change,
-    due,
-    everything,
-    ladder,
+    claim_due,
+    default_reminders,
     moved,
+    outbox_rows,
     planned,
     schedule,
 )
@@ -44,12 +44,12 @@ def sig(database):
 def test_meeting_has_four_reminders(database, sig):
     schedule(database, sig)
 
-    assert planned(database) == ladder()
+    assert planned(database) == default_reminders()
 
 
 def test_planning_is_idempotent(database, sig):
     schedule(database, sig)
-    before = everything(database)
+    before = outbox_rows(database)
 
     for _ in range(3):
         meeting_reminders.plan_all(database, lambda: LONG_BEFORE)
@@ -58,21 +58,21 @@ def test_planning_is_idempotent(database, sig):
                 UnitOfWork(session=session, sig=sig, now=LONG_BEFORE)
             )
 
-    assert everything(database) == before
+    assert outbox_rows(database) == before
 
 
 def test_reminder_expires_at_next_one_or_start(database, sig):
     schedule(database, sig)
 
-    ends = [not_after for *_, not_after in everything(database)]
+    ends = [not_after for *_, not_after in outbox_rows(database)]
 
-    assert ends == [moment for _, moment in ladder()[1:]] + [START]
+    assert ends == [moment for _, moment in default_reminders()[1:]] + [START]
 
 
 def test_late_scheduling_skips_expired_reminders(database, sig):
     schedule(database, sig, now=START - timedelta(days=3))
 
-    assert planned(database) == ladder()[2:]
+    assert planned(database) == default_reminders()[2:]
 
 
 def test_overdue_reminders_survive_replanning(database, sig):
@@ -80,7 +80,7 @@ def test_overdue_reminders_survive_replanning(database, sig):
 
     meeting_reminders.plan_all(database, lambda: START - timedelta(days=3))
 
-    assert planned(database) == ladder()
+    assert planned(database) == default_reminders()
 
 
 def test_series_lead_times_override_defaults(database, sig):
@@ -112,8 +112,8 @@ def test_move_replaces_reminders(database, sig):
 
     change(database, sig, meeting, **moved(meeting, days=1))
 
-    assert planned(database) == ladder(START + timedelta(days=1))
-    assert planned(database, MessageState.CANCELLED) == ladder()
+    assert planned(database) == default_reminders(START + timedelta(days=1))
+    assert planned(database, MessageState.CANCELLED) == default_reminders()
 
 
 def test_moving_back_revives_reminders(database, sig):
@@ -122,8 +122,8 @@ def test_moving_back_revives_reminders(database, sig):
     postponed = change(database, sig, meeting, **moved(meeting, days=1))
     change(database, sig, postponed, **moved(postponed, days=-1))
 
-    assert planned(database) == ladder()
-    assert planned(database, MessageState.CANCELLED) == ladder(
+    assert planned(database) == default_reminders()
+    assert planned(database, MessageState.CANCELLED) == default_reminders(
         START + timedelta(days=1)
     )
 
@@ -131,7 +131,7 @@ def test_moving_back_revives_reminders(database, sig):
 def test_sent_reminder_is_not_repeated_if_clock_goes_back(database, sig):
     schedule(database, sig)
     now = START - timedelta(days=14)
-    ((message, _),) = due(database, now)
+    ((message, _),) = claim_due(database, now)
     with database.begin() as session:
         outbox.confirm(
             session, message, worker="worker", ts="1.0", channel_id=CHANNEL, now=now
@@ -139,8 +139,8 @@ def test_sent_reminder_is_not_repeated_if_clock_goes_back(database, sig):
 
     meeting_reminders.plan_all(database, lambda: now - timedelta(hours=1))
 
-    assert due(database, now) == []
-    assert planned(database) == ladder()[1:]
+    assert claim_due(database, now) == []
+    assert planned(database) == default_reminders()[1:]
 
 
 @pytest.mark.parametrize(
@@ -162,7 +162,7 @@ def test_reopening_revives_future_reminders(database, sig):
     later = START - timedelta(days=7)
     change(database, sig, cancelled, status=MeetingStatus.SCHEDULED, now=later)
 
-    assert planned(database) == ladder()[1:]
+    assert planned(database) == default_reminders()[1:]
 
 
 @pytest.mark.parametrize(
@@ -180,7 +180,7 @@ def test_change_after_claim_drops_reminder(database, sig, changes):
         claimed = outbox.claim(session, now, LEASE, "worker")
         meetings.change(session, sig.id, replace(meeting, **changes))
 
-    assert meeting_reminders.for_message(database, claimed) is None
+    assert meeting_reminders.load_reminder(database, claimed) is None
 
 
 def test_reminders_wait_until_group_has_channel(database):
@@ -193,7 +193,7 @@ def test_reminders_wait_until_group_has_channel(database):
         sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     meeting_reminders.plan_all(database, lambda: START - timedelta(days=2))
 
-    assert planned(database) == ladder()[2:]
+    assert planned(database) == default_reminders()[2:]
 
 
 def test_reminders_follow_channel_change(database, sig):
@@ -215,29 +215,29 @@ def test_replan_ignores_other_groups(database, sig):
             UnitOfWork(session=session, sig=other, now=LONG_BEFORE), [1]
         )
 
-    assert planned(database) == ladder()
+    assert planned(database) == default_reminders()
 
 
 def test_repeated_plan_all_adds_reminders_once(database, sig):
     with database.begin() as session:
-        meetings.add(session, sig.id, a_meeting())
+        meetings.add(session, sig.id, make_meeting())
 
     for _ in range(2):
         meeting_reminders.plan_all(database, lambda: LONG_BEFORE)
 
-    assert planned(database) == ladder()
+    assert planned(database) == default_reminders()
 
 
 # Content
 
 
 def render_due(database, now):
-    *_, (_, reminder) = due(database, now)
+    *_, (_, reminder) = claim_due(database, now)
     return meeting_views.reminder(reminder)
 
 
 def test_first_reminder_asks_for_rsvps_and_agenda_items(database, sig):
-    schedule(database, sig, a_meeting(title="Monthly <meeting>"))
+    schedule(database, sig, make_meeting(title="Monthly <meeting>"))
 
     post = render_due(database, START - timedelta(days=14))
 
@@ -249,7 +249,7 @@ def test_first_reminder_asks_for_rsvps_and_agenda_items(database, sig):
 
 
 def test_last_reminder_has_link_and_location(database, sig):
-    meeting = a_meeting(join_url="https://meet.example.org/sig", place="Room 4")
+    meeting = make_meeting(join_url="https://meet.example.org/sig", place="Room 4")
     schedule(database, sig, meeting)
 
     post = render_due(database, START - timedelta(minutes=15))
@@ -260,8 +260,8 @@ def test_last_reminder_has_link_and_location(database, sig):
 
 def test_reminder_warns_of_recent_clock_change(database, sig):
     wall = datetime(2026, 10, 27, 14)  # noqa: DTZ001 - wall time
-    meeting = a_meeting(wall)
-    a_caller(database, sig, Role.MEMBER, "UFAR")
+    meeting = make_meeting(wall)
+    add_caller(database, sig, Role.MEMBER, "UFAR")
     with database.begin() as session:
         person = members.find_person(session, TEAM, "UFAR")
         members.save_person(session, replace(person, zone="America/New_York"))

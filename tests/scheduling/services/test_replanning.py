@@ -21,7 +21,7 @@ from storage.common.database import open_database
 from storage.group import sigs
 from storage.tables import OutboxRow
 
-from support.factories_meetings import a_meeting
+from support.factories_meetings import make_meeting
 from support.groups import TEAM
 
 LEASE = timedelta(seconds=60)
@@ -37,17 +37,17 @@ STEPS = st.lists(
 )
 
 
-class Story:
+class Simulation:
     """Applies generated steps to one meeting. Times are in days."""
 
     def __init__(self, database):
         self.database = database
-        self.now = a_meeting().starts_at - timedelta(days=20, hours=1)
+        self.now = make_meeting().starts_at - timedelta(days=20, hours=1)
         self.sent_keys = []
         with database.begin() as session:
             self.sig = sigs.add(session, Sig(name="Group"))
             self.sig = sigs.bind(session, self.sig.id, team_id=TEAM, channel_id="CSIG")
-            self.meeting = meetings.add(session, self.sig.id, a_meeting())
+            self.meeting = meetings.add(session, self.sig.id, make_meeting())
             self.replan(session)
 
     def replan(self, session):
@@ -92,7 +92,7 @@ class Story:
                 message = outbox.claim(session, self.now, LEASE, "w")
             if message is None:
                 return
-            reminder = meeting_reminders.for_message(self.database, message)
+            reminder = meeting_reminders.load_reminder(self.database, message)
             if reminder is not None:
                 assert reminder.meeting.starts_at == self.meeting.starts_at
                 assert reminder.meeting.status is MeetingStatus.SCHEDULED
@@ -127,7 +127,7 @@ class Story:
             minutes_status=self.meeting.minutes_status,
             ladder=DEFAULT_LEAD_TIMES,
         )
-        return {due.key: due for due in reminders.reminders(meeting)}
+        return {due.key: due for due in reminders.plan_reminders(meeting)}
 
 
 @pytest.fixture(scope="module")
@@ -140,7 +140,7 @@ def folder(tmp_path_factory):
 def test_planning_is_idempotent_after_any_steps(steps, migrated_sqlite, folder):
     path = shutil.copy(migrated_sqlite, folder / "story.db")
     database = open_database(f"sqlite:///{path}")
-    run = Story(database)
+    run = Simulation(database)
     for step in steps:
         run.do(*step)
     with database.begin() as session:

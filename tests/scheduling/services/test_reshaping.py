@@ -24,7 +24,7 @@ from storage.group import sigs
 from storage.meetings import series
 from storage.tables import OutboxRow
 
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 
 NOW = datetime(2020, 12, 20, 9, tzinfo=UTC)
 FORM = {
@@ -54,7 +54,7 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ from storage.common.database import open_database
 from storage.group import clusters, sigs
 from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 
-from support.groups import TEAM, a_caller
+from support.groups import TEAM, add_caller
 
 NOW = datetime(2020, 12, 20, 9, tzinfo=UTC)
 FORM = {
@@ -54,7 +54,7 @@ def sig(database):
 
 @pytest.fixture
 def chair(database, sig):
-    return a_caller(database, sig, Role.CHAIR)
+    return add_caller(database, sig, Role.CHAIR)
 
 
 def schedule(database, chair, nonce="n", **values):
@@ -129,7 +129,7 @@ def test_repeated_top_ups_create_same_meetings(
 
     def run(times):
         sig = add_group(sqlite_database, uuid.uuid4().hex)
-        chair = a_caller(sqlite_database, sig, Role.CHAIR, uuid.uuid4().hex)
+        chair = add_caller(sqlite_database, sig, Role.CHAIR, uuid.uuid4().hex)
         schedule(sqlite_database, chair, **values)
         for day in days:
             for _ in range(times):
@@ -159,7 +159,12 @@ def test_concurrent_top_ups_create_each_meeting_once(
 def test_top_up_replaces_cancelled_meeting_with_later_one(database, chair, sig):
     schedule(database, chair)
     scheduling_commands.cancel(
-        database, clock, caller=chair, number=2, version=1, values={"reason": "Ski week"}
+        database,
+        clock,
+        caller=chair,
+        number=2,
+        version=1,
+        values={"reason": "Ski week"},
     )
 
     assert [m.occurs_on for m in top_up(database, sig)] == [date(2021, 4, 13)]
@@ -188,7 +193,7 @@ def test_unknown_zone_does_not_block_other_series(database, chair, sig):
 )
 def test_series_stores_custom_lead_times(sqlite_database, selected, expected):
     sig = add_group(sqlite_database)
-    chair = a_caller(sqlite_database, sig, Role.CHAIR)
+    chair = add_caller(sqlite_database, sig, Role.CHAIR)
 
     created = schedule(sqlite_database, chair, reminders=selected).series
 
@@ -275,7 +280,7 @@ def test_single_meeting_has_no_series(database, chair, sig):
 )
 def test_invalid_form_reports_field_error(sqlite_database, values, field, message):
     sig = add_group(sqlite_database)
-    chair = a_caller(sqlite_database, sig, Role.CHAIR)
+    chair = add_caller(sqlite_database, sig, Role.CHAIR)
 
     with pytest.raises(InvalidInputError) as caught:
         schedule(sqlite_database, chair, **values)
@@ -292,7 +297,7 @@ def add_group(database, channel="CSIG"):
 
 def test_preview_saves_nothing_and_counts_people_by_zone(sqlite_database):
     sig = add_group(sqlite_database)
-    chair = a_caller(sqlite_database, sig, Role.CHAIR)
+    chair = add_caller(sqlite_database, sig, Role.CHAIR)
 
     preview = creation.preview(
         sqlite_database, clock, caller=chair, values=FORM | {"skip_months": ["2"]}
@@ -308,13 +313,13 @@ def test_member_cannot_schedule_and_guest_list_is_filtered(
     sqlite_database,
 ):
     sig = add_group(sqlite_database)
-    schedule(sqlite_database, a_caller(sqlite_database, sig, Role.CHAIR))
-    member = a_caller(sqlite_database, sig, Role.MEMBER, "UMEMBER")
-    guest = a_caller(sqlite_database, sig, Role.EXTERNAL, "UGUEST", meetings=(2,))
+    schedule(sqlite_database, add_caller(sqlite_database, sig, Role.CHAIR))
+    member = add_caller(sqlite_database, sig, Role.MEMBER, "UMEMBER")
+    guest = add_caller(sqlite_database, sig, Role.EXTERNAL, "UGUEST", meetings=(2,))
 
     with pytest.raises(NotAllowedError):
         schedule(sqlite_database, member)
-    listing = meeting_queries.listed(
+    listing = meeting_queries.list_meetings(
         sqlite_database, clock, caller=guest, period=MeetingFilter.COMING
     )
     assert [m.number for m in listing.meetings] == [2]
@@ -352,7 +357,7 @@ def test_regional_holiday_of_cluster_counts(database, chair, sig):
 )
 def test_holiday_choice_is_applied_once(sqlite_database, choice, status, day):
     sig = add_group(sqlite_database)
-    chair = a_caller(sqlite_database, sig, Role.CHAIR)
+    chair = add_caller(sqlite_database, sig, Role.CHAIR)
     on_may_day(sqlite_database, chair, OnHoliday.ASK)
     assert kinds(sqlite_database).count(MessageKind.MEETING_HOLIDAY) == 1
 

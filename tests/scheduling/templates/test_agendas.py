@@ -24,8 +24,8 @@ from templates.common.forms import RecordModalState
 from templates.meetings import attendance, rsvps
 from templates.scheduling import agendas
 
-from support.factories import NOW, a_practice
-from support.meeting_group import a_meeting, an_item
+from support.factories import NOW, make_practice
+from support.meeting_group import make_item, make_meeting
 
 HOSTILE = "<!channel> <@U1> & *bold* @here <https://evil.example|look> "
 TITLE = (HOSTILE * 3)[:120]
@@ -35,10 +35,10 @@ def make_agenda(count=60, **changes):
     """Return a full agenda whose texts all contain hostile markup."""
     states = [AgendaState.ACCEPTED] * 40 + [AgendaState.PROPOSED] * 20
     items = tuple(
-        an_item(n, title=TITLE, state=states[n], presenter="cl-a", practice=n + 1)
+        make_item(n, title=TITLE, state=states[n], presenter="cl-a", practice=n + 1)
         for n in range(count)
     )
-    meeting = a_meeting(title=TITLE, agenda=items)
+    meeting = make_meeting(title=TITLE, agenda=items)
     actions = tuple(ActionItem(number=n, title=TITLE * 2) for n in range(1, 9))
     networks = tuple(
         Network(slug=f"n{n}", name=TITLE, kind="network", relation="host")
@@ -50,7 +50,9 @@ def make_agenda(count=60, **changes):
         "meeting": meeting,
         "timing": timing(meeting, standing),
         "openings": standing,
-        "suggestion": a_practice(content=replace(a_practice().content, title=TITLE)),
+        "suggestion": make_practice(
+            content=replace(make_practice().content, title=TITLE)
+        ),
         "presenters": {"cl-a": Presenter(name=TITLE)},
         "is_open": True,
         "may_order": True,
@@ -110,7 +112,7 @@ def test_empty_agenda_invites_proposals():
 
 def test_item_modal_quotes_overlong_text():
     text = "word " * 600
-    options = AgendaItemOptions(meeting=a_meeting(title=TITLE), person="U1")
+    options = AgendaItemOptions(meeting=make_meeting(title=TITLE), person="U1")
     view = agendas.new_item_modal(
         RecordModalState(nonce="n", channel="C1", record_id=1), options, text=text
     )
@@ -131,7 +133,7 @@ def test_only_reply_list_names_people():
         for n in range(2, 27)
     )
     replies = RsvpView(
-        meeting=a_meeting(title=TITLE),
+        meeting=make_meeting(title=TITLE),
         forecast=AttendanceForecast(coming=frozenset({"cl-a"}), needed=1),
         names={"cl-a": TITLE},
         guests=guests,
@@ -186,7 +188,7 @@ def test_attendance_fits_with_many_hostile_names():
         guests=(HOSTILE,) * 20,
     )
     sheet = AttendanceSheet(
-        meeting=a_meeting(title=TITLE),
+        meeting=make_meeting(title=TITLE),
         stored=marked,
         marked=marked,
         count=QuorumCount(present=frozenset(names), seats=150, needed=75),

@@ -7,19 +7,19 @@ import pytest
 from bot.domain.surveys import parse_command
 
 TODAY = date(2026, 11, 21)
-USUAL = date(2026, 12, 7)  # two weeks later, moved past the weekend
+DEFAULT_DAY = date(2026, 12, 7)  # two weeks later, moved past the weekend
 
 
 @pytest.mark.parametrize(
     ("command", "text", "until", "is_for_practices"),
     [
-        ("", "", USUAL, False),
-        ("What next?", "What next?", USUAL, False),
-        ("practices about home care", "home care", USUAL, True),
+        ("", "", DEFAULT_DAY, False),
+        ("What next?", "What next?", DEFAULT_DAY, False),
+        ("practices about home care", "home care", DEFAULT_DAY, True),
         ("practices about AI until 15 January", "AI", date(2027, 1, 15), True),
         ("Was fehlt euch bis 4. Dezember", "Was fehlt euch", date(2026, 12, 4), False),
-        ("Who can wait until somebody comes", None, USUAL, False),
-        ("What was done by 3 March 2020", None, USUAL, False),
+        ("Who can wait until somebody comes", None, DEFAULT_DAY, False),
+        ("What was done by 3 March 2020", None, DEFAULT_DAY, False),
     ],
 )
 def test_command_text_prefills_form(command, text, until, is_for_practices):

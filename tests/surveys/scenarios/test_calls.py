@@ -11,11 +11,11 @@ from storage.tables import SigRow
 from support.clocks import Clock
 from support.factories import NOW
 from support.groups import TEAM
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 QUESTION = "What would help you most next year? <!channel>"
-ASKS = "Survey for all clusters"
+ANNOUNCEMENT = "Survey for all clusters"
 
 
 @pytest.fixture
@@ -57,7 +57,7 @@ def open_form(slack, chair, text=""):
     slack.wait_until(lambda: chair.view is not None)
 
 
-def ask(slack, chair, member, text=QUESTION, until="2026-12-04"):
+def send_survey(slack, chair, member, text=QUESTION, until="2026-12-04"):
     """Fill in the form, send the survey, and return its preview."""
     open_form(slack, chair)
     chair.fill({"text": text, "until": until})
@@ -65,31 +65,37 @@ def ask(slack, chair, member, text=QUESTION, until="2026-12-04"):
     preview = str(chair.view["blocks"])
     assert chair.submit().errors == {}
     assert chair.view is None
-    slack.wait_until(lambda: private(member))
+    slack.wait_until(lambda: direct_messages(member))
     return preview
 
 
-def private(person, text="A question for your cluster"):
+def direct_messages(person, text="A question for your cluster"):
     return [message for message in person.direct_messages() if text in message.text]
 
 
-def posted(person, text=ASKS):
-    return [message for message in seen(person, CHANNEL, text) if not message.ephemeral]
+def channel_posts(person, text=ANNOUNCEMENT):
+    return [
+        message
+        for message in messages_with(person, CHANNEL, text)
+        if not message.ephemeral
+    ]
 
 
 def files_of(person):
     return [file for message in person.messages(CHANNEL) for file in message.files]
 
 
-def shows(slack, person, text):
+def wait_for_post(slack, person, text):
     """Wait until the survey's channel post contains the text."""
     slack.wait_until(
-        lambda: text in "".join(str(message.blocks) for message in posted(person))
+        lambda: (
+            text in "".join(str(message.blocks) for message in channel_posts(person))
+        )
     )
 
 
 def answer(slack, person, text, **values):
-    person.press(private(person)[-1], "Answer")
+    person.press(direct_messages(person)[-1], "Answer")
     slack.wait_until(lambda: person.view is not None)
     person.fill({"text": text} | values)
     assert person.submit().errors == {}
@@ -97,26 +103,26 @@ def answer(slack, person, text, **values):
 
 def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     chair, member, other = people
-    preview = ask(slack, chair, member)
+    preview = send_survey(slack, chair, member)
     assert "Cluster ee: <@UMEMBER>" in preview
     assert "Cluster pt: <@UOTHER>" in preview
     assert "no one to contact at:* Cluster fr" in preview
-    assert "<!channel>" not in str(private(member)[0].blocks)
+    assert "<!channel>" not in str(direct_messages(member)[0].blocks)
 
     answer(slack, member, "Money for pilots", name=["named"])
-    shows(slack, member, "1 of 3 clusters answered")
+    wait_for_post(slack, member, "1 of 3 clusters answered")
     answer(slack, other, "money for pilots.")
-    shows(slack, member, "2 of 3 clusters answered")
+    wait_for_post(slack, member, "2 of 3 clusters answered")
 
     clock.later(days=40)
     convenor.tick()
     slack.wait_until(lambda: files_of(member))
-    (result,) = posted(member, "Survey results")
+    (result,) = channel_posts(member, "Survey results")
     blocks = str(result.blocks)
     assert "*100 %* Money for pilots (Cluster ee: <@UMEMBER>, Cluster pt)" in blocks
     assert "UOTHER" not in blocks
-    shows(slack, member, "The survey is closed")
-    assert len(posted(member)) == 1
+    wait_for_post(slack, member, "The survey is closed")
+    assert len(channel_posts(member)) == 1
     picture, table = files_of(member)
     assert picture.data.startswith(b"\x89PNG")
     assert "Money for pilots,2,100,Cluster ee; Cluster pt" in table.data.decode()
@@ -124,49 +130,51 @@ def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
 
 def test_nothing_this_time_counts_as_answer(slack, people):
     chair, member, _ = people
-    ask(slack, chair, member)
-    question = private(member)[0]
+    send_survey(slack, chair, member)
+    question = direct_messages(member)[0]
 
     member.press(question, "Nothing this time")
 
-    shows(slack, member, "1 of 3 clusters answered")
-    slack.wait_until(lambda: private(member, "nothing this time"))
+    wait_for_post(slack, member, "1 of 3 clusters answered")
+    slack.wait_until(lambda: direct_messages(member, "nothing this time"))
 
 
 def test_chair_can_close_extend_and_withdraw(slack, people):
     chair, member, _ = people
-    ask(slack, chair, member)
+    send_survey(slack, chair, member)
     answer(slack, member, "A partner")
-    question = private(member)[0]
+    question = direct_messages(member)[0]
 
     press(slack, chair, "Close survey")
-    slack.wait_until(lambda: posted(member, "Survey results"))
+    slack.wait_until(lambda: channel_posts(member, "Survey results"))
     member.press(question, "Answer")
-    slack.wait_until(lambda: private(member, "This survey has closed"))
+    slack.wait_until(lambda: direct_messages(member, "This survey has closed"))
 
     press(slack, chair, "Extend deadline", form=True)
     chair.fill({"until": "2026-12-18"})
     assert chair.submit().errors == {}
-    shows(slack, member, "until Friday, 18 December 2026")
+    wait_for_post(slack, member, "until Friday, 18 December 2026")
 
     press(slack, chair, "Withdraw survey")
-    shows(slack, member, "This survey has been withdrawn")
+    wait_for_post(slack, member, "This survey has been withdrawn")
 
 
 def press(slack, chair, button, *, form=False):
     """Open the first survey in the list and press one of its buttons."""
     assert chair.command("/sig", "ask list", channel=CHANNEL).ok
-    slack.wait_until(lambda: told(chair, "*1 survey*"))
-    before = len(told(chair, "cluster", button))
-    chair.press(told(chair, "*1 survey*")[-1], "View")
-    slack.wait_until(lambda: len(told(chair, "cluster", button)) > before)
-    chair.press(told(chair, "cluster", button)[-1], button)
+    slack.wait_until(lambda: ephemeral_messages(chair, "*1 survey*"))
+    before = len(ephemeral_messages(chair, "cluster", button))
+    chair.press(ephemeral_messages(chair, "*1 survey*")[-1], "View")
+    slack.wait_until(lambda: len(ephemeral_messages(chair, "cluster", button)) > before)
+    chair.press(ephemeral_messages(chair, "cluster", button)[-1], button)
     if form:
         slack.wait_until(lambda: chair.view is not None)
 
 
-def told(person, text, button=""):
-    messages = [message for message in seen(person, CHANNEL, text) if message.ephemeral]
+def ephemeral_messages(person, text, button=""):
+    messages = [
+        message for message in messages_with(person, CHANNEL, text) if message.ephemeral
+    ]
     return [message for message in messages if button in str(message.blocks)]
 
 
@@ -183,7 +191,7 @@ def test_errors_are_inline_and_back_keeps_input(slack, people):
     chair.close_view()
     assert chair.view["callback_id"] == "call_new"
     assert "What next?" in str(chair.view["state"])
-    assert private(member) == []
+    assert direct_messages(member) == []
 
 
 def test_practice_can_be_shared_from_survey_message(slack, people):
@@ -193,18 +201,18 @@ def test_practice_can_be_shared_from_survey_message(slack, people):
     assert chair.submit().errors == {}
     assert "Practices about remote monitoring" in str(chair.view["blocks"])
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: private(member) and private(other))
+    slack.wait_until(lambda: direct_messages(member) and direct_messages(other))
 
-    member.press(private(member)[0], "Share a practice")
+    member.press(direct_messages(member)[0], "Share a practice")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"what": "Nurses call the patients at home", "where": "Tartu"})
     assert member.submit().errors == {}
-    shows(slack, member, "1 of 3 clusters answered")
-    other.press(private(other)[0], "Nothing this time")
-    shows(slack, member, "2 of 3 clusters answered")
+    wait_for_post(slack, member, "1 of 3 clusters answered")
+    other.press(direct_messages(other)[0], "Nothing this time")
+    wait_for_post(slack, member, "2 of 3 clusters answered")
 
     press(slack, chair, "Close survey")
-    slack.wait_until(lambda: posted(member, "Survey results"))
-    blocks = str(posted(member, "Survey results")[0].blocks)
+    slack.wait_until(lambda: channel_posts(member, "Survey results"))
+    blocks = str(channel_posts(member, "Survey results")[0].blocks)
     assert "*P-1* Nurses call the patients at home (Cluster ee)" in blocks
     assert "_Nothing this time:_ Cluster pt" in blocks

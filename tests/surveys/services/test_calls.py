@@ -20,14 +20,14 @@ from bot.services.overview import home
 from storage.common import outbox
 from storage.group import clusters, members
 
-from support.factories import a_content
+from support.factories import make_content
 from support.people import Group, reload
 
 FORM = {"text": "What would help you most?", "until": "2026-12-04"}
 ASKED, REMINDER = MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER
 
 
-class Asking:
+class SurveyGroup:
     """A group of two clusters, with helpers for its survey use cases."""
 
     def __init__(self, database):
@@ -40,7 +40,7 @@ class Asking:
         return self.group.do(use_case, caller or self.chair, **arguments)
 
     def ask(self, nonce="n", **changes):
-        return self.do(surveys.ask, nonce=nonce, values=FORM | changes).call
+        return self.do(surveys.send_survey, nonce=nonce, values=FORM | changes).call
 
     def answer(self, caller, survey, text="Money", **values):
         return self.do(
@@ -67,12 +67,12 @@ class Asking:
         rows = [row for row in self.group.messages(kind.value) if row.recipient == user]
         with self.group.database.read() as session:
             message = outbox.by_key(session, rows[-1].key)
-        return surveys.for_message(self.group.database, message)
+        return surveys.load_message(self.group.database, message)
 
 
 @pytest.fixture
 def survey_group(database):
-    return Asking(database)
+    return SurveyGroup(database)
 
 
 def test_representatives_are_asked_once_and_reminded_if_silent(survey_group):
@@ -238,7 +238,7 @@ def test_shared_practice_counts_as_answer_until_withdrawn(survey_group):
         view = survey_group.do(surveys.get_survey, survey_id=survey.id)
         return [answer.cluster for answer in view.said]
 
-    text = a_content(themes=())
+    text = make_content(themes=())
     survey_group.do(
         practices.save_draft, survey_group.one, change=lambda _: text, **arguments
     )
@@ -303,7 +303,7 @@ def test_digest_lists_survey_for_silent_representative(survey_group):
                 member for member in roster if member.person.id == caller.person.id
             )
             work = UnitOfWork(session=session, sig=sig, now=now)
-            return len(surveys.waiting_for(work, reader, roster))
+            return len(surveys.pending_surveys(work, reader, roster))
 
     assert (pending_count(survey_group.one), pending_count(alternate)) == (1, 0)
     survey_group.say(survey_group.one, survey)

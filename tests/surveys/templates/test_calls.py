@@ -14,7 +14,7 @@ from support.factories import NOW
 LONG = "We need somebody who knows the rules of procurement in our region, and time."
 
 
-def a_standing(*texts, is_open=False, named=(), **changes):
+def make_view(*texts, is_open=False, named=(), **changes):
     """Return a survey view with these answers and one silent cluster."""
     answers = tuple(
         SurveyAnswer(
@@ -46,7 +46,7 @@ def text_of(post):
 
 
 def test_equal_answers_are_counted_and_long_ones_listed():
-    view = a_standing("Money", "money.", LONG, "", named=(1,))
+    view = make_view("Money", "money.", LONG, "", named=(1,))
 
     text = text_of(survey_messages.result(view))
 
@@ -58,36 +58,36 @@ def test_equal_answers_are_counted_and_long_ones_listed():
 
 
 def test_alt_text_states_chart_shares():
-    view = a_standing("Money", "money.", LONG, "")
+    view = make_view("Money", "money.", LONG, "")
 
     text = "50 % Money; 25 % Nothing this time; 25 % Longer answers."
     assert files.alt_text(view) == f"4 of 5 clusters answered. {text}"
 
 
 def test_table_escapes_formulas():
-    table = files.table(a_standing("=SUM(A1)")).decode("utf-8-sig")
+    table = files.table(make_view("=SUM(A1)")).decode("utf-8-sig")
 
     assert table.splitlines()[1] == "'=SUM(A1),1,100,Cluster 0"
 
 
 @pytest.mark.parametrize("hostile", ["<!channel>", "<@U9>", "*a* _b_ <https://a.org>"])
 def test_answers_are_escaped(hostile):
-    view = a_standing(hostile)
+    view = make_view(hostile)
 
     for render in (survey_messages.result, survey_messages.card):
         assert hostile not in text_of(render(view))
 
 
 def test_interim_results_are_for_leaders_only():
-    view = a_standing("Money", is_open=True)
-    leader_view = a_standing("Money", is_open=True, may_lead=True)
+    view = make_view("Money", is_open=True)
+    leader_view = make_view("Money", is_open=True, may_lead=True)
 
     assert "Money" not in text_of(survey_messages.card(view))
     assert "Money" in text_of(survey_messages.card(leader_view))
 
 
 def test_practices_are_listed_without_percentages():
-    view = a_standing("", "")
+    view = make_view("", "")
     practice = SurveyPractice(number=7, title="A <b> test", cluster="c1", shared_at=NOW)
     survey = replace(view.call, is_for_practices=True, practices=(practice,))
     view = replace(view, call=survey)
@@ -102,7 +102,7 @@ def test_practices_are_listed_without_percentages():
 
 
 def test_hundred_long_answers_fit_one_message():
-    view = a_standing(*(f"{number} {'&' * 990}" for number in range(100)))
+    view = make_view(*(f"{number} {'&' * 990}" for number in range(100)))
 
     post = survey_messages.result(view)
 

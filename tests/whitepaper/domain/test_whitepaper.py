@@ -21,21 +21,21 @@ from bot.domain.whitepaper import ExclusionReason, GapKind, Paper, assemble
 
 from support.factories_paper import (
     AS_OF,
-    a_consent,
-    a_decision,
-    a_meeting,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
     corpus_snapshot,
     load,
+    make_consent,
+    make_decision,
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
     number,
 )
 
 
 def assemble_with(**changes):
-    return assemble(a_snapshot(**changes), as_of=AS_OF)
+    return assemble(make_snapshot(**changes), as_of=AS_OF)
 
 
 def printed_practices(document):
@@ -138,12 +138,12 @@ def test_only_consenting_contributor_is_named(corpus):
 
 def test_written_procedure_is_listed_without_meeting():
     procedure = replace(
-        a_decision(9, kind="written_procedure"), decided_on=date(2021, 3, 1)
+        make_decision(9, kind="written_procedure"), decided_on=date(2021, 3, 1)
     )
-    late = replace(a_decision(10), decided_on=date(2021, 12, 1))
-    proposed = a_decision(11, status=DecisionStatus.PROPOSED)
-    snapshot = a_snapshot(
-        meetings=(a_meeting(1, decisions=(a_decision(1, supersedes=None),)),),
+    late = replace(make_decision(10), decided_on=date(2021, 12, 1))
+    proposed = make_decision(11, status=DecisionStatus.PROPOSED)
+    snapshot = make_snapshot(
+        meetings=(make_meeting(1, decisions=(make_decision(1, supersedes=None),)),),
         decisions=(procedure, late, proposed),
     )
 
@@ -194,24 +194,27 @@ def test_repeated_link_has_one_reference_number(corpus):
 
 # --- Selection and attribution ---
 
-_WITHDRAWN = replace(a_consent(), withdrawn_on=date(2021, 5, 1))
+_WITHDRAWN = replace(make_consent(), withdrawn_on=date(2021, 5, 1))
 
 
 @pytest.mark.parametrize(
     ("practice", "reason"),
     [
-        (a_practice(status=PracticeStatus.SUBMITTED), ExclusionReason.IN_REVIEW),
+        (make_practice(status=PracticeStatus.SUBMITTED), ExclusionReason.IN_REVIEW),
         (
-            a_practice(status=PracticeStatus.CHANGES_REQUESTED),
+            make_practice(status=PracticeStatus.CHANGES_REQUESTED),
             ExclusionReason.IN_REVIEW,
         ),
-        (a_practice(status=PracticeStatus.REJECTED), ExclusionReason.REJECTED),
-        (a_practice(status=PracticeStatus.WITHDRAWN), ExclusionReason.WITHDRAWN),
-        (a_practice(status=PracticeStatus.SUPERSEDED), ExclusionReason.SUPERSEDED),
-        (a_practice(visibility=Visibility.SIG_ONLY), ExclusionReason.GROUP_ONLY),
-        (replace(a_practice(), consent=None), ExclusionReason.NO_CONSENT),
-        (a_practice(consent=a_consent(publish=False)), ExclusionReason.NO_CONSENT),
-        (a_practice(consent=_WITHDRAWN), ExclusionReason.NO_CONSENT),
+        (make_practice(status=PracticeStatus.REJECTED), ExclusionReason.REJECTED),
+        (make_practice(status=PracticeStatus.WITHDRAWN), ExclusionReason.WITHDRAWN),
+        (make_practice(status=PracticeStatus.SUPERSEDED), ExclusionReason.SUPERSEDED),
+        (make_practice(visibility=Visibility.SIG_ONLY), ExclusionReason.GROUP_ONLY),
+        (replace(make_practice(), consent=None), ExclusionReason.NO_CONSENT),
+        (
+            make_practice(consent=make_consent(publish=False)),
+            ExclusionReason.NO_CONSENT,
+        ),
+        (make_practice(consent=_WITHDRAWN), ExclusionReason.NO_CONSENT),
     ],
 )
 def test_unprintable_practice_is_counted_by_reason(practice, reason):
@@ -226,7 +229,7 @@ def test_unprintable_practice_is_counted_by_reason(practice, reason):
 
 
 def test_unnumbered_draft_is_not_counted():
-    draft = a_practice(None, status=PracticeStatus.DRAFT)
+    draft = make_practice(None, status=PracticeStatus.DRAFT)
 
     assert assemble_with(practices=(draft,)).counts.practices_submitted == 0
 
@@ -234,9 +237,9 @@ def test_unnumbered_draft_is_not_counted():
 @pytest.mark.parametrize("chosen", Attribution)
 @pytest.mark.parametrize("consented", Attribution)
 def test_stricter_attribution_wins(chosen, consented):
-    practice = a_practice(
+    practice = make_practice(
         attribution=chosen,
-        consent=a_consent(attribution=consented),
+        consent=make_consent(attribution=consented),
         submitter_role="cluster manager",
     )
     document = assemble_with(practices=(practice,))
@@ -253,9 +256,9 @@ def test_stricter_attribution_wins(chosen, consented):
 
 def test_author_name_is_preferred_to_role():
     name = Attribution.NAME_AND_ORGANISATION
-    practice = a_practice(
+    practice = make_practice(
         attribution=name,
-        consent=a_consent(attribution=name),
+        consent=make_consent(attribution=name),
         author_name="The Author",
         submitter_role="cluster manager",
     )
@@ -275,7 +278,7 @@ _consents = st.none() | st.builds(
 )
 _practices = st.lists(
     st.builds(
-        lambda consent, changes: replace(a_practice(**changes), consent=consent),
+        lambda consent, changes: replace(make_practice(**changes), consent=consent),
         _consents,
         st.fixed_dictionaries(
             {
@@ -323,8 +326,8 @@ def test_practice_order_does_not_affect_document(practices, chance):
 
 
 def test_secondary_theme_cross_references_practice():
-    two_themes = a_practice(1, themes=("two", "one"))
-    document = assemble_with(practices=(two_themes, a_practice(2, themes=("one",))))
+    two_themes = make_practice(1, themes=("two", "one"))
+    document = assemble_with(practices=(two_themes, make_practice(2, themes=("one",))))
     one, two = document.themes
 
     assert [box.number for box in one.boxes] == [2]
@@ -334,7 +337,9 @@ def test_secondary_theme_cross_references_practice():
 
 
 def test_practice_with_unknown_theme_comes_last():
-    document = assemble_with(practices=(a_practice(1, themes=("lost",)), a_practice(2)))
+    document = assemble_with(
+        practices=(make_practice(1, themes=("lost",)), make_practice(2))
+    )
 
     assert printed_practices(document) == [2, 1]
     assert document.themes[-1].theme is None
@@ -346,9 +351,9 @@ def test_practice_with_unknown_theme_comes_last():
 def test_references_are_numbered_in_citation_order():
     claim = Provenance(claim="a fact", status="seed", source="S1")
     unknown = Provenance(claim="a fact", status="seed", source="S9")
-    first = a_practice(2, themes=("one",), links=("https://a.example",))
-    second = a_practice(1, themes=("two",), provenance=(claim, unknown))
-    recommendation = a_recommendation(provenance=(claim,))
+    first = make_practice(2, themes=("one",), links=("https://a.example",))
+    second = make_practice(1, themes=("two",), provenance=(claim, unknown))
+    recommendation = make_recommendation(provenance=(claim,))
     document = assemble_with(
         practices=(second, first),
         recommendations=(recommendation,),
@@ -369,7 +374,7 @@ def test_clusters_are_sorted_by_country_with_their_records():
         Cluster(key="b", name="B", country="FI", networks=("net",)),
         Cluster(id=4, key="a", name="A", country="DK"),
     )
-    practices = (a_practice(1, cluster_key="b"), a_practice(2, cluster_id=4))
+    practices = (make_practice(1, cluster_key="b"), make_practice(2, cluster_id=4))
     document = assemble_with(
         clusters=clusters, networks=(network,), practices=practices
     )
@@ -384,8 +389,8 @@ def test_clusters_are_sorted_by_country_with_their_records():
 def test_meeting_log_has_attendance_counts_only():
     attendance = Attendance(present=("a", "b"), external_present=("ext",))
     meetings = (
-        a_meeting(2, status=MeetingStatus.CANCELLED),
-        a_meeting(1, attendance=attendance, decisions=(a_decision(1),)),
+        make_meeting(2, status=MeetingStatus.CANCELLED),
+        make_meeting(1, attendance=attendance, decisions=(make_decision(1),)),
     )
     document = assemble_with(meetings=meetings)
 
@@ -399,7 +404,9 @@ def test_meeting_log_has_attendance_counts_only():
 
 @pytest.mark.parametrize("status", [DecisionStatus.PROPOSED, DecisionStatus.REJECTED])
 def test_only_adopted_decisions_are_listed(status):
-    meeting = a_meeting(decisions=(a_decision(1), a_decision(2, status=status)))
+    meeting = make_meeting(
+        decisions=(make_decision(1), make_decision(2, status=status))
+    )
     document = assemble_with(meetings=(meeting,))
 
     assert [entry.decision.number for entry in document.decisions] == [1]
@@ -418,7 +425,7 @@ HIDDEN = [
 
 @pytest.mark.parametrize("text", HIDDEN)
 def test_meeting_log_hides_unprinted_records(text):
-    meeting = a_meeting(title=text, decisions=(a_decision(1, text=text),))
+    meeting = make_meeting(title=text, decisions=(make_decision(1, text=text),))
 
     document = assemble_with(meetings=(meeting,))
 
@@ -427,16 +434,16 @@ def test_meeting_log_hides_unprinted_records(text):
 
 
 def test_consent_for_other_licence_excludes_practice():
-    other = a_practice(2, consent=a_consent(licence="CC0-1.0"))
+    other = make_practice(2, consent=make_consent(licence="CC0-1.0"))
 
-    document = assemble_with(practices=(a_practice(1), other))
+    document = assemble_with(practices=(make_practice(1), other))
 
     assert printed_practices(document) == [1]
     assert document.counts.withheld == ((ExclusionReason.NO_CONSENT, 1),)
 
 
 def test_meeting_after_paper_date_is_omitted():
-    snapshot = a_snapshot(meetings=(a_meeting(1), a_meeting(2)))
+    snapshot = make_snapshot(meetings=(make_meeting(1), make_meeting(2)))
 
     document = assemble(snapshot, as_of=date(2021, 1, 31))
 
@@ -449,14 +456,14 @@ def test_meeting_after_paper_date_is_omitted():
 
 @pytest.mark.parametrize("status", sorted(set(RecommendationStatus) - {"adopted"}))
 def test_only_adopted_recommendations_are_printed(status):
-    document = assemble_with(recommendations=(a_recommendation(status=status),))
+    document = assemble_with(recommendations=(make_recommendation(status=status),))
 
     assert document.addressees == ()
 
 
 def test_evidence_lists_only_printed_practices():
-    practices = (a_practice(1), a_practice(2, status=PracticeStatus.REJECTED))
-    recommendation = a_recommendation(evidence=(1, 2))
+    practices = (make_practice(1), make_practice(2, status=PracticeStatus.REJECTED))
+    recommendation = make_recommendation(evidence=(1, 2))
     document = assemble_with(practices=practices, recommendations=(recommendation,))
     (group,) = document.addressees
 
@@ -465,11 +472,11 @@ def test_evidence_lists_only_printed_practices():
 
 
 def test_weak_evidence_is_reported():
-    practices = (a_practice(1, country="EE"), a_practice(2, country="EE"))
+    practices = (make_practice(1, country="EE"), make_practice(2, country="EE"))
     recommendations = (
-        a_recommendation(1, evidence=(1, 2)),
-        a_recommendation(2),
-        a_recommendation(3, addressees=(), evidence=(1,)),
+        make_recommendation(1, evidence=(1, 2)),
+        make_recommendation(2),
+        make_recommendation(3, addressees=(), evidence=(1,)),
     )
     document = assemble_with(practices=practices, recommendations=recommendations)
 
@@ -483,9 +490,11 @@ def test_weak_evidence_is_reported():
 
 def test_unowned_section_is_first_gap():
     sections = (
-        a_section("introduction", owner="chair", due_on=date(2021, 3, 1), position=1),
-        a_section("analysis", position=2),
-        a_section("practices", mode="generated", position=3),
+        make_section(
+            "introduction", owner="chair", due_on=date(2021, 3, 1), position=1
+        ),
+        make_section("analysis", position=2),
+        make_section("practices", mode="generated", position=3),
     )
     document = assemble_with(paper=Paper(title="T", sections=sections))
 
@@ -500,7 +509,7 @@ def test_unowned_section_is_first_gap():
 def test_owner_is_shown_by_name_role_or_cluster():
     cluster = Cluster(key="cl-dk", name="The Danish cluster", country="DK")
     sections = tuple(
-        a_section(f"s{position}", position=position, owner=owner, owner_name=name)
+        make_section(f"s{position}", position=position, owner=owner, owner_name=name)
         for position, (owner, name) in enumerate(
             [("x", "An editor"), ("secretariat", None), ("cl-dk", None), ("x", None)]
         )

@@ -7,7 +7,12 @@ import pytest
 from bot.domain.whitepaper import Paper, assemble, prose
 from bot.domain.whitepaper.checks import PaperProblem, check
 
-from support.factories_paper import AS_OF, a_recommendation, a_section, corpus_snapshot
+from support.factories_paper import (
+    AS_OF,
+    corpus_snapshot,
+    make_recommendation,
+    make_section,
+)
 from support.young_group import short_practice, young_group
 
 
@@ -17,8 +22,8 @@ def problems(snapshot):
 
 def finished_snapshot(body="All is said.", **changes):
     sections = (
-        a_section("executive_summary", "mixed", body=body),
-        *(a_section(key, "generated") for key in ("practices", "about")),
+        make_section("executive_summary", "mixed", body=body),
+        *(make_section(key, "generated") for key in ("practices", "about")),
     )
     paper = Paper(title="Our title", contact="office@example.org", sections=sections)
     return replace(young_group(paper=paper), **changes)
@@ -78,8 +83,8 @@ def test_section_text_problems_are_found(body, problem):
 def test_findings_are_sorted_by_importance():
     practices = (short_practice(1), short_practice(2, title="www.example.org"))
     recommendations = (
-        a_recommendation(1, evidence=(1,), rationale=""),
-        a_recommendation(2),
+        make_recommendation(1, evidence=(1,), rationale=""),
+        make_recommendation(2),
     )
 
     assert problems(

@@ -14,14 +14,14 @@ from bot.domain.whitepaper.coverage import MIN_COUNTRIES, MIN_PRACTICES
 from support.factories_paper import (
     AS_OF,
     THEMES,
-    a_consent,
-    a_meeting,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
     corpus_snapshot,
     load,
+    make_consent,
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
 )
 
 ONE = Cluster(id=1, key="cl-1", name="Cluster one", country="EE", acronym="C1")
@@ -29,7 +29,7 @@ TWO = Cluster(id=2, key="cl-2", name="Cluster two", country="DK")
 
 
 def assemble_with(**changes):
-    return assemble(a_snapshot(**changes), as_of=AS_OF)
+    return assemble(make_snapshot(**changes), as_of=AS_OF)
 
 
 def gap_names(document, kind):
@@ -69,9 +69,9 @@ def test_sample_has_one_wrong_count():
 
 
 def test_well_supported_recommendation_has_no_gap():
-    practices = (a_practice(1, country="EE"), a_practice(2, country="DK"))
+    practices = (make_practice(1, country="EE"), make_practice(2, country="DK"))
     document = assemble_with(
-        practices=practices, recommendations=(a_recommendation(evidence=(1, 2)),)
+        practices=practices, recommendations=(make_recommendation(evidence=(1, 2)),)
     )
 
     assert (MIN_PRACTICES, MIN_COUNTRIES) == (2, 2)
@@ -82,9 +82,9 @@ def test_well_supported_recommendation_has_no_gap():
 
 
 def test_unprinted_practice_is_not_evidence():
-    practices = (a_practice(1), a_practice(2, status=PracticeStatus.WITHDRAWN))
+    practices = (make_practice(1), make_practice(2, status=PracticeStatus.WITHDRAWN))
     document = assemble_with(
-        practices=practices, recommendations=(a_recommendation(evidence=(1, 2)),)
+        practices=practices, recommendations=(make_recommendation(evidence=(1, 2)),)
     )
 
     assert gap_names(document, GapKind.FEW_PRACTICES) == ("R-1",)
@@ -92,7 +92,8 @@ def test_unprinted_practice_is_not_evidence():
 
 def test_duplicate_evidence_counts_once():
     document = assemble_with(
-        practices=(a_practice(1),), recommendations=(a_recommendation(evidence=(1, 1)),)
+        practices=(make_practice(1),),
+        recommendations=(make_recommendation(evidence=(1, 1)),),
     )
 
     assert gap_names(document, GapKind.FEW_PRACTICES) == ("R-1",)
@@ -100,7 +101,7 @@ def test_duplicate_evidence_counts_once():
 
 def test_never_cited_gap_needs_recommendations():
     assert GapKind.NEVER_CITED not in gap_kinds(
-        assemble_with(practices=(a_practice(1),))
+        assemble_with(practices=(make_practice(1),))
     )
 
 
@@ -120,13 +121,13 @@ def test_never_cited_gap_needs_recommendations():
     ],
 )
 def test_facts_are_old_after_two_years_unless_uncertain(valid_as_of, is_old):
-    document = assemble_with(practices=(a_practice(1, valid_as_of=valid_as_of),))
+    document = assemble_with(practices=(make_practice(1, valid_as_of=valid_as_of),))
 
     assert (GapKind.OLD_FACTS in gap_kinds(document)) is is_old
 
 
 def test_age_limit_handles_leap_day():
-    snapshot = a_snapshot(practices=(a_practice(1, valid_as_of="2022-02-27"),))
+    snapshot = make_snapshot(practices=(make_practice(1, valid_as_of="2022-02-27"),))
 
     document = assemble(snapshot, as_of=date(2024, 2, 29))
 
@@ -137,11 +138,11 @@ def test_age_limit_handles_leap_day():
 
 
 def wrong_claims(body):
-    section = a_section("intro", body=body, owner="chair")
+    section = make_section("intro", body=body, owner="chair")
     document = assemble_with(
         paper=Paper(title="T", sections=(section,)),
-        practices=tuple(a_practice(number) for number in range(1, 22)),
-        meetings=tuple(a_meeting(number) for number in range(1, 11)),
+        practices=tuple(make_practice(number) for number in range(1, 22)),
+        meetings=tuple(make_meeting(number) for number in range(1, 11)),
     )
     return [gap.detail for gap in document.missing if gap.kind is GapKind.CONTRADICTION]
 
@@ -181,21 +182,21 @@ def contribution_counts(**changes):
 def test_contributions_count_practices_meetings_and_recommendations():
     counts = contribution_counts(
         practices=(
-            a_practice(1, cluster_key="cl-1"),
-            a_practice(2, cluster_key="cl-1"),
+            make_practice(1, cluster_key="cl-1"),
+            make_practice(2, cluster_key="cl-1"),
         ),
         meetings=(
-            a_meeting(1, attendance=Attendance(present=("cl-1", "cl-2"))),
-            a_meeting(2, attendance=Attendance(present=("cl-1",), absent=("cl-2",))),
-            a_meeting(
+            make_meeting(1, attendance=Attendance(present=("cl-1", "cl-2"))),
+            make_meeting(2, attendance=Attendance(present=("cl-1",), absent=("cl-2",))),
+            make_meeting(
                 3,
                 status=MeetingStatus.CANCELLED,
                 attendance=Attendance(present=("cl-2",)),
             ),
         ),
         recommendations=(
-            a_recommendation(1, evidence=(1, 2)),
-            a_recommendation(2, evidence=(9,)),
+            make_recommendation(1, evidence=(1, 2)),
+            make_recommendation(2, evidence=(9,)),
         ),
     )
 
@@ -206,14 +207,14 @@ def test_anonymous_practice_is_not_counted_for_cluster():
     anonymous = Attribution.ANONYMOUS
     counts = contribution_counts(
         practices=(
-            a_practice(
+            make_practice(
                 1,
                 cluster_key="cl-1",
                 attribution=anonymous,
-                consent=a_consent(attribution=anonymous),
+                consent=make_consent(attribution=anonymous),
             ),
         ),
-        recommendations=(a_recommendation(1, evidence=(1,)),),
+        recommendations=(make_recommendation(1, evidence=(1,)),),
     )
 
     assert counts["cl-1"] == (0, 0, 0)
@@ -238,7 +239,7 @@ def test_merged_clusters_count_once_per_meeting():
     counts = contribution_counts(
         clusters=(ONE, TWO, new),
         successions=(merger,),
-        meetings=(a_meeting(1, attendance=Attendance(present=("cl-1", "cl-2"))),),
+        meetings=(make_meeting(1, attendance=Attendance(present=("cl-1", "cl-2"))),),
     )
 
     assert counts == {"cl-3": (0, 1, 0)}

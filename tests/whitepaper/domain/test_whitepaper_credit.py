@@ -10,7 +10,13 @@ from bot.domain.whitepaper.credit import Contributor, CreditRole, sort_roles
 from templates.whitepaper import documents
 from templates.whitepaper.documents.words import CREDIT_ROLES
 
-from support.factories_paper import AS_OF, a_consent, a_practice, a_snapshot, long_paper
+from support.factories_paper import (
+    AS_OF,
+    long_paper,
+    make_consent,
+    make_practice,
+    make_snapshot,
+)
 
 ONE = Cluster(id=1, key="cl-1", name="Cluster one", country="EE")
 TWO = Cluster(id=2, key="cl-2", name="Cluster two", country="DK")
@@ -22,7 +28,9 @@ def make_contributor(person_id=1, **changes):
 
 
 def roles_by_organisation(**changes):
-    document = assemble(a_snapshot(**{"clusters": (ONE, TWO)} | changes), as_of=AS_OF)
+    document = assemble(
+        make_snapshot(**{"clusters": (ONE, TWO)} | changes), as_of=AS_OF
+    )
     return {entry.organisation: list(entry.roles) for entry in document.credits}
 
 
@@ -79,7 +87,7 @@ def test_roles_are_grouped_by_organisation():
 
 
 def test_former_members_practice_is_credited_to_cluster():
-    practices = (a_practice(1, cluster_key="cl-2"),)
+    practices = (make_practice(1, cluster_key="cl-2"),)
 
     assert roles_by_organisation(practices=practices) == {"Cluster two": PRACTICE}
 
@@ -88,11 +96,11 @@ def test_former_members_practice_is_credited_to_cluster():
 def test_anonymous_or_unprinted_practice_gives_no_credit(is_anonymous):
     attribution = Attribution.ANONYMOUS if is_anonymous else Attribution.ORGANISATION
     status = PracticeStatus.ACCEPTED if is_anonymous else PracticeStatus.REJECTED
-    practice = a_practice(
+    practice = make_practice(
         1,
         cluster_key="cl-1",
         attribution=attribution,
-        consent=a_consent(attribution=attribution),
+        consent=make_consent(attribution=attribution),
         status=status,
     )
     author = make_contributor(1, cluster="cl-1", practices=frozenset({1}))
@@ -101,9 +109,9 @@ def test_anonymous_or_unprinted_practice_gives_no_credit(is_anonymous):
 
 
 def test_annex_names_organisations_and_standard():
-    snapshot = a_snapshot(
+    snapshot = make_snapshot(
         paper=long_paper(),
-        practices=(a_practice(1),),
+        practices=(make_practice(1),),
         clusters=(ONE,),
         contributors=(make_contributor(1, cluster="cl-1", has_edited=True),),
     )

@@ -11,32 +11,32 @@ from hypothesis import strategies as st
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, contains_marker
 from bot.domain.whitepaper.losses import LossKind
-from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, read
+from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, parse_draft
 from bot.domain.whitepaper.reimport import UNPLACED, MergeOutcome, plan_import
 from templates.whitepaper import documents
 
 from support.factories_paper import (
     AS_OF,
-    a_practice,
-    a_section,
-    a_snapshot,
     corpus_snapshot,
+    make_practice,
+    make_section,
+    make_snapshot,
 )
 
 SUMMARY = "First line.  \nSecond line.\n\nLast paragraph."
 SECTIONS = (
-    a_section("title_page", "generated"),
-    a_section("colophon", "mixed", position=1),
-    a_section("executive_summary", "mixed", position=2, body=SUMMARY),
-    a_section("outlook", position=3, body="The next edition follows."),
-    a_section("practices", "generated", position=4),
+    make_section("title_page", "generated"),
+    make_section("colophon", "mixed", position=1),
+    make_section("executive_summary", "mixed", position=2, body=SUMMARY),
+    make_section("outlook", position=3, body="The next edition follows."),
+    make_section("practices", "generated", position=4),
 )
 
 
 def make_edition(sections=SECTIONS, **values):
-    snapshot = a_snapshot(
+    snapshot = make_snapshot(
         paper=Paper(title="Paper", sections=sections),
-        practices=(a_practice(7),),
+        practices=(make_practice(7),),
         **values,
     )
     return documents.build_draft(snapshot, as_of=AS_OF).edition
@@ -47,7 +47,7 @@ DRAFT = EDITION.markdown
 
 
 def plan_for(markdown, sections=SECTIONS, edition=EDITION):
-    return plan_import(read(markdown.encode()), edition, sections)
+    return plan_import(parse_draft(markdown.encode()), edition, sections)
 
 
 def sections_with(key, body, **changes):
@@ -169,7 +169,7 @@ def draft_with_default_summary():
     edition = make_edition(sections)
     (region,) = (
         region
-        for region in read(edition.markdown.encode()).bodies
+        for region in parse_draft(edition.markdown.encode()).bodies
         if "summary" in region.key
     )
     assert region.has_default_text
@@ -201,7 +201,7 @@ def test_sample_regions_round_trip_exactly():
     edition = documents.build_draft(corpus_snapshot(), as_of=AS_OF).edition
     sections = corpus_snapshot().paper.sections
 
-    incoming = read(edition.markdown.encode())
+    incoming = parse_draft(edition.markdown.encode())
 
     regions = [region for region in incoming.bodies if not region.has_default_text]
     assert {body.key: body.body for body in regions} == {
@@ -254,7 +254,7 @@ def test_stripped_trailing_spaces_are_restored():
 
 
 def test_generated_edit_is_reported_with_anchor_and_line():
-    title = a_practice(7).content.title
+    title = make_practice(7).content.title
     edited = DRAFT.replace(f"{title} (P-7) {{", "A better title (P-7) {")
 
     result = plan_for(edited)
@@ -268,13 +268,13 @@ def test_generated_edit_is_reported_with_anchor_and_line():
 
 
 def test_deleted_generated_text_is_reported():
-    begin = DRAFT.index(f"# {a_practice(7).content.title}")
+    begin = DRAFT.index(f"# {make_practice(7).content.title}")
 
     (edit, *_) = plan_for(DRAFT[: DRAFT.rindex("\n", 0, begin)]).generated
 
     assert edit.after == ""
     assert edit.anchor == "p-7"
-    assert a_practice(7).content.description in edit.before
+    assert make_practice(7).content.description in edit.before
 
 
 def test_paragraph_outside_regions_becomes_unplaced():
@@ -288,7 +288,7 @@ def test_paragraph_outside_regions_becomes_unplaced():
 
 def test_unplaced_text_is_not_added_twice():
     edited = DRAFT.replace("## Outlook", "A new thought.\n\nAnd another.\n\n## Outlook")
-    sections = (*SECTIONS, a_section(UNPLACED, body="A new thought."))
+    sections = (*SECTIONS, make_section(UNPLACED, body="A new thought."))
 
     assert plan_for(edited, sections).unplaced == "And another."
 
@@ -412,7 +412,7 @@ def test_missing_section_is_reported_with_position():
 )
 def test_non_draft_files_are_rejected(data, message):
     with pytest.raises(ImportRejectedError) as error:
-        read(data)
+        parse_draft(data)
 
     assert message in error.value.problems[0]
 

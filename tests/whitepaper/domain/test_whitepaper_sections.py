@@ -13,7 +13,7 @@ from bot.domain.whitepaper.outline import (
     TEMPLATES,
     OutlineTemplate,
     apply_template,
-    moved,
+    move_section,
 )
 from bot.domain.whitepaper.sections import StoredSection, find_section, state_after
 
@@ -112,10 +112,12 @@ def test_applying_template_loses_no_text(template, sections):
 
 @given(st.permutations(range(5)), st.integers(0, 4), st.sampled_from([-1, 1]))
 def test_move_keeps_sections_and_is_reversible(order, one, step):
-    result = moved(order, one, step)
+    result = move_section(order, one, step)
 
     assert sorted(result) == sorted(order)
-    assert list(moved(result, one, -step)) == list(order) or result == tuple(order)
+    assert list(move_section(result, one, -step)) == list(order) or result == tuple(
+        order
+    )
 
 
 @given(before=st.text(max_size=60), after=st.text(max_size=60))

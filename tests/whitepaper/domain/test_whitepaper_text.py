@@ -17,9 +17,14 @@ from bot.domain.whitepaper import (
     next_version,
     stamp,
 )
-from bot.domain.whitepaper.markers import Region, short_sha, split, with_section_markers
+from bot.domain.whitepaper.markers import (
+    Region,
+    short_sha,
+    split_regions,
+    with_section_markers,
+)
 
-from support.factories_paper import AS_OF, a_section, a_snapshot
+from support.factories_paper import AS_OF, make_section, make_snapshot
 
 MARCH, MAY = date(2021, 3, 1), date(2021, 5, 1)
 
@@ -69,11 +74,11 @@ bodies = st.text(st.sampled_from("ab \n\r#`<!->|é")) | st.text()
 @given(st.lists(bodies, max_size=4))
 def test_bodies_round_trip_through_markers(texts):
     sections = [
-        a_section(f"key_{index}", body=body, revision=index + 1)
+        make_section(f"key_{index}", body=body, revision=index + 1)
         for index, body in enumerate(texts)
     ]
     file = "\n\n".join(["Before.", *map(with_section_markers, sections), "After."])
-    parts = split(file)
+    parts = split_regions(file)
 
     assert [part for part in parts if isinstance(part, Region)] == [
         Region(
@@ -89,7 +94,7 @@ def test_bodies_round_trip_through_markers(texts):
 
 
 def test_marker_has_key_revision_and_checksum():
-    section = a_section("introduction", body="Text", revision=7)
+    section = make_section("introduction", body="Text", revision=7)
 
     assert with_section_markers(section).split("\n")[0] == (
         f"<!-- sig:begin introduction rev=7 sha={short_sha('Text')} -->"
@@ -97,7 +102,7 @@ def test_marker_has_key_revision_and_checksum():
 
 
 def test_marker_inside_body_is_detected():
-    pasted = with_section_markers(a_section("introduction", body="Text"))
+    pasted = with_section_markers(make_section("introduction", body="Text"))
 
     assert contains_marker(pasted)
     assert not contains_marker("A text that speaks of <!-- sig:begin --> in a line.")
@@ -115,8 +120,8 @@ def test_section_key_must_be_valid_in_marker(key, is_valid):
 
 
 def warnings_for(body):
-    section = a_section("intro", body=body, owner="chair")
-    snapshot = a_snapshot(paper=Paper(title="T", sections=(section,)))
+    section = make_section("intro", body=body, owner="chair")
+    snapshot = make_snapshot(paper=Paper(title="T", sections=(section,)))
     kinds = {
         *(GapKind.HEADING_TOO_HIGH, GapKind.OPEN_FENCE, GapKind.CONTRADICTION),
         GapKind.PICTURE_LINKED,

@@ -12,20 +12,22 @@ from bot.services.group.members import Origin
 from bot.services.whitepaper import outline
 from storage.whitepaper import editions
 
-from support.factories import a_content
+from support.factories import make_content
 from support.groups import TEAM
 from support.review_board import DECLARED
-from support.scenarios_forms import seen, share
+from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft, files
 
 PNG = b"\x89PNG\r\n\x1a\n"
 
 
 def accept_practice(slack, member, chair):
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
 
 
 def chair_of(convenor):
@@ -44,7 +46,7 @@ def seed_chart_data(convenor):
     args = (*convenor.deps.given, chair_of(convenor))
     pairs = product(("EE", "DK", "PT", "FR"), ("telehealth", "ai", "prevention"))
     for country, theme in pairs:
-        content = a_content(
+        content = make_content(
             title=f"{theme} {country}", country=country, themes=(theme,)
         )
         practice = practices.submit(
@@ -66,8 +68,8 @@ def draft_with_charts(slack, convenor, chair):
 
 def request_coverage(slack, person):
     person.command("/whitepaper", "coverage", channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, "Current coverage"))
-    return seen(person, CHANNEL, "Current coverage")[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, "Current coverage"))
+    return messages_with(person, CHANNEL, "Current coverage")[-1]
 
 
 def test_coverage_replies_with_summary_and_sends_charts_by_dm(slack, convenor):
@@ -76,7 +78,9 @@ def test_coverage_replies_with_summary_and_sends_charts_by_dm(slack, convenor):
 
     reply = request_coverage(slack, member)
     channel = slack.workspace.direct_channel(member.id).id
-    slack.wait_until(lambda: seen(member, channel, "Here are the coverage charts"))
+    slack.wait_until(
+        lambda: messages_with(member, channel, "Here are the coverage charts")
+    )
     uploads = files(member, channel)
 
     assert reply.ephemeral
@@ -140,7 +144,9 @@ def test_refused_chart_upload_is_reported(slack, convenor, caplog):
     request_coverage(slack, member)
     channel = slack.workspace.direct_channel(member.id).id
 
-    slack.wait_until(lambda: seen(member, channel, "not allowed to upload files here"))
+    slack.wait_until(
+        lambda: messages_with(member, channel, "not allowed to upload files here")
+    )
     assert "Files cannot be uploaded here" in caplog.text
 
 
@@ -158,8 +164,8 @@ def test_own_role_override_appears_in_next_draft(slack, convenor):
     open_roles(slack, member)
     member.fill({"roles": ["software", "data_curation"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "You will be credited"))
-    (reply,) = seen(member, CHANNEL, "You will be credited")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "You will be credited"))
+    (reply,) = messages_with(member, CHANNEL, "You will be credited")
     after = draft(slack, chair)["md"]
 
     assert reply.ephemeral
@@ -174,16 +180,20 @@ def test_only_editors_edit_others_roles(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     member.command("/whitepaper", "credit <@UCHAIR|chair>", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "can edit other people's credits"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "can edit other people's credits")
+    )
     chair.command("/whitepaper", "credit nobody", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I can't find that person"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "I can't find that person"))
     chair.command("/whitepaper", "status", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "There are no editions"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "There are no editions"))
     member.command("/whitepaper", "status", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "There are no editions"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "There are no editions"))
     open_roles(slack, chair, "credit <@UMEMBER|member>")
     chair.fill({"roles": ["resources"]})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "<@UMEMBER> will be credited"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "<@UMEMBER> will be credited")
+    )
     assert slack.complaints == []

@@ -5,14 +5,14 @@ from bot.services.group import members
 from bot.services.group.members import Origin
 from bot.services.whitepaper import credit
 
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import messages_with
 from support.scenarios_papers import CHANNEL
 
 
 def test_concurrent_role_change_reopens_modal_with_selection(slack, convenor):
     deps, member = convenor.deps, slack.person("UMEMBER")
-    seat(deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     member.command("/whitepaper", "credit", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
     member.fill({"roles": ["software"]})
@@ -36,5 +36,7 @@ def test_concurrent_role_change_reopens_modal_with_selection(slack, convenor):
     assert "software" in str(member.view["blocks"][-1]["element"]["initial_options"])
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "in the next draft with: Software"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "in the next draft with: Software")
+    )
     assert slack.complaints == []

@@ -1,21 +1,23 @@
 """Editions through Slack: changes, status, publishing and withdrawing."""
 
-from support.scenarios_forms import seen, share
+from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft, files
 
 
 def accept_practice(slack, member, chair):
     """Let a member submit a practice and the chair accept it."""
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
 
 
 def run_command(slack, person, text, expected):
     person.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: seen(person, CHANNEL, expected))
-    return seen(person, CHANNEL, expected)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, expected))
+    return messages_with(person, CHANNEL, expected)[-1]
 
 
 def test_changes_appear_in_draft_diff_and_history(slack, convenor):
@@ -23,7 +25,7 @@ def test_changes_appear_in_draft_diff_and_history(slack, convenor):
     draft(slack, chair)
     accept_practice(slack, member, chair)
     draft(slack, chair)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*What changed:* New: P-1."))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*What changed:* New: P-1."))
 
     reply = run_command(slack, member, "diff", "Changes from edition 0.1 to 0.2")
     channel = slack.workspace.direct_channel(member.id).id
@@ -45,15 +47,15 @@ def test_publish_with_citation_then_withdraw(slack, convenor):
 
     question = run_command(slack, chair, "publish", "*Publish edition 1.0?*")
     chair.press(question, "Publish anyway")
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been published:*"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been published:*"))
     slack.wait_until(lambda: "CITATION.cff" in {file.name for file in files(member)})
     chair.command("/whitepaper", "withdraw", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"reason": "A wrong figure."})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "has been withdrawn.*"))
-    assert not seen(member, CHANNEL, "has been withdrawn.*")[0].ephemeral
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been withdrawn.*"))
+    assert not messages_with(member, CHANNEL, "has been withdrawn.*")[0].ephemeral
     assert slack.complaints == []
 
 

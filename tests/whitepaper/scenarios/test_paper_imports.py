@@ -14,7 +14,7 @@ from templates.whitepaper import documents
 from support import word_builder as w
 from support.groups import TEAM
 from support.paper_group import INTRODUCTION
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 from support.scenarios_papers import draft, files
 from support.word_editor import WordEditor
 
@@ -65,12 +65,12 @@ def test_edited_draft_is_previewed_and_imported(slack, convenor, paper):
     chair = slack.person("UCHAIR")
 
     upload_draft(slack, chair, paper.replace("Our method.", "Our *own* way."))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
-    (preview,) = seen(chair, CHANNEL, "1 changed section")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 changed section"))
+    (preview,) = messages_with(chair, CHANNEL, "1 changed section")
     assert preview.ephemeral
     assert introduction(convenor).body == INTRODUCTION
     chair.press(preview, "Import")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Imported:*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
 
     assert "Our *own* way." in draft(slack, chair)["md"]
     assert slack.complaints == []
@@ -87,7 +87,7 @@ def test_draft_without_stored_edition_is_previewed(slack, convenor):
 
     upload_draft(slack, chair, markdown.replace("Our method.", "Our way."))
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 changed section"))
 
 
 def test_conflict_is_resolved_in_modal(slack, convenor, paper):
@@ -95,17 +95,17 @@ def test_conflict_is_resolved_in_modal(slack, convenor, paper):
     write(convenor, INTRODUCTION.replace("Our method.", "As Slack has it."))
 
     upload_draft(slack, chair, paper.replace("Our method.", "As the file has it."))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 conflict"))
-    chair.press(seen(chair, CHANNEL, "1 conflict")[0], "Import")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Imported:*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 conflict"))
+    chair.press(messages_with(chair, CHANNEL, "1 conflict")[0], "Import")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
     assert "As Slack has it." in introduction(convenor).body
-    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
+    chair.press(messages_with(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"choice": "mine", "body": "As both have it."})
     assert chair.submit().errors == {}
 
     slack.wait_until(lambda: introduction(convenor).body == "As both have it.")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been resolved"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been resolved"))
     assert slack.complaints == []
 
 
@@ -113,10 +113,10 @@ def test_conflict_modal_does_not_overwrite_newer_text(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     write(convenor, INTRODUCTION.replace("Our method.", "As Slack has it."))
     upload_draft(slack, chair, paper.replace("Our method.", "As the file has it."))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 conflict"))
-    chair.press(seen(chair, CHANNEL, "1 conflict")[0], "Import")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Imported:*"))
-    chair.press(seen(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 conflict"))
+    chair.press(messages_with(chair, CHANNEL, "1 conflict")[0], "Import")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
+    chair.press(messages_with(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
     slack.wait_until(lambda: chair.view is not None)
     write(convenor, "Newer than both.")
 
@@ -133,8 +133,10 @@ def test_broken_markers_are_rejected_with_line_numbers(slack, convenor, paper):
 
     upload_draft(slack, chair, paper.replace("<!-- sig:end introduction -->\n", ""))
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "import this file into the paper"))
-    (post,) = seen(chair, CHANNEL, "import this file into the paper")
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "import this file into the paper")
+    )
+    (post,) = messages_with(chair, CHANNEL, "import this file into the paper")
     assert "Line " in post.text
     assert introduction(convenor).body == INTRODUCTION
 
@@ -145,9 +147,9 @@ def test_draft_sent_by_dm_is_previewed_and_discarded(slack, convenor, paper):
 
     chair.upload(channel, "draft.md", paper.replace("Our thanks.", "Thanks.").encode())
 
-    slack.wait_until(lambda: seen(chair, channel, "1 changed section"))
-    chair.press(seen(chair, channel, "1 changed section")[0], "Discard")
-    slack.wait_until(lambda: seen(chair, channel, "has been discarded"))
+    slack.wait_until(lambda: messages_with(chair, channel, "1 changed section"))
+    chair.press(messages_with(chair, channel, "1 changed section")[0], "Discard")
+    slack.wait_until(lambda: messages_with(chair, channel, "has been discarded"))
     assert introduction(convenor).body == INTRODUCTION
 
 
@@ -161,19 +163,23 @@ def test_word_file_imports_edits_suggestions_and_comments(slack, convenor, paper
     word.comment("Our mandate.", "Since when?", author="An editor")
 
     chair.upload(channel, "with my edits.docx", word.save())
-    slack.wait_until(lambda: seen(chair, channel, "1 changed section, 2 suggestions"))
-    preview = seen(chair, channel, "1 changed section")[0]
+    slack.wait_until(
+        lambda: messages_with(chair, channel, "1 changed section, 2 suggestions")
+    )
+    preview = messages_with(chair, channel, "1 changed section")[0]
     chair.press(preview, "Save as comments")
-    slack.wait_until(lambda: seen(chair, channel, "Saved as comments on Introduction"))
+    slack.wait_until(
+        lambda: messages_with(chair, channel, "Saved as comments on Introduction")
+    )
     chair.press(preview, "Import")
-    slack.wait_until(lambda: seen(chair, channel, "*Imported:*"))
+    slack.wait_until(lambda: messages_with(chair, channel, "*Imported:*"))
 
     assert introduction(convenor).body == INTRODUCTION.replace(
         "Our thanks.", "Thanks to all."
     )
     chair.command("/whitepaper", "comments introduction", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Comments on Introduction"))
-    comments = str(seen(chair, CHANNEL, "*Comments on Introduction")[0].blocks)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Comments on Introduction"))
+    comments = str(messages_with(chair, CHANNEL, "*Comments on Introduction")[0].blocks)
     assert "A reviewer suggested a change in “with my edits.docx”." in comments
     assert "Our method. In short." in comments
     assert "An editor wrote in “with my edits.docx”:\\nSince when?" in comments
@@ -188,12 +194,12 @@ def test_draft_in_channel_is_previewed_only_for_editors(slack, paper):
     chair.upload(CHANNEL, "white-paper-0.1 (0).md", paper.encode())
     chair.upload(CHANNEL, "white-paper-0.1 (1).md", edited)
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "1 changed section"))
-    (preview,) = seen(chair, CHANNEL, "1 changed section")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 changed section"))
+    (preview,) = messages_with(chair, CHANNEL, "1 changed section")
     assert preview.ephemeral
     assert "(1)" in preview.text
-    assert seen(member, CHANNEL, "1 changed section") == []
-    assert seen(chair, CHANNEL, "There's nothing to import") == []
+    assert messages_with(member, CHANNEL, "1 changed section") == []
+    assert messages_with(chair, CHANNEL, "There's nothing to import") == []
 
 
 def test_empty_word_file_is_rejected(slack, convenor):
@@ -206,7 +212,7 @@ def test_empty_word_file_is_rejected(slack, convenor):
     chair.fill({"file": [chair.new_file("notes.docx", output.getvalue())]})
     chair.submit()
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "It has no text to import."))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "It has no text to import."))
 
 
 def test_edits_to_generated_text_become_comments(slack, convenor, paper):
@@ -214,15 +220,15 @@ def test_edits_to_generated_text_become_comments(slack, convenor, paper):
     before, after = "How to cite", "Citation"
 
     upload_draft(slack, chair, paper.replace(before, after, 1))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "There's nothing to import"))
-    preview = seen(chair, CHANNEL, "There's nothing to import")[0]
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "There's nothing to import"))
+    preview = messages_with(chair, CHANNEL, "There's nothing to import")[0]
     chair.press(preview, "Save as comments")
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Saved as comments on About this paper")
+        lambda: messages_with(chair, CHANNEL, "Saved as comments on About this paper")
     )
 
     chair.command("/whitepaper", "comments colophon", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, after))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, after))
 
 
 def test_member_cannot_import(slack, convenor):
@@ -230,7 +236,7 @@ def test_member_cannot_import(slack, convenor):
 
     member.command("/whitepaper", "import", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "import an edited draft"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "import an edited draft"))
 
 
 def test_new_group_imports_existing_paper_and_drafts_it(slack, convenor):
@@ -246,13 +252,13 @@ def test_new_group_imports_existing_paper_and_drafts_it(slack, convenor):
     )
 
     chair.upload(channel, "Our position paper.docx", data)
-    slack.wait_until(lambda: seen(chair, channel, "New section “Barriers”"))
-    (preview,) = seen(chair, channel, "New section “Barriers”")
+    slack.wait_until(lambda: messages_with(chair, channel, "New section “Barriers”"))
+    (preview,) = messages_with(chair, channel, "New section “Barriers”")
     assert "Hidden text is left out: “Not for print.”" in str(preview.blocks)
     assert "<!channel>" not in str(preview.blocks)
     chair.press(preview, "Import")
-    slack.wait_until(lambda: seen(chair, channel, "*Imported:*"))
-    (result,) = seen(chair, channel, "*Imported:*")
+    slack.wait_until(lambda: messages_with(chair, channel, "*Imported:*"))
+    (result,) = messages_with(chair, channel, "*Imported:*")
     chair.press(result, "Create draft")
 
     slack.wait_until(lambda: any(file.name.endswith(".md") for file in files(chair)))

@@ -6,8 +6,8 @@ from bot.domain.common.permissions import Role
 from storage.group import sigs
 from storage.whitepaper import sections
 
-from support.groups import TEAM, seat
-from support.scenarios_forms import seen, typed_in
+from support.groups import TEAM, assign_role
+from support.scenarios_forms import field_text, messages_with
 
 CHANNEL = "CSIG"
 
@@ -19,23 +19,23 @@ def chair(slack, convenor):
 
 @pytest.fixture
 def member(slack, convenor):
-    seat(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     return slack.person("UMEMBER")
 
 
 def run_command(slack, person, text, words):
     """Run a command and return the reply that contains ``words``."""
-    before = len(seen(person, CHANNEL, words))
+    before = len(messages_with(person, CHANNEL, words))
     person.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def press(slack, person, message, button, words, **options):
     """Press a button and return the message that contains ``words``."""
     person.press(message, button, **options)
-    slack.wait_until(lambda: seen(person, CHANNEL, words))
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, words))
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def wait_for_card(slack, person, words):
@@ -44,7 +44,7 @@ def wait_for_card(slack, person, words):
     def matches():
         return [
             message
-            for message in seen(person, CHANNEL, words)
+            for message in messages_with(person, CHANNEL, words)
             if "White paper outline" not in str(message.blocks)
         ]
 
@@ -76,20 +76,30 @@ def test_concurrent_section_edits_are_combined_and_restored(
     edit(slack, chair, "introduction")
     chair.fill({"body": "The chair's text.", "reason": "First attempt"})
     other = slack.person("UOTHER")
-    seat(convenor.deps.db, CHANNEL, "UOTHER", Role.EDITOR)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.EDITOR)
     edit(slack, other, "Introduction")
     other.fill({"body": "The editor's text."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been saved as revision 2"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been saved as revision 2")
+    )
     assert other.submit().errors == {}
 
     assert "Someone else saved this section" in str(other.view["blocks"])
     assert "The chair's text." in str(other.view["blocks"])
-    assert typed_in(other.view, "body") == "The editor's text."
+    assert field_text(other.view, "body") == "The editor's text."
     other.fill({"body": "The chair's text. The editor's text."})
     other.submit()
-    slack.wait_until(lambda: seen(other, CHANNEL, "has been saved as revision 3"))
-    press(slack, other, seen(other, CHANNEL, "revision 3")[-1], "Show changes", "Added")
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "has been saved as revision 3")
+    )
+    press(
+        slack,
+        other,
+        messages_with(other, CHANNEL, "revision 3")[-1],
+        "Show changes",
+        "Added",
+    )
     history = run_command(slack, other, "section introduction", "revision 3")
     assert "First attempt" in str(history.blocks)
     press(
@@ -134,7 +144,9 @@ def test_comment_position_and_reply_flow(slack, convenor, chair, member):
     open_form(slack, chair, lambda: chair.press(comments, "Request comments"))
     chair.fill({"until": "2099-01-01", "sections": ["analysis"]})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Please comment on the white paper"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "Please comment on the white paper")
+    )
 
     open_form(
         slack,
@@ -144,7 +156,7 @@ def test_comment_position_and_reply_flow(slack, convenor, chair, member):
     assert member.submit().errors.keys() == {"text"}
     member.fill({"text": "Say more about costs.", "proposal": "Costs fell."})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "Thanks. Your comment"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Thanks. Your comment"))
     open_form(
         slack,
         member,
@@ -152,7 +164,9 @@ def test_comment_position_and_reply_flow(slack, convenor, chair, member):
     )
     member.fill({"text": "We agree otherwise.", "consolidates": ["1"]})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "The position of Cluster EE"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "The position of Cluster EE")
+    )
 
     listing = run_command(
         slack, chair, "comments analysis", "Comments on Cross-cutting"
@@ -175,7 +189,9 @@ def test_long_section_is_sent_as_file(slack, convenor, chair):
     edit(slack, chair, "introduction")
     chair.fill({"body": "Words. " * 400})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been saved as revision 2"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been saved as revision 2")
+    )
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         stored = next(

@@ -8,7 +8,7 @@ import pytest
 from bot.cli import whitepaper
 from bot.domain.whitepaper.editions import ExportFormat
 
-from support.scenarios_forms import STEP_1, STEP_2, seen, share
+from support.scenarios_forms import STEP_1, STEP_2, messages_with, share_practice
 from support.scenarios_papers import draft, files
 
 CHANNEL = "CSIG"
@@ -17,10 +17,12 @@ MAIN = ["pdf", "docx", "md"]
 
 def test_draft_contains_submitted_text(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
 
     paper = draft(slack, chair)
 
@@ -28,8 +30,10 @@ def test_draft_contains_submitted_text(slack, convenor):
     for value in (STEP_1 | STEP_2).values():
         if isinstance(value, str) and " " in value:
             assert all(line in visible for line in value.splitlines())
-    assert "*Edition 0.1*" in seen(chair, CHANNEL, "*Edition")[0].text
-    assert "1 practice from 1 country" in seen(chair, CHANNEL, "*Edition")[0].text
+    assert "*Edition 0.1*" in messages_with(chair, CHANNEL, "*Edition")[0].text
+    assert (
+        "1 practice from 1 country" in messages_with(chair, CHANNEL, "*Edition")[0].text
+    )
     assert paper["html"].startswith("<!DOCTYPE html>")
     assert slack.complaints == []
 
@@ -41,21 +45,23 @@ def test_unchanged_draft_reuses_edition(slack, convenor):
 
     assert second == first
 
-    share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been submitted"))
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've notified"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
     third = draft(slack, chair)
 
     assert third != second
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.2*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.2*"))
 
 
 def test_member_is_refused_privately(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "the chair, secretariat"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "the chair, secretariat"))
 
     assert all(message.ephemeral for message in member.messages(CHANNEL))
     assert files(member) == []
@@ -86,7 +92,9 @@ def test_draft_from_other_channel_goes_to_group_channel(slack, convenor, private
         private=private,
     )
     chair.command("/practice", "list", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "No one has shared a practice yet"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "No one has shared a practice yet")
+    )
 
     chair.command("/whitepaper", "draft", channel="CPRIVATE")
     slack.wait_until(lambda: files(chair))
@@ -99,7 +107,9 @@ def test_refused_upload_is_reported(slack, convenor, caplog):
     chair = slack.person("UCHAIR")
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "not allowed to upload files"))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "not allowed to upload files")
+    )
 
     assert caplog.text.count("Files cannot be uploaded here") == 1
 
@@ -110,10 +120,10 @@ def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
     slack.faults.lose_answer(method=method)
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
 
     assert [file.name.rpartition(".")[2] for file in files(chair)][:3] == MAIN
-    unconfirmed = bool(seen(chair, CHANNEL, "Slack didn't confirm the upload"))
+    unconfirmed = bool(messages_with(chair, CHANNEL, "Slack didn't confirm the upload"))
     assert unconfirmed is (method != "chat.update")
 
 
@@ -134,12 +144,12 @@ def test_failure_replaces_progress_message(slack, convenor):
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(
         lambda: (
-            seen(chair, CHANNEL, "I couldn't load the data")
-            or seen(chair, CHANNEL, "couldn't create the white paper")
+            messages_with(chair, CHANNEL, "I couldn't load the data")
+            or messages_with(chair, CHANNEL, "couldn't create the white paper")
         )
     )
 
-    assert seen(chair, CHANNEL, "Creating a draft of the white paper") == []
+    assert messages_with(chair, CHANNEL, "Creating a draft of the white paper") == []
 
 
 def test_help_is_private(slack, convenor):
@@ -147,7 +157,9 @@ def test_help_is_private(slack, convenor):
 
     for text in ("help", "drft"):
         chair.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "/whitepaper draft")) == 2)
+    slack.wait_until(
+        lambda: len(messages_with(chair, CHANNEL, "/whitepaper draft")) == 2
+    )
 
-    assert seen(chair, CHANNEL, "Did you mean `/whitepaper draft`?")
+    assert messages_with(chair, CHANNEL, "Did you mean `/whitepaper draft`?")
     assert all(message.ephemeral for message in chair.messages(CHANNEL))

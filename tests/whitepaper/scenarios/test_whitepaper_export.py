@@ -14,8 +14,8 @@ from storage.whitepaper import editions
 from templates.whitepaper import documents
 from templates.whitepaper.documents import pdf, word
 
-from support.factories_paper import a_practice, a_snapshot
-from support.scenarios_forms import seen
+from support.factories_paper import make_practice, make_snapshot
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 # The progress message in its final state, once the upload is confirmed.
@@ -26,7 +26,7 @@ FILES = [ExportFormat.MARKDOWN, ExportFormat.HTML, ExportFormat.PDF, ExportForma
 @pytest.fixture
 def edition(convenor):
     """Store edition 0.1, whose content differs from the group's current data."""
-    snapshot = a_snapshot(practices=(a_practice(1, title="Häälisõnum 🚀"),))
+    snapshot = make_snapshot(practices=(make_practice(1, title="Häälisõnum 🚀"),))
     edition = documents.build_draft(snapshot, as_of=date(2026, 3, 1)).edition
     with convenor.deps.db.begin() as session:
         (sig,) = sigs.all_sigs(session)
@@ -78,7 +78,7 @@ def test_member_gets_every_format_by_dm(slack, convenor, edition):
 def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
     from_slack = {
         form: chair.download(export(slack, chair, f"{form} 0.1")) for form in FILES
     }
@@ -94,9 +94,11 @@ def test_export_without_editions_suggests_drafting(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export pdf", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "There are no editions yet"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "There are no editions yet")
+    )
 
-    assert seen(member, CHANNEL, "/whitepaper draft")[0].ephemeral
+    assert messages_with(member, CHANNEL, "/whitepaper draft")[0].ephemeral
     assert member.direct_messages() == []
 
 
@@ -115,7 +117,7 @@ def test_invalid_request_is_answered_privately(
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", f"export {text}", channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, expected))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, expected))
 
     assert received_files(member) == []
     assert all(message.ephemeral for message in member.messages(CHANNEL))
@@ -204,5 +206,7 @@ def test_disabled_dms_are_reported(slack, convenor, edition, caplog):
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I can't send you a direct message"))
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "I can't send you a direct message")
+    )
     assert received_files(member) == []

@@ -19,19 +19,19 @@ from storage import practices as practice_rows
 from storage import whitepaper as paper_rows
 from templates.whitepaper import documents
 
-from support.factories import a_content
-from support.paper_group import a_desk
+from support.factories import make_content
+from support.paper_group import seed_paper
 from support.review_board import DECLARED
 
 
 @pytest.fixture
 def paper(database):
-    return a_desk(database)
+    return seed_paper(database)
 
 
 def accept_practice(paper, nonce="one", **content):
     """Let the chair submit and accept a practice; return its id."""
-    change = {"nonce": nonce, "change": lambda _: a_content(themes=(), **content)}
+    change = {"nonce": nonce, "change": lambda _: make_content(themes=(), **content)}
     paper.do(practices.save_draft, paper.chair, **change)
     submitted = paper.do(practices.submit, paper.chair, **change, declaration=DECLARED)
     paper.do(practices.accept, paper.chair, practice_id=submitted.id)

@@ -8,13 +8,13 @@ import pytest
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import contains_marker
 from bot.domain.whitepaper.changes import parts
-from bot.domain.whitepaper.markers import split
+from bot.domain.whitepaper.markers import split_regions
 from bot.services import practices, whitepaper
 from templates.whitepaper import documents
 
-from support.factories import a_content
+from support.factories import make_content
 from support.hostile_texts import MORE_TEXTS, TEXTS
-from support.paper_group import INTRODUCTION, OUTLOOK, a_desk
+from support.paper_group import INTRODUCTION, OUTLOOK, seed_paper
 from support.review_board import DECLARED
 
 DERIVED_PARTS = {
@@ -37,14 +37,14 @@ DERIVED_PARTS = {
 
 @pytest.fixture
 def paper(database):
-    return a_desk(database)
+    return seed_paper(database)
 
 
 def unique_content(word, **changes):
     """Return practice content in which every line is unique."""
     names = ("title", "summary", "problem", "description", "evidence", "transfer")
     values = {name: f"The {name} of {word}." for name in (*names, "organisation")}
-    return a_content(themes=(), **values | changes)
+    return make_content(themes=(), **values | changes)
 
 
 def accept_practice(paper, nonce):
@@ -99,7 +99,9 @@ def test_only_edited_and_derived_parts_change(paper):
     )
     before = paper.draft()
 
-    paper.import_draft(before.replace("Our method.", "Our method, in *five* steps:  \nask."))
+    paper.import_draft(
+        before.replace("Our method.", "Our method, in *five* steps:  \nask.")
+    )
     edit(paper, first, unique_content("one", summary="It does one thing well."))
     fourth = accept_practice(paper, "four")
     paper.do(practices.withdraw, paper.chair, practice_id=second.id)
@@ -124,7 +126,7 @@ def test_reimporting_unedited_draft_gives_same_bytes(paper):
 
 
 def bodies(markdown):
-    return {region.key: region.body for region in split(markdown)[1::2]}
+    return {region.key: region.body for region in split_regions(markdown)[1::2]}
 
 
 # Imports normalise carriage returns and reject NUL.

@@ -10,12 +10,12 @@ from storage.common.statements import update_rows
 from storage.tables import SigRow
 from storage.whitepaper import editions
 
-from support.paper_group import INTRODUCTION, a_desk
+from support.paper_group import INTRODUCTION, seed_paper
 
 
 @pytest.fixture
 def paper(sqlite_database):
-    return a_desk(sqlite_database)
+    return seed_paper(sqlite_database)
 
 
 @pytest.fixture

@@ -19,12 +19,12 @@ from bot.services.whitepaper import comments
 from bot.services.whitepaper import imports as whitepaper_imports
 from templates.whitepaper.sections import file_of
 
-from support.paper_group import INTRODUCTION, OUTLOOK, a_desk
+from support.paper_group import INTRODUCTION, OUTLOOK, seed_paper
 
 
 @pytest.fixture
 def paper(database):
-    return a_desk(database)
+    return seed_paper(database)
 
 
 def conflicts(paper):
@@ -351,7 +351,7 @@ def test_generated_edits_become_comments_once(paper):
     repeated = paper.look(edited)
 
     for item in (preview, preview, repeated):
-        result = paper.do(whitepaper_imports.keep_as_comments, import_id=item.import_id)
+        result = paper.do(whitepaper_imports.save_as_comments, import_id=item.import_id)
 
     ((text, proposal),) = comments_on(paper, "about")
     assert result.titles == (paper.kept("about").section.title,)
@@ -365,7 +365,7 @@ def test_comment_on_removed_section_goes_to_title_page(paper):
     preview = paper.look(edited)
     paper.change("about", removed_at=paper.group.clock())
 
-    result = paper.do(whitepaper_imports.keep_as_comments, import_id=preview.import_id)
+    result = paper.do(whitepaper_imports.save_as_comments, import_id=preview.import_id)
 
     assert result.titles == (paper.kept("title_page").section.title,)
     assert len(comments_on(paper, "title_page")) == 1
@@ -378,7 +378,7 @@ def test_comments_over_limit_are_counted(paper):
     preview = paper.look(edited)
 
     result = paper.do(
-        whitepaper_imports.keep_as_comments, import_id=preview.import_id, limit=2
+        whitepaper_imports.save_as_comments, import_id=preview.import_id, limit=2
     )
 
     assert len(result.titles) <= 2
@@ -390,4 +390,4 @@ def test_discarded_import_adds_no_comments(paper):
     paper.do(whitepaper_imports.discard, import_id=preview.import_id)
 
     with pytest.raises(InvalidTransitionError):
-        paper.do(whitepaper_imports.keep_as_comments, import_id=preview.import_id)
+        paper.do(whitepaper_imports.save_as_comments, import_id=preview.import_id)

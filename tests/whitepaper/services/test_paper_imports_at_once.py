@@ -14,7 +14,7 @@ from bot.services.whitepaper import sections as section_service
 from storage.common.database import open_database
 from storage.whitepaper import sections
 
-from support.paper_group import INTRODUCTION, a_desk
+from support.paper_group import INTRODUCTION, seed_paper
 
 # The first two edit the same sentence; the third edits another.
 BY_FILE = ("Our method.", "As the file says it.")
@@ -26,7 +26,7 @@ ELSEWHERE = ("Our thanks.", "Many thanks.")
 def paper(request):
     """Return a paper on each database, regardless of the suite's default."""
     database = open_database(request.getfixturevalue(request.param))
-    yield a_desk(database)
+    yield seed_paper(database)
     database.close()
 
 

@@ -5,12 +5,12 @@ from typer.testing import CliRunner
 
 from bot.cli import app
 
-from support.paper_group import INTRODUCTION, a_desk
+from support.paper_group import INTRODUCTION, seed_paper
 
 
 @pytest.fixture
 def paper(sqlite_database):
-    return a_desk(sqlite_database)
+    return seed_paper(sqlite_database)
 
 
 @pytest.fixture

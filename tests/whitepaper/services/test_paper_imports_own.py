@@ -25,7 +25,7 @@ from templates.whitepaper import documents, import_previews
 from templates.whitepaper.documents.word import render_docx
 
 from support import word_builder as w
-from support.paper_group import INTRODUCTION, Desk, a_desk
+from support.paper_group import INTRODUCTION, PaperFixture, seed_paper
 from support.paths import DATA
 from support.people import Group
 from support.printed_paper import photo
@@ -62,12 +62,12 @@ def new_paper(sqlite_database):
     """Return a group with no stored paper."""
     group = Group(sqlite_database)
     chair = group.add(Role.CHAIR, "UCHAIR")
-    return Desk(group=group, chair=chair, editor=chair)
+    return PaperFixture(group=group, chair=chair, editor=chair)
 
 
 @pytest.fixture
 def paper(sqlite_database):
-    return a_desk(sqlite_database)
+    return seed_paper(sqlite_database)
 
 
 def preview_upload(paper, content, name="ours.docx"):

@@ -10,8 +10,8 @@ from bot.services import practices
 from bot.services.whitepaper import publishing
 from templates.whitepaper import editions
 
-from support.factories import NOW, a_content
-from support.paper_group import a_desk
+from support.factories import NOW, make_content
+from support.paper_group import seed_paper
 from support.review_board import DECLARED
 
 PERMISSIONS = {
@@ -26,11 +26,11 @@ ROLES = [role for role in Role if role is not Role.EXTERNAL]
 
 @pytest.fixture
 def paper(database):
-    return a_desk(database)
+    return seed_paper(database)
 
 
 def accept_practice(paper):
-    change = {"nonce": "one", "change": lambda _: a_content(themes=())}
+    change = {"nonce": "one", "change": lambda _: make_content(themes=())}
     paper.do(practices.save_draft, paper.chair, **change)
     submitted = paper.do(practices.submit, paper.chair, **change, declaration=DECLARED)
     paper.do(practices.accept, paper.chair, practice_id=submitted.id)

@@ -17,7 +17,7 @@ from templates.whitepaper.documents import custom_templates, words
 from templates.whitepaper.documents.paper_markdown import FOLDER
 from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
-from support.factories_paper import AS_OF, a_practice, a_section, a_snapshot
+from support.factories_paper import AS_OF, make_practice, make_section, make_snapshot
 
 HOSTILE = "<script>*x*</script> [a](javascript:1)"
 
@@ -29,7 +29,7 @@ def folder_with(tmp_path, **sources):
 
 
 def draft_markdown(custom, **changes):
-    snapshot = a_snapshot(**changes)
+    snapshot = make_snapshot(**changes)
     return documents.build_draft(snapshot, as_of=AS_OF, custom=custom).markdown
 
 
@@ -46,7 +46,7 @@ def test_template_replaces_section_and_escapes_values(tmp_path):
         folder_with(tmp_path, practices=source, README="# Read")
     )
 
-    markdown = draft_markdown(custom, practices=(a_practice(title=HOSTILE),))
+    markdown = draft_markdown(custom, practices=(make_practice(title=HOSTILE),))
 
     part = markdown.partition("{#sec-practices}")[2].partition("\n## ")[0].strip()
     assert part.startswith("- &lt;script&gt;&#42;x&#42;")
@@ -57,8 +57,8 @@ def test_template_replaces_section_and_escapes_values(tmp_path):
 def test_new_template_renders_section_that_selects_it(tmp_path):
     source = "{{ paper.counts.practices }} practices, version {{ stamp.version }}."
     custom = custom_templates.load(folder_with(tmp_path, at_a_glance=source))
-    snapshot = a_snapshot()
-    extra = a_section("own", "generated", template="at_a_glance", position=99)
+    snapshot = make_snapshot()
+    extra = make_section("own", "generated", template="at_a_glance", position=99)
     sections = (*snapshot.paper.sections, extra)
     paper = replace(snapshot.paper, sections=sections)
 
@@ -85,7 +85,7 @@ def test_builtin_templates_work_as_custom_templates(tmp_path):
 
     custom = custom_templates.load(tmp_path)
 
-    practices = (a_practice(),)
+    practices = (make_practice(),)
     assert draft_markdown(custom, practices=practices) == draft_markdown(
         NO_CUSTOM_TEMPLATES, practices=practices
     )
@@ -130,7 +130,7 @@ def test_marker_bad_encoding_and_missing_folder_are_rejected(tmp_path):
 def test_runtime_error_names_file_and_line(tmp_path):
     source = "x\n{{ 1 // (paper.counts.practices - 2) }}"
     custom = custom_templates.load(folder_with(tmp_path, practices=source))
-    practices = (a_practice(1), a_practice(2))
+    practices = (make_practice(1), make_practice(2))
 
     with pytest.raises(ConvenorError, match=r"practices\.md, line 2"):
         draft_markdown(custom, practices=practices)
@@ -138,8 +138,8 @@ def test_runtime_error_names_file_and_line(tmp_path):
 
 def test_handwritten_section_ignores_template(tmp_path):
     custom = custom_templates.load(folder_with(tmp_path, analysis="Never printed."))
-    section = a_section("analysis", SectionMode.HANDWRITTEN, body="Words.")
-    paper = replace(a_snapshot().paper, sections=(section,))
+    section = make_section("analysis", SectionMode.HANDWRITTEN, body="Words.")
+    paper = replace(make_snapshot().paper, sections=(section,))
 
     assert "Never printed" not in draft_markdown(custom, paper=paper)
 
@@ -149,16 +149,16 @@ def test_doctor_reports_templates_and_errors(tmp_path):
     settings = load(None, slack_bot_token="xoxb-1", slack_app_token="xapp-1")
     configured = settings.model_copy(update={"convenor_templates": folder})
 
-    (valid,) = doctor._templates(configured)
+    (valid,) = doctor._check_templates(configured)
     (folder / "at_a_glance.md").write_text("{{ title }}", "utf-8")
-    (broken,) = doctor._templates(configured)
+    (broken,) = doctor._check_templates(configured)
 
     assert (valid.name, valid.advice) == (
         "White paper templates (at_a_glance)",
         None,
     )
     assert "at_a_glance.md, line 1" in broken.advice
-    assert list(doctor._templates(settings)) == []
+    assert list(doctor._check_templates(settings)) == []
 
 
 def test_invalid_template_prevents_startup(tmp_path):

@@ -4,7 +4,7 @@ import pytest
 
 from templates.whitepaper.documents import words
 
-from support.factories import a_content
+from support.factories import make_content
 
 
 @pytest.mark.parametrize(
@@ -18,6 +18,6 @@ from support.factories import a_content
     ],
 )
 def test_country_is_not_repeated_after_region(region, expected):
-    content = a_content(country="DK", nuts=None, nuts_name=region)
+    content = make_content(country="DK", nuts=None, nuts_name=region)
 
     assert words.place(content) == expected

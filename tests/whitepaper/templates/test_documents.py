@@ -29,15 +29,15 @@ from templates.whitepaper import documents
 from support.factories_paper import (
     AS_OF,
     THEMES,
-    a_consent,
-    a_decision,
-    a_meeting,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
     corpus_snapshot,
     load,
+    make_consent,
+    make_decision,
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
 )
 from support.paper_readers import READERS, our_page
 from support.paths import DATA, ROOT
@@ -53,7 +53,7 @@ def corpus():
 
 def full_practice():
     name = Attribution.NAME_AND_ORGANISATION
-    return a_practice(
+    return make_practice(
         7,
         title="The clinic of the future",
         title_original="Fremtidens ambulatorium",
@@ -83,7 +83,7 @@ def full_practice():
         networks=("net",),
         links=("https://example.org/test/clinic", "https://example.org/test/both"),
         attribution=name,
-        consent=a_consent(attribution=name),
+        consent=make_consent(attribution=name),
         author_name="The Author",
         valid_as_of="2020-09-01",
         cluster_key="cl-dk",
@@ -94,7 +94,7 @@ def full_practice():
 def small_snapshot():
     """Return a snapshot that exercises every template."""
     sections = tuple(
-        a_section(key, mode, position=position, title=title, **changes)
+        make_section(key, mode, position=position, title=title, **changes)
         for position, (key, mode, title, changes) in enumerate(
             [
                 ("title_page", "generated", "Title page", {}),
@@ -130,7 +130,7 @@ def small_snapshot():
             ]
         )
     )
-    return a_snapshot(
+    return make_snapshot(
         group_name="The group",
         objectives="Exchange practices.\n\nWrite a paper.",
         paper=Paper(
@@ -172,17 +172,17 @@ def small_snapshot():
             ),
         ),
         practices=(
-            a_practice(
+            make_practice(
                 3,
                 themes=("one",),
                 links=("https://example.org/test/both",),
-                consent=a_consent(attribution=Attribution.ANONYMOUS),
+                consent=make_consent(attribution=Attribution.ANONYMOUS),
             ),
             full_practice(),
-            a_practice(8, status=PracticeStatus.REJECTED, title="Never printed"),
+            make_practice(8, status=PracticeStatus.REJECTED, title="Never printed"),
         ),
         recommendations=(
-            a_recommendation(
+            make_recommendation(
                 1,
                 title="Talk first",
                 addressees=("regional", "eu"),
@@ -191,15 +191,17 @@ def small_snapshot():
                 decision=2,
                 dissent="One cluster disagrees.",
             ),
-            a_recommendation(2, title="Then buy", addressees=("national", "regional")),
+            make_recommendation(
+                2, title="Then buy", addressees=("national", "regional")
+            ),
         ),
         meetings=(
-            a_meeting(
+            make_meeting(
                 1,
                 attendance=Attendance(present=("cl-dk", "cl-ee")),
                 decisions=(
-                    a_decision(1),
-                    a_decision(
+                    make_decision(1),
+                    make_decision(
                         2,
                         supersedes=1,
                         kind="vote",
@@ -207,11 +209,11 @@ def small_snapshot():
                     ),
                 ),
             ),
-            a_meeting(2, moved_from=date(2021, 2, 9)),
-            a_meeting(3, status=MeetingStatus.SCHEDULED),
+            make_meeting(2, moved_from=date(2021, 2, 9)),
+            make_meeting(3, status=MeetingStatus.SCHEDULED),
         ),
         decisions=(
-            a_decision(
+            make_decision(
                 3,
                 kind="written_procedure",
                 votes=Votes(in_favour=1, against=0, abstain=0),
@@ -257,7 +259,7 @@ def test_html_matches_golden_file():
 
 
 def test_empty_paper_has_prompts_in_markdown_only():
-    draft = documents.build_draft(a_snapshot(), as_of=AS_OF)
+    draft = documents.build_draft(make_snapshot(), as_of=AS_OF)
 
     assert "*To be written: why this subject matters" in draft.markdown
     assert "To be written" not in draft.html

@@ -21,13 +21,13 @@ from templates.whitepaper import documents
 
 from support.factories_paper import (
     AS_OF,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
     load,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
 )
-from support.paper_readers import READERS, folded, our_page
+from support.paper_readers import READERS, collapse_spaces, our_page
 
 ENTRIES = load("adversarial.json")["entries"]
 SLACK_LIMIT = 3000
@@ -80,31 +80,33 @@ def over_limit(content):
 
 def hostile_snapshot(entry):
     """Return a snapshot with the entry between two harmless neighbours."""
-    practices = [a_practice(1, title="First", description="Neighbour before.")]
+    practices = [make_practice(1, title="First", description="Neighbour before.")]
     for changes in contents(entry):
-        practice = a_practice(len(practices) + 1, **changes)
+        practice = make_practice(len(practices) + 1, **changes)
         content = tidy(practice.content)
         shortened = dict.fromkeys(over_limit(content), "Shortened by its author")
         practices.append(replace(practice, content=replace(content, **shortened)))
     last = len(practices) + 1
-    practices.append(a_practice(last, title="Last", description="Neighbour after."))
+    practices.append(make_practice(last, title="Last", description="Neighbour after."))
     recommendations = [
-        a_recommendation(1, statement="Advice before.", evidence=(1, last))
+        make_recommendation(1, statement="Advice before.", evidence=(1, last))
     ]
     title = "The paper"
     for target, text in inputs_of(entry):
         if target == "recommendation.statement":
             number = len(recommendations) + 1
-            recommendations.append(a_recommendation(number, statement=normalise(text)))
+            recommendations.append(
+                make_recommendation(number, statement=normalise(text))
+            )
         if target == "white_paper.title":
             title = normalise_line(text)
     recommendations.append(
-        a_recommendation(len(recommendations) + 1, statement="Advice after.")
+        make_recommendation(len(recommendations) + 1, statement="Advice after.")
     )
     keys = ("introduction", "practices", "analysis", "recommendations")
     keys += ("annex_contributors", "annex_register", "annex_references")
     sections = tuple(
-        a_section(
+        make_section(
             key,
             mode="handwritten" if key in HANDWRITTEN else "generated",
             position=position,
@@ -112,7 +114,7 @@ def hostile_snapshot(entry):
         )
         for position, key in enumerate(keys)
     )
-    return a_snapshot(
+    return make_snapshot(
         paper=Paper(title=title, sections=sections),
         practices=tuple(practices),
         recommendations=tuple(recommendations),
@@ -123,7 +125,7 @@ def template_outline(snapshot):
     """Return the expected headings."""
 
     def line(text):
-        return folded(normalise_line(text))
+        return collapse_spaces(normalise_line(text))
 
     boxes = [
         (4, line(f"{item.content.title} ({item.ref})")) for item in snapshot.practices
@@ -174,10 +176,10 @@ def test_expected_text_is_visible(entry, draft):
     visible = our_page(draft.markdown).text
     if any(target == "action.title" for target, _ in inputs_of(entry)):
         # Action items appear only in Slack.
-        visible += folded(html.unescape(" ".join(slack_texts(entry))))
+        visible += collapse_spaces(html.unescape(" ".join(slack_texts(entry))))
 
     for words in entry["checks"]["visible_all"]:
-        assert folded(words) in visible
+        assert collapse_spaces(words) in visible
 
 
 def test_forbidden_patterns_are_absent(entry, draft):
@@ -201,7 +203,7 @@ def test_entry_flags_hold(entry, draft):
         rejected = {
             f"practice.{name}"
             for changes in contents(entry)
-            for name in over_limit(tidy(a_practice(**changes).content))
+            for name in over_limit(tidy(make_practice(**changes).content))
         }
         assert rejected == set(checks["rejected_fields"])
     if "slack_text_max" in checks:
@@ -222,7 +224,7 @@ def test_file_names_cannot_escape_folder(entry, tmp_path):
     for _, raw in inputs_of(entry):
         text = normalise_line(raw)
         paper = Paper(key=text, title=text, subtitle=text, version=text[:20])
-        files = documents.build_draft(a_snapshot(paper=paper), as_of=AS_OF).files()
+        files = documents.build_draft(make_snapshot(paper=paper), as_of=AS_OF).files()
 
         assert len(files) == 2
         for name, content in files.items():
@@ -295,7 +297,7 @@ def test_all_parsers_show_text(name, entry, draft):
     if not any(target == "action.title" for target, _ in inputs_of(entry)):
         visible = READERS[name](draft.markdown).text
         for words in entry["checks"]["visible_all"]:
-            assert folded(words) in visible
+            assert collapse_spaces(words) in visible
 
 
 def test_files_have_no_control_characters(draft):

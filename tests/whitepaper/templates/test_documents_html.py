@@ -15,21 +15,21 @@ from templates.whitepaper.documents import sanitised_html
 from templates.whitepaper.documents.export import export
 from templates.whitepaper.documents.sanitised_html import render_handwritten
 
-from support.factories_paper import AS_OF, a_practice, a_section, a_snapshot
-from support.paper_readers import Page, folded, our_page
+from support.factories_paper import AS_OF, make_practice, make_section, make_snapshot
+from support.paper_readers import Page, collapse_spaces, our_page
 from support.printed_paper import SQUARE
 
 
 def markdown_with(*bodies):
     """Return a paper whose hand-written sections have these bodies."""
     sections = [
-        a_section(f"hand_{position}", body=body, position=position)
+        make_section(f"hand_{position}", body=body, position=position)
         for position, body in enumerate(bodies)
     ]
-    sections.append(a_section("practices", "generated", position=9))
-    snapshot = a_snapshot(
+    sections.append(make_section("practices", "generated", position=9))
+    snapshot = make_snapshot(
         paper=Paper(title="The paper", sections=tuple(sections)),
-        practices=(a_practice(1, title="The practice", description="Neighbour."),),
+        practices=(make_practice(1, title="The practice", description="Neighbour."),),
     )
     return documents.build_draft(snapshot, as_of=AS_OF).markdown
 
@@ -288,7 +288,7 @@ def test_any_body_leaves_rest_of_page_intact(body):
         "Practices",
     ]
     assert "Second section." in page.text
-    assert folded("The practice (P-1)") in [text for _, text in page.outline]
+    assert collapse_spaces("The practice (P-1)") in [text for _, text in page.outline]
     assert not re.search("[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]", html)
     ids = Page(html).ids
     assert len(ids) == len(set(ids))
@@ -329,6 +329,8 @@ def test_missing_picture_shows_alt_text():
 
 
 def test_exported_html_equals_draft_html():
-    draft = documents.build_draft(a_snapshot(practices=(a_practice(1),)), as_of=AS_OF)
+    draft = documents.build_draft(
+        make_snapshot(practices=(make_practice(1),)), as_of=AS_OF
+    )
 
     assert export(draft.edition, ExportFormat.HTML).content.decode() == draft.html

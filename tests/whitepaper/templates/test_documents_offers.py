@@ -15,8 +15,14 @@ from bot.domain.whitepaper import Paper, assemble
 from templates.whitepaper import documents
 
 from support.factories import NOW
-from support.factories_matching import an_offer
-from support.factories_paper import AS_OF, THEMES, a_practice, a_section, a_snapshot
+from support.factories_matching import make_offer
+from support.factories_paper import (
+    AS_OF,
+    THEMES,
+    make_practice,
+    make_section,
+    make_snapshot,
+)
 from support.paper_readers import Page
 from support.paths import DATA
 
@@ -35,12 +41,12 @@ def printable_offer(number, kind=OfferKind.OFFER, **changes):
         "stated_on": AS_OF - timedelta(days=30),
         "until": AS_OF + timedelta(days=60),
     }
-    return an_offer(number, kind, **values | changes)
+    return make_offer(number, kind, **values | changes)
 
 
 def snapshot_with(*offers, **changes):
-    values = {"clusters": CLUSTERS, "offers": offers, "practices": (a_practice(7),)}
-    return a_snapshot(**values | changes)
+    values = {"clusters": CLUSTERS, "offers": offers, "practices": (make_practice(7),)}
+    return make_snapshot(**values | changes)
 
 
 def offer_texts(*offers, as_of=AS_OF, **changes):
@@ -85,7 +91,9 @@ def test_annex_matches_golden_file():
 
 def test_unprintable_offers_do_not_change_paper():
     baseline = documents.build_draft(snapshot_with(), as_of=AS_OF).markdown
-    unprinted = documents.build_draft(snapshot_with(an_offer(1)), as_of=AS_OF).markdown
+    unprinted = documents.build_draft(
+        snapshot_with(make_offer(1)), as_of=AS_OF
+    ).markdown
 
     assert baseline == unprinted
     assert "offers and requests" not in baseline
@@ -159,8 +167,10 @@ def test_existing_annex_keeps_position_and_title():
     paper = Paper(
         title="P",
         sections=(
-            a_section("annex_offers", "generated", title="Who needs what", position=1),
-            a_section("outlook", position=2),
+            make_section(
+                "annex_offers", "generated", title="Who needs what", position=1
+            ),
+            make_section("outlook", position=2),
         ),
     )
     document = assemble(snapshot_with(printable_offer(1), paper=paper), as_of=AS_OF)
@@ -174,7 +184,7 @@ def test_existing_annex_keeps_position_and_title():
 
 
 def test_annex_has_no_letter_without_other_annexes():
-    paper = Paper(title="P", sections=(a_section("outlook", position=4),))
+    paper = Paper(title="P", sections=(make_section("outlook", position=4),))
 
     *_, annex = assemble(
         snapshot_with(printable_offer(1), paper=paper), as_of=AS_OF

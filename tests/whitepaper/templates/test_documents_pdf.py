@@ -20,7 +20,7 @@ from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import parse_html, render_content
 from templates.whitepaper.documents.pdf import render_pdf
 
-from support.factories_paper import a_practice
+from support.factories_paper import make_practice
 from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
 
@@ -287,7 +287,7 @@ def test_every_character_has_printable_transliteration(sign):
 
 def test_text_is_never_executed_as_typst():
     practices = tuple(
-        a_practice(number, title=code, summary=code, description=code)
+        make_practice(number, title=code, summary=code, description=code)
         for number, code in enumerate(CODE, 1)
     )
     body = "\n\n".join(CODE)
@@ -303,7 +303,7 @@ def test_text_is_never_executed_as_typst():
 def test_hostile_texts_give_readable_pdf():
     hostile = [*TEXTS, *MORE_TEXTS]
     practices = tuple(
-        a_practice(number, title=text[:120], summary=text[:300], description=text)
+        make_practice(number, title=text[:120], summary=text[:300], description=text)
         for number, text in enumerate(hostile, 1)
     )
     body = "\n\n".join(f"{text}\n\nAn ordinary sentence {at}." for at, text in

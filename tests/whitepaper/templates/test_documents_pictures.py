@@ -22,12 +22,12 @@ from templates.whitepaper.documents.export import export
 from support.factories_paper import (
     AS_OF,
     THEMES,
-    a_meeting,
-    a_practice,
-    a_snapshot,
     corpus_snapshot,
     load,
     long_paper,
+    make_meeting,
+    make_practice,
+    make_snapshot,
 )
 
 HOSTILE = "<!channel> ]( $x$ | *北京* \U0001f680 &lt; `y` " * 6
@@ -122,13 +122,13 @@ def test_charts_are_in_pdf_and_word(sample_draft, form):
     [
         {},
         {"clusters": (Cluster(key="cl-1", name="Alone", country="EE"),)},
-        {"practices": (a_practice(1, country=None),)},
-        {"practices": (a_practice(1, themes=("unknown",)),)},
-        {"themes": (), "practices": (a_practice(1),)},
+        {"practices": (make_practice(1, country=None),)},
+        {"practices": (make_practice(1, themes=("unknown",)),)},
+        {"themes": (), "practices": (make_practice(1),)},
     ],
 )
 def test_group_without_data_has_no_chart(changes):
-    snapshot = a_snapshot(paper=long_paper(), **changes)
+    snapshot = make_snapshot(paper=long_paper(), **changes)
     draft = documents.build_draft(
         snapshot, as_of=AS_OF, draw=figures.render_for_readers
     )
@@ -144,7 +144,7 @@ def large_snapshot():
         for number in range(60)
     )
     codes = [f"{a}{b}" for a in "ABCDEFGHI" for b in "KLMNOPQR"]
-    return a_snapshot(
+    return make_snapshot(
         paper=long_paper(),
         themes=themes,
         clusters=tuple(
@@ -152,7 +152,7 @@ def large_snapshot():
             for number in range(60)
         ),
         practices=tuple(
-            a_practice(
+            make_practice(
                 number,
                 country=code,
                 themes=(f"t{number % 50}",),
@@ -160,7 +160,7 @@ def large_snapshot():
             )
             for number, code in enumerate(codes, start=1)
         ),
-        meetings=(a_meeting(1, attendance=Attendance(present=("cl-1",))),),
+        meetings=(make_meeting(1, attendance=Attendance(present=("cl-1",))),),
     )
 
 
@@ -206,7 +206,7 @@ def test_coverage_message_lists_sample_gaps(snapshot):
 
 def test_missing_country_is_labelled():
     document = assemble(
-        a_snapshot(practices=(a_practice(1, country=None),)), as_of=AS_OF
+        make_snapshot(practices=(make_practice(1, country=None),)), as_of=AS_OF
     )
 
     assert "Theme one: 1 (no country given)" in coverage_views.coverage(document).text
@@ -214,10 +214,10 @@ def test_missing_country_is_labelled():
 
 def test_few_practices_are_charted_only_on_request():
     (one, two) = THEMES
-    snapshot = a_snapshot(
+    snapshot = make_snapshot(
         paper=long_paper(),
         themes=(replace(one, label="$a$ and $b"), two),
-        practices=(a_practice(1),),
+        practices=(make_practice(1),),
     )
 
     draft = documents.build_draft(

@@ -7,15 +7,15 @@ from bot.domain.practices import PracticeLabel
 from bot.domain.practices.validation import is_slack_message
 from templates.whitepaper import documents
 
-from support.factories_paper import AS_OF, a_practice, a_snapshot
+from support.factories_paper import AS_OF, make_practice, make_snapshot
 from support.paper_readers import our_page
 
 MESSAGE = "https://team.slack.com/archives/C012/p1700000000000100?thread_ts=1.2"
 
 
 def draft_with(**changes):
-    snapshot = a_snapshot(
-        practices=(a_practice(7, **changes),),
+    snapshot = make_snapshot(
+        practices=(make_practice(7, **changes),),
         themes=(Theme(slug="one", label="Theme one", position=1),),
     )
     return documents.build_draft(snapshot, as_of=AS_OF)

@@ -26,16 +26,16 @@ from templates.whitepaper.documents import pages
 
 from support.factories_paper import (
     AS_OF,
-    a_consent,
-    a_decision,
-    a_meeting,
-    a_practice,
-    a_recommendation,
-    a_section,
-    a_snapshot,
     load,
+    make_consent,
+    make_decision,
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
 )
-from support.paper_readers import READERS, folded, our_page
+from support.paper_readers import READERS, collapse_spaces, our_page
 
 BODIES = {
     "introduction": "Editors wrote *this*.[^1]\n\n[^1]: A note.\n",
@@ -63,7 +63,7 @@ def snapshots(draw):
     name = Attribution.NAME_AND_ORGANISATION
     licence = pick()  # consent must match the paper's licence
     practices = tuple(
-        a_practice(
+        make_practice(
             number,
             **{
                 field: pick()
@@ -81,7 +81,7 @@ def snapshots(draw):
             links=(pick(), f"https://a.example/{pick()}"),
             funding=Funding(total=5, currency=pick(), programme=pick()),
             attribution=name,
-            consent=a_consent(attribution=name, licence=licence),
+            consent=make_consent(attribution=name, licence=licence),
             author_name=pick(),
             cluster_key="cl-1",
             provenance=(Provenance(claim="x", status="seed", source="S1"),),
@@ -89,19 +89,19 @@ def snapshots(draw):
         for number in (1, 2, 3)
     )
     sections = (
-        a_section("introduction", title=pick(), body=BODIES["introduction"]),
-        a_section("outlook", title=pick(), owner_name=pick(), body="Ahead."),
+        make_section("introduction", title=pick(), body=BODIES["introduction"]),
+        make_section("outlook", title=pick(), owner_name=pick(), body="Ahead."),
         *(
-            a_section(key, "generated", title=pick())
+            make_section(key, "generated", title=pick())
             for key in (
                 *("colophon", "methodology", "state_of_play", "practices"),
                 *("recommendations", "networks", "annex_contributors"),
                 *("annex_register", "annex_meetings", "annex_references"),
             )
         ),
-        a_section("analysis", title=pick(), body=BODIES["analysis"]),
+        make_section("analysis", title=pick(), body=BODIES["analysis"]),
     )
-    return a_snapshot(
+    return make_snapshot(
         group_name=pick(),
         objectives=pick(),
         paper=Paper(
@@ -129,14 +129,14 @@ def snapshots(draw):
         ),
         practices=practices,
         recommendations=(
-            a_recommendation(
+            make_recommendation(
                 1, title=pick(), statement=pick(), rationale=pick(), horizon=pick(),
                 dissent=pick(), evidence=(1, 2),
                 addressees=draw(st.sampled_from([("eu",), ("other",), ()])),
             ),
         ),
         meetings=(
-            a_meeting(1, title=pick(), decisions=(a_decision(1, kind=pick()),)),
+            make_meeting(1, title=pick(), decisions=(make_decision(1, kind=pick()),)),
         ),
         sources=(FactSource(key="S1", status="seed", where=pick()),),
         editions=(
@@ -147,7 +147,7 @@ def snapshots(draw):
 
 
 def title_of(text):
-    return folded(normalise_line(text))
+    return collapse_spaces(normalise_line(text))
 
 
 def expected_outline(snapshot, document):
@@ -220,7 +220,7 @@ def test_each_practice_appears_once_with_all_text(snapshot):
         anchor = f"{{#{practice.ref.lower()}}}"
         assert draft.markdown.count(anchor) == 1
         content = practice.content
-        assert folded(normalise(content.title)) in visible
+        assert collapse_spaces(normalise(content.title)) in visible
         answers = [content.problem, content.evidence, content.transfer]
         if not any(
             repeats(content.summary, other)
@@ -228,7 +228,7 @@ def test_each_practice_appears_once_with_all_text(snapshot):
         ):
             answers.append(content.summary)
         for text in filter(is_answer, answers):
-            assert folded(normalise(text)) in visible
+            assert collapse_spaces(normalise(text)) in visible
 
 
 @settings(max_examples=40)

@@ -16,7 +16,7 @@ from templates.whitepaper.documents import word
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.documents.word_markup import WordWriter
 
-from support.factories_paper import a_practice
+from support.factories_paper import make_practice
 from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
 
@@ -168,7 +168,7 @@ def test_output_is_reproducible(exported):
 def test_hostile_texts_give_valid_document():
     hostile = [*TEXTS, *MORE_TEXTS]
     practices = tuple(
-        a_practice(number, title=text[:120], summary=text[:300], description=text)
+        make_practice(number, title=text[:120], summary=text[:300], description=text)
         for number, text in enumerate(hostile, 1)
     )
     body = "\n\n".join(f"{text}\n\nAn ordinary sentence." for text in MORE_TEXTS)

@@ -1,11 +1,13 @@
 """Rendering a long paper in chunks gives the same output."""
 
 from templates.whitepaper.documents.sanitised_html import (
-    CASES_AT_ONCE,
+    PRACTICES_PER_BATCH,
     render_generated,
 )
 
-CASES = [f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(CASES_AT_ONCE + 2)]
+CASES = [
+    f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(PRACTICES_PER_BATCH + 2)
+]
 
 
 def test_batched_rendering_loses_no_practice():

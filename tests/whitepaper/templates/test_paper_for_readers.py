@@ -24,10 +24,10 @@ from templates.whitepaper.documents.pages import parse_html, render_content
 
 from support.factories_paper import (
     AS_OF,
-    a_consent,
-    a_meeting,
-    a_recommendation,
-    a_section,
+    make_consent,
+    make_meeting,
+    make_recommendation,
+    make_section,
 )
 from support.paper_readers import Page
 from support.young_group import CLUSTERS, NAME, THEMES, short_practice, young_group
@@ -81,7 +81,7 @@ def test_short_practice_shows_organisation_and_place():
 
 
 def test_anonymous_practice_does_not_reveal_cluster():
-    consent = a_consent(attribution=Attribution.ANONYMOUS)
+    consent = make_consent(attribution=Attribution.ANONYMOUS)
     practice = short_practice(1, consent=consent, organisation=CLUSTERS[0].name)
 
     before_about = with_practices(practice).markdown.split("{#sec-about}")[0]
@@ -143,7 +143,7 @@ def test_longest_summary_fits_edit_modal():
         short_practice(number, title="T" * 100, evidence=long) for number in range(1, 9)
     ]
     recommendations = tuple(
-        a_recommendation(number, statement=long) for number in range(1, 20)
+        make_recommendation(number, statement=long) for number in range(1, 20)
     )
 
     document = with_practices(*practices, recommendations=recommendations).document
@@ -152,9 +152,11 @@ def test_longest_summary_fits_edit_modal():
 
 
 def test_handwritten_text_replaces_theme_introduction():
-    introduction = a_section("theme-t1", title="Remote care", body="Our own opening.")
+    introduction = make_section(
+        "theme-t1", title="Remote care", body="Our own opening."
+    )
     paper = Paper(
-        title="T", sections=(a_section("practices", "generated"), introduction)
+        title="T", sections=(make_section("practices", "generated"), introduction)
     )
     practices = (short_practice(1, themes=("t1",)), short_practice(2, themes=("t2",)))
 
@@ -216,7 +218,7 @@ def snapshots(draw):
     )
     outline = draw(st.sampled_from([FORMER_SECTIONS, *TEMPLATES.values()]))
     openings = [
-        a_section(f"theme-{theme.slug}", title=theme.label, position=99)
+        make_section(f"theme-{theme.slug}", title=theme.label, position=99)
         for theme in THEMES
     ]
     sections = tuple(
@@ -227,7 +229,7 @@ def snapshots(draw):
     )
     status = draw(st.sampled_from(["drafting", PUBLISHED]))
     recommendations = (
-        a_recommendation(number, evidence=(number,), rationale="n/a")
+        make_recommendation(number, evidence=(number,), rationale="n/a")
         for number in range(1, 8)
     )
     return replace(
@@ -237,7 +239,7 @@ def snapshots(draw):
         recommendations=subset(recommendations),
         clusters=subset(CLUSTERS),
         themes=subset(THEMES),
-        meetings=subset([a_meeting(1)]),
+        meetings=subset([make_meeting(1)]),
         objectives=draw(answers),
     )
 

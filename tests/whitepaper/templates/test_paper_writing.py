@@ -86,7 +86,9 @@ COMMENT = Comment(
     answer=hostile_text(500),
     state=CommentState.DECLINED,
 )
-COMMENT_VIEW = CommentView(comment=COMMENT, author=hostile_text(150), is_consolidated=True)
+COMMENT_VIEW = CommentView(
+    comment=COMMENT, author=hostile_text(150), is_consolidated=True
+)
 REVISIONS = tuple(
     Revision(
         section_id=1,
@@ -135,7 +137,7 @@ POSTS = {
     "removed": outline_views.removed_sections(OUTLINE),
     "out": outline_views.section_removed(STORED),
     "history": sections.history(HISTORY, offset=10),
-    "difference": sections.difference(DIFF),
+    "difference": sections.revision_diff(DIFF),
     "saved": sections.saved(SectionSaveResult(stored=STORED, was_agreed=True)),
     "too long": sections.too_long(STORED),
     "file": sections.file_progress(STORED).delivered(UploadOutcome.UNCERTAIN),
@@ -177,10 +179,10 @@ FORMS = {
         ),
         is_stale=True,
     ),
-    "comment": comments.form(STATE, STORED, is_late=True),
-    "position": comments.position(STATE, POSITION),
-    "answer": comments.answer(STATE, STORED, COMMENT_VIEW),
-    "window": comments.window(STATE, [STORED] * 150, until=NOW.date()),
+    "comment": comments.comment_modal(STATE, STORED, is_late=True),
+    "position": comments.position_modal(STATE, POSITION),
+    "answer": comments.reply_modal(STATE, STORED, COMMENT_VIEW),
+    "window": comments.period_modal(STATE, [STORED] * 150, until=NOW.date()),
 }
 
 

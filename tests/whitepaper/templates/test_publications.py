@@ -17,7 +17,7 @@ from templates.practices.photos import shrink_image
 from templates.whitepaper import documents, site
 from templates.whitepaper.documents import publications
 
-from support.factories_paper import AS_OF, a_practice, a_snapshot, corpus_snapshot
+from support.factories_paper import AS_OF, corpus_snapshot, make_practice, make_snapshot
 from support.printed_paper import photo
 
 WARD = Picture(name="p-1.jpg", alt="A <ward>", content=shrink_image(photo()))
@@ -29,7 +29,7 @@ def sample():
 
 
 def draft_with(*practices):
-    return documents.build_draft(a_snapshot(practices=practices), as_of=AS_OF)
+    return documents.build_draft(make_snapshot(practices=practices), as_of=AS_OF)
 
 
 def render(draft, kind, **options):
@@ -50,7 +50,7 @@ def test_position_paper_is_short_without_empty_headings(sample):
 
 
 def test_position_paper_states_how_many_practices_it_lists():
-    draft = draft_with(*map(a_practice, range(1, 61)))
+    draft = draft_with(*map(make_practice, range(1, 61)))
 
     assert "36 of the 60" in publications.markdown(draft, PublicationKind.POSITION, [])
 
@@ -59,7 +59,7 @@ def test_longest_practice_fits_one_booklet_page():
     sizes = {"title": 100, "summary": 160, "organisation": 150, "description": 12_000}
     sizes |= {"problem": 500, "evidence": 500, "transfer": 1000}
     long = {name: ("Home monitoring " * 800)[:size] for name, size in sizes.items()}
-    draft = draft_with(a_practice(1, **long), a_practice(2, **long))
+    draft = draft_with(make_practice(1, **long), make_practice(2, **long))
 
     _, _, first, second, index = PdfReader(render(draft, PublicationKind.BOOKLET)).pages
 
@@ -82,8 +82,8 @@ def test_slides_show_key_messages_or_selected_practice(sample):
 
 def test_site_has_only_escaped_public_content():
     hostile = '"><script>alert(1)</script> & ]]>'
-    private = replace(a_practice(2, title="Unagreed"), consent=None)
-    draft = draft_with(a_practice(1, title=hostile, description=hostile), private)
+    private = replace(make_practice(2, title="Unagreed"), consent=None)
+    draft = draft_with(make_practice(1, title=hostile, description=hostile), private)
 
     files = site.files(draft, [WARD], None)
 

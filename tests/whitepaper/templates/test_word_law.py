@@ -9,7 +9,7 @@ from itertools import count
 
 import pytest
 
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import Region, split_regions
 from templates.whitepaper.documents.manuscript import from_word, split_chapters
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.sanitised_html import render_handwritten
@@ -175,7 +175,7 @@ def test_reimported_draft_loses_nothing_silently(markdown, seed):
 
     regions = {
         region.key: region.body
-        for region in split(result.markdown)
+        for region in split_regions(result.markdown)
         if isinstance(region, Region)
     }
     author.check(regions["analysis"], result.losses, result.notes)

@@ -8,7 +8,7 @@ from io import BytesIO
 import pytest
 
 from bot.domain.whitepaper.losses import LossKind
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import Region, split_regions
 from templates.whitepaper.documents.manuscript import from_word
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.documents.word_reimport import apply_word_edits
@@ -192,7 +192,9 @@ def word(exported):
 
 
 def body(result, key="analysis"):
-    regions = (part for part in split(result.markdown) if isinstance(part, Region))
+    regions = (
+        part for part in split_regions(result.markdown) if isinstance(part, Region)
+    )
     return next(region.body for region in regions if region.key == key)
 
 

@@ -20,9 +20,9 @@ _MONTH = grammar(
     "[FROM ON WITHIN THE OF]* MONTH [THE OF COMMA DASH]* [YEAR NUMBER SHORT_YEAR]"
 )
 # Mar-21, as spreadsheets write it; March '21
-_SURE_MONTH = grammar("^ MONTH (DASH NUMBER | SHORT_YEAR)$")
+_UNAMBIGUOUS_MONTH = grammar("^ MONTH (DASH NUMBER | SHORT_YEAR)$")
 # With an optional weekday in front, or the midnight that spreadsheets append.
-_OTHER = grammar(
+_OTHER_FORMATS = grammar(
     "[FROM ON WITHIN THE OF]* (YEAR | MONTH_NUMBER YEAR | YEAR MONTH_NUMBER | "
     "([WEEKDAY SHORT_WEEKDAY WEEKDAY_LETTERS] COMMA?)? (YEAR MONTH_NUMBER "
     "NUMBER | NUMBER MONTH_NUMBER [YEAR SHORT_YEAR] | SLASH_FIRST "
@@ -33,8 +33,8 @@ _OTHER = grammar(
 _NOT_A_DATE = kind_set("OTHER NOT_BEFORE AFTER BEFORE QUALIFIER NEGATION OR")
 _EXAMPLES = "Enter a date such as 2021, 2021-03 or 2021-03-15."
 _CENTURY = 2000
-_LAST = 2030  # the spreadsheet convention: 29 is 2029, 30 is 1930
-_SHOWN = 40
+_SHORT_YEAR_PIVOT = 2030  # the spreadsheet convention: 29 is 2029, 30 is 1930
+_MAX_QUOTED = 40
 
 
 def first_day(stored: str) -> date | None:
@@ -59,15 +59,15 @@ def parse_partial(text: str) -> str:
     text = text.strip(" \t\n.,;")
     if first_day(text):
         return text
-    tokens, quoted = tokenise(text), f"“{text[:_SHOWN]}”"
+    tokens, quoted = tokenise(text), f"“{text[:_MAX_QUOTED]}”"
     kinds = encode(tokens)
     is_month = _MONTH.fullmatch(kinds)
-    if not is_month and not _OTHER.fullmatch(kinds):
+    if not is_month and not _OTHER_FORMATS.fullmatch(kinds):
         raise ValueError(f"I don't recognise the date {quoted}. {_EXAMPLES}")
     parts = values(tokens)
     is_short = all(token.kind is not TokenKind.YEAR for token in tokens)
     year = parts.get("year", parts.get("number", 0) + _CENTURY)
-    year -= 100 * (is_short and year >= _LAST)
+    year -= 100 * (is_short and year >= _SHORT_YEAR_PIVOT)
     day = None if is_month else parts.get("number")
     pairs = [(day, parts.get("month"))]
     if "slash_first" in parts:
@@ -82,7 +82,7 @@ def parse_partial(text: str) -> str:
     )
     if not readings and isinstance(days[0], InvalidDate):
         raise ValueError(f"{quoted} {days[0].reason}. {_EXAMPLES}")
-    if len(readings) > 1 or (is_short and not _SURE_MONTH.search(kinds)):
+    if len(readings) > 1 or (is_short and not _UNAMBIGUOUS_MONTH.search(kinds)):
         problem = "is ambiguous" if len(readings) > 1 else "needs a four-digit year"
         raise ValueError(f"{quoted} {problem}. Enter {' or '.join(readings)}.")
     return readings[0]
@@ -97,7 +97,9 @@ _YEAR_FIRST = re.compile(
 )
 # A spreadsheet date that has lost its format is a count of days from this one.
 _SERIAL, _DAY_ZERO = re.compile(r"([345]\d{4})(?:[.,]\d+)?"), date(1899, 12, 30)
-_FIGURES = re.compile(r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./:-]\d)")
+_NUMERIC_DATE = re.compile(
+    r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./:-]\d)"
+)
 _AND = r" ?(?:[-\u2013\u2014/&+]|and|to|und|bis|et|au|en|t/m|y|al) ?"
 _DAY, _NAME = r"\d\d?(?:st|nd|rd|th|er|\.)?", r"[^\W\d]{3,12}\.?"
 # Two days in one cell; the first takes any missing parts from the second.
@@ -117,7 +119,7 @@ _RANGES = (
     ),
 )
 _WHOLE_DATE = re.compile(
-    rf"\d{{4}}-\d\d-\d\d|{_FIGURES.pattern}|(?<!\d){_DAY} {_NAME} \d{{4}}"
+    rf"\d{{4}}-\d\d-\d\d|{_NUMERIC_DATE.pattern}|(?<!\d){_DAY} {_NAME} \d{{4}}"
 )
 # How the months begin in Spanish, Italian, Portuguese, Dutch, Polish, Czech and the
 # Nordic languages; listopad is November in both that have it here.
@@ -147,10 +149,10 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
         return str(_DAY_ZERO + timedelta(int(serial[1]))), True
     if match := _YEAR_FIRST.search(cell):
         return "-".join(other.zfill(2) for other in match.groups() if other), False
-    if not (match := _FIGURES.search(cell)):
+    if not (match := _NUMERIC_DATE.search(cell)):
         without_time = re.sub(r",? (at |um |à )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
         return re.sub(r"[^\W\d]+", _in_english, without_time), False
-    others = [part for text in column if (part := _FIGURES.search(text))]
+    others = [part for text in column if (part := _NUMERIC_DATE.search(text))]
     day_first, month_first = (
         any(int(other[group]) > _MONTHS_IN_A_YEAR for other in (match, *others))
         for group in (1, 3)
@@ -167,7 +169,7 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
 
 def order_evidence(column: Iterable[str]) -> list[str]:
     """Return a cell that proves day-first order, and one that proves month-first."""
-    matches = [match for text in column if (match := _FIGURES.search(text))]
+    matches = [match for text in column if (match := _NUMERIC_DATE.search(text))]
     proofs = (
         next(
             (match[0] for match in matches if int(match[group]) > _MONTHS_IN_A_YEAR), ""
@@ -187,7 +189,7 @@ def _in_english(word: re.Match[str]) -> str:
 
 def without_dates(text: str) -> str:
     """Remove the numeric dates from a text."""
-    return _FIGURES.sub("", _YEAR_FIRST.sub("", text)).strip()
+    return _NUMERIC_DATE.sub("", _YEAR_FIRST.sub("", text)).strip()
 
 
 def split_range(cell: str) -> tuple[str, str] | None:

@@ -186,10 +186,10 @@ def part_of(span: DateSpan, part: int, today: date) -> DateMeaning:
     if part == tokeniser.MIDDLE:
         length = (span.last - span.first).days + 1
         day = span.first + DAY * (14 if length in range(28, 32) else length // 2)
-    return ended(span, today) if day < today else day
+    return ended_span(span, today) if day < today else day
 
 
-def ended(span: DateSpan, today: date) -> AmbiguousDate | PastDate:
+def ended_span(span: DateSpan, today: date) -> AmbiguousDate | PastDate:
     """Return a finished span as past; at a weekend, offer Sunday or next Friday."""
     sunday = span.first + DAY * 6
     if (span.last - span.first).days == _FRIDAY and span.last < today <= sunday:

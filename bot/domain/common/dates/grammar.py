@@ -29,7 +29,7 @@ from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, ki
 TokenValues = Mapping[str, int]
 _THIS, _NEXT = 0, 1
 # Kinds that are equivalent once a form has matched.
-_SAME = {
+_EQUIVALENT = {
     TokenKind.ORDINAL: TokenKind.NUMBER,
     TokenKind.SHORT_WEEKDAY: TokenKind.WEEKDAY,
     TokenKind.MONTH_NUMBER: TokenKind.MONTH,
@@ -40,8 +40,8 @@ _SAME = {
     TokenKind.WEEKDAY_LETTERS: TokenKind.WEEKDAY,
     TokenKind.COMPACT_YEAR: TokenKind.YEAR,
 }
-_YEAR = 12
-_FARTHEST = 20
+_MONTHS_PER_YEAR = 12
+_MAX_YEARS_AHEAD = 20
 _CENTURY = 2000
 
 
@@ -50,7 +50,7 @@ def _day_and_month(v: TokenValues, today: date) -> DateMeaning | None:
     year = v.get("year")
     if "second_number" in v:
         year = v["second_number"] + _CENTURY
-        if not today.year <= year < today.year + _FARTHEST:
+        if not today.year <= year < today.year + _MAX_YEARS_AHEAD:
             return None  # "by 3 March 14 hospitals …"
     if year is None:
         return _on_weekday(days.next_occurrence(today, v["month"], v["number"]), v)
@@ -68,12 +68,12 @@ def _on_weekday(result: DateMeaning, v: TokenValues) -> DateMeaning:
     )
 
 
-def _slashed(v: TokenValues, today: date) -> DateMeaning | None:
+def _slash_date(v: TokenValues, today: date) -> DateMeaning | None:
     """Read 31/12; where both numbers may be the month there are two readings."""
     first, second = v["slash_first"], v["slash_second"]
     orders = [{"number": first, "month": second}, {"number": second, "month": first}]
-    if first == second or max(first, second) > _YEAR:
-        return _day_and_month({**v, **orders[second > _YEAR]}, today)
+    if first == second or max(first, second) > _MONTHS_PER_YEAR:
+        return _day_and_month({**v, **orders[second > _MONTHS_PER_YEAR]}, today)
     readings = [_day_and_month({**v, **order}, today) for order in orders]
     matching = [
         day
@@ -86,7 +86,7 @@ def _slashed(v: TokenValues, today: date) -> DateMeaning | None:
 def _range(v: TokenValues, today: date) -> DateMeaning | None:
     """Read "3-5 March" or "in 2-3 weeks"; the user chooses which end is meant."""
     shared = {kind: v[kind] for kind in ("month", "year", "unit") if kind in v}
-    read_end = _later if "unit" in v else _day_and_month
+    read_end = _from_today if "unit" in v else _day_and_month
     ends = (
         read_end({**shared, "number": v[kind]}, today)
         for kind in ("number", "second_number")
@@ -94,11 +94,11 @@ def _range(v: TokenValues, today: date) -> DateMeaning | None:
     return days.any_of(ends, is_range=True)
 
 
-def _later(v: TokenValues, today: date) -> DateMeaning:
+def _from_today(v: TokenValues, today: date) -> DateMeaning:
     return days.add_units(today, v["number"], v["unit"])
 
 
-def _of_month(v: TokenValues, today: date) -> DateMeaning | None:
+def _day_of_month(v: TokenValues, today: date) -> DateMeaning | None:
     """Read "the 15th": in this month or, if that has passed, in the next."""
     if v.get("unit", tokeniser.MONTH) != tokeniser.MONTH:
         return None
@@ -187,7 +187,7 @@ def _months(v: TokenValues, today: date) -> DateMeaning | None:
         tokeniser.YEAR if "this_or_next" in v else tokeniser.QUARTER,
     }:
         return None  # "March next week", "the first week"
-    if not 1 <= nth <= _YEAR // length:
+    if not 1 <= nth <= _MONTHS_PER_YEAR // length:
         return InvalidDate(reason=f"isn't a valid date: there's no month {nth}")
     span = days.months(date(year or today.year, length * (nth - 1) + 1, 1), length)
     if year is None and span.last < today:
@@ -272,7 +272,7 @@ _FORMS: Sequence[tuple[str, frozenset[TokenKind], Interpreter]] = (
             "[YEAR SHORT_YEAR]?"
         ),
         _ANY,
-        _slashed,
+        _slash_date,
     ),
     (
         (
@@ -280,7 +280,7 @@ _FORMS: Sequence[tuple[str, frozenset[TokenKind], Interpreter]] = (
             "~)? UNIT)?"
         ),
         _ANY,
-        _of_month,
+        _day_of_month,
     ),
     (
         (
@@ -305,7 +305,7 @@ _FORMS: Sequence[tuple[str, frozenset[TokenKind], Interpreter]] = (
         _in_week,
     ),
     ("WEEKDAY ~ UNIT | WEEKDAY ~ AFTER ~ THIS_OR_NEXT", _ANY, _week_later),
-    ("(THIS_OR_NEXT ~)? [NUMBER ONE] ~ UNIT", kind_set("WITHIN"), _later),
+    ("(THIS_OR_NEXT ~)? [NUMBER ONE] ~ UNIT", kind_set("WITHIN"), _from_today),
     ("[NUMBER ONE] ~ [DASH CONNECTOR OR] ~ NUMBER ~ UNIT", kind_set("WITHIN"), _range),
     ("HOURS", kind_set("WITHIN"), lambda v, t: t + DAY * ceil(v["hours"] / 24)),
     (
@@ -338,7 +338,11 @@ _FORMS: Sequence[tuple[str, frozenset[TokenKind], Interpreter]] = (
         _months,
     ),
     ("WEEK_NUMBER (~ YEAR)?", _ANY, _numbered_week),
-    ("YEAR", _PERIOD, lambda v, _: days.months(date(max(v["year"], 1), 1, 1), _YEAR)),
+    (
+        "YEAR",
+        _PERIOD,
+        lambda v, _: days.months(date(max(v["year"], 1), 1, 1), _MONTHS_PER_YEAR),
+    ),
     (
         "(THIS_OR_NEXT ~)? WEEKEND",
         _BY,
@@ -377,7 +381,7 @@ def values(tokens: Sequence[Token]) -> TokenValues:
     """Return the tokens' values by kind; a second number is ``second_number``."""
     by_kind: dict[str, int] = {}
     for token in tokens:
-        kind = _SAME.get(token.kind, token.kind).name.lower()
+        kind = _EQUIVALENT.get(token.kind, token.kind).name.lower()
         value = token.value + _CENTURY * (token.kind is TokenKind.SHORT_YEAR)
         by_kind.setdefault(f"second_{kind}" if kind in by_kind else kind, value)
     return by_kind

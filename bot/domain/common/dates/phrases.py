@@ -40,16 +40,16 @@ _NTH = grammar(
     "([ORDINAL_WORD ORDINAL LAST]) [THE OF]* ([WEEKDAY SHORT_WEEKDAY UNIT]) "
     "[THE OF WITHIN]* (.+)"
 )
-_BESIDE = grammar(
+_OFFSET = grammar(
     "([NUMBER ONE]? [THE OF]* UNIT | ORDINAL_WORD? WEEKDAY) ([BEFORE AFTER "
     "FROM ON OF]?) THE* (.+)"
 )
-_FARTHEST = relativedelta(years=20)
-_LONGEST = 14
+_MAX_AHEAD = relativedelta(years=20)
+_MAX_TOKENS = 14
 _ENDS = kind_set("OTHER STOP NEGATION")
 _BETWEEN = kind_set("THE OF WEEKDAY_LETTERS COMMA")
 # Next to a date these start a new phrase; any other date word modifies it.
-_APART = {None, *kind_set("BY AT_LATEST UNTIL ON WITHIN IS CONNECTOR FROM")}
+_PHRASE_STARTS = {None, *kind_set("BY AT_LATEST UNTIL ON WITHIN IS CONNECTOR FROM")}
 # No date consists only of these.
 _FILLERS = kind_set(
     "NUMBER ONE ORDINAL_WORD DASH OR THE OF WEEKDAY_LETTERS CONNECTOR FROM BY "
@@ -104,24 +104,28 @@ def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
     """Yield the dates in a run of date words, preferring the longest match."""
     at = len(run) * ({token.kind for token in run} <= _FILLERS)
     while at < len(run):
-        ends = range(min(at + _LONGEST, len(run)), at, -1)
+        ends = range(min(at + _MAX_TOKENS, len(run)), at, -1)
         attempts = ((end, parse_tokens(run[at:end], now)) for end in ends)
         end, phrase = next(
             (attempt for attempt in attempts if attempt[1]), (at + 1, None)
         )
         if phrase:
-            is_changed = not phrase.is_descriptive and _is_changed(run, at, end, phrase.lead)
+            is_changed = not phrase.is_descriptive and _is_modified(
+                run, at, end, phrase.lead
+            )
             start = run[at - 1 if at else at].start
-            yield replace(phrase, meaning=UNCLEAR, start=start) if is_changed else phrase
+            yield (
+                replace(phrase, meaning=UNCLEAR, start=start) if is_changed else phrase
+            )
         at = end
 
 
-def _is_changed(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
+def _is_modified(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
     """Whether an adjacent word changes the meaning of a phrase."""
     before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
-    if after not in _APART or before is TokenKind.QUALIFIER:
+    if after not in _PHRASE_STARTS or before is TokenKind.QUALIFIER:
         return True
-    return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _APART
+    return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _PHRASE_STARTS
 
 
 def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
@@ -132,12 +136,12 @@ def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:
 
 def parse_tokens(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     """Parse tokens that form one date or several alternatives; otherwise None."""
-    if len(tokens) > _LONGEST:
+    if len(tokens) > _MAX_TOKENS:
         return None
-    return _one(tokens, now) or _either(tokens, now)
+    return _single_date(tokens, now) or _alternatives(tokens, now)
 
 
-def _one(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
+def _single_date(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     match = _PHRASE.fullmatch(encode(tokens))
     if match is None:
         return None
@@ -146,7 +150,7 @@ def _one(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     meaning = _meaning(core, lead, now)
     if meaning is None:
         return None
-    if isinstance(meaning, date) and meaning > now.day + _FARTHEST:
+    if isinstance(meaning, date) and meaning > now.day + _MAX_AHEAD:
         meaning = InvalidDate(reason="is more than twenty years away")
     if _OPEN_ENDED.intersection(lead):
         meaning = UNCLEAR  # "after 3 March", "not before 3 March"
@@ -164,11 +168,11 @@ def _kinds_in(tokens: Sequence[Token], match: re.Match[str], *groups: str) -> Le
     return tuple(token.kind for span in spans for token in tokens[span])
 
 
-def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
+def _alternatives(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
     """Read "Tuesday or Wednesday", "from 3 March to 5 April"."""
     between = _RANGE if tokens and tokens[0].kind is TokenKind.FROM else _ALTERNATIVE
     for index, token in enumerate(tokens[1:-1], 1):
-        first = _one(tokens[:index], now) if token.kind in between else None
+        first = _single_date(tokens[:index], now) if token.kind in between else None
         if first and (second := parse_tokens(tokens[index + 1 :], now)):
             return combine((first, second), is_range=token.kind is not TokenKind.OR)
     return None
@@ -176,8 +180,12 @@ def _either(tokens: Sequence[Token], now: DateContext) -> DatePhrase | None:
 
 def combine(date_phrases: Sequence[DatePhrase], *, is_range: bool = True) -> DatePhrase:
     """Combine several dates into one ambiguous phrase."""
-    meaning = days.any_of((phrase.meaning for phrase in date_phrases), is_range=is_range)
-    return replace(date_phrases[0], meaning=meaning or UNCLEAR, end=date_phrases[-1].end)
+    meaning = days.any_of(
+        (phrase.meaning for phrase in date_phrases), is_range=is_range
+    )
+    return replace(
+        date_phrases[0], meaning=meaning or UNCLEAR, end=date_phrases[-1].end
+    )
 
 
 def _meaning(
@@ -199,10 +207,12 @@ def _meaning(
             return nth(span, tokens[0].value, unit.value)
     if meaning := grammar_rules.meaning(tokens, lead, now.day):
         return meaning
-    if match := _BESIDE.fullmatch(kinds):
+    if match := _OFFSET.fullmatch(kinds):
         anchor = _meaning(tokens[match.start(3) :], (TokenKind.BEFORE,), now)
         relation = tokens[match.start(2)].kind if match[2] else None
-        return _beside(grammar_rules.values(tokens[: match.end(1)]), relation, anchor)
+        return _offset_from(
+            grammar_rules.values(tokens[: match.end(1)]), relation, anchor
+        )
     return None
 
 
@@ -219,12 +229,12 @@ def _meeting(
     return now.next_meeting if is_sure else AmbiguousDate(days=(now.next_meeting,))
 
 
-def _beside(
+def _offset_from(
     v: grammar_rules.TokenValues, relation: TokenKind | None, anchor: DateMeaning | None
 ) -> DateMeaning | None:
     """Return the day before or after another: "two weeks after 3 March"."""
     if isinstance(anchor, AmbiguousDate):
-        return days.any_of(_beside(v, relation, day) for day in anchor.days)
+        return days.any_of(_offset_from(v, relation, day) for day in anchor.days)
     if not isinstance(anchor, date):
         return None
     is_same = not relation or (
@@ -258,12 +268,12 @@ def _before(meaning: DateMeaning, core: Sequence[Token]) -> DateMeaning:
     return first - days.DAY if isinstance(first, date) else meaning
 
 
-_SIGNS = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
+_PUNCTUATION = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
 _AROUND = " \t\n,;:([/\u2013\u2014-"
 _BREAKS = re.compile(r"\s*[:,;\u2013\u2014-]")
 _CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
 # "do not wait until Friday", "a week before the workshop on 3 March"
-_CHANGED = grammar(
+_MODIFIED = grammar(
     "NEGATION .* [BEFORE UNTIL]$ | [UNIT WEEKDAY] [AFTER BEFORE] [^STOP]* ON $"
 )
 _ARTICLE = re.compile(r"(the|la|der|die|das|den) ", re.IGNORECASE)
@@ -310,7 +320,7 @@ def find(text: str, now: DateContext) -> DueDateMatch:
     bare_date = read(text, now)
     if isinstance(bare_date, ExactDate):
         return DueDateMatch(title="", whole=text, reading=bare_date, is_sure=True)
-    phrase = None if bare_date else _due(text, now)
+    phrase = None if bare_date else _due_phrase(text, now)
     if phrase is None:
         return DueDateMatch(title=text, whole=text)
     rest = _CLAUSE.match(text, phrase.end) if phrase.meaning is UNCLEAR else None
@@ -335,7 +345,7 @@ def find(text: str, now: DateContext) -> DueDateMatch:
     )
 
 
-def _due(text: str, now: DateContext) -> DatePhrase | None:
+def _due_phrase(text: str, now: DateContext) -> DatePhrase | None:
     """Return the due date of a line; several become alternatives."""
     tokens = tokenise(text)
     candidates = [
@@ -347,7 +357,7 @@ def _due(text: str, now: DateContext) -> DatePhrase | None:
     if len(candidates) > 1:
         return combine(candidates)
     earlier = (token for token in tokens if token.end <= candidates[0].start)
-    is_changed = _CHANGED.search(encode(earlier, *candidates[0].lead))
+    is_changed = _MODIFIED.search(encode(earlier, *candidates[0].lead))
     return replace(candidates[0], meaning=UNCLEAR) if is_changed else candidates[0]
 
 
@@ -367,19 +377,19 @@ def _is_due(phrase: DatePhrase, text: str, today: date) -> bool:
 
 
 def _is_last(text: str, phrase: DatePhrase) -> bool:
-    return bool(_SIGNS.fullmatch(text, phrase.end))
+    return bool(_PUNCTUATION.fullmatch(text, phrase.end))
 
 
 def _is_heading(text: str, phrase: DatePhrase) -> bool:
     """Whether a date starts the line and is set off from the rest."""
     is_apart = phrase.is_strong or _BREAKS.match(text, phrase.end)
-    return bool(is_apart and _SIGNS.fullmatch(text, 0, phrase.start))
+    return bool(is_apart and _PUNCTUATION.fullmatch(text, 0, phrase.start))
 
 
 def _reading(phrase: DatePhrase, words: str, today: date) -> DateReading:
     meaning = phrase.meaning
     if isinstance(meaning, DateSpan) and meaning.last < today:
-        meaning = days.ended(meaning, today)
+        meaning = days.ended_span(meaning, today)
     if isinstance(meaning, DateSpan):  # "by March" may mean either end
         is_open = meaning.first > today and phrase.is_strong
         ends = (meaning.first, meaning.last)

@@ -29,9 +29,9 @@ _FRACTION = re.compile(r"(?:[345]\d{4}|0)[.,](\d{3,}|[257]?5)|[345]\d{4}[.,](\d+
 _FILLERS = re.compile(
     r"\b(?:at|um|a|de|from|von|to|until|till?|bis|tot|kl|klo|ore|uhr|uur|h|hrs|t)\b"
 )
-_LENGTH = re.compile(r"(\d{1,4}(?:[.,]\d+)?) ?([a-z:']*)\.? ?(\d\d?(?!\d))?")
-_HOUR = ("h", ":", "st", "or", "u", "godz", "t")
-_NOON, _DAY, _LONGEST = 12, 24 * 60, 200
+_DURATION = re.compile(r"(\d{1,4}(?:[.,]\d+)?) ?([a-z:']*)\.? ?(\d\d?(?!\d))?")
+_HOUR_UNITS = ("h", ":", "st", "or", "u", "godz", "t")
+_NOON, _MINUTES_PER_DAY, _MAX_LENGTH = 12, 24 * 60, 200
 
 
 class ParsedTimes(NamedTuple):
@@ -44,9 +44,12 @@ class ParsedTimes(NamedTuple):
 
 def read_times(cell: str) -> ParsedTimes:
     """Read 9:00-11:00, 13u30, 2 pm UK time, or the time in 2027-03-15T13:00:00Z."""
-    cell = cell[:_LONGEST].strip()
+    cell = cell[:_MAX_LENGTH].strip()
     if fraction := _FRACTION.fullmatch(cell):
-        minute = round(float(f"0.{fraction[1] or fraction[2]}") * _DAY) % _DAY
+        minute = (
+            round(float(f"0.{fraction[1] or fraction[2]}") * _MINUTES_PER_DAY)
+            % _MINUTES_PER_DAY
+        )
         return ParsedTimes((time(*divmod(minute, 60)),))
     text, zone = _in_first_zone(re.sub(r"(?<=:\d\d)\.\d{3,}", "", cell))
     text = re.sub(r"(?<=\d)t(?=\d)", " ", anyascii(text).lower())
@@ -111,14 +114,14 @@ def _hours(matches: list[re.Match[str]]) -> tuple[time, ...]:
 
 def parse_minutes(cell: str) -> int | None:
     """Parse a duration into minutes: 90 min, 1,5 uur, 1h30, 1 hour 30 minutes, 2."""
-    if not (match := _LENGTH.match(cell.lower())):
+    if not (match := _DURATION.match(cell.lower())):
         return None
     number, unit = float(match[1].replace(",", ".")), match[2]
     if re.fullmatch(r"0[.,]\d{3,}", cell):
-        return round(number * _DAY)
+        return round(number * _MINUTES_PER_DAY)
     if unit.startswith(("m", "'")) or (not unit and number > _NOON):
         return round(number)
-    is_hours = not unit or (unit.startswith(_HOUR) and not unit.startswith("tag"))
+    is_hours = not unit or (unit.startswith(_HOUR_UNITS) and not unit.startswith("tag"))
     return round(number * 60) + int(match[3] or 0) if is_hours else None
 
 
@@ -140,7 +143,7 @@ def day_and_time(
     is converted to ``zone``.
     """
     times = read_times(words)
-    text, _ = _in_first_zone(words[:_LONGEST])
+    text, _ = _in_first_zone(words[:_MAX_LENGTH])
     text = re.sub(r"(?<=\d)t(?=\d)", " ", text.lower())
     dated = cells.without_dates(text) != text.strip()
     rest = cells.normalise_cell(text, ())[0] if dated and "/" not in text else text

@@ -46,7 +46,7 @@ class ZoneMention(NamedTuple):
 def mentions(text: str) -> list[ZoneMention]:
     """Return the time zones that a text names, in order."""
     result: list[ZoneMention] = []
-    candidates = (*_offsets(text), *_named(text))
+    candidates = (*_offsets(text), *_named_zones(text))
     for mention in sorted(
         candidates, key=lambda mention: (mention.start, -mention.end)
     ):
@@ -74,7 +74,7 @@ def _offsets(text: str) -> Iterator[ZoneMention]:
         )
 
 
-def _named(text: str) -> Iterator[ZoneMention]:
+def _named_zones(text: str) -> Iterator[ZoneMention]:
     words = [*_WORD.finditer(text)]
     for at, first in enumerate(words):
         for last in words[at : at + 2]:

@@ -196,7 +196,7 @@ _SHAPES = (
 )
 
 
-def _plain(char: str) -> str:
+def _fold_char(char: str) -> str:
     if char.isascii():
         return " " if char.isspace() else char.lower()
     if char in "\u2019\u2018`\u00b4":
@@ -204,9 +204,9 @@ def _plain(char: str) -> str:
     return " " if char.isspace() else unicodedata.normalize("NFKD", char)[0].lower()[0]
 
 
-def _folded(text: str) -> str:
+def _fold(text: str) -> str:
     """Return text in lower case without accents, keeping every character's position."""
-    return "".join(map(_plain, text))
+    return "".join(map(_fold_char, text))
 
 
 @cache
@@ -218,7 +218,7 @@ def _shapes() -> list[re.Pattern[str]]:
 def _words() -> tuple[dict[str, tuple[TokenKind, int]], re.Pattern[str]]:
     """Return each word's kind and value, and a pattern that finds the longest word."""
     vocabulary = {
-        _folded(word): (TokenKind[name], value)
+        _fold(word): (TokenKind[name], value)
         for line in filter(None, VOCABULARY.splitlines())
         for name, first, words in [re.split(":? ", line, maxsplit=2)]
         for value, synonyms in enumerate(words.split(" / "), int(first))
@@ -245,12 +245,12 @@ _TIGHT = re.compile(r"(?<=\d) ?[-\u2013] ?(?=\d)|(?<=[\w.])[-\u2013](?=\w)")
 
 def tokenise(text: str) -> list[Token]:
     """Split a text into words, numbers and punctuation."""
-    folded, tokens, at = _folded(text), list[Token](), 0
+    folded, tokens, at = _fold(text), list[Token](), 0
     while at < len(folded):
         if folded[at] == " ":
             at += 1
             continue
-        tokens += (new := _next(folded, at))
+        tokens += (new := _next_tokens(folded, at))
         at = new[-1].end
     return _without_recurrences(tokens)
 
@@ -263,7 +263,7 @@ def _without_recurrences(tokens: list[Token]) -> list[Token]:
     return tokens
 
 
-def _next(folded: str, at: int) -> list[Token]:
+def _next_tokens(folded: str, at: int) -> list[Token]:
     for shape in _shapes():
         if match := shape.match(folded, at):
             groups = {kind: word for kind, word in match.groupdict().items() if word}

@@ -13,7 +13,7 @@ from bot.domain.common.text import clean
 
 # Slack's editor allows up to eight levels of list indentation.
 MAX_DEPTH = 8
-_SAFE_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+", re.IGNORECASE)
+_SAFE_URL = re.compile(r"(?:https?://|mailto:)[^\s<>]+", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n[^\S\n]*(?:\n[^\S\n]*)+")
 # The largest list number that Markdown allows (CommonMark 0.31.2, section 5.2).
 _LAST_NUMBER = 999_999_999
@@ -81,7 +81,7 @@ def tidy(blocks: Iterable[RichBlock]) -> RichDocument:
     numbered consecutively, and unsafe URLs become plain text.
     """
     parts = (part for block in blocks for part in _split_paragraphs(block))
-    return tuple(_renumbered(block for block in parts if block.spans))
+    return tuple(_renumber(block for block in parts if block.spans))
 
 
 def _split_paragraphs(block: RichBlock) -> Iterator[RichBlock]:
@@ -91,16 +91,18 @@ def _split_paragraphs(block: RichBlock) -> Iterator[RichBlock]:
         yield replace(block, spans=(TextSpan(text),) if text.strip() else ())
     elif block.spans == (TextSpan(block.text),):  # fast path for unformatted text
         for text in _EMPTY_LINES.split(clean(block.text)):
-            yield replace(block, spans=_trimmed([TextSpan(text)]))
+            yield replace(block, spans=_trim([TextSpan(text)]))
     else:
-        spans = [_safe(replace(span, text=clean(span.text))) for span in block.spans]
+        spans = [
+            _defuse_link(replace(span, text=clean(span.text))) for span in block.spans
+        ]
         for part in _split(spans):
-            yield replace(block, spans=_trimmed(_joined(_unstyle_spaces(part))))
+            yield replace(block, spans=_trim(_merge_spans(_unstyle_spaces(part))))
 
 
-def _safe(span: TextSpan) -> TextSpan:
+def _defuse_link(span: TextSpan) -> TextSpan:
     """Turn an unsafe link into plain text that shows its URL."""
-    if span.url is None or _SAFE_ADDRESS.fullmatch(span.url):
+    if span.url is None or _SAFE_URL.fullmatch(span.url):
         return span
     url = clean(span.url)
     text = span.text if url in span.text else f"{span.text} ({url})"
@@ -139,7 +141,7 @@ def _unstyle_spaces(spans: Iterable[TextSpan]) -> Iterator[TextSpan]:
         yield TextSpan(after)
 
 
-def _joined(spans: Iterable[TextSpan]) -> list[TextSpan]:
+def _merge_spans(spans: Iterable[TextSpan]) -> list[TextSpan]:
     joined: list[TextSpan] = []
     for span in spans:
         if not span.text:
@@ -151,7 +153,7 @@ def _joined(spans: Iterable[TextSpan]) -> list[TextSpan]:
     return joined
 
 
-def _trimmed(spans: list[TextSpan]) -> tuple[TextSpan, ...]:
+def _trim(spans: list[TextSpan]) -> tuple[TextSpan, ...]:
     """Trim whitespace from the ends of the block and of each line."""
     trimmed = []
     for index, span in enumerate(spans):
@@ -167,7 +169,7 @@ def _trimmed(spans: list[TextSpan]) -> tuple[TextSpan, ...]:
     return tuple(span for span in trimmed if span.text)
 
 
-def _renumbered(blocks: Iterable[RichBlock]) -> Iterator[RichBlock]:
+def _renumber(blocks: Iterable[RichBlock]) -> Iterator[RichBlock]:
     """Normalise the levels and numbers of items, and clear them on other blocks."""
     last: dict[int, int | None] = {}
     for block in blocks:
@@ -239,13 +241,13 @@ def _blocks(elements: Any, names: NameLookup) -> Iterator[RichBlock]:
         if kind == "rich_text_list":
             yield from _items(element, names)
         elif kind == "rich_text_preformatted":
-            text = "".join(span.text for span in _read(inside, names))
+            text = "".join(span.text for span in _read_spans(inside, names))
             yield RichBlock(kind=BlockKind.CODE, spans=(TextSpan(text),))
         else:
             is_quote = kind == "rich_text_quote"
             yield RichBlock(
                 kind=BlockKind.QUOTE if is_quote else BlockKind.PARAGRAPH,
-                spans=tuple(_read(inside or (element,), names)),
+                spans=tuple(_read_spans(inside or (element,), names)),
             )
 
 
@@ -255,13 +257,13 @@ def _items(element: Json, names: NameLookup) -> Iterator[RichBlock]:
     for number, item in enumerate(element.get("elements") or (), start=first):
         yield RichBlock(
             kind=BlockKind.ITEM,
-            spans=tuple(_read(item.get("elements") or (), names)),
+            spans=tuple(_read_spans(item.get("elements") or (), names)),
             level=int(element.get("indent") or 0),
             number=number if ordered else None,
         )
 
 
-def _read(elements: Any, names: NameLookup) -> Iterator[TextSpan]:
+def _read_spans(elements: Any, names: NameLookup) -> Iterator[TextSpan]:
     for element in elements:
         style = element.get("style") or {}
         styles = {name: True for name in _STYLES if style.get(name)}

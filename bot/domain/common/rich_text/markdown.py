@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from markdown_it.token import Token
 
 _INDENT = 4
-_PLAIN_ADDRESS = re.compile(r"https?://[^\s<>\\]+")
+_PLAIN_URL = re.compile(r"https?://[^\s<>\\]+")
 
 
 @cache
@@ -127,7 +127,7 @@ def _span(span: TextSpan) -> str:
 
 def _is_plain(span: TextSpan) -> bool:
     styled = span.bold or span.italic or span.strike or span.code
-    return not styled and bool(_PLAIN_ADDRESS.fullmatch(span.text))
+    return not styled and bool(_PLAIN_URL.fullmatch(span.text))
 
 
 def _code(text: str) -> str:

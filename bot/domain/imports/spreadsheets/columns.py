@@ -7,8 +7,8 @@ from typing import NamedTuple
 from bot.domain.common import country_names, money, names
 from bot.domain.common.dates import times
 from bot.domain.common.records import LabelledEnum
-from bot.domain.imports.spreadsheets.headings import STATES, folded, meanings
-from bot.domain.imports.spreadsheets.markup import label_and_link, without_struck
+from bot.domain.imports.spreadsheets.headings import STATES, fold, meanings
+from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck
 
 
 class TableKind(LabelledEnum):
@@ -65,11 +65,11 @@ FIELDS = {
     }
     for kind, spec in _FIELDS.items()
 }
-KEPT = "+"
+EXTRA_PREFIX = "+"
 EMAIL_ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
 _DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
 _STATE = re.compile("|".join(STATES.values()).replace(".*", r"\w*"))
-_FEW, _SHORT = 10, 32
+_MIN_TEXT_LENGTH, _SHORT = 10, 32
 # Cell type detectors, most specific first.
 _CELL_TYPES: Mapping[str, Callable[[str], object]] = {
     "email": EMAIL_ADDRESS.search,
@@ -84,7 +84,7 @@ _CELL_TYPES: Mapping[str, Callable[[str], object]] = {
     "money": lambda cell: (
         len(cell) < _SHORT and re.search(r"\d", cell) and money.is_budget(cell)
     ),
-    "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(folded(cell)),
+    "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(fold(cell)),
     "country": lambda cell: len(cell) < _SHORT and country_names.is_country(cell),
 }
 # The expected cell type of each non-text field.
@@ -104,8 +104,8 @@ _KIND_INDICATORS = {
     TableKind.DATES: "meeting",
 }
 _ZONE = re.compile(r"time ?zone|zeitzone|fuseau|tijdzone|zona horaria|^(tz|zone)$")
-_CONTENT_ONLY_SCORE, _TYPE_MATCH_SCORE, _TIMED, _OWN_LABEL = 0.9, 1.5, 4, 5
-_SAMPLE, _LEAST = 20, 0.01
+_CONTENT_ONLY_SCORE, _TYPE_MATCH_SCORE, _TIMES_BONUS, _FORM_LABEL_SCORE = 0.9, 1.5, 4, 5
+_SAMPLE, _MIN_SCORE = 20, 0.01
 
 
 def cell_type(cell: str) -> str:
@@ -117,7 +117,7 @@ def cell_type(cell: str) -> str:
 
 def _cell_type_under(head: str, cell: str) -> str:
     """Classify a hyperlinked cell by its text, unless the column holds links."""
-    text, link = label_and_link(without_struck(cell)[0] or cell.strip("~"))
+    text, link = label_and_link(split_struck(cell)[0] or cell.strip("~"))
     return "link" if link and "links" in meanings(head) else cell_type(text)
 
 
@@ -150,7 +150,7 @@ def match_columns(
     if mapping and len(mapping.fields) == len(heads):
         return mapping.kind, [
             MatchedColumn(head, is_kept=True)
-            if field == KEPT
+            if field == EXTRA_PREFIX
             else MatchedColumn(head, field)
             for head, field in zip(heads, mapping.fields, strict=True)
         ]
@@ -174,7 +174,9 @@ def match_columns(
     }
     scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(TableKind.DATES):
-        scores[TableKind.DATES] += _TIMED * sum(map(_are_meeting_times, heads, filled))
+        scores[TableKind.DATES] += _TIMES_BONUS * sum(
+            map(_are_meeting_times, heads, filled)
+        )
     best = max(scores, key=lambda column: scores[column])
     columns, first = assignments[best][1], next(iter(FIELDS[best]))
     if first not in {column.field for column in columns}:
@@ -188,7 +190,8 @@ def match_columns(
             columns[at] = MatchedColumn(heads[at], first, is_guess=True)
     for at, column in enumerate(columns if best is TableKind.PRACTICES else ()):
         is_text = (
-            not column_types[at] and len(max(filled[at], key=len, default="")) > _FEW
+            not column_types[at]
+            and len(max(filled[at], key=len, default="")) > _MIN_TEXT_LENGTH
         )
         if is_text and not column.field and "person" not in meanings(column.heading):
             columns[at] = column._replace(is_kept=True)
@@ -206,7 +209,7 @@ def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
 
 def _end_or_zone(head: str, column_type: str) -> str:
     """Return the field of an end or zone column, so it is not read as the start."""
-    if _ZONE.search(folded(head)) and column_type not in {"time", "date"}:
+    if _ZONE.search(fold(head)) and column_type not in {"time", "date"}:
         return "zone"
     if "end" not in meanings(head) or "start" in meanings(head):
         return ""
@@ -232,7 +235,7 @@ def _assign_columns(
         if types[at] == "date" and "noted" in meanings(head):
             continue  # the date on which the row was entered
         if kind is TableKind.DATES and (field := _end_or_zone(head, types[at])):
-            scores[at, field] = _LEAST
+            scores[at, field] = _MIN_SCORE
             continue
         for field, synonyms in FIELDS[kind].items():
             weights = sorted(meanings(head).get(word, 0) for word in synonyms)
@@ -240,7 +243,7 @@ def _assign_columns(
                 field, weights[-1] + sum(weights[:-1]) / 2, types[at]
             )
         if question := names.same_as(head, labels.items()):
-            scores[at, question] = scores.get((at, question), 0) or _OWN_LABEL
+            scores[at, question] = scores.get((at, question), 0) or _FORM_LABEL_SCORE
     columns, taken = [MatchedColumn(head) for head in heads], dict[str, float]()
     for (at, field), score in sorted(scores.items(), key=lambda item: -item[1]):
         if score and field not in taken and not columns[at].field:

@@ -12,8 +12,8 @@ from typing import NamedTuple
 from bot.domain.common import tables
 from bot.domain.common.dates import cells as dates
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.tables import unguarded
-from bot.domain.common.text import normalise, shortened
+from bot.domain.common.tables import remove_formula_guard
+from bot.domain.common.text import normalise, shorten
 from bot.domain.imports.spreadsheets.columns import (
     FIELDS,
     ColumnMapping,
@@ -23,13 +23,13 @@ from bot.domain.imports.spreadsheets.columns import (
     is_guess,
     match_columns,
 )
-from bot.domain.imports.spreadsheets.headings import folded, meanings
-from bot.domain.imports.spreadsheets.markup import label_and_link, without_struck
+from bot.domain.imports.spreadsheets.headings import fold, meanings
+from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck
 
 MAX_ROWS, MAX_COLUMNS = 500, 60
 # Including titles, notes and blank lines.
 MAX_LINES = 4 * MAX_ROWS
-_SUM = re.compile(
+_TOTAL = re.compile(
     r"((grand|sub|eind) ?)?(totale?s?|totaal|totalt|sum|summe|summa|suma|gesamt\w*"
     r"|insgesamt|razem|celkem|i alt|yhteensa)"
     r"( complessivo| general\w*| \d.*)?|\d+ .*in total"
@@ -37,7 +37,7 @@ _SUM = re.compile(
 # Excel saves a number that is too wide for its column as 1.2E+06.
 _EXPONENT = re.compile(r"\d[.,]\d+E\+0\d")
 _COMPACT = re.compile(r"^(20\d\d)(\d\d)(\d\d)T(\d\d)(\d\d)(?=\d\dZ?$)")
-_FEWEST, _AROUND, _SHOWN = 2, 20, 60
+_MIN_HEADINGS, _MAX_CONTEXT_ROWS, _EXCERPT_LENGTH = 2, 20, 60
 Cells = Sequence[str]
 
 
@@ -103,7 +103,7 @@ class DetectedTable:
         return next((col.heading for col in self.columns if col.field == field), field)
 
 
-def too_large(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
+def too_large_error(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
     """Return the error for a table with too many rows or columns."""
     actual, limit = (
         (f"{columns:,} columns", MAX_COLUMNS)
@@ -117,19 +117,19 @@ def too_large(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
     return InvalidInputError({"file": message})
 
 
-def sheet_of(text: str) -> SheetGrid:
+def parse_sheet(text: str) -> SheetGrid:
     """Parse CSV, pasted cells or a Markdown table into a sheet."""
-    return SheetGrid(rows=max(tables.candidate_parses(text), key=_headings_in))
+    return SheetGrid(rows=max(tables.candidate_parses(text), key=_parse_score))
 
 
-def _headings_in(rows: Sequence[Cells]) -> tuple[int, int]:
+def _parse_score(rows: Sequence[Cells]) -> tuple[int, int]:
     first = [row for row in rows[:30] if len(row) > 1]
     widths = [*map(len, first)]
     areas = (width * widths.count(width) for width in widths if widths.count(width) > 1)
     return max(areas, default=0), max(map(_count_headings, first), default=0)
 
 
-def tables_in(
+def detect_tables(
     sheet: SheetGrid, labels: Mapping[str, str], mapping: ColumnMapping | None = None
 ) -> Sequence[DetectedTable]:
     """Return all tables on a sheet, whether stacked or side by side.
@@ -141,9 +141,9 @@ def tables_in(
     width = max(ends, default=0)
     height = max((at + 1 for at, row in enumerate(sheet.rows) if any(row)), default=0)
     if width > MAX_COLUMNS or height > MAX_LINES:
-        raise too_large(rows=height, columns=width)
+        raise too_large_error(rows=height, columns=width)
     rows = [
-        [_readable(cell) for cell in (*row, *[""] * width)[:width]]
+        [_normalise_cell(cell) for cell in (*row, *[""] * width)[:width]]
         for row in sheet.rows[:height]
     ]
     gaps = [at for at in range(width) if not any(row[at] for row in rows)]
@@ -161,9 +161,9 @@ def tables_in(
     return [*_stacked_tables(replace(sheet, rows=rows), labels, mapping)]
 
 
-def _readable(cell: str) -> str:
+def _normalise_cell(cell: str) -> str:
     """Normalise a cell, expanding exponents and compact timestamps."""
-    text = normalise(unguarded(cell))
+    text = normalise(remove_formula_guard(cell))
     if _EXPONENT.fullmatch(text):
         return f"{float(text.replace(',', '.')):.15g}"
     return _COMPACT.sub(r"\1-\2-\3T\4:\5:", text)
@@ -194,7 +194,7 @@ def _stacked_tables(
         if number not in used and _has_words(row) and row not in repeated
     ]
     skipped = [_skip_reason(sheet, number, row) for number, row in rest]
-    context = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
+    context = [" ".join(filter(None, row)) for _, row in rest[:_MAX_CONTEXT_ROWS]]
     return [
         replace(table, skipped=() if at else skipped, context=context)
         for at, table in enumerate(table for table in detected if table.rows)
@@ -204,7 +204,7 @@ def _stacked_tables(
 def _skip_reason(sheet: SheetGrid, number: int, row: Cells) -> str:
     if number in sheet.hidden:
         return f"row {number} is hidden"
-    text = shortened(" ".join(" ".join(row).split()), _SHOWN)
+    text = shorten(" ".join(" ".join(row).split()), _EXCERPT_LENGTH)
     return f"row {number} (“{text}”)"
 
 
@@ -218,7 +218,9 @@ def _table(
     rows, records = sheet.rows, []
     full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
     headings = [label_and_link(cell)[0] for cell in rows[head]]
-    kind, matched_columns = match_columns(headings, full, labels=labels, mapping=mapping)
+    kind, matched_columns = match_columns(
+        headings, full, labels=labels, mapping=mapping
+    )
     columns = [
         column._replace(heading=f"Column {at + 1}")
         if not column.heading and any(row[at] for row in rows[head + 1 : end])
@@ -238,7 +240,7 @@ def _table(
         is_record = (record.cells or record.struck) and (
             _count_filled(row) > 1 or is_bare
         )
-        if is_record and not _is_no_record(row):
+        if is_record and not _is_total_or_numbering(row):
             records.append(record)
     return DetectedTable(
         kind=kind,
@@ -253,7 +255,7 @@ def _table(
 def _record(number: int, row: Cells, columns: Sequence[MatchedColumn]) -> SheetRow:
     cells, others, struck = dict[str, str](), [], []
     for column, cell in zip(columns, row, strict=True):
-        text, struck_parts = without_struck(cell)
+        text, struck_parts = split_struck(cell)
         struck += [(column.key, part) for part in struck_parts if column.key]
         if text and column.key:  # two columns may share a heading
             cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()
@@ -270,19 +272,24 @@ def _header_rows(rows: Sequence[Cells]) -> Iterator[int]:
     """Yield header rows: the first one, and unmistakable ones after a gap."""
     is_first = True
     for at, row in enumerate(rows):
-        if _count_filled(row) < _FEWEST or not (
-            is_first or _count_filled(rows[at - 1]) < _FEWEST
+        if _count_filled(row) < _MIN_HEADINGS or not (
+            is_first or _count_filled(rows[at - 1]) < _MIN_HEADINGS
         ):
             continue
         later = filter(_has_words, rows[at + 1 : at + 4])
         heading_count, below = _count_headings(row), next(later, ())
         if not is_first:
             is_short = len(" ".join(row).split()) <= 2 * _count_filled(row)
-            if is_short and heading_count >= max(_FEWEST, 0.75 * _count_filled(row)):
+            if is_short and heading_count >= max(
+                _MIN_HEADINGS, 0.75 * _count_filled(row)
+            ):
                 yield at
         # Skip a row that only groups the headings below it, or facts above the table.
         elif (
-            (heading_count >= _FEWEST or (heading_count and any(map(cell_type, below))))
+            (
+                heading_count >= _MIN_HEADINGS
+                or (heading_count and any(map(cell_type, below)))
+            )
             and not (
                 _count_headings(below) > heading_count
                 and _count_filled(below) > _count_filled(row)
@@ -318,7 +325,7 @@ def _count_filled(row: Cells) -> int:
     return sum(bool(cell.strip("-:")) for cell in row)
 
 
-def _is_no_record(row: Cells) -> bool:
+def _is_total_or_numbering(row: Cells) -> bool:
     """Return whether a row is a total or only numbers the columns."""
     cells = [cell for cell in row if cell]
-    return bool(_SUM.fullmatch(folded(cells[0]))) or all(map(str.isdecimal, cells))
+    return bool(_TOTAL.fullmatch(fold(cells[0]))) or all(map(str.isdecimal, cells))

@@ -142,7 +142,7 @@ FINISHED = re.compile(
     r"|terminee?|realisee?|afgerond|klaar)\b"
 )
 # A status that means done and adds a detail, such as "Closed, duplicate".
-DONE_AND_MORE = re.compile(
+DONE_WITH_DETAIL = re.compile(
     r"(done|completed|closed|finished|erledigt|abgeschlossen|terminee?|afgerond)"
     r" (?!by|bis|\d+$|partly|in part|except|but)"
 )
@@ -157,10 +157,10 @@ _FUZZY_HEADINGS = (
     *("budget", "deadline", "responsible", "website", "location", "duration"),
     *("status", "cluster"),
 )
-_WHOLE, _INSIDE = 3, 6
+_MAX_WHOLE_WORD, _MAX_PREFIX = 3, 6
 
 
-def folded(text: str) -> str:
+def fold(text: str) -> str:
     """Return a text's words in lower case without accents."""
     return " ".join(re.findall("[a-z0-9]+", anyascii(text).lower()))
 
@@ -170,7 +170,7 @@ def meanings(heading: str) -> Mapping[str, float]:
     """Return a heading's possible meanings with scores; its first word weighs most."""
     from rapidfuzz import fuzz, process  # noqa: PLC0415 - lazy, for a fast start
 
-    words, scores = folded(heading[:200]), dict[str, float]()
+    words, scores = fold(heading[:200]), dict[str, float]()
     for meaning, weight, pattern in _patterns():
         if match := pattern.search(words):
             score = weight + (" " in match[0]) + 0.4 * (match.start() == 0)
@@ -197,5 +197,9 @@ def _longest_first(words: str) -> list[str]:
 
 
 def _pattern(stem: str) -> str:
-    before = "" if len(stem) > _INSIDE else r"\b"
-    return before + stem.replace("_", " ") + (r"\b" if len(stem) <= _WHOLE else "")
+    before = "" if len(stem) > _MAX_PREFIX else r"\b"
+    return (
+        before
+        + stem.replace("_", " ")
+        + (r"\b" if len(stem) <= _MAX_WHOLE_WORD else "")
+    )

@@ -17,17 +17,22 @@ from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import TokenKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
-from bot.domain.common.text import normalise_line, shortened
-from bot.domain.imports.spreadsheets.columns import FIELDS, KEPT, TableKind, cell_type
+from bot.domain.common.text import normalise_line, shorten
+from bot.domain.imports.spreadsheets.columns import (
+    EXTRA_PREFIX,
+    FIELDS,
+    TableKind,
+    cell_type,
+)
 from bot.domain.imports.spreadsheets.detection import DetectedTable, SheetRow
 from bot.domain.imports.spreadsheets.headings import (
-    DONE_AND_MORE,
+    DONE_WITH_DETAIL,
     FINISHED,
     PLANNED,
     POSTPONED,
     STAGES,
     STATES,
-    folded,
+    fold,
     meanings,
 )
 from bot.domain.imports.spreadsheets.markup import label_and_link
@@ -49,7 +54,7 @@ _TITLE_STATUS = re.compile(
 _FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
 # In a notes column, "cancelled" counts only on its own or followed by a reason.
 _REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
-_PLACE, _LONGEST = 100, 200
+_MAX_PLACE, _MAX_CELL = 100, 200
 
 
 @dataclass(slots=True)
@@ -64,8 +69,8 @@ class RowReader:
 
     def __post_init__(self) -> None:
         for name, text in self.row.struck:
-            heading = self.table.heading(name).removeprefix(KEPT)
-            self.warnings.append(f"{heading} “{shortened(text, 30)}” is crossed out")
+            heading = self.table.heading(name).removeprefix(EXTRA_PREFIX)
+            self.warnings.append(f"{heading} “{shorten(text, 30)}” is crossed out")
 
     def __getitem__(self, name: str) -> str:
         return normalise_line(self.row.cells.get(name, ""))
@@ -73,7 +78,7 @@ class RowReader:
     def warn(self, name: str, problem: str) -> None:
         """Add a warning about a cell."""
         self.warnings.append(
-            f"{self.table.heading(name)} “{shortened(self[name], 30)}” {problem}"
+            f"{self.table.heading(name)} “{shorten(self[name], 30)}” {problem}"
         )
 
     def keep_as_text(self, name: str, problem: str = "isn't recognised") -> None:
@@ -89,7 +94,7 @@ class RowReader:
         if link and is_kept:
             self.extra_text.append(link)
         elif link:
-            self.warnings.append(f"the link on “{shortened(text, 30)}” will be skipped")
+            self.warnings.append(f"the link on “{shorten(text, 30)}” will be skipped")
         return text
 
     def name(self) -> str:
@@ -118,26 +123,24 @@ class RowReader:
             *self.row.others,
             *(("", mark) for mark in marks),
         ):
-            is_ticked = _is_ticked(cell) and re.fullmatch(pattern, folded(heading))
+            is_ticked = _is_ticked(cell) and re.fullmatch(pattern, fold(heading))
             is_status = "status" in meanings(heading)
             match = re.match(
-                rf"({pattern})\b{'' if is_status else _REASON}", folded(cell[:99])
+                rf"({pattern})\b{'' if is_status else _REASON}", fold(cell[:99])
             )
             if is_ticked or match:
-                word = shortened(
-                    heading if is_ticked else cell.strip("([])- \u2013"), 40
-                )
+                word = shorten(heading if is_ticked else cell.strip("([])- \u2013"), 40)
                 raise InvalidInputError({"status": f"It's marked “{word}”."})
 
     def require_member(self) -> None:
         """Reject a cluster that the table lists as a former member."""
         for _, cell in self.row.others:
-            if _FORMER.fullmatch(folded(cell[:99])):
+            if _FORMER.fullmatch(fold(cell[:99])):
                 raise InvalidInputError({"status": f"It's marked “{cell}”."})
 
     def days(self, name: str) -> tuple[date, ...]:
         """Return a cell's date or date range; a month means its last day."""
-        cell = label_and_link(self[name])[0][:_LONGEST]
+        cell = label_and_link(self[name])[0][:_MAX_CELL]
         days = []
         for part in date_cells.split_range(cell) or [cell]:
             text = self._date(name, part)
@@ -167,7 +170,7 @@ class RowReader:
         if not days or days[-1] < self.today:
             self.keep_as_text("due", "is in the past" if days else "isn't a date")
             return None
-        if days[1:] or date_cells.has_extra_words(cell[:_LONGEST]) or _has_hour(cell):
+        if days[1:] or date_cells.has_extra_words(cell[:_MAX_CELL]) or _has_hour(cell):
             self.keep_as_text("due", "contains more than a date")
         return days[-1]
 
@@ -204,10 +207,10 @@ class RowReader:
             self._is_finished(self.table.heading(name), self[name])
             for name in ("status", "due")
         )
-        words = folded(self["status"])
+        words = fold(self["status"])
         states = (k for k, pattern in STATES.items() if re.fullmatch(pattern, words))
         state = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
-        if is_done or DONE_AND_MORE.match(words) or state is ActionStatus.DONE:
+        if is_done or DONE_WITH_DETAIL.match(words) or state is ActionStatus.DONE:
             raise InvalidInputError({"status": "It's already done."})
         if state is None:
             self.keep_as_text("status")
@@ -215,14 +218,14 @@ class RowReader:
 
     def _is_finished(self, heading: str, cell: str) -> bool:
         """Return whether a column such as "Done" has a tick or a past date."""
-        words = folded(heading)
+        words = fold(heading)
         if not FINISHED.search(words) or PLANNED.search(words):
             return False
         if cell_type(cell) in {"date", "serial"}:
-            text, _ = date_cells.normalise_cell(cell[:_LONGEST], self.table.date_order)
+            text, _ = date_cells.normalise_cell(cell[:_MAX_CELL], self.table.date_order)
             parsed = dates.read(text, dates.DateContext(day=self.today))
             return not isinstance(parsed, dates.ExactDate) or parsed.day == self.today
-        is_done = re.fullmatch(STATES[ActionStatus.DONE], folded(cell[:_LONGEST]))
+        is_done = re.fullmatch(STATES[ActionStatus.DONE], fold(cell[:_MAX_CELL]))
         return bool(is_done or _is_ticked(cell) or (cell == "1" and "%" not in heading))
 
     def practice(self, questions: Sequence[FormQuestion]) -> PracticeContent:
@@ -247,29 +250,31 @@ class RowReader:
                 else:
                     self.keep_as_text(name)
         content = parsed.content
-        if len(self["place"]) > _PLACE:
+        if len(self["place"]) > _MAX_PLACE:
             self.keep_as_text("place", "is too long")
         self.extra_text += [
-            f"{key.removeprefix(KEPT)}: {text}"
+            f"{key.removeprefix(EXTRA_PREFIX)}: {text}"
             for key, text in self.row.cells.items()
-            if key.startswith(KEPT)
+            if key.startswith(EXTRA_PREFIX)
         ]
         first = normalise_line(content.summary or content.description)
         return replace(
             content,
-            title=content.title or shortened(first, LIMITS["title"]),
+            title=content.title or shorten(first, LIMITS["title"]),
             country=content.country or self.country("place"),
-            nuts_name=shortened(self["place"], _PLACE) or None,
-            description="\n\n".join(filter(None, (content.description, *self.extra_text))),
+            nuts_name=shorten(self["place"], _MAX_PLACE) or None,
+            description="\n\n".join(
+                filter(None, (content.description, *self.extra_text))
+            ),
         )
 
     def _answer(self, name: str, text: str) -> str:
-        words = folded(text)
+        words = fold(text)
         if name in {"start", "end"}:
             if name == "end" and re.fullmatch(STAGES["running"], words):
                 return ""
-            if date_cells.split_range(text[:_LONGEST]) or date_cells.has_extra_words(
-                text[:_LONGEST]
+            if date_cells.split_range(text[:_MAX_CELL]) or date_cells.has_extra_words(
+                text[:_MAX_CELL]
             ):
                 self.keep_as_text(name, "contains more than a date")
             return self._date(name, self[name])
@@ -281,7 +286,7 @@ class RowReader:
             return self._amount(name)
         if name != "description" and len(text) > LIMITS.get(name, len(text)):
             self.keep_as_text(name, "is too long")
-            return shortened(text, LIMITS[name])
+            return shorten(text, LIMITS[name])
         return (self.url(name) or text) if name == "links" else text
 
     def _amount(self, name: str) -> str:

@@ -14,7 +14,7 @@ from bot.domain.minutes.notes.people import (
     TAIL,
     NameRecogniser,
     starts_with_verb,
-    task,
+    strip_modal_verb,
 )
 from bot.domain.minutes.notes.vocabulary import fold, pattern
 
@@ -61,7 +61,7 @@ class ActionReader:
         text, done = _without_status(text.strip(EDGES))
         action = self._with_fields(replace(action, text=text, is_done=done))
         if action.owners:
-            action = replace(action, text=task(action.text))
+            action = replace(action, text=strip_modal_verb(action.text))
         else:
             leading, text = self.people.leading(action.text)
             action = replace(action, text=text, owners=leading)
@@ -71,9 +71,7 @@ class ActionReader:
         owners = action.owners or self.people.within(action.text)
         return replace(action, text=as_sentence(action.text), owners=owners)
 
-    def read_all(
-        self, text: str, owners: tuple[str, ...] = ()
-    ) -> list[ProposedAction]:
+    def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
         starts = [0]
         for end in _CLAUSE_END.finditer(text[:MAX_ITEM_LENGTH]):

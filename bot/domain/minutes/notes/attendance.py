@@ -39,7 +39,7 @@ def read_attendance(lines: Sequence[SectionLine]) -> tuple[Attendees, Attendees]
         label, _, names = line.text.partition(":")
         folded = [fold(cell) for cell in line.cells]
         if index < _HEAD_LINES and pattern(words.CHAIR).fullmatch(fold(label).strip()):
-            lists[NotesSection.PRESENT] += _listed(names)
+            lists[NotesSection.PRESENT] += _parse_list(names)
         elif section not in ATTENDANCE or line.level or line.text.endswith(":"):
             continue
         elif any(pattern(words.NAME).fullmatch(cell) for cell in folded):
@@ -48,7 +48,9 @@ def read_attendance(lines: Sequence[SectionLine]) -> tuple[Attendees, Attendees]
             is_absent = line.checked is False or any(
                 pattern(words.NOT_THERE).fullmatch(cell) for cell in folded
             )
-            entries = _row(line.cells, header) if line.cells else _entries(line)
+            entries = (
+                _parse_row(line.cells, header) if line.cells else _parse_line(line)
+            )
             lists[NotesSection.ABSENT if is_absent else section] += entries
     present: list[Attendee] = []
     for person in lists[NotesSection.PRESENT]:
@@ -74,7 +76,7 @@ def unique(attendees: Iterable[Attendee]) -> Attendees:
     return tuple(person for same in by_name.values() for person in same)
 
 
-def attendee(entry: str) -> Attendee | None:
+def parse_attendee(entry: str) -> Attendee | None:
     """Parse one name and its organisation, or return None if it is not a name."""
     entry = _TAG.sub("", _ADDRESS.sub("", entry[:MAX_ENTRY_LENGTH])).strip(" .✓")
     name, *rest = _ORGANISATION.split(entry, maxsplit=1)
@@ -92,36 +94,36 @@ def attendee(entry: str) -> Attendee | None:
     return Attendee(name.strip(), organisation) if is_name else None
 
 
-def _entries(line: NotesLine) -> Iterator[Attendee]:
+def _parse_line(line: NotesLine) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
     text = _ADDRESS.sub("", line.text[:_MAX_LIST_LENGTH]).strip(" :,")
     if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
-        yield from filter(None, [attendee(text[short.end() :])])
+        yield from filter(None, [parse_attendee(text[short.end() :])])
         return
     if not line.label and (group := _GROUP.fullmatch(text)):
-        names = _listed(group[2])
+        names = _parse_list(group[2])
         if names[1:] or " " not in group[1] or group[2].count(" ") == 1:
             yield from (Attendee(n.name, n.organisation or group[1]) for n in names)
             return
     first, *others = _ENTRY.findall(text) or [""]
     is_single = not line.label and " " in first and "(" not in first and ";" not in text
     if is_single and (len(others) == 1 or (line.is_bullet and others[2:] == [])):
-        yield from filter(None, [attendee(text)])
+        yield from filter(None, [parse_attendee(text)])
     else:
-        yield from _listed(text)
+        yield from _parse_list(text)
 
 
-def _listed(text: str) -> list[Attendee]:
+def _parse_list(text: str) -> list[Attendee]:
     """Read "Anna Berg (THC), Piet and Marie"."""
     text = _ADDRESS.sub("", text[:_MAX_LIST_LENGTH])
     entries = _SEMICOLON.split(text)
     if len(entries) == 1:
         entries = _ENTRY.findall(text)
     entries[-1:] = _AND.split(entries[-1]) if entries else []
-    return [person for entry in entries if (person := attendee(entry))]
+    return [person for entry in entries if (person := parse_attendee(entry))]
 
 
-def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
+def _parse_row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
     """Read a row by its table's header, or else as a name and an organisation."""
     filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
     names, organisation = (*filled, "", "")[:2]
@@ -131,5 +133,5 @@ def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
     for title, cell in zip(header, cells, strict=False):
         if pattern(words.ORGANISATION).match(title):
             organisation = cell
-    for person in _listed(names):
+    for person in _parse_list(names):
         yield Attendee(person.name, person.organisation or organisation)

@@ -11,11 +11,11 @@ from bot.domain.minutes.notes.vocabulary import fold
 
 K = TypeVar("K")
 Item = TypeVar("Item", ProposedAction, ProposedDecision)
-SAME = 0.75
-_SAME_OWNER = 0.6
-_STEM = 6
-_MOST_WORDS = 40
-_ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
+DUPLICATE_SCORE = 0.75
+_SAME_OWNER_SCORE = 0.6
+_STEM_LENGTH = 6
+_MAX_WORDS = 40
+_SUFFIX = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
 Keywords = frozenset[str]
 
 
@@ -29,7 +29,7 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
         (score, index, key)
         for index, words in enumerate(map(keywords, texts))
         for key, other in candidates
-        if (score := similarity(words, other)) >= SAME
+        if (score := similarity(words, other)) >= DUPLICATE_SCORE
     ]
     matches: dict[int, K] = {}
     for _, index, key in sorted(pairs, key=lambda pair: -pair[0]):
@@ -38,7 +38,7 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
     return [matches.get(index) for index in range(len(texts))]
 
 
-def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
+def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     """Merge duplicate items; each comes with the number of the list it is in.
 
     Within one list, only identical keywords count as a duplicate.
@@ -48,11 +48,11 @@ def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
         words = keywords(item.text)
         for index, (other_number, other_words, other) in enumerate(unique):
             is_same_owner = _owners(item) & _owners(other)
-            threshold = _SAME_OWNER if is_same_owner else SAME
+            threshold = _SAME_OWNER_SCORE if is_same_owner else DUPLICATE_SCORE
             is_same = words == other_words or (
                 number != other_number and similarity(words, other_words) >= threshold
             )
-            if is_same and (merged := _merged(other, item)):
+            if is_same and (merged := _merge(other, item)):
                 unique[index] = number, other_words, merged
                 break
         else:
@@ -60,7 +60,7 @@ def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     return tuple(item for _, _, item in unique)
 
 
-def _merged(first: Item, second: Item) -> Item | None:
+def _merge(first: Item, second: Item) -> Item | None:
     """Combine two mentions; None if they are the same task for different people."""
     main, other = (
         (second, first) if second.selected > first.selected else (first, second)
@@ -90,10 +90,10 @@ def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
 
 def keywords(text: str) -> Keywords:
     """Return the stems of the words that carry a text's meaning."""
-    words = re.findall(r"[a-z0-9]+", fold(text))[:_MOST_WORDS]
+    words = re.findall(r"[a-z0-9]+", fold(text))[:_MAX_WORDS]
     significant = [word for word in words if word not in vocabulary.FILLERS] or words
     return frozenset(
-        _ENDING.sub("", word)[:_STEM] if word.isalpha() else word
+        _SUFFIX.sub("", word)[:_STEM_LENGTH] if word.isalpha() else word
         for word in significant
     )
 

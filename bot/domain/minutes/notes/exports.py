@@ -8,7 +8,7 @@ from bot.domain.minutes.notes import vocabulary as words
 from bot.domain.minutes.notes.attendance import (
     MAX_ENTRY_LENGTH,
     Attendees,
-    attendee,
+    parse_attendee,
     unique,
 )
 from bot.domain.minutes.notes.vocabulary import fold, pattern
@@ -24,10 +24,10 @@ _TURNS = (
 )
 # Zoom's summary table has a "Participants" column that holds a count, not names.
 _NAME = rf"(?!participants){words.NAME}\b"
-_FEWEST_TURNS = 3
+_MIN_TURNS = 3
 _LINES_PER_TURN = 8
 _HEADER_LINES = 30
-_LONGEST_ROW = 2000
+_MAX_ROW_LENGTH = 2000
 _INVERTED = re.compile(r"((?:[a-z]+ )*[^\s,(|]+), ([^\s,(|]+(?: [^\s,(|]+)?)( \(.*)?")
 
 
@@ -39,7 +39,7 @@ def speakers(text: str, *, has_items: bool) -> Attendees | None:
     """
     turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
     lines = sum(1 for line in text.split("\n") if line.strip())
-    is_dense = len(turns) >= max(_FEWEST_TURNS, lines / _LINES_PER_TURN)
+    is_dense = len(turns) >= max(_MIN_TURNS, lines / _LINES_PER_TURN)
     # People speak more than once; in an agenda with times every "speaker" is new.
     is_talk = is_dense and not has_items and len(set(turns)) <= len(turns) * 0.7
     return (
@@ -65,7 +65,7 @@ def participants(text: str) -> Attendees | None:
 
 
 def _cells(line: str, delimiter: str) -> list[str]:
-    row = next(csv.reader([line[:_LONGEST_ROW]], delimiter=delimiter), [])
+    row = next(csv.reader([line[:_MAX_ROW_LENGTH]], delimiter=delimiter), [])
     return [cell.strip() for cell in row]
 
 
@@ -85,4 +85,4 @@ def _parse_display_names(names: Iterable[str]) -> Attendees:
         match = _INVERTED.fullmatch(name[:MAX_ENTRY_LENGTH])
         is_inverted = match and not match[2].isupper()
         entries.append(match.expand(r"\2 \1\3") if match and is_inverted else name)
-    return unique(filter(None, map(attendee, entries)))
+    return unique(filter(None, map(parse_attendee, entries)))

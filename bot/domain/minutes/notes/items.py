@@ -13,7 +13,7 @@ from bot.domain.minutes.notes.actions import (
     is_done,
     is_reported_done,
 )
-from bot.domain.minutes.notes.duplicates import without_repeats
+from bot.domain.minutes.notes.duplicates import deduplicate
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.markers import SENTENCE_END, marked_items
 from bot.domain.minutes.notes.models import (
@@ -28,7 +28,7 @@ from bot.domain.minutes.notes.vocabulary import fold, pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER}
 _MAX_GUESSES = 10
-_LONGEST_SUBJECT = 60
+_MAX_SUBJECT = 60
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _DECIDED = rf"\b{words.DECIDED}\b"
 _COMMITS = rf" (?:{words.WILL}|{words.WILL_IN_SENTENCE}) "
@@ -76,12 +76,12 @@ class ItemCollector:
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions, without those repeated in a closing summary."""
         guesses = [(0, guess) for guess in self._guessed_actions]
-        return without_repeats(self._actions[:MAX_ITEMS] + guesses)
+        return deduplicate(self._actions[:MAX_ITEMS] + guesses)
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
         """Return the decisions, each once."""
         guesses = [(0, guess) for guess in self._guessed_decisions]
-        return without_repeats(self._decisions[:MAX_ITEMS] + guesses)
+        return deduplicate(self._decisions[:MAX_ITEMS] + guesses)
 
     def _add_line(self, line: NotesLine) -> None:
         item = self._item
@@ -136,7 +136,7 @@ class ItemCollector:
 
     def _add_list_entry(self, line: NotesLine) -> None:
         """Add an entry of a list of actions or decisions."""
-        if self._subheading and _leaves(self._subheading[0], line):
+        if self._subheading and _ends_subheading(self._subheading[0], line):
             self._subheading = None
         if (owners := self._subheading_owners(line)) is not None:
             self._subheading, self._item = (line, owners), None
@@ -224,7 +224,7 @@ class ItemCollector:
                 decisions.append(ProposedDecision(text=text, selected=False))
 
     def _is_commitment(self, sentence: str) -> bool:
-        verb = pattern(_COMMITS).search(fold(sentence[:_LONGEST_SUBJECT]))
+        verb = pattern(_COMMITS).search(fold(sentence[:_MAX_SUBJECT]))
         if verb is None or verb[0].strip() in {"can", "could", "would", "should"}:
             return False
         people, subject = self._reader.people, sentence[: verb.start()]
@@ -235,7 +235,9 @@ class ItemCollector:
         )
         return bool(people.names(subject)) and (is_task or people.is_person(subject))
 
-    def _collect(self, item: ProposedAction | ProposedDecision, line: NotesLine) -> None:
+    def _collect(
+        self, item: ProposedAction | ProposedDecision, line: NotesLine
+    ) -> None:
         self._item = None
         has_words = any(char.isalpha() for char in item.text)
         is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))
@@ -256,7 +258,7 @@ class ItemCollector:
             self._item = line
 
 
-def _leaves(heading: NotesLine, line: NotesLine) -> bool:
+def _ends_subheading(heading: NotesLine, line: NotesLine) -> bool:
     """Whether a line falls outside the list under an owner's subheading."""
     is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
     return heading.is_bullet and is_sibling and line.indent <= heading.indent

@@ -36,8 +36,8 @@ _BREAK = re.compile(r"<br ?/?>|&nbsp;|&#x20;")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
 _SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013→]) |\(")
-_WRAPPED = range(55, 125)
-_LONGEST_TITLE = 70
+_WRAP_WIDTHS = range(55, 125)
+_MAX_TITLE_LENGTH = 70
 _SHORT = 4
 
 
@@ -68,7 +68,7 @@ class NotesLine:
     def is_title(self) -> bool:
         """Whether it is a heading, or looks like one."""
         stands_out = self.is_bold or self.text.endswith(":") or self.text.isupper()
-        is_short = len(self.text) <= _LONGEST_TITLE
+        is_short = len(self.text) <= _MAX_TITLE_LENGTH
         return bool(self.level) or (stands_out and is_short and not self.cells)
 
     @property
@@ -77,7 +77,7 @@ class NotesLine:
         return self.text.count(" ") < _SHORT and not _SENTENCE.search(self.text)
 
 
-def normalised(text: str) -> str:
+def normalise_spaces(text: str) -> str:
     """Normalise line endings and spaces, keeping tabs."""
     return _SPACES.sub(" ", clean_with_tabs(text))
 
@@ -187,8 +187,8 @@ def _continues(
     if first.is_bullet and line.indent > first.indent:
         return True
     if last.text.rpartition(" ")[2] in words.FILLERS - {"it", "up", "out", "an", "all"}:
-        return width > _LONGEST_TITLE // 2
-    is_open = width in _WRAPPED and not last.text.endswith((".", "!", "?", ")"))
+        return width > _MAX_TITLE_LENGTH // 2
+    is_open = width in _WRAP_WIDTHS and not last.text.endswith((".", "!", "?", ")"))
     # After "ACTION: ..." in a wrapped e-mail, a capital is more often a name.
     is_labelled = is_mail and _LABEL.match(first.text) and not first.is_bullet
     is_same_sentence = last.text.endswith(",") or not line.text[0].isupper()

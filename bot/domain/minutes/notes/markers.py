@@ -24,7 +24,7 @@ _MARKER = (
     r"(?P<number> ?(?:#|[ad]-?|-)?\d[\d./-]{0,12})?(?![\w'])"
 )
 _COLON = re.compile(r"[)\]>]? ?(?::|[-=]+>|-+ |→)|(?P<bracket>[)\]>])")
-_NAMED = re.compile(
+_OWNER_AFTER_MARKER = re.compile(
     r" ?[(\[]([^()\[\]]{1,80})[)\]] ?:?"
     r"| (?:for |on |pour |voor |für |para )?([^:]{1,60}):"
 )
@@ -108,7 +108,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
             rest[colon.end() :].strip(), reader, is_ambiguous=is_ambiguous
         )
         return _Marker(match, end + colon.end()) if is_marked else None
-    owner_match = None if match["decision"] else _NAMED.match(rest)
+    owner_match = None if match["decision"] else _OWNER_AFTER_MARKER.match(rest)
     name = (owner_match[1] or owner_match[2]) if owner_match else ""
     is_handle = starts_clause and name.isalpha() and name not in words.NOT_NAMES
     if owner_match and (owners := reader.people.names(name, is_certain=is_handle)):
@@ -118,12 +118,14 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     if starts_clause or word.isupper():
         end += len(" on") if rest.startswith(" on ") else 1
         body = text[end : end + MAX_ITEM_LENGTH].strip()
-        if rest.startswith((" ", ". ")) and _marks_alone(match, word, body, reader):
+        if rest.startswith((" ", ". ")) and _marks_without_colon(
+            match, word, body, reader
+        ):
             return _Marker(match, end)
     return None
 
 
-def _marks_alone(
+def _marks_without_colon(
     match: re.Match[str], word: str, body: str, reader: ActionReader
 ) -> bool:
     """Whether a word marks an item without a colon: "RESOLVED that", "Action Anna"."""

@@ -12,7 +12,7 @@ from bot.domain.minutes.notes import vocabulary as words
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.attendance import read_attendance
 from bot.domain.minutes.notes.items import ItemCollector
-from bot.domain.minutes.notes.lines import NotesLine, normalised, read_lines
+from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.sections import with_sections
@@ -44,7 +44,7 @@ def parse_notes(
     Due dates such as "by Friday" count from the date in the notes, or else from
     ``held_on``. With the ``group``, owners are recognised in more places.
     """
-    text = normalised(text)
+    text = normalise_spaces(text)
     # Minutes with times before the speakers' names look much like a transcript.
     has_items = pattern(_MARKED_LINE).search(fold(text))
     if not has_items and (present := exports.participants(text)) is not None:
@@ -68,7 +68,7 @@ def looks_like_notes(text: str) -> float:
     notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
     if notes.kind is not TextKind.NOTES:
         return 1.0
-    lines = read_lines(normalised(text[:_SAMPLE]))
+    lines = read_lines(normalise_spaces(text[:_SAMPLE]))
     head = fold("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
     is_table = 0 < sum(bool(line.cells) for line in lines) >= len(lines) - 2
     actions = [action for action in notes.actions if action.selected and not is_table]

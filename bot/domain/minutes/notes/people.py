@@ -17,7 +17,7 @@ from bot.domain.minutes.notes.vocabulary import fold, pattern
 EDGES = " ,;:|-\u2013\u2014→>="
 _BRACKETED = re.compile(r"[(\[]([^()\[\]]{1,150})[)\]]")
 TAIL = re.compile(rf"{_BRACKETED.pattern}\.?$")
-_ASIDE = re.compile(r" ?\([^()]*\)")
+_PARENTHESES = re.compile(r" ?\([^()]*\)")
 _AFTER_OWNER = (
     rf"(?P<label> ?:(?!//) ?| (?:-+|[-=]>|→) )|,? (?P<will>{words.WILL}):? "
     rf"| (?={words.WILL_IN_SENTENCE} )"
@@ -26,7 +26,7 @@ _WITHIN = re.compile(
     r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?)"
     r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
 )
-_MOST_WORDS = 5
+_MAX_NAME_WORDS = 5
 
 
 class NameRecogniser:
@@ -94,7 +94,7 @@ class NameRecogniser:
     def leading(self, text: str) -> tuple[tuple[str, ...], str]:
         """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""
         if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
-            return owners, task(text[match.end() :])
+            return owners, strip_modal_verb(text[match.end() :])
         start = fold(
             text[:MAX_NAME].replace("Will", "Bill")
         )  # the name Will is not a verb
@@ -110,7 +110,7 @@ class NameRecogniser:
             )
             owners = self.names(head, is_certain=is_handle)
             if owners and rest and not (cut["label"] and self._is_topic(head, rest)):
-                return owners, task(rest) if cut[0].strip() else text
+                return owners, strip_modal_verb(rest) if cut[0].strip() else text
         return self._subject(text)
 
     def within(self, text: str) -> tuple[str, ...]:
@@ -126,10 +126,10 @@ class NameRecogniser:
         )
 
     def _is_name(self, text: str) -> bool:
-        parts = _ASIDE.sub("", text).split()
+        parts = _PARENTHESES.sub("", text).split()
         if parts[1:] and fold(parts[0]) in words.ARTICLES:
             parts = parts[1:]
-        is_phrase = not 0 < len(parts) <= _MOST_WORDS or re.search(r'[:?!"=]', text)
+        is_phrase = not 0 < len(parts) <= _MAX_NAME_WORDS or re.search(r'[:?!"=]', text)
         if is_phrase or fold(parts[0]) in words.NOT_NAMES:
             return False
         if self.is_known(text):
@@ -172,7 +172,7 @@ class NameRecogniser:
     def _subject(self, text: str) -> tuple[tuple[str, ...], str]:
         """Find the owners of "@anna send it" and "Anna schickt die Folien"."""
         parts = text[:MAX_NAME].split(" ")
-        for count in range(min(len(parts) - 1, 2 * _MOST_WORDS), 0, -1):
+        for count in range(min(len(parts) - 1, 2 * _MAX_NAME_WORDS), 0, -1):
             head, verb = " ".join(parts[:count]), parts[count]
             is_mention = head.startswith("@")
             is_report = verb == "also" or verb.endswith("ed")  # "Anna mentioned"
@@ -182,7 +182,7 @@ class NameRecogniser:
                 continue
             owners, rest = self.names(head), text[len(head) :]
             if owners and all(o[0] == "@" or self.is_known(o) for o in owners):
-                return owners, task(rest) if is_mention or starts_with_verb(
+                return owners, strip_modal_verb(rest) if is_mention or starts_with_verb(
                     verb
                 ) else text
             is_team = re.split("[ -]", head)[-1] in words.TEAMS
@@ -190,7 +190,7 @@ class NameRecogniser:
                 head.istitle() and not self._names and not head.endswith("ing")
             )
             if owners and verb in words.VERBS and is_likely:
-                return owners, task(rest)
+                return owners, strip_modal_verb(rest)
         return (), text
 
 
@@ -199,7 +199,7 @@ def starts_with_verb(text: str) -> bool:
     return fold(text[:MAX_NAME]).strip().partition(" ")[0] in words.VERBS
 
 
-def task(text: str) -> str:
+def strip_modal_verb(text: str) -> str:
     """Return what follows an owner, without a leading "to" or "will"."""
     text = text.strip(EDGES)
     will = pattern(rf"{words.WILL}:? ").match(fold(text))

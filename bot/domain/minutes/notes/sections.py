@@ -10,10 +10,10 @@ from bot.domain.minutes.notes import vocabulary as words
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.vocabulary import fold, pattern
 
-_LONGEST_HEADING = 90
-_MOST_HEADING_WORDS = 10
-_MOST_TOPIC_WORDS = 6
-_ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
+_MAX_HEADING_LENGTH = 90
+_MAX_HEADING_WORDS = 10
+_MAX_TOPIC_WORDS = 6
+_BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
@@ -74,9 +74,9 @@ _REVIEW_WORDS = (
 
 @lru_cache(maxsize=1024)
 def _section_of(heading: str) -> NotesSection | None:
-    bare = " ".join(_WORD.findall(_ASIDE.sub("", fold(heading))))
+    bare = " ".join(_WORD.findall(_BRACKETED.sub("", fold(heading))))
     bare = bare[number.end() :] if (number := _NUMBERING.match(bare)) else bare
-    if bare.count(" ") >= _MOST_HEADING_WORDS:
+    if bare.count(" ") >= _MAX_HEADING_WORDS:
         return None
     for section, source in _HEADINGS:
         if pattern(source).fullmatch(bare) and (
@@ -88,7 +88,7 @@ def _section_of(heading: str) -> NotesSection | None:
 
 def section_of(heading: str) -> NotesSection | None:
     """Return the section that a heading introduces, or None if it is not recognised."""
-    is_heading = len(heading) <= _LONGEST_HEADING and not _NO_HEADING.search(heading)
+    is_heading = len(heading) <= _MAX_HEADING_LENGTH and not _NO_HEADING.search(heading)
     return _section_of(heading) if is_heading else None
 
 
@@ -152,7 +152,9 @@ class _OpenSection:
             is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
         else:
             is_entry = first.follows_blank and not line.is_short
-        return line.is_title or line.is_numbered or (line.follows_blank and not is_entry)
+        return (
+            line.is_title or line.is_numbered or (line.follows_blank and not is_entry)
+        )
 
 
 def with_sections(
@@ -164,7 +166,7 @@ def with_sections(
     """
     stack: list[_OpenSection] = []
     for previous, line in zip([NotesLine(text=""), *lines], lines, strict=False):
-        section = _announced(line)
+        section = _section_started_by(line)
         in_actions = stack and stack[-1].section is NotesSection.ACTIONS
         if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
             stack[-1].first = None
@@ -179,7 +181,7 @@ def with_sections(
                 _OpenSection(section, line, in_list and not line.text.endswith(":"))
             )
             yield section, None
-        elif labelled := list(_labelled(line)):
+        elif labelled := list(_inline_attendance(line)):
             yield from labelled
         else:
             if stack:
@@ -187,12 +189,12 @@ def with_sections(
             yield (stack[-1].section if stack else NotesSection.OTHER), line
 
 
-def _announced(line: NotesLine) -> NotesSection | None:
+def _section_started_by(line: NotesLine) -> NotesSection | None:
     """Return the section that a line is the heading of."""
     if sum(map(bool, line.cells)) > 1 or line.checked is False:
         return None
     section = section_of(line.text)
-    if section is None and line.is_title and line.text.count(" ") < _MOST_TOPIC_WORDS:
+    if section is None and line.is_title and line.text.count(" ") < _MAX_TOPIC_WORDS:
         title = fold(line.text)
         is_likely = pattern(rf"\b{words.ACTION_LIST}\b(?!.*: .)").search(title)
         is_earlier = pattern(rf"\b{words.EARLIER}\b").search(title)
@@ -204,7 +206,7 @@ def _announced(line: NotesLine) -> NotesSection | None:
     return section
 
 
-def _labelled(line: NotesLine) -> Iterator[SectionLine]:
+def _inline_attendance(line: NotesLine) -> Iterator[SectionLine]:
     """Yield the names after "Present:" and the like, also from the cells of a row."""
     cells = [cell for cell in line.cells if cell]
     if len(cells) == len(("label", "names")) and section_of(cells[0]):

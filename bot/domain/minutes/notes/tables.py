@@ -21,7 +21,7 @@ _COLUMNS = {
     "date": words.DATE,
     "name": words.NAME,
 }
-_LONGEST_TITLE = 40
+_MAX_HEADER_LENGTH = 40
 _NUMBER = re.compile(r"(?:[A-Z]{1,3}[ -]?|#)?\d[\d./-]*")
 _REFERENCE = re.compile(r"A-0*(\d{1,6})")
 
@@ -29,7 +29,7 @@ _REFERENCE = re.compile(r"A-0*(\d{1,6})")
 def read_header(cells: Sequence[str]) -> dict[str, int]:
     """Map the recognised columns of a header row to their indexes."""
     columns: dict[str, int] = {}
-    if any(len(cell) > _LONGEST_TITLE or _NUMBER.fullmatch(cell) for cell in cells):
+    if any(len(cell) > _MAX_HEADER_LENGTH or _NUMBER.fullmatch(cell) for cell in cells):
         return columns
     for index, cell in enumerate(map(fold, cells)):
         for name, source in _COLUMNS.items():

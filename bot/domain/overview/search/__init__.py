@@ -18,7 +18,7 @@ from bot.domain.practices.search import (
     passages,
 )
 
-PAGE = 10
+PAGE_SIZE = 10
 # Counting further would take longer than the search itself.
 MAX_COUNT = 500
 # A record that uses a word this often is about it.

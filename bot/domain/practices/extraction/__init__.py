@@ -10,13 +10,13 @@ from bot.domain.practices.content import PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
 from bot.domain.practices.extraction.outline import TextSection, as_text, sections_of
 from bot.domain.practices.extraction.titles import split_title
-from bot.domain.practices.extraction.vocabulary import says_more
+from bot.domain.practices.extraction.vocabulary import has_extra_words
 from bot.domain.practices.validation import LIMITS
 
 _SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
 _BACKGROUND = {"problem", "aside"}
 # Only this many characters are searched for facts; a practice is much shorter.
-_SEARCHED = 60_000
+_SEARCH_LIMIT = 60_000
 
 
 def extract_practice(text: str) -> PracticeContent:
@@ -28,7 +28,7 @@ def extract_practice(text: str) -> PracticeContent:
     main = [
         section for section in sections if section.topic not in {"plan", *_BACKGROUND}
     ]
-    prose = sentences.split("\n".join(section.body for section in main)[:_SEARCHED])
+    prose = sentences.split("\n".join(section.body for section in main)[:_SEARCH_LIMIT])
     texts = {name: _field(name, sections) for name in _SECTIONS}
     country, place = places.find(title, sections)
     start, end = facts.period(sections, prose)
@@ -45,7 +45,7 @@ def extract_practice(text: str) -> PracticeContent:
         for section in sections
         if not section.body
         or (section.topic, section.body) not in moved
-        or says_more(section.heading)
+        or has_extra_words(section.heading)
     ]
     return PracticeContent(
         title=title,
@@ -71,7 +71,7 @@ def _description(sections: Sequence[TextSection]) -> str:
     """Return sections as text, without opening headings that only announce it."""
     parts = [section for section in sections if section.heading or section.body]
     for index, section in enumerate(parts):
-        if section.topic in {"what", "kind"} and not says_more(section.heading):
+        if section.topic in {"what", "kind"} and not has_extra_words(section.heading):
             parts[index] = TextSection(lines=section.lines)
         if parts[index].text:
             break
@@ -82,7 +82,7 @@ def _field(topic: str, sections: Sequence[TextSection]) -> str:
     """Return the first section on a topic, or as many of its sentences as fit."""
     limit = LIMITS[topic]
     for body in (section.body for section in sections if section.topic == topic):
-        parts = sentences.split(body[:_SEARCHED])
+        parts = sentences.split(body[:_SEARCH_LIMIT])
         if topic == "evidence" and sentences.is_outlook(parts):
             continue
         text = body if len(body) <= limit else sentences.leading(parts, limit)

@@ -17,7 +17,7 @@ from bot.domain.practices.validation import (
     is_web_link,
 )
 
-_LONGEST_VALUE = 300
+_MAX_VALUE_LENGTH = 300
 _YEAR = r"(?:19[5-9]|20[0-5])\d"
 _DATE = re.compile(
     rf"(?<![\w.,/])(?:{_YEAR}-[01]\d(?:-[0-3]\d)?(?!\d)|(?:\d\d?[./-] ?){{1,2}}{_YEAR}"
@@ -63,11 +63,11 @@ _DOMAIN = re.compile(r"[a-z0-9-]+(?:\.[a-z0-9-]+)*\.[a-z]{2,10}(?:/\S*)?")
 _PRIVATE = re.compile(r"teams\.microsoft\.|zoom\.us/|meet\.google\.|safelinks\.")
 
 
-def values(sections: Sequence[TextSection], *topics: str) -> Iterator[str]:
+def labelled_values(sections: Sequence[TextSection], *topics: str) -> Iterator[str]:
     """Yield the first line under each label for one of the topics."""
     for section in sections:
         line = section.body.partition("\n")[0].removeprefix("- ").strip()
-        if section.topic in topics and 0 < len(line) <= _LONGEST_VALUE:
+        if section.topic in topics and 0 < len(line) <= _MAX_VALUE_LENGTH:
             yield line
 
 
@@ -87,12 +87,16 @@ def period(
     """Return the start and the end, from labels or else from a sentence."""
     start, end = (
         next(
-            (match[0] for line in values(sections, topic) for match in _dates(line)),
+            (
+                match[0]
+                for line in labelled_values(sections, topic)
+                for match in _dates(line)
+            ),
             None,
         )
         for topic in ("start", "end")
     )
-    for line in values(sections, "period"):
+    for line in labelled_values(sections, "period"):
         dates = [date for date, _ in _dates(line)]
         if len(dates) == 1 and re.match(r"(?:until|bis|jusqu|hasta|tot)", fold(line)):
             end = end or dates[0]
@@ -122,7 +126,7 @@ def _dates(text: str) -> list[tuple[str, str]]:
 
 
 def _period_in(sentence: str) -> tuple[str, str | None] | None:
-    if len(sentence) > 2 * _LONGEST_VALUE or not _SUBJECT.search(fold(sentence)):
+    if len(sentence) > 2 * _MAX_VALUE_LENGTH or not _SUBJECT.search(fold(sentence)):
         return None
     dates = _dates(sentence)
     for index, (date, before) in enumerate(dates):
@@ -140,8 +144,8 @@ def funding(
 ) -> Funding | None:
     """Return the budget, the EU's share, the programme and the grant number."""
     stated = [sentence for sentence in prose if _BUDGET.search(fold(sentence))]
-    total, currency = _amount([*values(sections, "budget"), *stated], country)
-    share, share_currency = _amount([*values(sections, "eu")], country)
+    total, currency = _amount([*labelled_values(sections, "budget"), *stated], country)
+    share, share_currency = _amount([*labelled_values(sections, "eu")], country)
     if total and share and (share > total or share_currency != currency):
         share = None
     grants = (grant[1] for sentence in prose if (grant := _GRANT.search(sentence)))
@@ -149,8 +153,8 @@ def funding(
         total=total,
         eu=share,
         currency=currency or share_currency,
-        programme=next(values(sections, "programme"), None),
-        grant=next(values(sections, "grant"), None) or next(grants, None),
+        programme=next(labelled_values(sections, "programme"), None),
+        grant=next(labelled_values(sections, "grant"), None) or next(grants, None),
     )
     return None if result == Funding() or check_funding(result) else result
 
@@ -173,7 +177,7 @@ def organisation(sections: Sequence[TextSection], prose: Sequence[str]) -> str:
     """Return the lead organisation; never a person or contact details."""
     leads = (str(name) for sentence in prose for name in _LED_BY.findall(sentence))
     institutions = (name for name in leads if _INSTITUTION.search(fold(name)))
-    for name in (*values(sections, "organisation"), *institutions):
+    for name in (*labelled_values(sections, "organisation"), *institutions):
         is_personal = _PERSON.match(fold(name)) or contact_details(name)
         if len(name) <= LIMITS["organisation"] and not is_personal:
             return name
@@ -185,17 +189,17 @@ def links(sections: Sequence[TextSection]) -> tuple[str, ...]:
     labelled = [section.body for section in sections if section.topic == "link"]
     bare = [
         f"https://{value}"
-        for value in values(sections, "link")
+        for value in labelled_values(sections, "link")
         if _DOMAIN.fullmatch(value)
     ]
     lines = as_text(sections).split("\n")
-    urls = _addresses([*bare, *labelled, *lines])
+    urls = _urls([*bare, *labelled, *lines])
     if len(urls) > MAX_LINKS:
-        urls = _addresses([*bare, *labelled, *filter(_URL.fullmatch, lines)])
+        urls = _urls([*bare, *labelled, *filter(_URL.fullmatch, lines)])
     return urls[:MAX_LINKS]
 
 
-def _addresses(texts: Sequence[str]) -> tuple[str, ...]:
+def _urls(texts: Sequence[str]) -> tuple[str, ...]:
     urls = []
     for raw_url in _URL.findall("\n".join(texts)):
         url = raw_url.rstrip(".,;:!?'”»]")

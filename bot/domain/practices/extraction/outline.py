@@ -17,11 +17,11 @@ _ITEM = re.compile(r"[-*+•▪◦●\u2013]\s+")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 _LABEL = re.compile(r"([^:\t]{1,60})(?::(?!//)|\t)\s*+(.+)")
 _INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
-_SHORTEST_WRAPPED, _LONGEST_HEADING = 55, 60
+_MIN_WRAPPED_LENGTH, _MAX_HEADING_LENGTH = 55, 60
 # Headings that are only recognised by their look rank below those marked with #.
 _UNMARKED = 7
 # Sections on these topics end after one line or paragraph.
-_BRIEF = {
+_BRIEF_TOPICS = {
     *("title", "organisation", "place", "region", "period", "start", "end"),
     *("budget", "eu", "programme", "grant", "link"),
 }
@@ -67,61 +67,63 @@ def as_text(sections: Iterable[TextSection]) -> str:
 
 def sections_of(text: str) -> list[TextSection]:
     """Return the sections of a text, in order and without losing a word."""
-    lines = [*_unwrapped(_lines(text))]
+    lines = [*_unwrap(_lines(text))]
     sections = [TextSection()]
     for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
         current = sections[-1]
         is_first = len(sections) == 1 and not current.lines
-        new = _opened(line, before, after, is_first=is_first)
-        if new and (new.topic or not _is_under(new, current)):
+        new = _new_section(line, before, after, is_first=is_first)
+        if new and (new.topic or not _is_subheading(new, current)):
             new.gap = "\n" if before and not new.level else "\n\n"
             sections.append(new)
         elif line and _is_complete(current, before, line):
             sections.append(
-                TextSection(lines=[_plain(line)], gap="\n" + "\n" * (not before))
+                TextSection(
+                    lines=[_strip_markdown(line)], gap="\n" + "\n" * (not before)
+                )
             )
         elif line or any(current.lines[-1:]):
-            current.lines.append(new.heading if new else _plain(line))
+            current.lines.append(new.heading if new else _strip_markdown(line))
     return [section for section in sections if section.heading or section.body]
 
 
-def _is_under(heading: TextSection, current: TextSection) -> bool:
+def _is_subheading(heading: TextSection, current: TextSection) -> bool:
     """Return whether an unknown heading is a subheading of a known section."""
     if current.topic in {"", "kind"}:
         return False
     if current.is_marked and heading.level > current.level:
-        return current.topic not in _BRIEF or not current.lines
+        return current.topic not in _BRIEF_TOPICS or not current.lines
     return not heading.is_marked and not current.lines
 
 
 def _is_complete(section: TextSection, before: str, line: str) -> bool:
     """Return whether a label's value has ended; a heading's text runs on."""
-    if section.topic in _BRIEF:
+    if section.topic in _BRIEF_TOPICS:
         return bool(section.lines) and not (section.level and _is_item(line))
     if section.topic and not section.level:
         return not _is_item(line) and (not before or bool(_LABEL.fullmatch(line)))
     return False
 
 
-def _opened(
+def _new_section(
     line: str, before: str, after: str, *, is_first: bool
 ) -> TextSection | None:
     """Return the section that a line opens, if it is a heading or has a known label."""
     marked = _HEADING.fullmatch(line)
     emphasised = _EMPHASISED.fullmatch(line)
-    text = _plain(marked[2].rstrip("# ") if marked else line).strip()
+    text = _strip_markdown(marked[2].rstrip("# ") if marked else line).strip()
     text = emphasised[2] + emphasised[3] if emphasised else text
     label = _LABEL.fullmatch(text.removeprefix("- "))
     topic = topic_of(label[1]) if label else ""
     is_item = _is_item(line)
-    if label and topic and (topic in _BRIEF or not (is_item or marked)):
+    if label and topic and (topic in _BRIEF_TOPICS or not (is_item or marked)):
         return TextSection(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
     lookup = topic_of if is_first or label else topic_of_subheading
     topic = "" if text.startswith("- ") or text.endswith(".") else lookup(text)
     if marked:
         return TextSection(text, topic, len(marked[1]))
-    stands_alone = not before and not is_item and len(text) <= _LONGEST_HEADING
+    stands_alone = not before and not is_item and len(text) <= _MAX_HEADING_LENGTH
     looks_like_heading = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
     is_heading = (
         stands_alone and looks_like_heading and not label and not _is_item(after)
@@ -143,7 +145,7 @@ def _lines(text: str) -> Iterator[str]:
         if _RULE.fullmatch(line):
             yield from [""] * ("|" not in line)
         elif line.startswith("|") and line.endswith("|"):
-            cells = [_plain(cell.strip()) for cell in line[1:-1].split("|")]
+            cells = [_strip_markdown(cell.strip()) for cell in line[1:-1].split("|")]
             yield from _row(cells, header)
             header = cells if _is_header(cells) else []
         else:
@@ -154,7 +156,7 @@ def _lines(text: str) -> Iterator[str]:
 
 
 def _is_header(cells: Sequence[str]) -> bool:
-    return len(cells) > 1 and all(topic_of(cell) in _BRIEF for cell in cells)
+    return len(cells) > 1 and all(topic_of(cell) in _BRIEF_TOPICS for cell in cells)
 
 
 def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[str]:
@@ -179,7 +181,7 @@ def _split_at_labels(line: str) -> Iterator[str]:
         yield line[start:end].rstrip()
 
 
-def _unwrapped(lines: Iterable[str]) -> Iterator[str]:
+def _unwrap(lines: Iterable[str]) -> Iterator[str]:
     """Join lines that were only broken to fit a page, as in text copied from a PDF."""
     parts: list[str] = []
     is_first = True
@@ -187,10 +189,10 @@ def _unwrapped(lines: Iterable[str]) -> Iterator[str]:
         last = parts[-1] if parts else ""
         label = _LABEL.fullmatch(line)
         is_wrapped = (
-            len(last) >= _SHORTEST_WRAPPED
+            len(last) >= _MIN_WRAPPED_LENGTH
             and (last[-1].isalnum() or last[-1] == ",")
             and not last.startswith("#")
-            and "://" not in last[-_SHORTEST_WRAPPED:]
+            and "://" not in last[-_MIN_WRAPPED_LENGTH:]
             and " | " not in last
             and line[:1].isalnum()
             and not (_is_item(line) or topic_of(label[1] if label else line))
@@ -203,7 +205,7 @@ def _unwrapped(lines: Iterable[str]) -> Iterator[str]:
     yield " ".join(parts)
 
 
-def _plain(line: str) -> str:
+def _strip_markdown(line: str) -> str:
     """Strip Markdown syntax from a line; a link's URL follows its label."""
     text = line.lstrip().removeprefix("> ")
     if item := _ITEM.match(text):

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from bot.domain.common import country_names, names
 from bot.domain.practices.content import FIELDS
-from bot.domain.practices.extraction.facts import values
+from bot.domain.practices.extraction.facts import labelled_values
 from bot.domain.practices.extraction.gazetteer import ADJECTIVES, PLACES
 from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.vocabulary import fold
@@ -21,14 +21,27 @@ _AMBIGUOUS = {
     *("reunion", "dominica", "india", "mali", "cuba", "togo", "serbi", "rusi", "dania"),
 }
 # Context in which "German" is a language: "available in German and French".
-_AS = {"in", "into", "and", "or", "the", "en", "et", "auf", "und"}
-_LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
-_LONGEST_NAME = 4
+_BEFORE_LANGUAGE = {"in", "into", "and", "or", "the", "en", "et", "auf", "und"}
+_AFTER_LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
+_MAX_NAME_WORDS = 4
 _OPENING = 300
 # A passing mention weighs 1: "based on a model from Denmark" is not a location.
-_ENOUGH = 1.5
-_IN = {"in", "across", "throughout", "en", "au", "a", "em", "na", "i", "w", "v", "u"}
-_SEARCHED = 20_000
+_MIN_WEIGHT = 1.5
+_PREPOSITIONS = {
+    "in",
+    "across",
+    "throughout",
+    "en",
+    "au",
+    "a",
+    "em",
+    "na",
+    "i",
+    "w",
+    "v",
+    "u",
+}
+_SEARCH_LIMIT = 20_000
 
 
 class _Mention(NamedTuple):
@@ -43,36 +56,41 @@ def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str |
     A label decides. Without one, a country must be named more than twice as often as
     all others together, so a project of several countries has none.
     """
-    labelled = [*values(sections, "region"), *values(sections, "place")][:_LONGEST_NAME]
+    labelled = [
+        *labelled_values(sections, "region"),
+        *labelled_values(sections, "place"),
+    ][:_MAX_NAME_WORDS]
     stated = {code for line in labelled for code in _countries(line)}
     if len(stated) > 1:
         return None, None
-    mentions = [*_mentions(title, 2), *_mentions(as_text(sections)[:_SEARCHED], 1)]
+    mentions = [*_mentions(title, 2), *_mentions(as_text(sections)[:_SEARCH_LIMIT], 1)]
     country = min(
         stated,
-        default=_leader((mention.country, mention.weight) for mention in mentions),
+        default=_winner((mention.country, mention.weight) for mention in mentions),
     )
     for line in labelled:
-        is_name = not line.endswith(".") or len(line.split()) <= _LONGEST_NAME
+        is_name = not line.endswith(".") or len(line.split()) <= _MAX_NAME_WORDS
         fits = len(line) <= FIELDS["nuts_name"].kind.limit and not _ADDRESS.search(line)
         if is_name and fits and not country_names.is_country(line):
             return country, line.removesuffix(".")
     in_country = (
         mention for mention in mentions if mention.place and mention.country == country
     )
-    return country, _leader(
+    return country, _winner(
         ((mention.place, mention.weight) for mention in in_country), lead=1
     )
 
 
-def _leader(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
+def _winner(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
     """Return the name that weighs more than ``lead`` times all the others."""
     scores = defaultdict[str, float](float)
     for name, weight in votes:
         scores[name] += weight
     best = max(scores, key=scores.__getitem__, default="")
     others = sum(scores.values()) - scores[best]
-    return best if scores[best] >= _ENOUGH and scores[best] > lead * others else None
+    return (
+        best if scores[best] >= _MIN_WEIGHT and scores[best] > lead * others else None
+    )
 
 
 def _countries(line: str) -> set[str]:
@@ -89,20 +107,24 @@ def _mentions(text: str, weight: float) -> Iterator[_Mention]:
         word, before = words[index], fold(words[index - 1][0]) if index else ""
         factor = weight * (2 if word.start() < _OPENING else 1)
         # The longest name counts: Northern Ireland is not Ireland.
-        ends = words[index : index + _LONGEST_NAME] if word[0][0].isupper() else []
+        ends = words[index : index + _MAX_NAME_WORDS] if word[0][0].isupper() else []
         spans = (text[word.start() : end.end()] for end in reversed(ends))
-        if entry := next(filter(None, map(_named, spans)), None):
+        if entry := next(filter(None, map(_look_up, spans)), None):
             name, country, is_place = entry
-            yield _Mention(country, factor + (before in _IN), name if is_place else "")
+            yield _Mention(
+                country, factor + (before in _PREPOSITIONS), name if is_place else ""
+            )
             index += len(_WORD.findall(name))
             continue
         adjective = _adjectives().fullmatch(fold(word[0]))
-        if adjective and not (before in _AS and _LANGUAGE.match(text, word.end())):
-            yield _Mention(str(adjective.lastgroup), factor * _ENOUGH / 2)
+        if adjective and not (
+            before in _BEFORE_LANGUAGE and _AFTER_LANGUAGE.match(text, word.end())
+        ):
+            yield _Mention(str(adjective.lastgroup), factor * _MIN_WEIGHT / 2)
         index += 1
 
 
-def _named(name: str) -> tuple[str, str, bool] | None:
+def _look_up(name: str) -> tuple[str, str, bool] | None:
     """Return a known name with its country, and whether it is a place within it."""
     key = _key(name)
     if key in _places():

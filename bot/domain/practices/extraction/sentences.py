@@ -73,7 +73,7 @@ def leading(sentences: Sequence[str], limit: int) -> str:
     """Return as many sentences from the start as fit."""
     selected: list[str] = []
     for sentence in sentences:
-        if len(_joined([*selected, sentence])) > limit:
+        if len(_join([*selected, sentence])) > limit:
             break
         selected.append(sentence)
     while (
@@ -82,7 +82,7 @@ def leading(sentences: Sequence[str], limit: int) -> str:
         and selected[-1][-1] not in '.!?"”»)'
     ):
         selected.pop()  # it only introduces what did not fit
-    return _joined(selected)
+    return _join(selected)
 
 
 def results(sentences: Sequence[str], limit: int) -> str:
@@ -92,7 +92,7 @@ def results(sentences: Sequence[str], limit: int) -> str:
     for sentence in sorted(filter(ranks.get, ranks), key=lambda text: -ranks[text]):
         if sum(len(text) + 1 for text in selected) + len(sentence) <= limit:
             selected.add(sentence)
-    return _joined(text for text in ranks if text in selected)
+    return _join(text for text in ranks if text in selected)
 
 
 def is_outlook(sentences: Sequence[str]) -> bool:
@@ -118,7 +118,7 @@ def _rank(sentence: str) -> int:
     return int(bool(_STATED.search(text)))
 
 
-def _joined(sentences: Iterable[str]) -> str:
+def _join(sentences: Iterable[str]) -> str:
     text = ""
     for sentence in sentences:
         runs_on = text.endswith((".", "!", "?")) and not sentence.startswith("- ")

@@ -33,15 +33,15 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
-_LOOKED_AT = 12
-_MOST_WORDS = 16
-_LETTERHEAD = 200
-_LONGEST_LINE = 300
+_MAX_SECTIONS = 12
+_MAX_WORDS = 16
+_LETTERHEAD_LENGTH = 200
+_MAX_LINE_LENGTH = 300
 
 
 def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]]:
     """Return the title, and the sections without it if it was taken in full."""
-    for index, line, rest in _candidates(sections[:_LOOKED_AT]):
+    for index, line, rest in _candidates(sections[:_MAX_SECTIONS]):
         is_marked = sections[index].is_marked or sections[index].topic == "title"
         if title := _title(line, is_marked=is_marked):
             remainder = rest if _bare(line) == title else sections[index]
@@ -62,7 +62,7 @@ def _candidates(
     for index, section in enumerate(sections):
         line, rest = _first_line(section)
         top.append((index, line, rest))
-        if len(section.body) > _LETTERHEAD or _GREETING.match(fold(line[:30])):
+        if len(section.body) > _LETTERHEAD_LENGTH or _GREETING.match(fold(line[:30])):
             break
     # A main heading wins over the letterhead above it and the subheadings below it.
     main = [
@@ -92,7 +92,7 @@ def _bare(line: str) -> str:
 
 def _title(line: str, *, is_marked: bool = False) -> str:
     """Return the title in a line; ``is_marked`` if it is labelled or a heading."""
-    if len(line) > _LONGEST_LINE:
+    if len(line) > _MAX_LINE_LENGTH:
         return ""
     title = _bare(line)
     kind, *subtitles = _SUBTITLE.split(title, maxsplit=1)
@@ -121,7 +121,7 @@ def _is_sentence(line: str) -> bool:
         line.endswith((".", ":", "!"))
         or line.startswith("- ")
         or len(sentences.split(line)) > 1
-        or not 0 < len(words) <= _MOST_WORDS
+        or not 0 < len(words) <= _MAX_WORDS
         or words[0].islower()
         or bool(_SENTENCE.match(fold(line)))
     )

@@ -136,7 +136,7 @@ _AND = re.compile(r"[&/,(]| (?:and|or|und|et|y|e|ed|en|i|og|och|ja) ", re.IGNORE
 _NUMBER = re.compile(r"^\W*+(?:\d{1,2}|[IVX]{1,4}(?=\.)|[A-Ha-h](?=[.)]))[\d.)]*+\s")
 _NO_LETTERS = re.compile("[^a-z0-9]+")
 # Longer headings: "Results of the first year", "What problem does it solve?"
-_LONGER = {
+_LONG_HEADINGS = {
     "evidence": re.compile(
         r"(?:results|outcomes|ergebnisse|resultats|resultados|risultati|resultaten)"
         r" (?:of|from|after|in|de[lrs]?|du|aus|nach|apres|tras|della|dopo|van|na)\b"
@@ -145,8 +145,8 @@ _LONGER = {
         r"(?:what|which|welches|quel|resume du|que|quale|welk) proble+m[ae]?\b"
     ),
 }
-_LONGEST = 70
-_LONGEST_SECOND_PART = 3
+_MAX_HEADING_LENGTH = 70
+_SECOND_PART_WORDS = 3
 
 
 def fold(text: str) -> str:
@@ -156,30 +156,36 @@ def fold(text: str) -> str:
 
 def topic_of(heading: str) -> str:
     """Return the topic of a heading or label, or "" if it is not recognised."""
-    if len(heading) > _LONGEST:
+    if len(heading) > _MAX_HEADING_LENGTH:
         return ""
     heading = _NUMBER.sub("", heading)
     first, *others = _AND.split(heading)
     is_pair = bool(others) and (
         topic_of(others[0])
         or heading[len(first) :].startswith("(")
-        or len(" ".join(others).split()) < _LONGEST_SECOND_PART
+        or len(" ".join(others).split()) < _SECOND_PART_WORDS
     )
-    topics = _known()
+    topics = _topic_index()
     return topics.get(_key(heading)) or (topics.get(_key(first), "") if is_pair else "")
 
 
-def says_more(heading: str) -> bool:
+def has_extra_words(heading: str) -> bool:
     """Return whether a heading has words besides its topic: "Results (first year)"."""
     parts = _AND.split(_NUMBER.sub("", heading))
-    is_known = _key(_NUMBER.sub("", heading)) in _known() or all(map(topic_of, parts))
+    is_known = _key(_NUMBER.sub("", heading)) in _topic_index() or all(
+        map(topic_of, parts)
+    )
     return bool(heading) and not is_known
 
 
 def topic_of_subheading(heading: str) -> str:
     """Return the topic of a heading that cannot be the title, allowing extra words."""
-    words = _words(_NUMBER.sub("", heading)) if len(heading) <= _LONGEST else ""
-    longer = (topic for topic, pattern in _LONGER.items() if pattern.match(words))
+    words = (
+        _words(_NUMBER.sub("", heading)) if len(heading) <= _MAX_HEADING_LENGTH else ""
+    )
+    longer = (
+        topic for topic, pattern in _LONG_HEADINGS.items() if pattern.match(words)
+    )
     return topic_of(heading) or next(longer, "")
 
 
@@ -194,7 +200,7 @@ def _key(heading: str) -> str:
 
 
 @cache
-def _known() -> dict[str, str]:
+def _topic_index() -> dict[str, str]:
     return {
         _key(word): topic
         for topic, words in names.table(_TOPICS).items()

@@ -33,10 +33,10 @@ def require_form(name: str, size: int) -> None:
     if not name.lower().endswith(_TEXTS + _TABLES):
         message = f"I can only read forms in .md or .csv files. {_SAVE_AS}"
         raise InvalidInputError({"file": message})
-    require_small(size)
+    require_form_size(size)
 
 
-def require_small(size: int) -> None:
+def require_form_size(size: int) -> None:
     """Check that a file is small enough to be a form.
 
     Raises:

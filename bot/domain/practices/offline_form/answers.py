@@ -88,14 +88,16 @@ def index_questions(questions: Sequence[FormQuestion]) -> Mapping[str, FormQuest
     }
 
 
-def find(heading: str, index: Mapping[str, FormQuestion]) -> FormQuestion | None:
+def find_question(
+    heading: str, index: Mapping[str, FormQuestion]
+) -> FormQuestion | None:
     """Return the question that a heading refers to."""
     return next((index[key] for key in names.keys(heading) if key in index), None)
 
 
 # A form has about thirty questions, so more errors than this have a common cause.
-MOST_PROBLEMS = 60
-MOST_PRACTICES = 20
+MAX_PROBLEMS = 60
+MAX_PRACTICES = 20
 
 
 # The answers for one practice, by question name.
@@ -141,24 +143,24 @@ class ParsedForm:
 
 _LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
 # Fields whose options have many alternative names.
-_NAMED: Mapping[str, Callable[[str], Sequence[str]]] = {
+_LOOKUPS: Mapping[str, Callable[[str], Sequence[str]]] = {
     "country": country_names.find_codes,
     "language": languages.find_codes,
     "funding_currency": money.find_currencies,
     "trl": _LEVEL.findall,
 }
 # Answers that mean "not applicable".
-_NOTHING = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
-_GOES_ON = {"ongoing", "continuing", "goeson"}
+_NOT_APPLICABLE = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
+_ONGOING = {"ongoing", "continuing", "goeson"}
 _AND = (["and"], ["&"])
-_IN_TEXTS = {AnswerKind.LINE, AnswerKind.TEXT}
-_MONEY = "funding_"
+_TEXT_KINDS = {AnswerKind.LINE, AnswerKind.TEXT}
+_FUNDING_PREFIX = "funding_"
 # Bullet characters, including those from Word's symbol fonts.
 _BULLET = re.compile(r"^\s*(?:[-\u2013—*•+·◦▪‣§o\uf0b7\uf0a7]|\d+[.)])\s+")
-_SHOWN = 60
+_QUOTE_LIMIT = 60
 # The maximum number of words in one option, and in one line.
-_LONGEST = 12
-_MOST_WORDS = 300
+_MAX_OPTION_WORDS = 12
+_MAX_LINE_WORDS = 300
 
 
 def parse_answers(
@@ -168,9 +170,9 @@ def parse_answers(
     parser = _AnswerParser(answers, questions)
     values = {question.name: parser.read(question) for question in questions}
     funding_values = {
-        name.removeprefix(_MONEY): values.pop(name)
+        name.removeprefix(_FUNDING_PREFIX): values.pop(name)
         for name in [*values]
-        if name.startswith(_MONEY)
+        if name.startswith(_FUNDING_PREFIX)
     }
     funding, errors = read_funding(funding_values, values.get("country"))
     content = tidy(PracticeContent(**values, funding=funding))
@@ -214,8 +216,12 @@ class _AnswerParser:
         if question.kind is AnswerKind.TEXT:
             return normalise(text)
         line = normalise_line(text)
-        blanks = _NOTHING | _GOES_ON if question.kind is AnswerKind.DATE else _NOTHING
-        if question.kind not in _IN_TEXTS and not names.keys(line) - blanks:
+        blanks = (
+            _NOT_APPLICABLE | _ONGOING
+            if question.kind is AnswerKind.DATE
+            else _NOT_APPLICABLE
+        )
+        if question.kind not in _TEXT_KINDS and not names.keys(line) - blanks:
             line = line if money.find_currencies(line) else ""  # a symbol such as €
         if question.kind is AnswerKind.LINKS:
             return read_links(text) if line else ()
@@ -231,7 +237,7 @@ class _AnswerParser:
     def _choice(self, question: FormQuestion, line: str) -> Any:
         options = _matching_options(question, line)
         if len(options) == 1:
-            return _stored(question.name, options[0])
+            return _field_value(question.name, options[0])
         if options:
             labels = " or ".join(question.options[option] for option in options)
             self.add_error(question.name, f"Please specify which you mean: {labels}.")
@@ -242,9 +248,9 @@ class _AnswerParser:
     def _choices(self, question: FormQuestion, text: str) -> tuple[str, ...]:
         chosen: dict[str, None] = {}
         for line in normalise(text).split("\n"):
-            words = normalise_line(_BULLET.sub("", line)).split()[:_MOST_WORDS]
+            words = normalise_line(_BULLET.sub("", line)).split()[:_MAX_LINE_WORDS]
             while words:  # one line may hold several options, with any separator
-                ends = range(min(len(words), _LONGEST), 0, -1)
+                ends = range(min(len(words), _MAX_OPTION_WORDS), 0, -1)
                 prefixes = (
                     (end, _matching_options(question, " ".join(words[:end])))
                     for end in ends
@@ -254,7 +260,9 @@ class _AnswerParser:
                 )
                 if not values:
                     rest = " ".join(words).rstrip(".;")
-                    self.add_error(question.name, self._unknown_option_error(question, rest))
+                    self.add_error(
+                        question.name, self._unknown_option_error(question, rest)
+                    )
                     return tuple(chosen)
                 chosen |= dict.fromkeys(values)
                 words = words[end + (words[end : end + 1] in _AND) :]
@@ -264,7 +272,7 @@ class _AnswerParser:
 
     def _unknown_option_error(self, question: FormQuestion, text: str) -> str:
         """Return an error that lists the options, or the question this may answer."""
-        excerpt = text if len(text) <= _SHOWN else text[: _SHOWN - 1] + "…"
+        excerpt = text if len(text) <= _QUOTE_LIMIT else text[: _QUOTE_LIMIT - 1] + "…"
         message = f"I don't recognise “{excerpt}”."
         others = [other for other in self.questions if _could_answer(other, text)]
         if len(others) == 1:
@@ -274,7 +282,7 @@ class _AnswerParser:
         return f"{message} Choose from: {'; '.join(options)}." if options else message
 
 
-def _stored(name: str, slug: str) -> Any:
+def _field_value(name: str, slug: str) -> Any:
     """Convert an option's slug to the field's type."""
     match FIELDS[name].kind if name in FIELDS else None:
         case EnumField(of=of):
@@ -288,8 +296,8 @@ def _matching_options(question: FormQuestion, text: str) -> Sequence[str]:
     """Return the options that the text could refer to."""
     if text in question.options:
         return (text,)
-    if question.name in _NAMED:
-        matches = _NAMED[question.name](text)
+    if question.name in _LOOKUPS:
+        matches = _LOOKUPS[question.name](text)
         if matches or not question.is_listed:
             return matches
     spellings = [(slug, slug) for slug in question.options]

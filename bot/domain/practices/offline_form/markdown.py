@@ -18,12 +18,12 @@ from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswe
 from bot.domain.common.text import normalise_line
 from bot.domain.practices import former_wording
 from bot.domain.practices.offline_form.answers import (
-    MOST_PRACTICES,
-    MOST_PROBLEMS,
+    MAX_PRACTICES,
+    MAX_PROBLEMS,
     FormQuestion,
     RawAnswers,
     SplitForm,
-    find,
+    find_question,
     index_questions,
 )
 
@@ -44,34 +44,36 @@ INTRODUCTION = (
 _GAP = r"[\s>]+"
 _NEXT = r"(?:[ \t]*\n[ \t]*>)?[ \t]*"
 # Unrecognised help, from an older form: its line and any wrapped continuation.
-_OTHER = r"[^\n]*(?:(?<=[^\n]{40})(?<![.?!])\n(?![ \t]*(?:\n|#|>[ \t]*Help:))[^\n]+)*"
+_UNKNOWN_HELP = (
+    r"[^\n]*(?:(?<=[^\n]{40})(?<![.?!])\n(?![ \t]*(?:\n|#|>[ \t]*Help:))[^\n]+)*"
+)
 # Anything after the help in the same block quote was typed by the user.
 _REST = r"(?P<rest>[^\n]*(?:\n[ \t]*>(?![ \t]*Help:)[^\n]*)*)"
-_BENT = {"'": "['\u2018\u2019]"} | dict.fromkeys('"“”', '["“”„]')
-_SIGNS = re.compile(r"\W+")
+_SMART_QUOTES = {"'": "['\u2018\u2019]"} | dict.fromkeys('"“”', '["“”„]')
+_PUNCTUATION = re.compile(r"\W+")
 _QUOTED = re.compile(r"^[ \t]*>[ \t]?", re.MULTILINE)
-_BROKEN = re.compile(r"\n(?![ \t]*>?[ \t]*(?:Help:|$))")
+_LINE_WRAP = re.compile(r"\n(?![ \t]*>?[ \t]*(?:Help:|$))")
 _ESCAPED_HELP = re.compile(r"\\[#\"'\[<]")
 # Undoes Pandoc's changes to URLs, dashes, list markers and punctuation.
-_CHANGED = {
+_PANDOC_CHANGES = {
     r"<(https?://[^\s<>]+)>": r"\1",
     r"(?<![-\\])---(?!-)": "—",
     r"(?<![-\\])--(?!-)": "\u2013",
     r"^( *(?:\d+\.|-)) {2,3}(?=\S)": r"\1 ",
     r"\\([!-/:-@\[-`{-~\n])": r"\1",
 }
-_NAMED = re.compile(r"^#.*\{#[\w-]+\}\s*$", re.MULTILINE)  # ## Title {#title}
+_HEADING_WITH_ID = re.compile(r"^#.*\{#[\w-]+\}\s*$", re.MULTILINE)  # ## Title {#title}
 _ITEM = re.compile(r"\s*(?:[-*+•>#|]|\d+\\?[.)]|$)")
-BEGIN = "Practice"
-_BEGINS = names.keys(BEGIN)
+PRACTICE_HEADING = "Practice"
+_PRACTICE_KEYS = names.keys(PRACTICE_HEADING)
 # Pandoc appends an identifier to headings: ## Title {#title}.
 _END = r"[\s#]*(?:\{[#.][^}]*\}\s*)?"
 _TITLE = re.compile(rf" {{0,3}}#[^\S\n]+(.*?){_END}")
 _HEADING = re.compile(rf" {{0,3}}##[^\S\n]+(?:\d+\\?[.)]\s)?(.*?){_END}")
 _ESCAPED = re.compile(r"^(\s*(?:\d+(?=\\[.)]))?)\\(?=[#>\\.)])")
-_LINE = re.compile(r"\s*(-{3,}|={3,})\s*")
-_LONGEST_HEADING = 100
-_SHOWN = 60
+_UNDERLINE = re.compile(r"\s*(-{3,}|={3,})\s*")
+_MAX_HEADING_LENGTH = 100
+_QUOTE_LIMIT = 60
 _Lines = list[tuple[int, str]]
 # By question: the line number of its heading, and the lines of its answer.
 _Practice = dict[str, tuple[int, _Lines]]
@@ -99,7 +101,7 @@ class _Reformatting:
                 parts += ["\n", line]
             above = line.rstrip()
         text = "".join(parts[1:])
-        for pattern, original in _CHANGED.items() if self.is_escaped else ():
+        for pattern, original in _PANDOC_CHANGES.items() if self.is_escaped else ():
             text = re.sub(pattern, original, text, flags=re.MULTILINE)
         return text
 
@@ -108,11 +110,11 @@ def _without_help(
     text: str, questions: Sequence[FormQuestion]
 ) -> tuple[str, _Reformatting]:
     """Blank out the help lines, and detect from them how the file was reformatted."""
-    reformatting = _Reformatting(is_escaped=_NAMED.search(text) is not None)
+    reformatting = _Reformatting(is_escaped=_HEADING_WITH_ID.search(text) is not None)
 
     def blank_out(match: re.Match[str]) -> str:
         help_text = match[0][: match.start("rest") - match.start()].rstrip()
-        if _BROKEN.search(help_text):
+        if _LINE_WRAP.search(help_text):
             reformatting.width = max(
                 reformatting.width, *map(len, help_text.split("\n"))
             )
@@ -125,16 +127,16 @@ def _without_help(
 
     hints = tuple(hint for question in questions for hint in question.all_hints)
     help_lines = (*INTRODUCTION, *former_wording.INTRODUCTION, *hints)
-    return _help(help_lines).sub(blank_out, text), reformatting
+    return _help_pattern(help_lines).sub(blank_out, text), reformatting
 
 
 @lru_cache(maxsize=8)
-def _help(hints: Sequence[str]) -> re.Pattern[str]:
+def _help_pattern(hints: Sequence[str]) -> re.Pattern[str]:
     """Return a pattern that matches help lines and any text typed after them."""
     alternatives = "|".join(
         map(_tolerant_pattern, sorted({*hints}, key=len, reverse=True))
     )
-    help_line = rf"Help:(?:{_GAP}(?:{alternatives})|{_OTHER})"
+    help_line = rf"Help:(?:{_GAP}(?:{alternatives})|{_UNKNOWN_HELP})"
     begin = r"^[ \t]*(?:>[ \t]*)+"
     return re.compile(f"{begin}{help_line}(?:{_NEXT}{help_line})*{_REST}", re.MULTILINE)
 
@@ -146,9 +148,11 @@ def _tolerant_pattern(hint: str) -> str:
         if word == "{group}.":
             pattern += rf"{_GAP}[\s\S]{{1,300}}?\.(?={_NEXT}(?:Help:|$))"
             continue
-        chars = (_BENT.get(char, re.escape(char)) for char in word)
+        chars = (_SMART_QUOTES.get(char, re.escape(char)) for char in word)
         word_pattern = _GAP + "".join(rf"\\?{char}" for char in chars)
-        pattern += f"(?:{word_pattern})?" if _SIGNS.fullmatch(word) else word_pattern
+        pattern += (
+            f"(?:{word_pattern})?" if _PUNCTUATION.fullmatch(word) else word_pattern
+        )
     return pattern.removeprefix(_GAP)
 
 
@@ -156,29 +160,33 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     """Return the raw answers by practice and question, and any structural errors."""
     text, reformatting = _without_help(text, questions)
     parser = _MarkdownParser(index_questions(questions))
-    for number, line in enumerate(_headed(text.split("\n"), parser.questions), start=1):
-        if len(parser.problems) >= MOST_PROBLEMS:
+    for number, line in enumerate(
+        _restore_headings(text.split("\n"), parser.questions), start=1
+    ):
+        if len(parser.problems) >= MAX_PROBLEMS:
             break
         parser.add_line(number, line)
     answers = [_answers(practice, reformatting) for practice in parser.practices]
     return SplitForm(practices=[*filter(None, answers)], problems=parser.problems)
 
 
-def _headed(lines: Sequence[str], index: Mapping[str, FormQuestion]) -> Sequence[str]:
+def _restore_headings(
+    lines: Sequence[str], index: Mapping[str, FormQuestion]
+) -> Sequence[str]:
     """Return the lines with headings restored, if an editor removed the ##."""
     headings = (match[1] for line in lines if (match := _HEADING.fullmatch(line)))
-    if any(find(heading, index) for heading in headings):
+    if any(find_question(heading, index) for heading in headings):
         return lines
     result: list[str] = []
     for line in lines:
-        label = line if len(line) <= _LONGEST_HEADING else ""
-        if names.keys(label) & _BEGINS:
-            result.append(f"# {BEGIN}")
-        elif question := find(label, index):
+        label = line if len(line) <= _MAX_HEADING_LENGTH else ""
+        if names.keys(label) & _PRACTICE_KEYS:
+            result.append(f"# {PRACTICE_HEADING}")
+        elif question := find_question(label, index):
             result.append(f"## {question.label}")
         else:  # drop a heading's underline
             is_underline = (
-                _LINE.fullmatch(line) and result and result[-1].startswith("#")
+                _UNDERLINE.fullmatch(line) and result and result[-1].startswith("#")
             )
             result.append("" if is_underline else line)
     return result
@@ -195,7 +203,7 @@ class _MarkdownParser:
     def add_line(self, number: int, line: str) -> None:
         """Process the next line of the file."""
         title, heading = _TITLE.fullmatch(line), _HEADING.fullmatch(line)
-        if title and names.keys(title[1]) & _BEGINS:
+        if title and names.keys(title[1]) & _PRACTICE_KEYS:
             self._start_practice(number)
         elif heading:
             self._start_question(number, heading[1])
@@ -210,21 +218,21 @@ class _MarkdownParser:
             self.problems.append(FileProblem(FilePosition(number), "", message))
 
     def _start_practice(self, number: int) -> None:
-        if len(self.practices) == MOST_PRACTICES:
-            message = f"A file can contain up to {MOST_PRACTICES} practices."
+        if len(self.practices) == MAX_PRACTICES:
+            message = f"A file can contain up to {MAX_PRACTICES} practices."
             self.problems.append(FileProblem(FilePosition(number), "", message))
         self.practices.append({})
         self.answer, self.has_stray_text = None, False
 
     def _start_question(self, number: int, heading: str) -> None:
-        question, answer = find(heading, self.questions), ""
+        question, answer = find_question(heading, self.questions), ""
         if (
             question is None
         ):  # the answer may follow on the same line: ## Title: Remote checks
             label, _, answer = heading.partition(":")
-            question = find(label, self.questions) if answer else None
+            question = find_question(label, self.questions) if answer else None
         if question is None:
-            excerpt = normalise_line(heading)[:_SHOWN]
+            excerpt = normalise_line(heading)[:_QUOTE_LIMIT]
             message = (
                 f"I don't recognise the question “{excerpt}”. If this line is part of "
                 "your answer, put a \\ in front of it."

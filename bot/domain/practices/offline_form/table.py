@@ -11,17 +11,17 @@ from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswe
 from bot.domain.common.tables import DelimitedTable
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.offline_form.answers import (
-    MOST_PRACTICES,
-    MOST_PROBLEMS,
+    MAX_PRACTICES,
+    MAX_PROBLEMS,
     FormQuestion,
     SplitForm,
-    find,
+    find_question,
     index_questions,
 )
 
 QUESTION, HELP, ANSWER = HEADER = ("Question", "Help", "Answer")
-_SHOWN = 60
-_LONGEST_NAME = 100
+_QUOTE_LIMIT = 60
+_MAX_LABEL_LENGTH = 100
 # This much of a hint distinguishes it from an answer, even if its end has changed.
 _HINT_PREFIX = 20
 
@@ -31,7 +31,7 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     index = index_questions(questions)
 
     def question_in(cell: str) -> FormQuestion | None:
-        return find(cell, index) if len(cell) <= _LONGEST_NAME else None
+        return find_question(cell, index) if len(cell) <= _MAX_LABEL_LENGTH else None
 
     def is_name(cell: str) -> bool:
         return question_in(cell) is not None or cell.strip().title() == QUESTION
@@ -54,7 +54,7 @@ def split(text: str, questions: Sequence[FormQuestion]) -> SplitForm:
     for row_index, row in enumerate(table.rows):
         label = row[table.label_column] if table.label_column < len(row) else ""
         parser.add_row(row_index, label, question_in(label))
-        if len(parser.problems) >= MOST_PROBLEMS:
+        if len(parser.problems) >= MAX_PROBLEMS:
             break
     return parser.result()
 
@@ -71,7 +71,9 @@ class _TableParser:
     problems: list[FileProblem] = field(default_factory=list)
     notes: dict[str, None] = field(default_factory=dict)
 
-    def add_row(self, row_index: int, label: str, question: FormQuestion | None) -> None:
+    def add_row(
+        self, row_index: int, label: str, question: FormQuestion | None
+    ) -> None:
         """Process the next row; one without a label continues the question above."""
         position = self._position(row_index, self.table.label_column)
         cells = [*self.table.rows[row_index]]
@@ -80,9 +82,7 @@ class _TableParser:
             if not self.positions:  # rows above the header are the table's title
                 self.problems.clear()
         elif question and question.name in self.positions:
-            message = (
-                f"This question appears twice. See also: {self.positions[question.name]}."
-            )
+            message = f"This question appears twice. See also: {self.positions[question.name]}."
             self.problems.append(FileProblem(position, question.label, message))
             self.current = None
         elif question or not label.strip():
@@ -95,7 +95,7 @@ class _TableParser:
                         self.current, self._position(row_index, column), column, cell
                     )
         elif self.positions or sum(bool(cell.strip()) for cell in cells) > 1:
-            excerpt = normalise_line(label)[:_SHOWN]
+            excerpt = normalise_line(label)[:_QUOTE_LIMIT]
             message = (
                 f"I don't recognise the question “{excerpt}”. Please leave the "
                 "questions unchanged and write your answers next to them."
@@ -105,8 +105,8 @@ class _TableParser:
 
     def result(self) -> SplitForm:
         """Return each practice's raw answers, and any structural errors."""
-        if len(self.practices) > MOST_PRACTICES:
-            message = f"A file can contain up to {MOST_PRACTICES} practices."
+        if len(self.practices) > MAX_PRACTICES:
+            message = f"A file can contain up to {MAX_PRACTICES} practices."
             self.problems.append(FileProblem(FilePosition(), "", message))
         practices = [self.practices[column] for column in sorted(self.practices)]
         return SplitForm(
@@ -143,7 +143,9 @@ class _TableParser:
             answers = self.practices.setdefault(column, {})
             above = answers.get(question.name)
             text = f"{above.text}\n{cell}" if above else cell
-            answers[question.name] = RawAnswer(above.position if above else position, text)
+            answers[question.name] = RawAnswer(
+                above.position if above else position, text
+            )
 
     def _position(self, row: int, column: int) -> FilePosition:
         return FilePosition(row + 1, self.table.cell(row, column))

@@ -17,7 +17,7 @@ from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVers
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
 from bot.domain.group import members as rules
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import expiry_recipients, warning_due
 from bot.domain.group.members import (
@@ -43,7 +43,7 @@ from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 
 # States in which a warning can no longer be replanned.
-_BEGUN = (MessageState.CLAIMED, MessageState.SENT, MessageState.MISSED)
+_STARTED = (MessageState.CLAIMED, MessageState.SENT, MessageState.MISSED)
 
 
 def record_change(work: UnitOfWork, verb: str, person_id: int) -> None:
@@ -59,27 +59,32 @@ def replan(work: UnitOfWork) -> None:
     twice for the same expiry date, even if the recipient changes.
     """
     session, sig = work.session, work.sig
-    group, states = queries.load(session, sig), guest_rows.warnings(session, sig.id)
-    started = {_about(key) for key, state in states.items() if state in _BEGUN}
+    group, states = (
+        queries.load(session, sig),
+        guest_rows.lock_warnings(session, sig.id),
+    )
+    started = {
+        _prefix_of_key(key) for key, state in states.items() if state in _STARTED
+    }
     messages = [
         message
         for guest in group.members
         for message in _warnings(work, group, guest, states)
-        if _about(message.key) not in started
+        if _prefix_of_key(message.key) not in started
     ]
     pending = pending_rows(session, sig.id, [MessageKind.EXTERNAL_ENDING])
-    planned = [row for row in pending if _about(row.key) not in started]
+    planned = [row for row in pending if _prefix_of_key(row.key) not in started]
     reconcile(session, messages, planned, now=work.now)
 
 
 @message_loader
-def ending_for_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice | None:
+def load_expiry_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice | None:
     """Return the guest for an expiry warning, or None if it is obsolete.
 
     It is obsolete if the expiry date has changed or the guest has left.
     """
     entry = queries.entry(work, message.object_id)
-    is_current = _last_day(entry.member) and _about(message.key) == _prefix(
+    is_current = _last_day(entry.member) and _prefix_of_key(message.key) == _key_prefix(
         entry.member
     )
     return GuestNotice(sig=work.sig, entry=entry) if is_current else None
@@ -97,7 +102,7 @@ def _warnings(
 
     No warning is sent for a date that was set less than a week ahead.
     """
-    last_day, prefix, now = _last_day(guest), _prefix(guest), work.now
+    last_day, prefix, now = _last_day(guest), _key_prefix(guest), work.now
     if last_day is None or group.sig.end_of(last_day) <= now:
         return
     was_planned = any(key.startswith(prefix) for key in existing_keys)
@@ -114,14 +119,14 @@ def _warnings(
             )
 
 
-def _prefix(guest: Member) -> str:
+def _key_prefix(guest: Member) -> str:
     membership = guest.membership
     return (
         f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
     )
 
 
-def _about(key: str) -> str:
+def _prefix_of_key(key: str) -> str:
     """Return the part of a key that identifies the guest and expiry date."""
     return f"{key.rpartition(':')[0]}:"
 
@@ -135,17 +140,17 @@ def ask_for_owners(work: UnitOfWork, reason: str) -> None:
 
 
 @contextmanager
-def asking_for_owners(work: UnitOfWork, reason: str) -> Iterator[None]:
+def ask_for_owners_after(work: UnitOfWork, reason: str) -> Iterator[None]:
     """Ask for new owners if the enclosed change leaves any action unowned."""
-    before = member_rows.unowned(work.session, work.sig.id)
+    before = member_rows.unowned_actions(work.session, work.sig.id)
     yield
-    if member_rows.unowned(work.session, work.sig.id) - before:
+    if member_rows.unowned_actions(work.session, work.sig.id) - before:
         ask_for_owners(work, reason)
 
 
 def reassign_actions_of(work: UnitOfWork, person_id: int) -> None:
     """Ask for new owners if someone who left had open actions."""
-    if member_rows.open_of(work.session, work.sig.id, person_id=person_id):
+    if member_rows.open_actions_of(work.session, work.sig.id, person_id=person_id):
         ask_for_owners(work, f"person:{person_id}:{int(work.now.timestamp())}")
 
 
@@ -168,21 +173,21 @@ def role_form(work: UserUnitOfWork, *, user_id: str) -> RoleFormData:
     """Return the role form's data for a Slack account."""
     group = queries.load(work.session, work.sig)
     entries = group.entries(m for m in group.members if m.person.user_id == user_id)
-    return RoleFormData(clusters=ordered(group.active), entry=next(entries, None))
+    return RoleFormData(clusters=sort_clusters(group.active), entry=next(entries, None))
 
 
 @query(Permission.MANAGE_MEMBERS)
-def to_remove(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
+def get_removable(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     """Return a member for the removal confirmation, checking they can be removed."""
     group = queries.load(work.session, work.sig)
-    rules.require_chair_left(group.members, person_id)
+    rules.require_another_chair(group.members, person_id)
     return group.entry(person_id)
 
 
 @query(None, after_access=True)
-def require_leavable(work: UserUnitOfWork) -> None:
+def require_can_leave(work: UserUnitOfWork) -> None:
     """Check that the caller is not the last chair."""
-    rules.require_chair_left(work.roster(), work.caller.person.id)
+    rules.require_another_chair(work.roster(), work.caller.person.id)
 
 
 @command(Permission.MANAGE_MEMBERS)
@@ -214,7 +219,7 @@ def change(
     if membership.version != version:
         raise StaleVersionError(_STALE)
     if role is not Role.CHAIR:
-        rules.require_chair_left(group.members, membership.person_id)
+        rules.require_another_chair(group.members, membership.person_id)
     person = person or account.add(work.session)
     member_rows.admit(work.session, replace(updated, person_id=person.id))
     record_change(work, "changed_role" if member else "added", person.id)
@@ -251,7 +256,7 @@ def end_membership(work: UnitOfWork, person_id: int) -> Member:
     """End a membership, unless it is that of the last chair."""
     group, by = queries.lock(work.session, work.sig.id), work.actor_id or person_id
     if member := group.find(person_id):
-        rules.require_chair_left(group.members, person_id)
+        rules.require_another_chair(group.members, person_id)
         member_rows.end(work.session, work.sig.id, person_id, by=by, now=work.now)
         record_change(work, "left" if by == person_id else "removed", person_id)
         reassign_actions_of(work, person_id)
@@ -281,7 +286,7 @@ class AccountEvent(SlackAccount):
     is_deactivated: bool
 
 
-def account_changed(db: Database, clock: Clock, event: AccountEvent) -> None:
+def apply_account_event(db: Database, clock: Clock, event: AccountEvent) -> None:
     """Record an account's deactivation, reactivation or new time zone; idempotent.
 
     Deactivation is not an erasure request: the person gets the same membership back if
@@ -299,11 +304,11 @@ def account_changed(db: Database, clock: Clock, event: AccountEvent) -> None:
         member_rows.save_person(session, updated)
         if state is not person.state:
             for sig_id in member_rows.groups_of(session, person.id):
-                _note(session, sig_id, updated, clock())
+                _record_account_change(session, sig_id, updated, clock())
 
 
 @message_loader
-def chairless_for_message(
+def load_vacancy_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> ChairVacancy | None:
     """Return the chair vacancy for a message, or None if it has been filled."""
@@ -314,7 +319,9 @@ def chairless_for_message(
     return ChairVacancy(sig=work.sig, can_appoint=message.recipient in leaders)
 
 
-def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
+def _record_account_change(
+    session: Session, sig_id: int, person: Person, now: datetime
+) -> None:
     group = queries.lock(session, sig_id)
     work = UnitOfWork(session=session, sig=group.sig, now=now)
     is_back = person.state is PersonState.ACTIVE

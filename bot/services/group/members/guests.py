@@ -8,7 +8,7 @@ from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
 from bot.domain.group import guests as rules
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import InvitationForm, InvitationTerms
 from bot.domain.group.members import GuestNotice, MemberEntry
@@ -66,7 +66,7 @@ def invite(
     existing = (
         member_rows.any_membership(session, sig_id, person.id) if person else None
     )
-    if person and (problem := _problem(work, person, existing)):
+    if person and (problem := _invitation_error(work, person, existing)):
         form.add_error("person", problem)
     elif existing is not None:
         rules.require_sponsor(group.member(work.caller.person.id), existing)
@@ -97,14 +97,14 @@ def extend(work: UserUnitOfWork, *, person_id: int, seen: date) -> MemberEntry:
     group = queries.lock(work.session, work.sig.id)
     membership = _require_sponsor(work, group, person_id)
     if membership.expires_on == seen:
-        updated = replace(membership, expires_on=rules.extended(seen, work.today))
+        updated = replace(membership, expires_on=rules.extended_end(seen, work.today))
         member_rows.set_membership(work.session, updated)
         record_change(work, "extended", person_id)
     return queries.entry(work, person_id)
 
 
 @command(Permission.INVITE_EXTERNAL)
-def let_end(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
+def let_expire(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     """Log that a guest's access should expire as planned."""
     group = queries.lock(work.session, work.sig.id)
     _require_sponsor(work, group, person_id)
@@ -113,7 +113,7 @@ def let_end(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
 
 
 @message_loader
-def invitation_for_message(
+def load_invitation_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> GuestNotice | None:
     """Return the guest for an invitation, or None if they are no longer a guest."""
@@ -128,7 +128,7 @@ def _sponsors(group: GroupSnapshot, caller: Caller) -> tuple[Cluster, ...]:
     Raises:
         NotAllowedError: There are none.
     """
-    clusters = ordered(group.active)
+    clusters = sort_clusters(group.active)
     if caller.actor.role not in LEADERS:
         clusters = tuple(c for c in clusters if c.id == caller.actor.cluster_id)
     if not clusters:
@@ -150,7 +150,7 @@ def _require_sponsor(
     return membership
 
 
-def _problem(
+def _invitation_error(
     work: UserUnitOfWork, person: Person, membership: Membership | None
 ) -> str | None:
     """Return why someone cannot be invited, or None."""

@@ -72,7 +72,7 @@ def require_may_join(profile: Profile) -> None:
         )
 
 
-def arrival(db: Database, origin: Origin) -> WelcomeData:
+def load_welcome(db: Database, origin: Origin) -> WelcomeData:
     """Return what someone must be asked and shown before continuing.
 
     Raises:
@@ -88,7 +88,7 @@ def arrival(db: Database, origin: Origin) -> WelcomeData:
             chairs=member_rows.members_with(session, sig.id, [Role.CHAIR]),
             clusters=cluster_rows.active(session, sig.id),
             is_new=membership is None,
-            asks_cluster=rules.is_asked_for_cluster(membership),
+            asks_cluster=rules.needs_cluster(membership),
             shows_notice=person is None or not privacy.has_seen(person.notice_version),
             cluster=clusters.get(membership.cluster_id or 0) if membership else None,
         )
@@ -110,7 +110,7 @@ def search_clusters(db: Database, origin: Origin, text: str) -> tuple[Cluster, .
         if membership.role is Role.EXTERNAL if membership else origin.is_outside:
             return ()
         clusters = cluster_rows.active(session, sig.id)
-    return rules.matching(clusters, text)
+    return rules.search_clusters(clusters, text)
 
 
 def join(
@@ -141,7 +141,7 @@ def join(
         person = person or account.add(session)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
         is_added = False
-        if proposed is not None and rules.is_asked_for_cluster(membership):
+        if proposed is not None and rules.needs_cluster(membership):
             cluster, is_added = add_own_cluster(work, group, person, proposed)
             group, cluster_id = queries.load(session, sig), cluster.id
         has_changed = membership is None or bool(

@@ -15,8 +15,8 @@ from bot.domain.group.members import (
     MemberCard,
     MemberEntry,
     Roster,
-    matching,
     representatives,
+    search_clusters,
 )
 from bot.domain.group.models import Membership, Person, Sig
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
@@ -82,14 +82,15 @@ class GroupSnapshot:
     def entries(self, members: Iterable[Member]) -> Iterator[MemberEntry]:
         """Yield the member list entries for these members."""
         voters = representatives(self.members)
-        organisations = guest_rows.represented(self.session, self.sig.id)
+        organisations = guest_rows.organisation_details(self.session, self.sig.id)
         for member in members:
             organisation, kind = organisations.get(member.person.id, ("", ""))
             yield MemberEntry(
                 member=member,
                 cluster=self.cluster(member.membership.cluster_id),
                 sponsor=self.cluster(member.membership.sponsor_cluster_id),
-                is_voting=voters.get(member.membership.cluster_id or 0) == member.person.id,
+                is_voting=voters.get(member.membership.cluster_id or 0)
+                == member.person.id,
                 organisation=organisation,
                 kind=kind,
             )
@@ -128,7 +129,7 @@ def membership_of(work: UnitOfWork, user_id: str) -> Membership | None:
     )
 
 
-_ORDER = tuple(Role)
+_ROLE_ORDER = tuple(Role)
 
 
 @query(Permission.READ_MEMBERS)
@@ -138,9 +139,9 @@ def list_members(work: UserUnitOfWork, *, only: str = "") -> Roster:
     ``only`` filters by role or cluster name.
     """
     group = load(work.session, work.sig)
-    entries = sorted(group.entries(group.members), key=_order)
+    entries = sorted(group.entries(group.members), key=_sort_key)
     return Roster(
-        entries=tuple(e for e in entries if not only or _fits(e, only)),
+        entries=tuple(e for e in entries if not only or _matches_filter(e, only)),
         may_manage=work.may(Permission.MANAGE_MEMBERS),
         may_invite=work.may(Permission.INVITE_EXTERNAL),
     )
@@ -167,7 +168,7 @@ def id_of(work: UserUnitOfWork, *, user_id: str) -> int:
     raise NotFoundError(NOT_A_MEMBER)
 
 
-def _order(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
+def _sort_key(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
     cluster, membership = entry.cluster, entry.member.membership
     return (
         membership.role is Role.EXTERNAL,
@@ -175,15 +176,15 @@ def _order(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
         cluster is not None and is_former(cluster),
         cluster.name.casefold() if cluster else "",
         not entry.is_voting,
-        _ORDER.index(membership.role),
+        _ROLE_ORDER.index(membership.role),
         entry.member.person.id,
     )
 
 
-def _fits(entry: MemberEntry, text: str) -> bool:
+def _matches_filter(entry: MemberEntry, text: str) -> bool:
     prefix = text.strip().casefold().replace(" ", "_").removesuffix("s")
     role = entry.member.membership.role
     if role.value.startswith(prefix) or (prefix == "guest" and role is Role.EXTERNAL):
         return True
     clusters = [c for c in (entry.cluster, entry.sponsor) if c]
-    return bool(matching(clusters, text))
+    return bool(search_clusters(clusters, text))

@@ -2,9 +2,9 @@
 
 from bot.services.group.setup.channels import (
     change_channel_id,
-    for_message,
     greet,
     is_free,
+    load_message,
     record_state,
     used_channels,
     welcome,
@@ -24,8 +24,8 @@ from bot.services.group.setup.commands import (
 )
 from bot.services.group.setup.settings import (
     GroupSettings,
-    conflict,
-    only,
+    find_conflict,
+    get_or_only,
     read,
     save,
     set_up,

@@ -15,7 +15,7 @@ from storage.common.database import Database
 from storage.group import pages as page_rows
 from storage.group import sigs as sig_rows
 
-_LOST = {
+_MESSAGE_BY_STATUS = {
     ChannelStatus.ARCHIVED: MessageKind.CHANNEL_ARCHIVED,
     ChannelStatus.DELETED: MessageKind.CHANNEL_DELETED,
     ChannelStatus.LEFT: MessageKind.CHANNEL_LEFT,
@@ -42,12 +42,12 @@ def record_state(
     with db.begin() as session:
         group = sig_rows.by_channel(session, team_id, channel_id)
         if group is not None:
-            _update_main_channel(_work(session, group, clock), state)
+            _update_main_channel(_locked_work(session, group, clock), state)
         for sig in sig_rows.by_chairs_channel(session, team_id, channel_id):
-            _update_chairs_channel(_work(session, sig, clock), state)
+            _update_chairs_channel(_locked_work(session, sig, clock), state)
 
 
-def _work(session: Session, sig: Sig, clock: Clock) -> UnitOfWork:
+def _locked_work(session: Session, sig: Sig, clock: Clock) -> UnitOfWork:
     """Return a unit of work with the group locked until commit."""
     return UnitOfWork(session=session, sig=sig_rows.lock(session, sig.id), now=clock())
 
@@ -97,7 +97,7 @@ def is_free(db: Database, channel_id: str) -> bool:
         return not sig_rows.is_used(session, channel_id)
 
 
-def for_message(db: Database, message: OutboxMessage) -> Sig | None:
+def load_message(db: Database, message: OutboxMessage) -> Sig | None:
     """Return the group for a message, or None if the message is obsolete."""
     with db.read() as session:
         sig = sig_rows.get(session, message.object_id)
@@ -125,7 +125,9 @@ def _update_main_channel(work: UnitOfWork, state: ChannelState) -> None:
     if after.state is not sig.state:
         work.audit("lost_channel" if is_lost else "regained_channel", "sig", sig.id)
     if is_lost and sig.state is SigState.ACTIVE:
-        _notify_leaders(work, _LOST[state.status or ChannelStatus.ARCHIVED])
+        _notify_leaders(
+            work, _MESSAGE_BY_STATUS[state.status or ChannelStatus.ARCHIVED]
+        )
     if after.is_shared and not sig.is_shared:
         _notify_leaders(work, MessageKind.CHANNEL_SHARED)
 

@@ -32,7 +32,7 @@ _ADMINS_ONLY = (
     "Only a workspace admin or owner can set up a group. Ask one of them to type /sig "
     "setup here. They'll become the chair and can then appoint others."
 )
-_NOT_YOURS = (
+_MAY_NOT_MOVE = (
     "Only the group's chair or secretariat, or a workspace admin, can move it. Please "
     "ask one of them."
 )
@@ -101,7 +101,7 @@ def movable_groups(db: Database, clock: Clock, *, founder: Founder) -> tuple[Sig
         return tuple(
             sig
             for sig in groups
-            if founder.is_admin or _leads(session, clock, sig, founder)
+            if founder.is_admin or _is_leader(session, clock, sig, founder)
         )
 
 
@@ -112,7 +112,7 @@ def require_free(db: Database, *, team_id: str, channel_id: str) -> None:
         SetupNeededError: It is a chairs' private channel.
     """
     with db.read() as session:
-        _require_no_leaders(session, team_id, channel_id)
+        _require_not_chairs_channel(session, team_id, channel_id)
 
 
 def create_group(
@@ -143,19 +143,19 @@ def create_group(
         lock_globally(session)  # no row to lock yet, and the name must stay unique
         existing = sig_rows.by_channel(session, founder.team_id, channel_id)
         if existing is not None:
-            is_leader = _leads(session, clock, existing, founder)
+            is_leader = _is_leader(session, clock, existing, founder)
             is_same = group_settings.form_values(
                 existing
             ) == group_settings.form_values(new)
             return SetupResult(
                 sig=existing, is_created=is_leader and is_same, may_change=is_leader
             )
-        _require_no_leaders(session, founder.team_id, channel_id)
+        _require_not_chairs_channel(session, founder.team_id, channel_id)
         require_new_name(session, founder.team_id, new)
         require_chairs_channel(session, new)
         sig = sig_rows.add(session, new)
         add_default_themes(session, sig)
-        chair = _chair(session, sig, founder)
+        chair = _make_founder_chair(session, sig, founder)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=chair.id)
         record_notice_seen(work, chair)  # the setup form includes the notice
         if sig.objectives:
@@ -189,20 +189,20 @@ def move(
         sig, team_id = sig_rows.lock(session, sig_id), founder.team_id
         if sig.team_id != team_id and sig not in sig_rows.movable(session, team_id):
             raise NotFoundError("I can't find that group.")
-        if not (founder.is_admin or _leads(session, clock, sig, founder)):
-            raise NotAllowedError(_NOT_YOURS)
+        if not (founder.is_admin or _is_leader(session, clock, sig, founder)):
+            raise NotAllowedError(_MAY_NOT_MOVE)
         if sig.channel_id == channel_id:
             return sig  # a second click
         if sig.channel_id is not None and sig.state is SigState.ACTIVE:
             raise InvalidTransitionError(_HAS_CHANNEL.format(sig.name))
-        _require_no_leaders(session, team_id, channel_id)
+        _require_not_chairs_channel(session, team_id, channel_id)
         moved = sig_rows.bind(
             session, sig.id, team_id=team_id, channel_id=channel_id, is_shared=is_shared
         )
         add_default_themes(session, moved)
         person = founder.find(session)
         if not leaders(session, sig.id):
-            person = _chair(session, moved, founder)
+            person = _make_founder_chair(session, moved, founder)
         if sig.channel_id is not None:
             outbox.redirect(session, sig.id, old=sig.channel_id, new=channel_id)
         by = person.id if person else None
@@ -233,7 +233,7 @@ def take_over(db: Database, clock: Clock, *, founder: Founder, channel_id: str) 
         sig_rows.lock(session, sig.id)
         current = leaders(session, sig.id)
         if not current:
-            chair = _chair(session, sig, founder)
+            chair = _make_founder_chair(session, sig, founder)
             work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=chair.id)
             work.audit("took_over", "sig", sig.id)
         elif founder.user_id not in {person.user_id for person in current}:
@@ -276,7 +276,9 @@ def require_chairs_channel(session: Session, sig: Sig) -> None:
         raise InvalidInputError({"chairs_channel_id": message})
 
 
-def _require_no_leaders(session: Session, team_id: str, channel_id: str) -> None:
+def _require_not_chairs_channel(
+    session: Session, team_id: str, channel_id: str
+) -> None:
     """Check that a channel is not any group's chairs' channel."""
     for sig in sig_rows.by_chairs_channel(session, team_id, channel_id):
         raise SetupNeededError(
@@ -294,13 +296,13 @@ def save_objectives(work: UnitOfWork, sig: Sig) -> None:
     )
 
 
-def _leads(session: Session, clock: Clock, sig: Sig, founder: Founder) -> bool:
+def _is_leader(session: Session, clock: Clock, sig: Sig, founder: Founder) -> bool:
     person = founder.find(session)
     actor = member_rows.actor(session, sig.id, person.id) if person else None
     return bool(actor and may(actor, Permission.CHANGE_GROUP, today=today(clock, sig)))
 
 
-def _chair(session: Session, sig: Sig, founder: Founder) -> Person:
+def _make_founder_chair(session: Session, sig: Sig, founder: Founder) -> Person:
     existing = founder.find(session)
     if existing is not None and existing.state is not PersonState.ACTIVE:
         # A request proves that the account is active again.

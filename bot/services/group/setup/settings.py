@@ -58,9 +58,9 @@ def set_up(
         sig = (
             sig_rows.by_channel(session, team_id, channel_id)
             or sig_rows.by_configured_channel(session, team_id, channel_id)
-            or _move_in(session, new)
+            or _assign_channel(session, new)
         )
-        sig_rows.note_configured(session, sig.id, channel_id)
+        sig_rows.set_configured_channel(session, sig.id, channel_id)
         has_chair = member_rows.members_with(session, sig.id, (Role.CHAIR,))
         for account in (SlackAccount(team_id=team_id, user_id=user) for user in chairs):
             # For people it already knows, the group's own decision stands.
@@ -69,7 +69,7 @@ def set_up(
     return sig
 
 
-def _move_in(session: Session, new: Sig) -> Sig:
+def _assign_channel(session: Session, new: Sig) -> Sig:
     """Assign the channel to a group without one, the only group, or a new group."""
     team_id, channel_id = str(new.team_id), str(new.channel_id)
     configured = sig_rows.configured(session, team_id)
@@ -89,14 +89,14 @@ def _move_in(session: Session, new: Sig) -> Sig:
     )
 
 
-def only(db: Database, sig_id: int | None = None) -> Sig:
+def get_or_only(db: Database, sig_id: int | None = None) -> Sig:
     """Return the group with this id, or the only group.
 
     Raises:
         NotFoundError: There is no group, or there are several and no id was given.
     """
     with db.read() as session:
-        if sig := sig_rows.chosen(session, sig_id):
+        if sig := sig_rows.find_or_only(session, sig_id):
             return sig
     raise NotFoundError("There is no group yet. Run: convenor import FILE.json")
 
@@ -115,7 +115,7 @@ def read(work: UserUnitOfWork) -> GroupSettings:
 
 
 @query(Permission.CHANGE_GROUP)
-def conflict(
+def find_conflict(
     work: UserUnitOfWork,
     *,
     version: int,
@@ -151,7 +151,7 @@ def save(
     if updated.chairs_channel_id != before.chairs_channel_id:
         require_chairs_channel(session, updated)
     if before.objectives not in {"", updated.objectives}:
-        sig_rows.keep_objectives(session, before)
+        sig_rows.archive_objectives(session, before)
     after = sig_rows.save(session, replace(updated, version=version))
     if after.objectives != before.objectives:
         save_objectives(work, after)

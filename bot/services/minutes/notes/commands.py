@@ -12,8 +12,8 @@ from bot.domain.actions.drafts import MAX_TITLE
 from bot.domain.actions.rules import ActionChange, ActionEvent
 from bot.domain.common import zones
 from bot.domain.common.permissions import Permission
-from bot.domain.common.text import shortened
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.common.text import shorten
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import (
     Attendance,
     Decision,
@@ -48,8 +48,8 @@ from storage.minutes import drafts as draft_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
-_LEFT_OUT = "Not in the corrected minutes."
-_USUAL_START, _USUAL_MINUTES = time(10), 90
+_CANCEL_REASON = "Not in the corrected minutes."
+_DEFAULT_START, _DEFAULT_MINUTES = time(10), 90
 
 
 @command(Permission.WRITE_MINUTES)
@@ -73,7 +73,7 @@ def save(
     counts = _save_decisions(work, meeting, selected, token)
     counts += _save_actions(work, meeting, selected)
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
-    record = live.record_of(work, live.current(work, meeting.number))
+    record = live.load_record(work, live.get_meeting(work, meeting.number))
     is_posted = False
     if record.newest or not draft.is_attendance_only:
         reason = f"From {draft.file_name or 'notes'}"
@@ -87,7 +87,7 @@ def save(
         )
     return ImportedNotes(
         sig_id=work.sig.id,
-        record=live.record_of(work, live.current(work, meeting.number)),
+        record=live.load_record(work, live.get_meeting(work, meeting.number)),
         is_posted=is_posted,
         is_attendance_only=draft.is_attendance_only,
         decisions=counts["decisions"],
@@ -112,12 +112,12 @@ def _held_meeting(work: UserUnitOfWork, draft: NotesDraft) -> Meeting:
 def _add_meeting(work: UserUnitOfWork, day: date) -> Meeting:
     """Add a past meeting, at the group's usual time and without an announcement."""
     last = meeting_rows.last(work.session, work.sig.id)
-    start = last.starts_local.time() if last else _USUAL_START
+    start = last.starts_local.time() if last else _DEFAULT_START
     zone = last.zone if last and zones.is_known(last.zone) else work.sig.zone
     meeting = new_meeting(
-        title=last.title if last else shortened(f"{work.sig.name} meeting", 150),
+        title=last.title if last else shorten(f"{work.sig.name} meeting", 150),
         zone=zone,
-        duration_minutes=last.duration_minutes if last else _USUAL_MINUTES,
+        duration_minutes=last.duration_minutes if last else _DEFAULT_MINUTES,
         mode=last.mode if last else MeetingFormat.ONLINE.value,
         join_url=last.join_url if last else "",
         **start_fields(zones.resolve(datetime.combine(day, start), zone)),
@@ -216,9 +216,9 @@ def _save_action(
     targets: Sequence[str | None] = keys[:1]
     co_owners = keys[1:]
     if ALL_CLUSTERS in item.owners:
-        targets = [*(c.key for c in ordered(work.active_clusters()))]
+        targets = [*(c.key for c in sort_clusters(work.active_clusters()))]
     targets = targets or [a.owner for a in stored] or [None]
-    title = shortened(item.text, MAX_TITLE)
+    title = shorten(item.text, MAX_TITLE)
     detail = item.text if title != item.text else ""
     if item.written:
         detail = f"{detail}\n\nOwner in the notes: {item.written}".strip()
@@ -280,7 +280,7 @@ def _finish(
     """Mark open actions as done, so that the minutes list them, or cancel them."""
     is_done, still_open = kind is NotesItemKind.DONE, [a for a in actions if a.is_open]
     event, comment = (
-        (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, _LEFT_OUT)
+        (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, _CANCEL_REASON)
     )
     day, by = meeting.starts_local.date(), work.caller.person.id
     for action in still_open:

@@ -9,7 +9,7 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
-from bot.domain.group.cluster_profiles import ordered
+from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.drafts import (
     MAX_DECISION,
@@ -38,11 +38,11 @@ _GONE = (
     "This preview is no longer available. It was saved, discarded or replaced, or is "
     "more than 30 days old. Use /meeting minutes to see the minutes."
 )
-_FORWARD_USEFUL = timedelta(days=14)
+_FORWARD_LIFETIME = timedelta(days=14)
 
 
 @query(Permission.READ_MINUTES)
-def read(
+def parse(
     work: UserUnitOfWork,
     *,
     text: str,
@@ -55,9 +55,9 @@ def read(
 
 
 @command(Permission.READ_MINUTES)
-def keep(work: UserUnitOfWork, *, draft: NotesDraft) -> NotesPreview:
+def store(work: UserUnitOfWork, *, draft: NotesDraft) -> NotesPreview:
     """Store the caller's draft. Members who cannot write minutes may forward it."""
-    return _stored(work, draft)
+    return _save_and_preview(work, draft)
 
 
 @command(Permission.WRITE_MINUTES)
@@ -65,7 +65,7 @@ def tick(
     work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
 ) -> NotesPreview:
     """Tick or untick items, by their index, and return the preview."""
-    return _stored(work, load(work, token).with_ticks(ticks))
+    return _save_and_preview(work, load(work, token).with_ticks(ticks))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -77,11 +77,11 @@ def choose_owner(
     item = draft.items[index]
     if key in item.candidates:
         item = replace(item, owners=(key, *item.owners), written="", candidates={})
-    return _stored(work, draft.with_item(index, item))
+    return _save_and_preview(work, draft.with_item(index, item))
 
 
 @command(Permission.WRITE_MINUTES)
-def correct(
+def edit_item(
     work: UserUnitOfWork, *, token: str, index: int, values: FormValues
 ) -> NotesPreview:
     """Correct and tick an item; an index past the end adds one."""
@@ -96,7 +96,7 @@ def correct(
         item = replace(item, owners=(ALL_CLUSTERS,) if ALL_CLUSTERS in keys else keys)
     if index < len(draft.items) and (old := draft.items[index]).kind is kind:
         item = replace(item, numbers=old.numbers, written="" if keys else old.written)
-    return _stored(work, draft.with_item(index, item))
+    return _save_and_preview(work, draft.with_item(index, item))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -113,7 +113,7 @@ def change_meeting(
     present, apologies = (
         form.choices(name, clusters) for name in ("present", "apologies")
     )
-    held = _held(work, form)
+    held = _parse_held(work, form)
     is_other = held != (draft.meeting or draft.held_on)
     if is_other and not (draft.text or draft.is_attendance_only):
         form.add_error(
@@ -130,7 +130,7 @@ def change_meeting(
         day = meeting.starts_local.date() if meeting else form.day("day")
         number = meeting.number if meeting else None
         draft = replace(draft, meeting=number, held_on=day or work.today)
-    return _stored(work, draft), held if is_other and draft.text else None
+    return _save_and_preview(work, draft), held if is_other and draft.text else None
 
 
 @command(Permission.READ_MINUTES)
@@ -150,13 +150,13 @@ def forward(work: UserUnitOfWork, *, token: str) -> tuple[str, ...]:
         draft_rows.save(work.session, work.sig.id, writer.id, draft)
         kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{writer.id}"
         work.notify_user(
-            writer, kind, work.caller.person.id, key=key, until=_FORWARD_USEFUL
+            writer, kind, work.caller.person.id, key=key, until=_FORWARD_LIFETIME
         )
     return tuple(str(writer.user_id) for writer in writers)
 
 
 @message_loader
-def forwarded_for_message(
+def load_forwarded(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[str, NotesPreview] | None:
     """Return the sender's Slack id and the draft that they forwarded."""
@@ -180,7 +180,7 @@ def owner_choices(work: UserUnitOfWork, *, names: SlackNames) -> dict[str, str]:
             choices[key] = (name or directory.names[key]) + (
                 f" ({cluster})" if cluster else ""
             )
-    return choices | {c.key: c.name for c in ordered(work.active_clusters())}
+    return choices | {c.key: c.name for c in sort_clusters(work.active_clusters())}
 
 
 def load(work: UserUnitOfWork, token: str) -> NotesDraft:
@@ -200,7 +200,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     display_names = {
         directory.people[p.id]: p.display_name for p in people if p.display_name
     }
-    notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     return NotesPreview(
         sig_id=work.sig.id,
         draft=draft,
@@ -210,7 +210,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         next_meeting=next_meeting(work, meeting),
         names=directory.names | display_names,
         accounts={directory.people[p.id]: p.user_id for p in people if p.user_id},
-        clusters=tuple(c.key for c in ordered(work.active_clusters())),
+        clusters=tuple(c.key for c in sort_clusters(work.active_clusters())),
         replies=len(notes),
         may_save=not isinstance(work, UserUnitOfWork)
         or work.may(Permission.WRITE_MINUTES),
@@ -228,7 +228,7 @@ def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
     return min(days, default=None)
 
 
-def _held(work: UnitOfWork, form: FormReader) -> int | date:
+def _parse_held(work: UnitOfWork, form: FormReader) -> int | date:
     """Read the meeting's number from the form, or else its day."""
     number = form.raw("meeting")
     if number in {str(m.number) for m in parser.past_meetings(work)}:
@@ -239,6 +239,6 @@ def _held(work: UnitOfWork, form: FormReader) -> int | date:
     return day or work.today
 
 
-def _stored(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
     draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
     return preview_of(work, draft)

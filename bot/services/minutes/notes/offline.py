@@ -13,7 +13,7 @@ from bot.services.minutes.notes import drafts, parser
 
 
 @query(Permission.WRITE_MINUTES)
-def preview(
+def preview_file(
     work: UserUnitOfWork, *, text: str, names: SlackNames, name: str, held: int | None
 ) -> NotesPreview:
     """Preview the file ``name``, showing people by name rather than as mentions.
@@ -31,7 +31,7 @@ def preview(
     return replace(result, names={**result.names, **slack_names})
 
 
-def without_group(text: str, today: date) -> NotesPreview:
+def preview_without_group(text: str, today: date) -> NotesPreview:
     """Preview a text without a group to resolve names against."""
     notes = parse_notes(text, held_on=today)
     decisions = [

@@ -80,17 +80,17 @@ def read(
         else min(parsed.held_on or work.today, work.today)
     )
     if meeting is None and not isinstance(held, date):
-        meeting = rules.meeting_for(parsed, past, today=work.today)
+        meeting = rules.match_meeting(parsed, past, today=work.today)
     day = meeting.starts_local.date() if meeting else day
     if day != guess and parsed.actions:  # "by Friday" counts from the meeting
         parsed = _parse(text, day, index)
     is_notes = parsed.kind is TextKind.NOTES
-    notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     if not (text or notes):
         raise InvalidInputError({"text": _EMPTY})
     if notes and is_notes:
         replies = "\n\n".join(note.text for note in notes)
-        parsed = _merged(parsed, _parse(replies, day, index))
+        parsed = _merge_replies(parsed, _parse(replies, day, index))
     attendance, strangers = _attendance(work, parsed, index, meeting)
     return NotesDraft(
         token=uuid.uuid4().hex[:16],
@@ -120,7 +120,7 @@ def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
     return run(partial(parse_notes, held_on=day, group=index), text)
 
 
-def _merged(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
+def _merge_replies(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
     """Add the items from the thread that are missing from the notes."""
 
     def is_new(new: Sequence[str], existing: Iterable[str]) -> list[bool]:
@@ -151,7 +151,9 @@ def _attendance(
     """
     stored = meeting.attendance if meeting else Attendance()
     people = work.directory().people
-    external = {m.person.id for m in work.roster() if m.membership.role is Role.EXTERNAL}
+    external = {
+        m.person.id for m in work.roster() if m.membership.role is Role.EXTERNAL
+    }
 
     def resolve(
         attendees: Iterable[Attendee],
@@ -208,9 +210,11 @@ def _items(
     )
     dropped: Iterator[NotesItem] = iter(())
     if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
-        dropped = rules.dropped(actions, (a for a in stored if a.meeting == number))
+        dropped = rules.propose_cancellations(
+            actions, (a for a in stored if a.meeting == number)
+        )
     action_items = sorted(
-        rules.reviewed(actions, stored), key=lambda i: (i.kind, not i.selected)
+        rules.apply_review(actions, stored), key=lambda i: (i.kind, not i.selected)
     )
     decision_items = rules.link_decisions(
         decisions, meeting.decisions if meeting else ()

@@ -16,7 +16,7 @@ from storage import minutes as minutes_rows
 from storage.common import outbox
 
 _OWN_THREADS = (MessageKind.MEETING_STARTED, MessageKind.MEETING_ENDED)
-_GATHERING = timedelta(minutes=15)
+_EARLY_REPLIES = timedelta(minutes=15)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,7 +38,7 @@ class ThreadReply:
 
 
 @query(Permission.READ_MINUTES)
-def of_meeting(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...]:
+def list_threads(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...]:
     """Return the threads to read, or none once the minutes are approved.
 
     Only minute-takers collect replies. Under an invitation or reminder, replies from
@@ -46,7 +46,7 @@ def of_meeting(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...
     """
     if not work.may(Permission.WRITE_MINUTES):
         return ()
-    meeting = live.current(work, number)
+    meeting = live.get_meeting(work, number)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return ()
     posted = outbox.MESSAGES.all(
@@ -56,7 +56,7 @@ def of_meeting(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, ...
         kind=(*_OWN_THREADS, *rsvps.SHOWN_IN),
         state=MessageState.SENT,
     )
-    start = (meeting.began_at or meeting.starts_at) - _GATHERING
+    start = (meeting.began_at or meeting.starts_at) - _EARLY_REPLIES
     return tuple(
         MeetingThread(
             channel=message.channel_id,
@@ -74,19 +74,19 @@ def save_replies(
 ) -> int:
     """Store replies as notes, each once; return how many are new or edited."""
     minutes_rows.lock(work.session, work.sig.id, number)
-    meeting, changed = live.current(work, number), 0
+    meeting, changed = live.get_meeting(work, number), 0
     people = {m.person.user_id: m.person.id for m in work.roster()}
     for reply in replies:
         text, source = normalise(reply.text), f"reply:{meeting.id}:{reply.source}"
-        existing = minutes_rows.by_source(work.session, source)
+        existing = minutes_rows.note_by_source(work.session, source)
         if not text or (existing and existing.text == text):
             continue
         if existing:
-            minutes_rows.save(work.session, replace(existing, text=text))
+            minutes_rows.update_note(work.session, replace(existing, text=text))
         else:
             new = Note(
                 meeting_id=meeting.id, text=text, author_id=people.get(reply.user_id)
             )
-            minutes_rows.add(work.session, new, source=source)
+            minutes_rows.add_note(work.session, new, source=source)
         changed += 1
     return changed

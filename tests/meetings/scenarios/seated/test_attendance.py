@@ -10,8 +10,8 @@ from storage.meetings import attendance, rsvps
 from storage.meetings.rsvps import StoredRsvp
 
 from support.groups import TEAM
-from support.meeting_group import change, guest, plan, read
-from support.scenarios_forms import seen
+from support.meeting_group import add_meeting, change, invite_guest, read
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
@@ -20,8 +20,8 @@ CHANNEL = "CSIG"
 def meeting(convenor, sig):
     """A meeting that started an hour ago, with one acceptance and one apology."""
     db, now = convenor.deps.db, convenor.deps.clock() - timedelta(hours=1)
-    guest(db, CHANNEL, "UEXT")
-    meeting = plan(db, sig.id, now=now, days=0, status=MeetingStatus.IN_PROGRESS)
+    invite_guest(db, CHANNEL, "UEXT")
+    meeting = add_meeting(db, sig.id, now=now, days=0, status=MeetingStatus.IN_PROGRESS)
     replies = {"UMEMBER": Rsvp.YES, "UTHIRD": Rsvp.NO, "UEXT": Rsvp.YES}
     with db.begin() as session:
         for user, answer in replies.items():
@@ -33,10 +33,10 @@ def meeting(convenor, sig):
 
 def run_command(slack, user, text, words):
     person = slack.person(user)
-    before = len(seen(person, CHANNEL, words))
+    before = len(messages_with(person, CHANNEL, words))
     assert person.command("/meeting", text, channel=CHANNEL).ok
-    slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def open_form(slack, user="UCHAIR", text="attendance"):
@@ -66,8 +66,8 @@ def test_form_is_prefilled_but_stores_nothing_until_saved(slack, db, sig, meetin
 
     chair.fill({"guests": "Ministry of health\n\nA <!here> guest"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved."))
-    (card,) = seen(chair, CHANNEL, "Saved.")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved."))
+    (card,) = messages_with(chair, CHANNEL, "Saved.")
     assert "*Present:* Cluster EE" in card.text
     assert "*Apologies:* Cluster DK" in card.text
     assert "*Other guests:* Ministry of health, A &lt;!here&gt; guest" in card.text
@@ -79,8 +79,8 @@ def test_attendance_is_editable_until_minutes_are_approved(slack, db, sig, meeti
     chair = open_form(slack)
     chair.fill({"present": [], "apologies": ["cl-dk"], "externals": []})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved."))
-    (card,) = seen(chair, CHANNEL, "Saved.")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved."))
+    (card,) = messages_with(chair, CHANNEL, "Saved.")
     assert "*Absent:* Cluster EE" in card.text
     assert "0 of 2 clusters attended. The quorum of 1 was not met." in card.text
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
@@ -92,13 +92,13 @@ def test_attendance_is_editable_until_minutes_are_approved(slack, db, sig, meeti
     assert "Cluster DK is listed both as present and under" in errors["apologies"]
     chair.fill({"apologies": []})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "Saved.")) > 1)
+    slack.wait_until(lambda: len(messages_with(chair, CHANNEL, "Saved.")) > 1)
     assert read(db, sig.id, meeting).attendance.present == ("cl-ee", "cl-dk")
 
     change(db, sig.id, meeting, minutes_status=MinutesStatus.APPROVED)
     chair.press(card, "Edit attendance")
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "The minutes of M-1 have been approved")
+        lambda: messages_with(chair, CHANNEL, "The minutes of M-1 have been approved")
     )
     reply = run_command(
         slack, "UCHAIR", "attendance M-1", "*Present:* Cluster EE, Cluster DK"
@@ -123,7 +123,7 @@ def test_concurrent_edit_shows_both_versions(slack, db, sig, meeting):
 
 
 def test_future_and_cancelled_meetings_have_no_attendance(slack, db, sig, meeting):
-    plan(db, sig.id, now=meeting.starts_at)
+    add_meeting(db, sig.id, now=meeting.starts_at)
     run_command(
         slack, "UCHAIR", "attendance M-2", "Attendance hasn't been recorded yet"
     )

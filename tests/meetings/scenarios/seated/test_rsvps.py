@@ -14,9 +14,9 @@ from templates.common.forms import read_values
 from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
-from support.meeting_group import change, guest
+from support.meeting_group import change, invite_guest
 from support.processes import wait_for
-from support.scenarios_forms import seen
+from support.scenarios_forms import messages_with
 from support.time_travel import tick
 from who_may.walking import dump
 
@@ -33,10 +33,10 @@ def card(slack, meeting):
     def press(user, button, words):
         person = slack.person(user)
         (message,) = [m for m in person.messages(CHANNEL) if m.text == "Come?"]
-        before = len(seen(person, CHANNEL, words))
+        before = len(messages_with(person, CHANNEL, words))
         person.press(message, button)
-        slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-        return seen(person, CHANNEL, words)[-1]
+        slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+        return messages_with(person, CHANNEL, words)[-1]
 
     return press
 
@@ -93,20 +93,20 @@ def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meetin
     assert "That's you." in member.submit().errors["person"]
     member.fill({"person": None, "represented_by": "our <!channel> manager"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "as your substitute"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "as your substitute"))
 
-    (reply,) = seen(member, CHANNEL, "Thank you.")
+    (reply,) = messages_with(member, CHANNEL, "Thank you.")
     assert "our &lt;!channel&gt; manager as your substitute" in reply.text
     assert "*Attending: 1 of 2 clusters*" in reply.text
     member.press(reply, "View replies")
-    slack.wait_until(lambda: seen(member, CHANNEL, "is sending"))
-    (listing,) = seen(member, CHANNEL, "is sending")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "is sending"))
+    (listing,) = messages_with(member, CHANNEL, "is sending")
     assert listing.ephemeral
     assert "<@UMEMBER> (Cluster EE)" in listing.text
 
 
 def test_guest_sees_counts_but_no_names(slack, db, sig, card, meeting):
-    guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
+    invite_guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
     card("UMEMBER", "Attending", "Thank you.")
 
     reply = card("UEXT", "Attending", "Thank you.")
@@ -118,7 +118,7 @@ def test_guest_sees_counts_but_no_names(slack, db, sig, card, meeting):
 
 
 def test_uninvited_guest_cannot_reply(db, card, sig, meeting):
-    guest(db, CHANNEL, "UEXT", meetings=(99,))
+    invite_guest(db, CHANNEL, "UEXT", meetings=(99,))
     card("UEXT", "Attending", "find a meeting M-1 that you're invited to.")
     card("USTRANGER", "Attending", "Guests need an invitation from a member cluster")
 
@@ -128,17 +128,19 @@ def test_uninvited_guest_cannot_reply(db, card, sig, meeting):
 def test_rsvp_command_shows_own_reply_and_forecast(slack, card, meeting):
     watcher = slack.person("UWATCH")
     watcher.command("/meeting", "rsvp", channel=CHANNEL)
-    slack.wait_until(lambda: seen(watcher, CHANNEL, "You haven't replied yet."))
-    (status,) = seen(watcher, CHANNEL, "You haven't replied yet.")
+    slack.wait_until(
+        lambda: messages_with(watcher, CHANNEL, "You haven't replied yet.")
+    )
+    (status,) = messages_with(watcher, CHANNEL, "You haven't replied yet.")
     assert "*No reply yet:* Cluster DK, Cluster EE" in status.text
     watcher.press(status, "Attending")
-    slack.wait_until(lambda: seen(watcher, CHANNEL, "Thank you."))
+    slack.wait_until(lambda: messages_with(watcher, CHANNEL, "Thank you."))
 
-    (reply,) = seen(watcher, CHANNEL, "Thank you.")
+    (reply,) = messages_with(watcher, CHANNEL, "Thank you.")
     # An observer represents no cluster.
     assert "No replies yet." in reply.text
     watcher.command("/meeting", "rsvp M-77", channel=CHANNEL)
-    slack.wait_until(lambda: seen(watcher, CHANNEL, "find a meeting M-77"))
+    slack.wait_until(lambda: messages_with(watcher, CHANNEL, "find a meeting M-77"))
 
 
 def test_replies_are_batched_into_one_refresh(db, sig, card, meeting, convenor):
@@ -172,7 +174,7 @@ def test_remind_messages_silent_clusters_once(slack, convenor, meeting):
     wait_for(lambda: dump(convenor.deps.db)["rsvp"])
 
     chair.command("/meeting", "remind the others", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I'll remind 1 cluster"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "I'll remind 1 cluster"))
     tick(convenor)
 
     assert len(third.direct_messages()) == 1

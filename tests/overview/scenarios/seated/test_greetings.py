@@ -6,9 +6,9 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from storage.group import sigs
 
-from support.groups import TEAM, seat
-from support.meeting_group import guest, plan
-from support.scenarios_forms import seen
+from support.groups import TEAM, assign_role
+from support.meeting_group import add_meeting, invite_guest
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
@@ -18,19 +18,19 @@ def bot(slack):
     return f"@{slack.workspace.bot.name}"
 
 
-def directly(slack, person, words):
+def wait_for_dm(slack, person, words):
     """Wait for the bot's direct message that contains these words."""
-    slack.wait_until(lambda: _of_bot(slack, person, words))
-    return _of_bot(slack, person, words)[-1]
+    slack.wait_until(lambda: _bot_dms(slack, person, words))
+    return _bot_dms(slack, person, words)[-1]
 
 
-def _of_bot(slack, person, words=""):
+def _bot_dms(slack, person, words=""):
     bot_id = slack.workspace.bot.id
     messages = person.direct_messages()
     return [m for m in messages if m.user == bot_id and words in m.text]
 
 
-def write(slack, person, text):
+def send_dm(slack, person, text):
     """Send the bot a direct message."""
     return person.say(slack.workspace.direct_channel(person.id).id, text)
 
@@ -39,16 +39,16 @@ def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
     member = slack.person("UMEMBER")
     member.say(CHANNEL, f"{bot} hello there")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "your attention"))
-    answer = seen(member, CHANNEL, "your attention")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "your attention"))
+    answer = messages_with(member, CHANNEL, "your attention")[-1]
     assert answer.ephemeral
     assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
     assert member.press(answer, "More").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "I look after *"))
-    more = seen(member, CHANNEL, "I look after *")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "I look after *"))
+    more = messages_with(member, CHANNEL, "I look after *")[-1]
     assert member.press(more, "Next meeting").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "1 h 30 min"))
-    assert not seen(slack.person("UOTHER"), CHANNEL, "your attention")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "1 h 30 min"))
+    assert not messages_with(slack.person("UOTHER"), CHANNEL, "your attention")
     assert slack.complaints == []
 
 
@@ -71,9 +71,9 @@ def test_direct_messages_get_expected_replies(slack, sig, meeting):
     )
 
     for number, (text, answer) in enumerate(expected, start=1):
-        write(slack, member, text)
-        slack.wait_until(lambda n=number: len(_of_bot(slack, member)) == n)
-        assert answer in _of_bot(slack, member)[-1].text, text
+        send_dm(slack, member, text)
+        slack.wait_until(lambda n=number: len(_bot_dms(slack, member)) == n)
+        assert answer in _bot_dms(slack, member)[-1].text, text
     assert slack.complaints == []
 
 
@@ -82,9 +82,9 @@ def test_reply_to_thread_stays_in_thread(slack, bot, sig, meeting):
     head = member.say(CHANNEL, "When do we meet?")
     member.say(CHANNEL, f"{bot} next meeting", thread_ts=head.ts)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "M-1: Monthly meeting"))
 
-    answer = seen(member, CHANNEL, "M-1: Monthly meeting")[-1]
+    answer = messages_with(member, CHANNEL, "M-1: Monthly meeting")[-1]
     assert (answer.ephemeral, answer.thread_ts) == (True, head.ts)
 
 
@@ -92,12 +92,12 @@ def test_duplicate_event_is_answered_once(slack, sig):
     slack.faults.duplicate_next(2)
     member = slack.person("UMEMBER")
 
-    write(slack, member, "hello")
-    directly(slack, member, "your attention")
-    write(slack, member, "next meeting")
+    send_dm(slack, member, "hello")
+    wait_for_dm(slack, member, "your attention")
+    send_dm(slack, member, "next meeting")
 
-    directly(slack, member, "meeting")
-    assert len(_of_bot(slack, member, "your attention")) == 1
+    wait_for_dm(slack, member, "meeting")
+    assert len(_bot_dms(slack, member, "your attention")) == 1
 
 
 def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
@@ -122,53 +122,55 @@ def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
     direct = slack.workspace.direct_channel(member.id).id
     member.upload(direct, "form.txt", b"nothing", comment="hello")
 
-    write(slack, member, "next meeting")
-    directly(slack, member, "meeting")
-    assert not _of_bot(slack, member, "your attention")
+    send_dm(slack, member, "next meeting")
+    wait_for_dm(slack, member, "meeting")
+    assert not _bot_dms(slack, member, "your attention")
 
 
 def test_guest_and_outsider_get_polite_refusal(slack, bot, sig):
     for user in ("UGUEST", "USTRANGER"):
         person = slack.person(user)
         person.say(CHANNEL, f"{bot} next meeting")
-        slack.wait_until(lambda p=person: seen(p, CHANNEL, "Guests need an invitation"))
-        assert seen(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
+        slack.wait_until(
+            lambda p=person: messages_with(p, CHANNEL, "Guests need an invitation")
+        )
+        assert messages_with(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
 
 
 def test_guest_cannot_view_uninvited_meeting(slack, convenor, sig, meeting):
-    guest(convenor.deps.db, CHANNEL, "UEXT", meetings=(9,))
+    invite_guest(convenor.deps.db, CHANNEL, "UEXT", meetings=(9,))
     person = slack.person("UEXT")
 
-    write(slack, person, "M-1")
+    send_dm(slack, person, "M-1")
 
-    assert directly(slack, person, "invited to")
+    assert wait_for_dm(slack, person, "invited to")
 
 
 def test_newcomer_joins_from_reply(slack, bot, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.say(CHANNEL, f"{bot} hi")
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
 
-    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
 
     slack.wait_until(lambda: newcomer.view is not None)
     assert newcomer.view["callback_id"] == "members_welcome"
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
 
 
 def test_newcomer_question_is_answered_after_joining(slack, sig, meeting):
     newcomer = slack.person("UNEW")
     newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
-    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "none"})
 
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "M-1: Monthly meeting"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "M-1: Monthly meeting"))
 
 
 def test_newcomer_change_request_is_not_run_after_joining(
@@ -176,26 +178,28 @@ def test_newcomer_change_request_is_not_run_after_joining(
 ):
     newcomer = slack.person("UNEW")
     newcomer.command("/meeting", "put data protection on the agenda", channel=CHANNEL)
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
-    newcomer.press(seen(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
     slack.wait_until(lambda: newcomer.view is not None)
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
-    assert not seen(newcomer, CHANNEL, "data protection")
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
+    assert not messages_with(newcomer, CHANNEL, "data protection")
 
 
 def test_messages_outside_group_channel(slack, bot, sig, meeting):
     newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
-    write(slack, newcomer, "hello")
-    assert directly(slack, newcomer, "You're not in a group yet")
+    send_dm(slack, newcomer, "hello")
+    assert wait_for_dm(slack, newcomer, "You're not in a group yet")
     newcomer.say("CELSE", f"{bot} hello")
-    slack.wait_until(lambda: seen(newcomer, "CELSE", "You're not in a group yet"))
+    slack.wait_until(
+        lambda: messages_with(newcomer, "CELSE", "You're not in a group yet")
+    )
 
     member.say("CELSE", f"{bot} next meeting")
 
-    slack.wait_until(lambda: seen(member, "CELSE", "M-1: Monthly meeting"))
+    slack.wait_until(lambda: messages_with(member, "CELSE", "M-1: Monthly meeting"))
 
 
 def test_member_of_several_groups_is_asked_which(slack, convenor, sig, meeting):
@@ -203,11 +207,11 @@ def test_member_of_several_groups_is_asked_which(slack, convenor, sig, meeting):
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
-    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
-    plan(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    add_meeting(db, second.id, now=convenor.deps.clock(), title="Of the second")
     member = slack.person("UMEMBER")
-    write(slack, member, "next meeting")
-    question = directly(slack, member, "Which one do you mean?")
+    send_dm(slack, member, "next meeting")
+    question = wait_for_dm(slack, member, "Which one do you mean?")
 
     member.press(question, "Second")
 
@@ -222,8 +226,10 @@ def test_reply_buttons_keep_their_group(slack, convenor, sig):
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
-    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
-    meeting = plan(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    meeting = add_meeting(
+        db, second.id, now=convenor.deps.clock(), title="Of the second"
+    )
     member = slack.person("UMEMBER")
     member.open_home()
     slack.wait_until(lambda: member.home is not None)
@@ -233,7 +239,7 @@ def test_reply_buttons_keep_their_group(slack, convenor, sig):
     slack.wait_until(lambda: "'Less'" in str(member.home))
     slack.faults.refuse("fatal_error", method="views.open")
     member.press(member.home, "Next meeting")
-    card = directly(slack, member, "Of the second")
+    card = wait_for_dm(slack, member, "Of the second")
 
     member.press(card, "Attending", value=str(meeting.id))
 
@@ -244,8 +250,8 @@ def test_reply_buttons_keep_their_group(slack, convenor, sig):
 
 def test_request_needing_form_opens_it_with_one_click(slack, sig):
     member = slack.person("UMEMBER")
-    write(slack, member, "I would like to share a practice of our hospital")
-    question = directly(slack, member, "Share a practice")
+    send_dm(slack, member, "I would like to share a practice of our hospital")
+    question = wait_for_dm(slack, member, "Share a practice")
 
     member.press(question, "Yes")
 
@@ -256,12 +262,12 @@ def test_request_needing_form_opens_it_with_one_click(slack, sig):
 
 def test_ambiguous_request_offers_choices(slack, sig, meeting):
     member = slack.person("UMEMBER")
-    write(slack, member, "progress")
-    question = directly(slack, member, "Is it one of these?")
+    send_dm(slack, member, "progress")
+    question = wait_for_dm(slack, member, "Is it one of these?")
 
     member.press(question, "Show the white paper's status")
 
-    assert directly(slack, member, "There are no editions yet")
+    assert wait_for_dm(slack, member, "There are no editions yet")
 
 
 def test_question_after_slash_command_is_answered(slack, sig, meeting):
@@ -269,4 +275,4 @@ def test_question_after_slash_command_is_answered(slack, sig, meeting):
 
     member.command("/meeting", "when is the next call?", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "M-1: Monthly meeting"))

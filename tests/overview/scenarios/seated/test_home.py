@@ -16,9 +16,9 @@ from storage.group import sigs
 from templates.overview.home import page
 
 from support.clocks import RunningClock
-from support.groups import TEAM, seat
-from support.home_group import fill
-from support.meeting_group import plan, seated
+from support.groups import TEAM, assign_role
+from support.home_group import add_workload
+from support.meeting_group import add_meeting, seat_members
 
 CHANNEL = "CSIG"
 
@@ -28,17 +28,17 @@ def clock():
     return RunningClock()
 
 
-def caller(convenor, user):
+def find_caller(convenor, user):
     origin = Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
     return members.find(convenor.deps.db, origin)
 
 
-def give(convenor, user, **counts):
+def add_work(convenor, user, **counts):
     with convenor.deps.db.begin() as session:
-        fill(session, caller(convenor, user), **counts)
+        add_workload(session, find_caller(convenor, user), **counts)
 
 
-def opened(slack, user):
+def open_home(slack, user):
     """Open Home and wait until it is published."""
     person = slack.person(user)
     before = person.home["hash"] if person.home else None
@@ -47,15 +47,15 @@ def opened(slack, user):
     return person
 
 
-def unfolded(slack, user):
+def open_expanded(slack, user):
     """Open Home and click *More*."""
-    person = opened(slack, user)
+    person = open_home(slack, user)
     assert person.press(person.home, "More").ok
-    shows(slack, person, "Less")
+    wait_for_home(slack, person, "Less")
     return person
 
 
-def said(view):
+def view_text(view):
     """Return all the text of a view."""
     texts = []
 
@@ -73,8 +73,8 @@ def said(view):
     return "\n".join(texts)
 
 
-def shows(slack, person, words):
-    slack.wait_until(lambda: words in said(person.home))
+def wait_for_home(slack, person, words):
+    slack.wait_until(lambda: words in view_text(person.home))
 
 
 def notice(view):
@@ -83,7 +83,7 @@ def notice(view):
     return first["text"]["text"] if first["block_id"] == page.NOTICE else ""
 
 
-def homes(slack, user):
+def publish_count(slack, user):
     """Return how many times a user's Home was published."""
     return sum(
         item.kind == "home" and item.to == user for item in slack.workspace.published
@@ -91,46 +91,46 @@ def homes(slack, user):
 
 
 def test_rsvp_from_home(slack, sig, meeting):
-    member = opened(slack, "UMEMBER")
-    assert "M-1: Monthly meeting" in said(member.home)
-    assert "You haven't replied yet." in said(member.home)
-    assert f"<!date^{int(meeting.starts_at.timestamp())}^" in said(member.home)
+    member = open_home(slack, "UMEMBER")
+    assert "M-1: Monthly meeting" in view_text(member.home)
+    assert "You haven't replied yet." in view_text(member.home)
+    assert f"<!date^{int(meeting.starts_at.timestamp())}^" in view_text(member.home)
 
     assert member.press(member.home, "Attending").ok
 
-    shows(slack, member, "You're attending.")
+    wait_for_home(slack, member, "You're attending.")
     assert "Thank you. You're attending." in notice(member.home)
     assert member.press(member.home, "Send a substitute").ok
     slack.wait_until(lambda: member.view is not None)
     member.fill({"represented_by": "A colleague"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: member.view is not None)
-    assert "sending A colleague as your substitute" in said(member.view)
-    shows(slack, member, "A colleague")
+    assert "sending A colleague as your substitute" in view_text(member.view)
+    wait_for_home(slack, member, "A colleague")
     assert member.direct_messages() == []
     assert slack.complaints == []
 
 
 def test_action_is_completed_from_home(slack, convenor, sig):
-    give(convenor, "UMEMBER", actions=3)
-    member = unfolded(slack, "UMEMBER")
-    assert "*Your actions* (3)" in said(member.home)
+    add_work(convenor, "UMEMBER", actions=3)
+    member = open_expanded(slack, "UMEMBER")
+    assert "*Your actions* (3)" in view_text(member.home)
 
     assert member.press(member.home, "Done", value=f"{sig.id}:2").ok
 
-    shows(slack, member, "*Your actions* (2)")
+    wait_for_home(slack, member, "*Your actions* (2)")
     slack.wait_until(lambda: notice(member.home) or member.view)
     assert "A-2" in notice(member.home)
     assert slack.complaints == []
 
 
 def test_cards_and_forms_open_from_home(slack, sig, meeting):
-    member = unfolded(slack, "UMEMBER")
+    member = open_expanded(slack, "UMEMBER")
     assert member.press(member.home, "Next meeting").ok
     slack.wait_until(lambda: member.view is not None)
-    assert "M-1: Monthly meeting" in said(member.view)
+    assert "M-1: Monthly meeting" in view_text(member.view)
     assert member.press(member.view, "Not attending").ok
-    slack.wait_until(lambda: "You're not attending" in said(member.view))
+    slack.wait_until(lambda: "You're not attending" in view_text(member.view))
     member.close_view()
 
     for button, form in (
@@ -147,46 +147,46 @@ def test_cards_and_forms_open_from_home(slack, sig, meeting):
     assert member.submit().errors == {}
 
     # The form's result is shown where it was opened.
-    slack.wait_until(lambda: "A-1" in said(member.home) or member.view)
+    slack.wait_until(lambda: "A-1" in view_text(member.home) or member.view)
     assert member.direct_messages() == []
     assert slack.complaints == []
 
 
 def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, meeting):
-    member = opened(slack, "UMEMBER")
-    other, watcher = unfolded(slack, "UOTHER"), unfolded(slack, "UWATCH")
-    before = homes(slack, "UWATCH")
+    member = open_home(slack, "UMEMBER")
+    other, watcher = open_expanded(slack, "UOTHER"), open_expanded(slack, "UWATCH")
+    before = publish_count(slack, "UWATCH")
     clock.later(seconds=10)
     member.press(member.home, "Attending")
     slack.wait_until(lambda: notice(member.home))
 
     convenor.tick()
 
-    shows(slack, other, "*Attending: 1 of 2 clusters*")
-    shows(slack, watcher, "*Attending: 1 of 2 clusters*")
-    assert homes(slack, "UWATCH") == before + 1
+    wait_for_home(slack, other, "*Attending: 1 of 2 clusters*")
+    wait_for_home(slack, watcher, "*Attending: 1 of 2 clusters*")
+    assert publish_count(slack, "UWATCH") == before + 1
     assert "Thank you." in notice(member.home)
 
 
 def test_unchanged_home_is_not_republished(slack, convenor, clock, sig, meeting):
     other = slack.person("UOTHER")
     assert other.open_messages_tab().ok
-    opened(slack, "UMEMBER")
-    before = homes(slack, "UMEMBER")
+    open_home(slack, "UMEMBER")
+    before = publish_count(slack, "UMEMBER")
     clock.later(hours=2)
 
     convenor.tick()
 
-    assert homes(slack, "UMEMBER") == before
+    assert publish_count(slack, "UMEMBER") == before
     assert other.home is None
 
 
 def test_change_before_crash_is_shown_after_restart(slack, start, clock):
     first = start()
-    sig = seated(first.deps.db, CHANNEL)
-    meeting = plan(first.deps.db, sig.id, now=clock())
-    member = opened(slack, "UMEMBER")
-    member_caller = caller(first, "UMEMBER")
+    sig = seat_members(first.deps.db, CHANNEL)
+    meeting = add_meeting(first.deps.db, sig.id, now=clock())
+    member = open_home(slack, "UMEMBER")
+    member_caller = find_caller(first, "UMEMBER")
     first.close()
     second = composition.build(first._settings, clock=clock)
     rsvps.answer(
@@ -197,49 +197,49 @@ def test_change_before_crash_is_shown_after_restart(slack, start, clock):
 
     start()
 
-    shows(slack, member, "You're not attending.")
+    wait_for_home(slack, member, "You're not attending.")
 
 
 def test_stale_publish_does_not_overwrite_newer_home(
     slack, convenor, clock, sig, meeting
 ):
-    member = opened(slack, "UMEMBER")
+    member = open_home(slack, "UMEMBER")
     db, origin = convenor.deps.db, Origin(team_id=TEAM, user_id="UMEMBER")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     tabs = HomeTabs(db=db, clock=clock, client=client)
     slack.wait_until(lambda: home.screen(db, clock, origin=origin).tab.shown_hash)
     old = home.screen(db, clock, origin=origin)
-    member_caller = caller(convenor, "UMEMBER")
+    member_caller = find_caller(convenor, "UMEMBER")
     rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
     assert tabs.show(origin)
 
     tabs._publish(origin, old, old.tab.shown_hash)
 
-    assert "You're attending." in said(member.home)
+    assert "You're attending." in view_text(member.home)
     assert "hash_conflict" in [call.error for call in slack.calls]
 
 
 def test_unrecorded_published_view_is_replaced(slack, convenor, clock, sig, meeting):
-    member = opened(slack, "UMEMBER")
+    member = open_home(slack, "UMEMBER")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     lost = {"type": "home", "blocks": [{"type": "divider"}]}
     client.views_publish(
         user_id="UMEMBER", view=lost
     )  # as if killed before recording it
     clock.later(seconds=10)
-    member_caller = caller(convenor, "UMEMBER")
+    member_caller = find_caller(convenor, "UMEMBER")
     db = convenor.deps.db
     rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
 
     convenor.tick()
 
-    shows(slack, member, "You're attending.")
+    wait_for_home(slack, member, "You're attending.")
 
 
 def test_rate_limited_publish_falls_back_to_direct_message(
     slack, convenor, clock, sig, meeting
 ):
-    member = opened(slack, "UMEMBER")
+    member = open_home(slack, "UMEMBER")
     slack.faults.rate_limit(99, method="views.publish")
     clock.later(seconds=10)
     member.press(member.home, "Maybe")
@@ -248,18 +248,18 @@ def test_rate_limited_publish_falls_back_to_direct_message(
 
 
 def test_long_list_keeps_its_page(slack, convenor, clock, sig):
-    give(convenor, "UMEMBER", actions=30)
-    member = unfolded(slack, "UMEMBER")
-    assert "*Your actions*, 1 to 10 of 24" in said(member.home)
+    add_work(convenor, "UMEMBER", actions=30)
+    member = open_expanded(slack, "UMEMBER")
+    assert "*Your actions*, 1 to 10 of 24" in view_text(member.home)
 
     member.press(member.home, "More (14)")
 
-    shows(slack, member, "*Your actions*, 11 to 20 of 24")
-    assert "*Your actions*" not in said(opened(slack, "UMEMBER").home)
+    wait_for_home(slack, member, "*Your actions*, 11 to 20 of 24")
+    assert "*Your actions*" not in view_text(open_home(slack, "UMEMBER").home)
     member.press(member.home, "More")
-    shows(slack, member, "*Your actions*, 11 to 20 of 24")
+    wait_for_home(slack, member, "*Your actions*, 11 to 20 of 24")
     member.press(member.home, "Back")
-    shows(slack, member, "*Your actions*, 1 to 10 of 24")
+    wait_for_home(slack, member, "*Your actions*, 1 to 10 of 24")
 
 
 def test_member_of_several_groups_switches_group(slack, convenor, sig, meeting):
@@ -267,34 +267,34 @@ def test_member_of_several_groups_switches_group(slack, convenor, sig, meeting):
     with db.begin() as session:
         second = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
-    seat(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
-    later = plan(db, second.id, now=convenor.deps.clock(), title="Of the second")
-    member = opened(slack, "UMEMBER")
-    assert "Monthly meeting" in said(member.home)
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    later = add_meeting(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    member = open_home(slack, "UMEMBER")
+    assert "Monthly meeting" in view_text(member.home)
 
     member.choose(member.home, "home_group", str(second.id))
-    shows(slack, member, "Of the second")
+    wait_for_home(slack, member, "Of the second")
     member.press(member.home, "Attending", value=str(later.id))
-    shows(slack, member, "You're attending.")
+    wait_for_home(slack, member, "You're attending.")
 
-    assert "Of the second" in said(opened(slack, "UMEMBER").home)
+    assert "Of the second" in view_text(open_home(slack, "UMEMBER").home)
     assert slack.complaints == []
 
 
 def test_newcomer_joins_from_home(slack, convenor, sig, meeting):
-    newcomer = opened(slack, "UNEW")
-    assert "You're not in a group yet" in said(newcomer.home)
-    seat(convenor.deps.db, CHANNEL, "UGUEST", Role.MEMBER)
+    newcomer = open_home(slack, "UNEW")
+    assert "You're not in a group yet" in view_text(newcomer.home)
+    assign_role(convenor.deps.db, CHANNEL, "UGUEST", Role.MEMBER)
     with convenor.deps.db.begin() as session:
         session.connection().exec_driver_sql("UPDATE person SET notice_version = NULL")
-    member = opened(slack, "UMEMBER")
+    member = open_home(slack, "UMEMBER")
     assert member.press(member.home, "Start").ok
     slack.wait_until(lambda: member.view is not None)
-    come_in_now(slack, member)
+    submit_welcome(slack, member)
 
-    shows(slack, member, "M-1: Monthly meeting")
+    wait_for_home(slack, member, "M-1: Monthly meeting")
 
 
-def come_in_now(slack, person):
+def submit_welcome(slack, person):
     assert person.view["callback_id"] == "members_welcome"
     assert person.submit().errors == {}

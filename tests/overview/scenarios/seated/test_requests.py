@@ -7,8 +7,8 @@ import pytest
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.services.overview import privacy
 
-from support.meeting_group import change, plan
-from support.scenarios_forms import seen
+from support.meeting_group import add_meeting, change
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 
@@ -62,7 +62,7 @@ def member(slack, sig):
     assert slack.complaints == []
 
 
-def long(day):
+def format_day(day):
     return f"{day.day} {day:%B %Y}"
 
 
@@ -88,8 +88,8 @@ def test_pause_suppresses_reminders_through_last_day(convenor, member, sig):
     last = now + timedelta(days=40)
 
     question = member.say(f"I am on holiday until {last:%-d %B}, please no messages")
-    assert question.text == f"Pause your reminders until {long(last)}?"
-    assert long(last) in member.press(question, "Yes").text
+    assert question.text == f"Pause your reminders until {format_day(last)}?"
+    assert format_day(last) in member.press(question, "Yes").text
 
     def is_suppressed(due_at, user="UMEMBER", kind=MessageKind.ACTION_REMINDER):
         message = OutboxMessage(
@@ -116,7 +116,7 @@ def test_pause_suppresses_reminders_through_last_day(convenor, member, sig):
 def test_pause_rejects_invalid_day(slack, member, text, problem):
     member.person.command("/sig", f"pause {text}", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(member.person, CHANNEL, problem))
+    slack.wait_until(lambda: messages_with(member.person, CHANNEL, problem))
 
 
 def test_agenda_request_keeps_topic_and_duration(member, meeting):
@@ -161,7 +161,7 @@ def test_poll_request_suggests_days_in_named_month(convenor, chair):
 
 
 def test_cancel_request_selects_meeting_and_keeps_reason(convenor, chair, meeting):
-    later = plan(convenor.deps.db, 1, now=convenor.deps.clock(), days=75)
+    later = add_meeting(convenor.deps.db, 1, now=convenor.deps.clock(), days=75)
 
     form = chair.form(f"cancel the {later.starts_local:%B} meeting, the speaker is ill")
 
@@ -187,7 +187,7 @@ def test_rsvp_request_is_saved_after_one_click(member, meeting):
 def test_decision_is_found_by_topic(slack, chair, meeting):
     chair.form("we agreed that the paper appears under an open licence")
     assert chair.person.submit().errors == {}
-    slack.wait_until(lambda: seen(chair.person, CHANNEL, "D-1"))
+    slack.wait_until(lambda: messages_with(chair.person, CHANNEL, "D-1"))
 
     assert "D-1" in chair.say("what did we decide about the licence?").text
     assert "D-1" not in chair.say("what did we decide about the logo?").text
@@ -208,7 +208,7 @@ def test_who_has_not_answered_covers_everything_open(slack, chair, meeting):
     chair.form("ask all clusters how many members they have")
     assert chair.person.submit().errors == {}
     assert chair.person.submit().errors == {}
-    slack.wait_until(lambda: seen(chair.person, CHANNEL, "how many members"))
+    slack.wait_until(lambda: messages_with(chair.person, CHANNEL, "how many members"))
 
     assert "Survey “how many members" in chair.say("who has not answered yet").text
     assert "reply to the survey" in chair.say("what is the deadline?").text
@@ -234,7 +234,7 @@ def test_empty_group_has_no_dead_ends(chair, text, answer, button, next_answer):
 
 
 def test_query_that_opens_form_for_chair_asks_first(convenor, chair, sig):
-    plan(convenor.deps.db, sig.id, now=convenor.deps.clock(), days=-3)
+    add_meeting(convenor.deps.db, sig.id, now=convenor.deps.clock(), days=-3)
 
     chair.form("who was present last time?")
 
@@ -258,7 +258,9 @@ def test_reminding_everyone_posts_in_channel(slack, chair, member, meeting):
     assert "to everyone" in question.text
 
     assert "everyone in the channel" in chair.press(question, "Yes").text
-    slack.wait_until(lambda: seen(member.person, CHANNEL, "Is your cluster attending"))
+    slack.wait_until(
+        lambda: messages_with(member.person, CHANNEL, "Is your cluster attending")
+    )
 
 
 @pytest.mark.parametrize(

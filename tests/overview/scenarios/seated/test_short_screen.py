@@ -6,14 +6,14 @@ from bot.services.group import members
 from bot.services.group.members import Origin
 
 from support.groups import TEAM
-from support.home_group import fill
-from support.scenarios_forms import seen
+from support.home_group import add_workload
+from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
-EVERYWHERE = ("/sig", "/meeting", "/whitepaper")
+BARE_COMMANDS = ("/sig", "/meeting", "/whitepaper")
 
 
-def short(slack, person, command):
+def summary_for(slack, person, command):
     """Type a bare command and return the summary."""
 
     def screens():
@@ -35,13 +35,13 @@ def labels(message):
     ]
 
 
-@pytest.mark.parametrize("command", EVERYWHERE)
+@pytest.mark.parametrize("command", BARE_COMMANDS)
 def test_bare_command_shows_summary_with_buttons(
     slack, convenor, sig, meeting, command
 ):
     member = slack.person("UMEMBER")
 
-    message = short(slack, member, command)
+    message = summary_for(slack, member, command)
 
     assert message.ephemeral
     assert len(message.text.splitlines()) <= 5
@@ -55,7 +55,7 @@ def test_bare_command_shows_summary_with_buttons(
     ]
     assert labels(message) == expected
     member.press(message, "Attending")
-    slack.wait_until(lambda: seen(member, CHANNEL, "You're attending."))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "You're attending."))
 
 
 def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
@@ -63,14 +63,14 @@ def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
     caller = members.find(convenor.deps.db, origin)
     with convenor.deps.db.begin() as session:
-        fill(session, caller, actions=3)
+        add_workload(session, caller, actions=3)
 
-    message = short(slack, member, "/sig")
+    message = summary_for(slack, member, "/sig")
 
     assert "(plus 2 other items under *More*)" in message.text
     member.press(message, "Done")
-    slack.wait_until(lambda: seen(member, CHANNEL, "A-1 is done"))
-    assert "(plus 1 other item under *More*)" in short(slack, member, "/sig").text
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "A-1 is done"))
+    assert "(plus 1 other item under *More*)" in summary_for(slack, member, "/sig").text
 
 
 def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
@@ -78,10 +78,10 @@ def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     caller = members.find(convenor.deps.db, origin)
     with convenor.deps.db.begin() as session:
-        fill(session, caller, actions=1, first=5)  # every fifth has no owner
+        add_workload(session, caller, actions=1, first=5)  # every fifth has no owner
 
-    assert "without an owner" in short(slack, chair, "/meeting").text
-    assert "without an owner" not in short(slack, member, "/meeting").text
+    assert "without an owner" in summary_for(slack, chair, "/meeting").text
+    assert "without an owner" not in summary_for(slack, member, "/meeting").text
 
 
 def test_newcomer_is_invited_to_join(slack, convenor, sig):
@@ -89,4 +89,4 @@ def test_newcomer_is_invited_to_join(slack, convenor, sig):
 
     newcomer.command("/meeting", channel=CHANNEL)
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Select *Start*"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))

@@ -12,8 +12,8 @@ from storage import actions
 from storage.group import networks
 from storage.tables import AgendaItemRow
 
-from support.meeting_group import change, guest, plan, put, read
-from support.scenarios_forms import fill, seen
+from support.meeting_group import add_items, add_meeting, change, invite_guest, read
+from support.scenarios_forms import fill, messages_with
 
 CHANNEL = "CSIG"
 
@@ -22,10 +22,10 @@ CHANNEL = "CSIG"
 def command(slack):
     def run(user, text, words):
         person = slack.person(user)
-        before = len(seen(person, CHANNEL, words))
+        before = len(messages_with(person, CHANNEL, words))
         assert person.command("/meeting", text, channel=CHANNEL).ok
-        slack.wait_until(lambda: len(seen(person, CHANNEL, words)) > before)
-        return seen(person, CHANNEL, words)[-1]
+        slack.wait_until(lambda: len(messages_with(person, CHANNEL, words)) > before)
+        return messages_with(person, CHANNEL, words)[-1]
 
     return run
 
@@ -40,15 +40,15 @@ def open_form(slack, user, text):
 def submit(slack, person, words, **values):
     fill(slack, person, values)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, words))
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, words))
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def press(slack, user, message, button, words, **target):
     person = slack.person(user)
     person.press(message, button, **target)
-    slack.wait_until(lambda: seen(person, CHANNEL, words))
-    return seen(person, CHANNEL, words)[-1]
+    slack.wait_until(lambda: messages_with(person, CHANNEL, words))
+    return messages_with(person, CHANNEL, words)[-1]
 
 
 def titles(db, sig, meeting):
@@ -89,7 +89,7 @@ def test_member_proposes_and_chair_accepts(slack, db, sig, meeting, command):
 
 
 def test_chair_reorders_items_and_sees_overrun(slack, db, sig, meeting, command):
-    put(db, sig.id, meeting, "One", "Two", "Three", minutes=40)
+    add_items(db, sig.id, meeting, "One", "Two", "Three", minutes=40)
     listing = command("UCHAIR", "agenda", "*120 of 90 minutes")
     assert "30 minutes over time" in listing.text
 
@@ -103,8 +103,8 @@ def test_chair_reorders_items_and_sees_overrun(slack, db, sig, meeting, command)
 
 
 def test_edit_form_moves_defers_and_withdraws(slack, db, sig, meeting, command):
-    later = plan(db, sig.id, now=meeting.starts_at, days=30)
-    put(db, sig.id, meeting, "One", "Two", "Three")
+    later = add_meeting(db, sig.id, now=meeting.starts_at, days=30)
+    add_items(db, sig.id, meeting, "One", "Two", "Three")
     one, two, three = read(db, sig.id, meeting).agenda
     chair = slack.person("UCHAIR")
     listing = command("UCHAIR", "agenda", "1. *One*")
@@ -132,7 +132,7 @@ def test_edit_form_moves_defers_and_withdraws(slack, db, sig, meeting, command):
 
 def test_agenda_starts_with_standing_items(slack, db, sig, meeting, command):
     now = meeting.starts_at
-    last = plan(db, sig.id, now=now, days=-30)
+    last = add_meeting(db, sig.id, now=now, days=-30)
     change(
         db,
         sig.id,
@@ -158,13 +158,13 @@ def test_agenda_starts_with_standing_items(slack, db, sig, meeting, command):
         "no contact with 1 network for 90 days, 5 min\n• ScanBalt",
     ):
         assert words in listing.text
-    put(db, sig.id, meeting, "Minutes of last time", kind="minutes_approval")
+    add_items(db, sig.id, meeting, "Minutes of last time", kind="minutes_approval")
     updated = command("UMEMBER", "agenda", "*25 of 90 minutes")
     assert "*Approval of the minutes of M-2*" not in updated.text
 
 
 def test_guest_proposes_but_sees_no_group_records(slack, db, sig, meeting, command):
-    guest(db, CHANNEL, "UEXT", meetings=(1,))
+    invite_guest(db, CHANNEL, "UEXT", meetings=(1,))
     with db.begin() as session:
         actions.save(session, sig.id, [ActionItem(number=1, title="Secret title")])
 
@@ -174,7 +174,7 @@ def test_guest_proposes_but_sees_no_group_records(slack, db, sig, meeting, comma
 
     assert "1 action is open" in reply.text
     assert "Secret title" not in reply.text
-    plan(db, sig.id, now=meeting.starts_at)
+    add_meeting(db, sig.id, now=meeting.starts_at)
     command("UEXT", "agenda M-2", "find a meeting M-2 that you're invited to.")
     command("UEXT", "agenda M-2 A word", "find a meeting M-2")
 
@@ -234,7 +234,7 @@ def test_member_edits_only_own_proposal(slack, db, sig, meeting, command):
 
 
 def test_concurrent_edit_shows_both_titles(slack, db, sig, meeting, command):
-    (item,) = put(db, sig.id, meeting, "First words")
+    (item,) = add_items(db, sig.id, meeting, "First words")
     chair = slack.person("UCHAIR")
     listing = command("UCHAIR", "agenda", "First words")
     chair.press(listing, "Edit")

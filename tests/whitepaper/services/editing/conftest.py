@@ -13,7 +13,7 @@ from storage.group import sigs
 from storage.whitepaper import sections as section_rows
 
 from support.factories import NOW
-from support.groups import TEAM, a_caller, a_cluster
+from support.groups import TEAM, add_caller, ensure_cluster
 
 
 @dataclass
@@ -57,13 +57,15 @@ def group(database):
     with database.begin() as session:
         sig = sigs.add(session, Sig(name="Group"))
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id="CSIG")
-    home, other = (a_cluster(database, sig.id, country) for country in ("EE", "PT"))
+    home, other = (
+        ensure_cluster(database, sig.id, country) for country in ("EE", "PT")
+    )
     people = {
-        "chair": a_caller(database, sig, Role.CHAIR, "UCHAIR"),
-        "editor": a_caller(database, sig, Role.EDITOR, "UEDITOR"),
-        "member": a_caller(database, sig, Role.MEMBER, "UMEMBER", cluster_id=home),
-        "colleague": a_caller(database, sig, Role.ALTERNATE, "UCOL", cluster_id=home),
-        "other": a_caller(database, sig, Role.MEMBER, "UOTHER", cluster_id=other),
+        "chair": add_caller(database, sig, Role.CHAIR, "UCHAIR"),
+        "editor": add_caller(database, sig, Role.EDITOR, "UEDITOR"),
+        "member": add_caller(database, sig, Role.MEMBER, "UMEMBER", cluster_id=home),
+        "colleague": add_caller(database, sig, Role.ALTERNATE, "UCOL", cluster_id=home),
+        "other": add_caller(database, sig, Role.MEMBER, "UOTHER", cluster_id=other),
     }
     result = Group(database, sig, people)
     result.do(outline.outline, "chair")

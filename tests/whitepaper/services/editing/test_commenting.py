@@ -61,7 +61,7 @@ def test_period_is_announced_once_with_reminder(group):
     assert repeated == period
     assert (announcement.recipient, announcement.due_at) == ("CSIG", group.clock())
     assert reminder.due_at == period.closes_at - timedelta(days=2)
-    assert comment_periods.opened_for_message(group.database, reminder).period == period
+    assert comment_periods.load_period_notice(group.database, reminder).period == period
 
 
 def test_invalid_closing_date_is_rejected(group):
@@ -80,7 +80,7 @@ def test_ending_period_early_cancels_reminder(group):
 
     reminder = group.message(f"comments_reminder:{period.id}")
     assert reminder.state is MessageState.CANCELLED
-    assert comment_periods.opened_for_message(group.database, reminder) is None
+    assert comment_periods.load_period_notice(group.database, reminder) is None
     assert add_comment(group, "member").is_late
 
 
@@ -103,7 +103,9 @@ def test_next_period_reopens_unanswered_late_comments(group):
         add_comment(group, "member", "Settled."),
     )
     values = {"state": "kept", "answer": "Not this year."}
-    group.do(comments.answer, "editor", comment_id=answered.id, version=1, values=values)
+    group.do(
+        comments.save_reply, "editor", comment_id=answered.id, version=1, values=values
+    )
 
     open_period(group, nonce="next")
 
@@ -193,11 +195,11 @@ def test_reply_notifies_author_privately(group):
     values = {"state": "accepted", "answer": "Yes, in the second paragraph."}
 
     answered = group.do(
-        comments.answer, "editor", comment_id=comment.id, version=1, values=values
+        comments.save_reply, "editor", comment_id=comment.id, version=1, values=values
     )
     with pytest.raises(StaleVersionError):
         group.do(
-            comments.answer,
+            comments.save_reply,
             "chair",
             comment_id=comment.id,
             version=1,
@@ -205,7 +207,7 @@ def test_reply_notifies_author_privately(group):
         )
 
     message = group.message(f"comment:{comment.id}:v{answered.version}:answered")
-    notice = comment_periods.answer_for_message(group.database, message)
+    notice = comment_periods.load_reply_notice(group.database, message)
     assert message.recipient == "UMEMBER"
     assert (notice.section, notice.comment.answer) == (
         "Cross-cutting analysis",
@@ -218,7 +220,7 @@ def test_member_cannot_reply(group):
 
     with pytest.raises(NotAllowedError):
         group.do(
-            comments.answer,
+            comments.save_reply,
             "other",
             comment_id=comment.id,
             version=1,

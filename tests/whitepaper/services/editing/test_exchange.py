@@ -4,7 +4,7 @@ from bot.domain.whitepaper import SectionState
 from bot.services.whitepaper import outline, sections
 from storage.whitepaper import sections as section_rows
 
-from support.exchange_files import give, take
+from support.exchange_files import export_json, import_json
 
 
 def test_states_and_removed_sections_round_trip(group, second_database, tmp_path):
@@ -28,9 +28,9 @@ def test_states_and_removed_sections_round_trip(group, second_database, tmp_path
     )
     group.do(outline.remove, "chair", section_id=group.section("outlook").id)
 
-    first = give(group.database, tmp_path / "first")
-    report = take(second_database, first)
-    second = give(second_database, tmp_path / "second")
+    first = export_json(group.database, tmp_path / "first")
+    report = import_json(second_database, first)
+    second = export_json(second_database, tmp_path / "second")
 
     assert second == first
     with second_database.read() as session:
@@ -52,10 +52,10 @@ def test_file_without_state_keeps_state(group, tmp_path):
         revision=stored.section.revision,
         state=SectionState.AGREED,
     )
-    older = give(group.database, tmp_path / "out")
+    older = export_json(group.database, tmp_path / "out")
     for section in older["white_paper"]["sections"]:
         section.pop("state", None)
 
-    take(group.database, older)
+    import_json(group.database, older)
 
     assert group.section("practices").section.state is SectionState.AGREED

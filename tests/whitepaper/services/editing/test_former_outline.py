@@ -18,7 +18,7 @@ from bot.services.whitepaper import outline, publishing
 from bot.services.whitepaper.common import ensure_paper
 from storage import whitepaper
 
-from support.paper_group import Desk
+from support.paper_group import PaperFixture
 from support.people import Group
 
 STANDARD = [section.key for section in DEFAULT_SECTIONS]
@@ -31,7 +31,7 @@ def paper(database):
         former = replace(initial_paper(group.sig), sections=FORMER_SECTIONS)
         whitepaper.add_paper(session, group.sig.id, former)
     chair = group.add(Role.CHAIR, "UCHAIR")
-    return Desk(group=group, chair=chair, editor=chair)
+    return PaperFixture(group=group, chair=chair, editor=chair)
 
 
 def keys(paper):

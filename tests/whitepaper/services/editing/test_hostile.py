@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from bot.domain.common.errors import ConvenorError
 from bot.domain.whitepaper import Section, SectionMode
-from bot.domain.whitepaper.markers import split
+from bot.domain.whitepaper.markers import split_regions
 from bot.services.whitepaper import comments, sections
 from bot.services.whitepaper import outline as outline_service
 from storage import whitepaper
@@ -66,7 +66,7 @@ def test_saved_text_appears_verbatim_in_paper(group):
 
     draft = paper_of(group)
 
-    bodies = {region.key: region.body for region in split(draft.markdown)[1::2]}
+    bodies = {region.key: region.body for region in split_regions(draft.markdown)[1::2]}
     assert saved_texts == {key: bodies[key] for key in saved_texts}
     assert len(texts) / 2 < len(saved_texts) < len(texts)
     assert "<script" not in draft.html

@@ -20,7 +20,7 @@ from storage import whitepaper
 from storage.group import members, sigs
 from storage.whitepaper import sections as section_rows
 
-from support.groups import a_caller
+from support.groups import add_caller
 
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
@@ -176,7 +176,9 @@ def test_repeated_move_is_applied_once(group):
     position = group.order().index("introduction") + 1
 
     for _ in range(2):
-        group.do(outline.move, "chair", section_id=section_id, position=position, step=-1)
+        group.do(
+            outline.move, "chair", section_id=section_id, position=position, step=-1
+        )
 
     assert group.order().index("introduction") == position - 2
 
@@ -286,7 +288,7 @@ def test_section_of_other_group_is_not_found(group, database):
 
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
-    stranger = a_caller(database, other, Role.CHAIR, "USTRANGER")
+    stranger = add_caller(database, other, Role.CHAIR, "USTRANGER")
     section_id = group.section("analysis").id
 
     for use_case, arguments in (

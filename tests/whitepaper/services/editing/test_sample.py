@@ -10,7 +10,7 @@ from templates.whitepaper import documents
 from templates.whitepaper.documents.words import amount
 
 from support.factories_paper import load
-from support.groups import the_sample_group
+from support.groups import import_sample_group
 
 EXPECTED = load("corpus.json")["expected"]
 AS_OF = date.fromisoformat(EXPECTED["as_of"])
@@ -18,7 +18,7 @@ AS_OF = date.fromisoformat(EXPECTED["as_of"])
 
 @pytest.fixture
 def draft(sqlite_database):
-    sig = the_sample_group(sqlite_database)
+    sig = import_sample_group(sqlite_database)
     return documents.build_draft(
         whitepaper.snapshot_for_operator(sqlite_database, sig.id), as_of=AS_OF
     )

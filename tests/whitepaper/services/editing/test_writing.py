@@ -201,7 +201,7 @@ def test_revision_diff_contains_new_text(group):
     saved = save(group, "editor", "Two clusters pay.")
 
     diff = group.do(
-        sections.difference,
+        sections.revision_diff,
         "member",
         section_id=saved.kept.id,
         number=saved.kept.section.revision,
