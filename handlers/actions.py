@@ -15,8 +15,8 @@ from bot.domain.actions.lists import ActionFilter, parse_filter
 from bot.domain.actions.rules import ActionDetails, ActionResult
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, parse
-from bot.services.actions import assignments, creation
 from bot.services.actions import commands as action_commands
+from bot.services.actions import creation
 from bot.services.actions import queries as action_queries
 from bot.slack import shortcuts
 from bot.slack.listeners import SubcommandHandler
@@ -34,7 +34,7 @@ from templates.actions import (
     previews,
 )
 from templates.common.messages import Post
-from templates.meetings import buttons
+from templates.meetings import cards as buttons
 
 COMMAND = "/action"
 
@@ -68,14 +68,14 @@ _CANCEL = _Operation(
 _EVIDENCE = _Operation(
     action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
 )
-_ASSIGN = _Operation(assignments.assign, confirmations.assigned, "typed")
+_ASSIGN = _Operation(action_commands.assign, confirmations.assigned, "typed")
 # Keyed by action id. The subcommand is the id without its prefix.
 _OPERATIONS: Mapping[str, _Operation] = {
     formatting.DONE: _Operation(action_commands.complete, parameter="evidence"),
     formatting.START: _Operation(action_commands.start),
     formatting.REOPEN: _Operation(action_commands.reopen),
     formatting.UNBLOCK: _Operation(action_commands.unblock),
-    formatting.TAKE: _Operation(assignments.assign_to_self, confirmations.taken),
+    formatting.TAKE: _Operation(action_commands.assign_to_self, confirmations.taken),
     formatting.BLOCK: _BLOCK,
     formatting.CANCEL: _CANCEL,
     formatting.SNOOZE: _SNOOZE,
@@ -338,7 +338,9 @@ def _run(
     """Run the operation, or open its modal if more input is needed."""
     if operation is _ASSIGN and not argument:
         request.open_modal(
-            edit_modals.assign(*request.read(assignments.assign_form, number=number))
+            edit_modals.assign(
+                *request.read(action_commands.assign_form, number=number)
+            )
         )
     elif operation.form and not argument:
         request.open_modal(

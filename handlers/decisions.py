@@ -14,7 +14,7 @@ from templates import decisions as cards
 from templates.actions.cards import with_actions
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post
-from templates.meetings import buttons
+from templates.meetings import cards as buttons
 
 COMMAND = "/decision"
 _VOTES = {action_id: choice for choice, action_id in cards.VOTE.items()}

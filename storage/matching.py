@@ -8,8 +8,12 @@ from sqlmodel import Session
 
 from bot.domain.group.clusters import OrganisationStatus, Theme
 from bot.domain.group.themes import successors
-from bot.domain.matching import Introduction, Offer
-from bot.domain.matching.pairs import ClusterSuccessors, current_successors
+from bot.domain.matching import (
+    ClusterSuccessors,
+    Introduction,
+    Offer,
+    current_successors,
+)
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column, first_or_raise
 from storage.common.statements import insert_new, update_versioned

@@ -15,7 +15,7 @@ from handlers.overview import practice_cards as practice_cards_handlers
 from handlers.overview import privacy as privacy_handlers
 from handlers.overview import search as search_handlers
 from handlers.overview import status as status_handlers
-from templates.common import jobs, notices
+from templates.common import notices
 from templates.common.messages import sentence
 from templates.overview import conversation, privacy
 from templates.overview import digests as digest_views
@@ -41,7 +41,7 @@ FEATURE = Feature(
             digests.load_digest, digest_views.digest
         ),
         # Only earlier releases wrote this one; a row may still be waiting.
-        MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(jobs.INTERRUPTED),
+        MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(notices.INTERRUPTED),
         MessageKind.ABSENCE: renderer(heartbeat.load_downtime, notices.outage),
         MessageKind.BACKUP_FAILED: renderer(
             backups.load_failure, lambda status: notices.backup_failed(status.last_good)

@@ -2,7 +2,8 @@
 
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
-from bot.services.whitepaper import comment_periods, imports, publishing
+from bot.services.whitepaper import comments as comment_periods
+from bot.services.whitepaper import imports, publishing
 from handlers import whitepaper as whitepaper_handlers
 from templates.whitepaper import comments, editions
 

@@ -19,8 +19,8 @@ from bot.slack.listeners import Listeners
 from bot.slack.replies import guarded, reply
 from bot.slack.workspaces import Workspace
 from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
-from templates.common.jobs import INTERRUPTED
 from templates.common.messages import paragraph, sentence
+from templates.common.notices import INTERRUPTED
 
 logger = logging.getLogger(__name__)
 

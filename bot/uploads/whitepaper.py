@@ -9,7 +9,6 @@ from bot.domain.common.errors import NotSavedError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import unmarked
 from bot.domain.whitepaper.conflicts import as_note
-from bot.domain.whitepaper.losses import Loss
 from bot.domain.whitepaper.markers import (
     Region,
     decode_draft,
@@ -18,7 +17,7 @@ from bot.domain.whitepaper.markers import (
     split_regions,
     with_bodies,
 )
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.reimport import GeneratedEdit, Loss
 from bot.services.practices import images
 from bot.services.whitepaper import import_bases
 from storage.common.database import Database

@@ -17,7 +17,7 @@ from bot.jobs.job import button_request
 from bot.services import practices
 from bot.services.group import callers, members
 from bot.slack import files as slack_files
-from bot.slack import history
+from bot.slack import lookups
 from bot.slack.callers import profile_of
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
@@ -132,7 +132,7 @@ def _joinable_groups(request: Request) -> list[Sig]:
     return [
         sig
         for sig in callers.groups_in(request.deps.db, request.origin.team_id)
-        if user in history.channel_members(client, str(sig.channel_id))
+        if user in lookups.channel_members(client, str(sig.channel_id))
     ]
 
 
@@ -212,7 +212,7 @@ def _scope_to_button(request: Request) -> Request:
     if source.file_id:
         request.args.body["file_id"] = source.file_id
     else:
-        request.args.body[MESSAGE] = history.fetch_message(request.args.client, source)
+        request.args.body[MESSAGE] = lookups.fetch_message(request.args.client, source)
     return request
 
 

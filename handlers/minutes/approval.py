@@ -27,7 +27,7 @@ from bot.slack.router import AfterAck, Request, Router
 from handlers.group.names import plain_text, slack_names
 from handlers.minutes import notes
 from templates import minutes as cards
-from templates.common import uploads
+from templates.common import forms
 from templates.common.messages import Post
 from templates.minutes import document, requests
 from templates.minutes.live import MINUTES
@@ -193,7 +193,7 @@ def _submit_text(request: Request) -> Post | View:
 
 def _submit_file(request: Request) -> AfterAck:
     request.read(minutes.get_for_edit, number=cards.read_base(request.view).number)
-    if (file := uploads.read_file(request.view, cards.FILE)) is None:
+    if (file := forms.read_file(request.view, cards.FILE)) is None:
         raise InvalidInputError({cards.FILE: "Please attach the file."})
     return partial(_save_upload, request, file.id)
 

@@ -29,7 +29,7 @@ from bot.slack.posting import history
 from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router
 from handlers.group.names import plain_text, slack_names
-from templates.common import uploads
+from templates.common import forms
 from templates.minutes import document, notes, preview, requests
 from templates.minutes.notes import NotesState
 from templates.minutes.preview import DraftItemRef
@@ -157,14 +157,14 @@ def _add(request: Request) -> None:
 
 def _submit_notes(request: Request) -> AfterAck:
     """Close the modal first, because reading a file may exceed Slack's time limit."""
-    pasted, file = request.inputs.get("text"), uploads.read_file(request.view, "file")
+    pasted, file = request.inputs.get("text"), forms.read_file(request.view, "file")
     number = NotesState.read(request.view).number or None
     if not (file or number or (pasted and to_plain_text(from_slack(pasted)).strip())):
         raise InvalidInputError(
             {"text": "Paste the notes here, or attach a file below."}
         )
 
-    def read_file(attached: uploads.AttachedFile) -> str:
+    def read_file(attached: forms.AttachedFile) -> str:
         fetched = slack_files.fetch(
             request.args.client, attached.id, require=require_size
         )

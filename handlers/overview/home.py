@@ -8,7 +8,7 @@ from bot.services.group import checklist as checklist_service
 from bot.services.group import members
 from bot.services.group.callers import Caller, Origin
 from bot.services.overview import home
-from bot.slack import history
+from bot.slack import lookups
 from bot.slack.callers import profile_of
 from bot.slack.home_tabs import HomeTabs
 from bot.slack.payloads import is_on_home
@@ -90,7 +90,7 @@ def _invite(request: Request) -> None:
     request = replace(request, known_caller=_caller_and_argument(request)[0])
     request.require(Permission.MANAGE_MEMBERS)
     client, sig = request.args.client, request.caller.sig
-    in_channel = history.channel_members(client, str(sig.channel_id))
+    in_channel = lookups.channel_members(client, str(sig.channel_id))
     user_ids = [
         user for user in in_channel[:_MAX_INVITATIONS] if _may_join(request, user)
     ]

@@ -7,7 +7,7 @@ from bot.domain.practices.images import ALT_LIMIT, require_size
 from bot.services.practices import images
 from bot.slack import files as slack_files
 from bot.slack.router import Request, Router
-from templates.common import uploads
+from templates.common import forms
 from templates.practices import images as image_views
 from templates.practices.photos import shrink_image
 
@@ -41,7 +41,7 @@ def _submit(request: Request) -> None:
         or ""
     )
     form.raise_errors()
-    upload = uploads.read_file(request.view, image_views.FILE)
+    upload = forms.read_file(request.view, image_views.FILE)
     if upload is None:
         raise InvalidInputError({image_views.FILE: "Please upload an image."})
     require_size(upload.size)

@@ -31,7 +31,7 @@ from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.uploads import workbooks
 from handlers.practices.helpers import COMMAND
 from handlers.practices.short_form import open_draft
-from templates.common import uploads
+from templates.common import forms
 from templates.practices import imports
 from templates.practices import offline_form as offline_form_views
 from templates.practices.imports import ImportTarget
@@ -63,7 +63,7 @@ def _open(request: Request, _: str) -> None:
 
 def _submit_file(request: Request) -> AfterAck:
     request.require(Permission.SUBMIT_PRACTICE)
-    upload = uploads.read_file(request.view, imports.FILE)
+    upload = forms.read_file(request.view, imports.FILE)
     if upload is None and not _pasted_table(request):
         raise InvalidInputError(
             {imports.FILE: "Please upload a file or paste a table."}

@@ -17,7 +17,7 @@ from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
 from bot.slack.router import Request, Router
 from handlers.practices.helpers import COMMAND, find_practice, read_button
-from templates.common import uploads
+from templates.common import forms
 from templates.common.messages import Post
 from templates.practices import buttons, form
 from templates.practices import modals as practice_modals
@@ -241,7 +241,7 @@ def _submit_file(request: Request) -> View:
 
     This way, errors are shown next to the file input.
     """
-    upload = uploads.read_file(request.view, practice_modals.FILE)
+    upload = forms.read_file(request.view, practice_modals.FILE)
     if upload is None:
         raise InvalidInputError({"file": "Please select a file."})
     require_text_file(upload.name, upload.size)

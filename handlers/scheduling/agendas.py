@@ -11,7 +11,7 @@ from bot.services.scheduling import agendas
 from bot.slack.router import Request, Router
 from templates.common import pagination
 from templates.common.messages import Post
-from templates.meetings.buttons import AGENDA
+from templates.meetings.cards import AGENDA
 from templates.scheduling import agendas as agenda_views
 
 COMMAND = "/meeting"

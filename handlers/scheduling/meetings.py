@@ -12,9 +12,9 @@ from bot.domain.meetings.planning import (
     REASON_LIMIT,
     SeriesScope,
     meeting_form_values,
+    prefill_schedule,
     recurrence_form_values,
 )
-from bot.domain.meetings.prefill import prefill_schedule
 from bot.domain.meetings.views import MeetingChange, MeetingFilter, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today

@@ -1,6 +1,6 @@
 """Commands that draft, publish, compare and export editions, and show progress."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date
 
@@ -26,15 +26,20 @@ from bot.slack import canvases, errors
 from bot.slack.canvases import CanvasLocation
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
-from handlers.whitepaper.delivery import upload_publication
 from templates import inbox as inbox_views
 from templates.common import messages, notices
+from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, documents, editions
 from templates.whitepaper import drafts as draft_views
 from templates.whitepaper.documents import PaperDraft, figures
 from templates.whitepaper.documents.canvas import canvas_text
-from templates.whitepaper.documents.export import citation_file, export, pdf_and_word
+from templates.whitepaper.documents.export import (
+    citation_file,
+    export,
+    pdf_and_word,
+    split_for_thread,
+)
 
 COMMAND = "/whitepaper"
 
@@ -308,3 +313,22 @@ def _submit_roles(request: Request) -> Post | View:
     if contributor.unsaved is None:
         return coverage.roles_saved(contributor)
     return coverage.roles_modal(request.modal_state, contributor)
+
+
+def upload_publication(
+    uploader: FileUpload, files: Mapping[str, bytes], *, comment: str
+) -> UploadOutcome:
+    """Upload the files, and move the progress message to the one that holds them."""
+    main, others = split_for_thread(files)
+    outcome = uploader.upload(_as_files(main), comment=comment)
+    if outcome is not UploadOutcome.DONE:
+        return outcome
+    uploader.move_to(next(iter(main)))
+    return uploader.upload(_as_files(others), in_thread=True)
+
+
+def _as_files(files: Mapping[str, bytes]) -> list[OutgoingFile]:
+    return [
+        OutgoingFile(name=name, title=name, content=content)
+        for name, content in files.items()
+    ]

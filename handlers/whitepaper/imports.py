@@ -13,7 +13,7 @@ from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from bot.uploads import whitepaper
-from templates.common import uploads
+from templates.common import forms
 from templates.common.messages import Post
 from templates.whitepaper import imports as whitepaper_views
 from templates.whitepaper.imports import ImportTarget
@@ -47,7 +47,7 @@ def _open(request: Request, _: str) -> None:
 
 def _submit_file(request: Request) -> None:
     request.require(Permission.IMPORT_WHITEPAPER)
-    upload = uploads.read_file(request.view, whitepaper_views.FILE)
+    upload = forms.read_file(request.view, whitepaper_views.FILE)
     if upload is None:
         raise InvalidInputError({whitepaper_views.FILE: "Please upload a file."})
 

@@ -14,7 +14,6 @@ from bot.domain.whitepaper.sections import StoredSection
 from bot.services import whitepaper
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
-from bot.services.whitepaper import comment_periods
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import outline as outline_service
 from bot.services.whitepaper import sections as section_service
@@ -390,7 +389,7 @@ def _submit_reply(request: Request) -> Post:
 
 
 def _open_period_modal(request: Request) -> None:
-    sections = request.read(comment_periods.commentable_sections)
+    sections = request.read(comment_service.commentable_sections)
     until = today(request.deps.clock, request.caller.sig) + _DEFAULT_COMMENT_PERIOD
     request.open_modal(
         comments.period_modal(request.new_modal_state(), sections, until=until)
@@ -399,7 +398,7 @@ def _open_period_modal(request: Request) -> None:
 
 def _submit_period(request: Request) -> Post:
     period = request.save(
-        comment_periods.open_period,
+        comment_service.open_period,
         nonce=request.modal_state.nonce,
         values=request.inputs,
     )
@@ -409,6 +408,6 @@ def _submit_period(request: Request) -> Post:
 def _end_period(request: Request) -> None:
     request.reply(
         comments.period_ended(
-            request.save(comment_periods.end_period, period_id=int(request.value))
+            request.save(comment_service.end_period, period_id=int(request.value))
         )
     )

@@ -10,9 +10,10 @@ from typing import Any
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import digest
 from bot.domain.exchange.activities import ActionRecord, CarryRecord, SeriesRecord
-from bot.domain.exchange.agendas import AgendaItemRecord, AgendaItemRef
 from bot.domain.exchange.documents import ExchangeDocument
 from bot.domain.exchange.meetings import (
+    AgendaItemRecord,
+    AgendaItemRef,
     ApprovalRecord,
     BallotRecord,
     DecisionRecord,

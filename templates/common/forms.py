@@ -5,7 +5,7 @@ input.
 """
 
 import json
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import date
 from typing import Annotated, Any, NamedTuple, Self, TypedDict, Unpack, get_args
@@ -27,6 +27,7 @@ from slack_sdk.models.blocks import (
     TimePickerElement,
     UserSelectElement,
 )
+from slack_sdk.models.blocks.block_elements import FileInputElement
 from slack_sdk.models.views import View
 
 from bot.domain.common.countries import COUNTRIES
@@ -399,3 +400,31 @@ def read_state(state: Mapping[str, Any]) -> Any:
         if state.get(key):
             return state[key]
     return [] if "selected_options" in state else state.get("value")
+
+
+class AttachedFile(NamedTuple):
+    """A file attached to a form; ``size`` is in bytes, or 0 if Slack omits it."""
+
+    id: str
+    name: str
+    size: int
+
+
+def file_input(
+    name: str, label: str, extensions: Sequence[str], **more: Unpack[InputOptions]
+) -> InputBlock:
+    """Return an input for a single file."""
+    element = FileInputElement(action_id=VALUE, filetypes=list(extensions), max_files=1)
+    return field(name, label, element, **more)
+
+
+def read_file(view: Mapping[str, Any], name: str) -> AttachedFile | None:
+    """Return the file attached to an input, if any."""
+    for file in read_values(view).get(name) or ():
+        size = file.get("size")
+        return AttachedFile(
+            id=str(file["id"]),
+            name=str(file.get("name") or "file"),
+            size=size if isinstance(size, int) else 0,
+        )
+    return None

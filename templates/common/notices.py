@@ -6,8 +6,7 @@ from datetime import datetime
 from bot.domain.common.outbox import Downtime, OutboxMessage
 from templates.common.messages import Post, blocks_of, paragraph, sentence
 from templates.common.text import mrkdwn
-from templates.common.times import reader_time
-from templates.common.words import count
+from templates.common.words import count, reader_time
 
 _INVITE = "Type /invite @Convenor in that channel."
 _OPERATOR = "Please ask your Convenor administrator to run: convenor doctor."
@@ -110,6 +109,10 @@ _TOPICS = {
     "poll": "about a date poll",
 }
 _MAX_LINES = 5
+
+INTERRUPTED = (
+    "Sorry, I was interrupted and couldn't finish what you asked for. Please try again."
+)
 
 
 def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -> Post:

@@ -1,7 +1,7 @@
 """English wording for dates, numbers and lists. Nothing is escaped."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 
 from bot.domain.common.countries import COUNTRIES
 
@@ -14,6 +14,11 @@ MONTHS = (
 _NUMBERS = (
     *("no", "one", "two", "three", "four", "five", "six"),
     *("seven", "eight", "nine", "ten", "eleven", "twelve"),
+)
+
+
+WEEKDAYS = (
+    *("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"),
 )
 
 
@@ -86,3 +91,13 @@ def first_of(names: Sequence[str], most: int) -> str:
 def tally(numbers: Mapping[str, int]) -> str:
     """Join counts with their labels, omitting zeros."""
     return ", ".join(f"{number} {words}" for words, number in numbers.items() if number)
+
+
+def reader_time(moment: datetime) -> str:
+    """Return a date token, which Slack displays in the reader's time zone.
+
+    https://docs.slack.dev/messaging/formatting-message-text#date-formatting
+    """
+    fallback = f"{long_date(moment.date())}, {moment:%H:%M} UTC"
+    stamp = int(moment.timestamp())
+    return f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"

@@ -6,11 +6,13 @@ from collections.abc import Mapping, Sequence
 from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.common.references import RecordKind, label
-from bot.domain.matching import IntroductionStatus, Offer, OfferKind
-from bot.domain.matching.pairs import (
+from bot.domain.matching import (
     AgreedIntroduction,
     DirectIntroduction,
     IntroductionRequest,
+    IntroductionStatus,
+    Offer,
+    OfferKind,
 )
 from templates.common.messages import Post, button, truncate_list
 from templates.common.text import mrkdwn, truncate

@@ -10,8 +10,15 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.references import RecordKind, label
 from bot.domain.group.clusters import Theme
-from bot.domain.matching import MAX_TEXT, Offer, OfferFilter, OfferInput, OfferKind
-from bot.domain.matching.pairs import OfferListEntry, OfferMatch
+from bot.domain.matching import (
+    MAX_TEXT,
+    Offer,
+    OfferFilter,
+    OfferInput,
+    OfferKind,
+    OfferListEntry,
+    OfferMatch,
+)
 from bot.domain.practices import Practice
 from templates.common import forms, pagination
 from templates.common.expandable import ExpandableModal

@@ -10,8 +10,7 @@ from bot.domain.meetings.holidays import Holiday
 from bot.domain.meetings.planning import MeetingFormat
 from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.times import WEEKDAYS, reader_time
-from templates.common.words import MONTHS, count, long_date
+from templates.common.words import MONTHS, WEEKDAYS, count, long_date, reader_time
 
 _TITLE = 600
 _HOLIDAYS = 400

@@ -6,7 +6,7 @@ from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import CalendarFeed, CalendarFileRequest
 from templates.common.messages import Confirm, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
+from templates.common.words import reader_time
 
 ADD_TO_CALENDAR = "calendar_take"
 RENEW = "calendar_renew"

@@ -33,6 +33,14 @@ _HEADINGS = {
 _TITLE = 300
 _TEXT = 3000
 
+DECISION = "meeting_decision"
+
+
+ACTION = "meeting_action"
+
+
+AGENDA = "agenda_show"
+
 
 def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
     """Return the meeting card, with RSVP buttons until the meeting is over.

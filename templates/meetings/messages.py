@@ -28,10 +28,9 @@ from templates.common.messages import (
     paragraph,
 )
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.times import reader_time
-from templates.common.words import count
+from templates.common.words import count, reader_time
 from templates.meetings import calendars, cards, rsvps
-from templates.meetings.buttons import AGENDA
+from templates.meetings.cards import AGENDA
 
 HOLIDAY_CHOICES = {f"meeting_holiday_{choice}": choice for choice in HolidayChoice}
 NO_LINK = "There's no join link yet."

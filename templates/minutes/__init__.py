@@ -19,7 +19,7 @@ from bot.domain.minutes import (
     MinutesVersion,
     SavedFeedback,
 )
-from templates.common import forms, uploads
+from templates.common import forms
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -322,7 +322,7 @@ def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
     """Return the modal for uploading the whole text as a file."""
     label, endings = "Minutes (Markdown)", ("md", "markdown", "txt")
     hint = "A .md file. Select Download on the minutes to get the current text."
-    file = uploads.file_input(FILE, label, endings, hint=hint, required=True)
+    file = forms.file_input(FILE, label, endings, hint=hint, required=True)
     return _form(FILE_FORM, base, (lead, file))
 
 

@@ -35,7 +35,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.decisions import agenda_item_menu, decision_line
 from templates.meetings.attendance import MARK
-from templates.meetings.buttons import ACTION, AGENDA, DECISION
+from templates.meetings.cards import ACTION, AGENDA, DECISION
 
 NOTE = "meeting_note"
 NOTE_CHANGE = "meeting_note_change"

@@ -16,7 +16,7 @@ from bot.domain.minutes.drafts import (
     NotesPreview,
 )
 from templates.actions.formatting import ASSIGN
-from templates.common import forms, uploads
+from templates.common import forms
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
@@ -72,7 +72,7 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
         state,
         lead,
         forms.field("text", "Paste your notes or the recap", text),
-        uploads.file_input("file", "Or attach a file", _EXTENSIONS, hint=hint),
+        forms.file_input("file", "Or attach a file", _EXTENSIONS, hint=hint),
         forms.note("Replies in the meeting's thread are included automatically."),
         title="Add notes",
         submit="Preview",

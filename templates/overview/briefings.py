@@ -20,8 +20,7 @@ from templates import meetings, polls
 from templates.common import buttons
 from templates.common.messages import Post, fallback_text, paragraph, section
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
-from templates.common.words import long_date
+from templates.common.words import long_date, reader_time
 from templates.overview.home import summary
 from templates.surveys import messages as survey_messages
 

@@ -21,8 +21,7 @@ from templates.common.messages import (
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
-from templates.common.words import count, long_date
+from templates.common.words import count, long_date, reader_time
 from templates.meetings import rsvps
 from templates.minutes.live import MINUTES
 from templates.practices import buttons as practice_buttons

@@ -26,8 +26,7 @@ from templates.common.messages import (
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import WEEKDAYS, reader_time
-from templates.common.words import count, long_date, tally
+from templates.common.words import WEEKDAYS, count, long_date, reader_time, tally
 from templates.practices import labels
 from templates.whitepaper.documents import describe_gaps
 

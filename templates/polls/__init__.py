@@ -19,7 +19,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
+from templates.common.words import reader_time
 from templates.meetings import duration
 
 ANSWER = "poll_answer"

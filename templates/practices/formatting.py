@@ -9,14 +9,15 @@ from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.languages import LANGUAGES
 from bot.domain.common.records import LabelledEnum
 from bot.domain.group.clusters import Cluster
-from bot.domain.practices.choices import TARGET_GROUPS, Visibility
 from bot.domain.practices.content import (
     FIELDS,
     FORMATTABLE,
     LEVELS,
     SECTION_FIELDS,
+    TARGET_GROUPS,
     Funding,
     PracticeContent,
+    Visibility,
 )
 from bot.domain.practices.models import Practice, PracticeLabel
 from bot.domain.practices.texts import readable_text

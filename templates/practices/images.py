@@ -3,7 +3,7 @@
 from slack_sdk.models.views import View
 
 from bot.domain.practices.images import ALT_LIMIT, Picture
-from templates.common import forms, uploads
+from templates.common import forms
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn
@@ -23,7 +23,7 @@ def form(state: RecordModalState, current: Picture | None) -> View:
         FORM,
         state,
         section(f"Current image: {mrkdwn(current.alt)}", remove) if current else None,
-        uploads.file_input(FILE, "Image", EXTENSIONS, hint=_RIGHTS, required=True),
+        forms.file_input(FILE, "Image", EXTENSIONS, hint=_RIGHTS, required=True),
         forms.text(
             ALT,
             "Description (alt text)",

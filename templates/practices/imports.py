@@ -12,7 +12,7 @@ from bot.domain.group.models import Sig
 from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.domain.practices.texts import with_document
-from templates.common import forms, uploads
+from templates.common import forms
 from templates.common.files import DeliveryMessages
 from templates.common.messages import (
     Post,
@@ -86,7 +86,7 @@ def import_modal(sig_id: int) -> View:
         {"g": sig_id},
         _INTRODUCTION,
         send,
-        uploads.file_input(
+        forms.file_input(
             FILE, "Description, completed form or spreadsheet", _EXTENSIONS, hint=hint
         ),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),

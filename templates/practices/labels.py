@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from bot.domain.common.countries import COUNTRIES
-from bot.domain.practices.choices import (
+from bot.domain.practices.content import (
     EvidenceLevel,
     GeographicScope,
     PracticeStage,

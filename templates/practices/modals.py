@@ -8,7 +8,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.practices import LIMITS, Practice
-from templates.common import forms, messages, uploads
+from templates.common import forms, messages
 from templates.common.messages import info_modal, row, section
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons
@@ -102,7 +102,7 @@ def upload_modal(state: PracticeModalState) -> View:
     )
     blocks = (
         "Upload the *description* from a file. Your other answers won't change.",
-        uploads.file_input(
+        forms.file_input(
             FILE, "Text file (.md or .txt)", ("md", "txt"), hint=hint, required=True
         ),
         row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.common.references import RecordKind, label
-from bot.domain.practices.choices import Attribution, Visibility
+from bot.domain.practices.content import Attribution, Visibility
 from bot.domain.practices.models import (
     IN_REVIEW,
     Practice,

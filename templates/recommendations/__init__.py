@@ -25,8 +25,7 @@ from templates.common.messages import (
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
-from templates.common.words import count
+from templates.common.words import count, reader_time
 from templates.recommendations import labels as recommendation_labels
 from templates.recommendations.modals import (
     MAX_LINE,

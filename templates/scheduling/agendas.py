@@ -37,7 +37,7 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, split_for_sections, truncate
 from templates.common.words import count
 from templates.meetings import when
-from templates.meetings.buttons import AGENDA
+from templates.meetings.cards import AGENDA
 
 FEATURE = "agendas"
 PROPOSE = "agenda_propose"

@@ -15,8 +15,7 @@ from templates import meetings
 from templates.common import forms
 from templates.common.messages import Content, fallback_text
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.times import WEEKDAYS
-from templates.common.words import MONTHS, count, sentence_case
+from templates.common.words import MONTHS, WEEKDAYS, count, sentence_case
 from templates.common.words import series as join_words
 from templates.meetings.messages import NO_LINK
 from templates.scheduling.modals import MeetingModalState

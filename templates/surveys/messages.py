@@ -16,8 +16,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import WEEKDAYS
-from templates.common.words import count, long_date
+from templates.common.words import WEEKDAYS, count, long_date
 
 FEATURE = "calls"
 ANSWER = "call_answer"

@@ -37,8 +37,7 @@ from templates.common.messages import (
     row,
 )
 from templates.common.text import mrkdwn, plain, truncate
-from templates.common.times import reader_time
-from templates.common.words import count, long_date
+from templates.common.words import count, long_date, reader_time
 from templates.practices import buttons
 from templates.practices.formatting import quoted_title
 from templates.whitepaper.checks import command_button

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Sequence
 
 from bot.domain.practices.images import PASTED
-from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     GeneratedEdit,
+    Loss,
+    LossKind,
     MergeOutcome,
     PaperImportPlan,
 )

@@ -16,7 +16,7 @@ from bot.domain.whitepaper.diff import changed_ranges
 from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.domain.whitepaper.reimport import MergeOutcome, PaperImportPlan
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates.common import buttons, forms, uploads
+from templates.common import buttons, forms
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     Content,
@@ -69,7 +69,7 @@ def upload_modal(*, channel: str | None, sig_id: int) -> View:
     """Return the upload modal."""
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
     extensions = ("docx", "md", "markdown", "txt")
-    file = uploads.file_input(FILE, "File", extensions, hint=hint, required=True)
+    file = forms.file_input(FILE, "File", extensions, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}
     return forms.modal(
         IMPORT, meta, _UPLOAD_HELP, file, title="Import text", submit="Preview"

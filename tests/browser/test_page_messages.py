@@ -6,7 +6,7 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from browser.hands import messages, open_form, send
-from browser.sample_blocks import HOSTILE, plain
+from browser.sample_app import HOSTILE, plain
 
 
 def test_buttons_confirm_and_update_their_message(visit, slack):

@@ -12,8 +12,8 @@ from bot.services.scheduling import creation
 from support.fault_injection import CHANNEL, is_ready
 from support.groups import TEAM
 from support.processes import ROOT, wait_for
+from who_may.meeting_doings import meeting_values
 from who_may.scene import Scene
-from who_may.series_doings import meeting_values
 
 
 def test_rolling_update(deployment, request):

@@ -14,8 +14,14 @@ from slack_bolt.adapter.socket_mode import SocketModeHandler
 from bot.playground import page
 from bot.playground.server import Playground
 
-from playground.bots import connected
-from playground.kit import EXTRA_SCOPES, bolt_app, client_of, open_modal, seed_workspace
+from playground.kit import (
+    EXTRA_SCOPES,
+    bolt_app,
+    client_of,
+    connected,
+    open_modal,
+    seed_workspace,
+)
 from playground.paging import MANIFEST
 
 

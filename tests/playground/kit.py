@@ -1,12 +1,14 @@
 """Sample users, and helpers for clients, Bolt apps and Block Kit."""
 
 import http.client
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
 from slack_bolt import App
+from slack_bolt.adapter.socket_mode import SocketModeHandler
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
@@ -135,3 +137,21 @@ def open_modal(slack, *blocks, **extra) -> None:
     """Open a modal with these blocks for the chair."""
     trigger_id = slack.site.triggers.issue("UCHAIR")
     client_of(slack).views_open(trigger_id=trigger_id, view=modal(*blocks, **extra))
+
+
+@contextmanager
+def connected(slack: Playground, app: App) -> Iterator[None]:
+    handler = SocketModeHandler(
+        app, slack.app_token, web_client=client_of(slack), ping_interval=0.1
+    )
+    handler.connect()
+    slack.wait_for_bot()
+    yield
+    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
+    # closed socket, which is provided here.
+    handler.client.auto_reconnect_enabled = False
+    slack.sockets.drop()
+    slack.wait_until(lambda: not handler.client.is_connected())
+    handler.client.closed = True
+    handler.client.message_queue.put("{}")
+    handler.close()

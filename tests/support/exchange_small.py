@@ -1,7 +1,7 @@
 """A small group with work in progress, for tests of nested records."""
 
 from support.exchange_files import export_json
-from support.exchange_full_parts import COMMENTS, DRAFTS, WINDOWS
+from support.exchange_full import COMMENTS, DRAFTS, WINDOWS
 
 AT = "2026-11-01T08:00Z"
 LATER = "2026-11-02T08:00Z"

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from bot.domain.common.permissions import Role
 from bot.services import whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
-from bot.services.whitepaper.common import ensure_paper
+from bot.services.whitepaper.sections import ensure_paper
 from storage.whitepaper import sections
 from templates.whitepaper import documents
 

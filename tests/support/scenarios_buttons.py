@@ -19,7 +19,7 @@ from bot.playground.server import Playground
 from bot.slack.listeners import Listeners
 from templates.common.messages import PROBLEM, Post
 
-from support.time_travel import has_due_messages
+from support.clocks import has_due_messages
 from who_may.scene import Scene
 
 CHANNEL = "CSIG"

@@ -9,6 +9,7 @@ import argparse
 import gc
 import random
 import tempfile
+import time
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -16,20 +17,25 @@ from pathlib import Path
 from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Actor, Role
 from bot.domain.exchange import ExchangeDocument, ExchangeEntry, PracticeRecord
-from bot.domain.group.models import Person
+from bot.domain.group.models import Person, Sig
 from bot.domain.practices import LIMITS, Practice
 from bot.services import exchange, practices, whitepaper
-from bot.services.group.members import Caller
+from bot.services.group.members import Caller, Origin
 from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.overview import home
 from bot.services.overview.search import refresh_index, search
 from storage import exchange as exchange_rows
 from storage import migrate
 from storage.common.database import open_database
 from storage.common.mapping import record_of
+from storage.group import sigs
+from templates.overview.home import page
 
 from support import postgres
+from support.groups import TEAM, add_caller, onboard
+from support.home_group import add_workload
 from support.processes import ROOT
-from tools import bench_answers, bench_files, bench_home, bench_papers, bench_records
+from tools import bench_answers, bench_papers, bench_records
 from tools.bench_rows import percentiles, timed
 
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
@@ -54,6 +60,8 @@ ALL = "all of these in turn"
 GUEST_SEARCH = "search: health, by an external member"
 DUPLICATES = "practices that a new one looks like"
 SLOW_ROUNDS = 20
+
+CHANNEL, CHAIR = "CSIG", "UCHAIR"
 
 
 def main() -> None:
@@ -156,14 +164,14 @@ def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
 
 def bench_home_tab(folder: Path, rounds: int) -> None:
     """Time loading and rendering a very busy member's Home tab."""
-    figures = percentiles(bench_home.home_times(folder, rounds))
+    figures = percentiles(home_times(folder, rounds))
     print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{figures:>18}\n")
 
 
 PARTS = {
     "acknowledging": bench_answers.bench_acks,
     "starting": bench_answers.bench_startup,
-    "files": bench_files.bench_file_parsing,
+    "files": bench_answers.bench_file_parsing,
     "paper": bench_papers.bench_formats,
     "growth": bench_papers.bench_scaling,
     "home": bench_home_tab,
@@ -175,3 +183,27 @@ PARTS = {
 
 if __name__ == "__main__":
     main()
+
+
+def home_times(folder: Path, rounds: int) -> list[float]:
+    """Return the render times for a chair with 500 actions and 200 practices."""
+    url = f"sqlite:///{folder}/home.db"
+    migrate.upgrade(url)
+    database = open_database(url)
+    with database.begin() as session:
+        sig = sigs.add(session, Sig(name="Group"))
+        sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
+    chair = add_caller(database, sig, Role.CHAIR, CHAIR)
+    onboard(database, CHANNEL, CHAIR)
+    with database.begin() as session:
+        add_workload(session, chair, actions=625, practices=200, polls=5)
+    origin = Origin(team_id=TEAM, user_id=CHAIR)
+    durations = []
+    for _ in range(rounds):
+        start = time.perf_counter()
+        screen = home.screen(database, system_clock, origin=origin)
+        page.view(screen).to_dict()
+        durations.append(time.perf_counter() - start)
+    assert screen.home.actions.total == 500
+    database.close()
+    return durations

@@ -3,24 +3,66 @@
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.drafts import ActionDraft
-from bot.domain.meetings import AgendaItem, Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings import (
+    AgendaItem,
+    AgendaState,
+    Meeting,
+    MeetingStatus,
+    MinutesStatus,
+    Rsvp,
+)
 from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
+from bot.domain.meetings.planning import meeting_form_values
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind
-from bot.services import actions, decisions, minutes
+from bot.services import actions, decisions, minutes, polls
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import guests
+from bot.services.meetings import notifications as meeting_notifications
 from bot.services.minutes import live
+from bot.services.scheduling import commands as scheduling_commands
+from bot.services.scheduling import creation, series
+from storage import actions as action_rows
 from storage import meetings
 from storage.group import members
+from storage.group.directory import directory
+from storage.meetings import agendas, rsvps
 from storage.meetings import decisions as decision_rows
+from storage.meetings.rsvps import StoredRsvp
 from storage.minutes import drafts
 
 from support.factories import NOW
+from who_may.scene import TODAY
 
 NOTE_TAKERS = (
     *("chair", "vice_chair", "secretariat", "editor", "reviewer", "member"),
     "alternate",
 )
+
+EMAIL = "guest@example.eu"
+
+ACTION_STATES = {
+    "action_open": {},
+    "action_done": {"status": ActionStatus.DONE, "done_on": NOW.date()},
+    "action_blocked": {"status": ActionStatus.BLOCKED, "reason": "No figures"},
+}
+
+REASON_VALUES = {"reason": "Too few can come."}
+
+POLL_VALUES = {
+    "minutes": "60",
+    "mode": "hybrid",
+    "join_url": "https://example.org/room",
+    "zone": "Europe/Brussels",
+    "deadline_day": "2026-11-30",
+    "deadline_time": "17:00",
+    "day_1": "2026-12-07",
+    "time_1": "10:00",
+    "day_2": "2026-12-08",
+    "time_2": "14:00",
+}
 
 
 def seed_minutes(scene):
@@ -187,3 +229,225 @@ def _add_decisions(scene):
             choice=VoteChoice.FOR,
             person_id=scene.callers["author"].person.id,
         )
+
+
+def guest_values(scene, email=EMAIL):
+    return {
+        "email": email,
+        "name": scene.say("Guest by e-mail"),
+        "organisation": scene.say("Hospital by e-mail"),
+        "sponsor": str(scene.ids.home),
+        "purpose": scene.say("Advice"),
+        "expires_on": (TODAY + timedelta(days=30)).isoformat(),
+        "meetings": f"M-{scene.ids.upcoming}",
+    }
+
+
+def seed_email_guest(scene):
+    """Invite the guest to the upcoming meeting."""
+    guest = scene.do(guests.invite, "chair", values=guest_values(scene))
+    scene.ids.mail_guest = guest.person_id
+
+
+def seed_agenda(scene):
+    """Schedule a meeting and have each member propose an item."""
+    starts = NOW + timedelta(days=10)
+    upcoming = Meeting(
+        number=0,
+        title=scene.say("Meeting to come"),
+        starts_local=starts.replace(tzinfo=None),
+        zone="UTC",
+        starts_at=starts,
+        duration_minutes=90,
+        mode="online",
+        status=MeetingStatus.SCHEDULED,
+        minutes_status=MinutesStatus.NONE,
+    )
+    ids = scene.ids
+    with scene.database.begin() as session:
+        meeting = meetings.add(session, scene.sig.id, upcoming)
+        ids.upcoming, ids.coming_id = meeting.number, meeting.id
+        meeting_notifications.announce(
+            UnitOfWork(session=session, sig=scene.sig, now=NOW), meeting
+        )
+        _add_rsvps(scene, session, meeting)
+        ids.agenda_item = _add_agenda_item(
+            scene, session, meeting, "Accepted", AgendaState.ACCEPTED
+        )
+        ids.agenda_item_of = {
+            caller.person.user_id: _add_agenda_item(
+                scene,
+                session,
+                meeting,
+                "Proposed",
+                AgendaState.PROPOSED,
+                proposed_by=caller.person.id,
+            )
+            for caller in scene.callers.values()
+        }
+
+
+def _add_rsvps(scene, session, meeting):
+    """Record a substitute for the member, and a guest as attending."""
+    member = scene.callers["member"]
+    reply = StoredRsvp(
+        person_id=member.person.id,
+        cluster_id=member.actor.cluster_id,
+        answer=Rsvp.REPRESENTED,
+        represented_by=scene.say("Our manager"),
+    )
+    rsvps.answer(session, meeting.id, reply)
+    updated = replace(meeting, guests=(scene.say("Ministry"),))
+    meetings.change(session, scene.sig.id, updated)
+
+
+def _add_agenda_item(scene, session, meeting, title, state, **extra) -> int:
+    item = AgendaItem(
+        position=1,
+        kind="discussion",
+        title=scene.say(title),
+        minutes=10,
+        state=state,
+        **extra,
+    )
+    return agendas.add(session, scene.sig.id, meeting, item=item).id
+
+
+def seed_actions(scene):
+    """Store an action item in each state; changing these needs `MANAGE_ACTIONS`."""
+    for name, values in ACTION_STATES.items():
+        action = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
+        with scene.database.begin() as session:
+            stored = action_rows.add(session, scene.sig.id, action)
+        setattr(scene.ids, name, stored.number)
+        setattr(scene.ids, f"{name}_id", stored.id)
+    _assign_actions(scene)
+    with scene.database.begin() as session:
+        for number in (scene.ids.circulated_meeting, scene.ids.running):
+            meeting = meetings.find(session, scene.sig.id, number)
+            left_open = [scene.ids.action_open_id]
+            action_rows.carry(session, meeting.id, left_open=left_open, read_out=())
+
+
+def _assign_actions(scene):
+    """Assign one action item to each member."""
+    scene.ids.action_of = {}
+    with scene.database.begin() as session:
+        owners = directory(session, scene.sig.id)
+        for caller in scene.callers.values():
+            owner = owners.people.get(caller.person.id)
+            action = ActionItem(number=0, title=scene.say("Their own"), owner=owner)
+            stored = action_rows.add(session, scene.sig.id, action)
+            scene.ids.action_of[caller.person.user_id] = stored.number
+
+
+def meeting_values(scene, name, *, days, repeats="once", **changes):
+    """Return the form values for a meeting that many days from now."""
+    values = {
+        "title": scene.say(f"Meeting {name}"),
+        "day": f"{NOW.date() + timedelta(days=days)}",
+        "time": "14:00",
+        "zone": "Europe/Brussels",
+        "duration": "90",
+        "mode": "hybrid",
+        "place": scene.say("Room"),
+        "repeats": repeats,
+        "on_holiday": "skip",
+        "ahead": "2",
+    }
+    return values | changes
+
+
+def seed_series(scene):
+    """Schedule far in the future, so that the next meeting does not change."""
+    ids = scene.ids
+    ids.planned, ids.planned_id, _ = _schedule(scene, "planned", days=300)
+    ids.moved, ids.moved_id, _ = _schedule(scene, "moved", days=301)
+    _reschedule(scene, ids.moved, time="15:00")
+    ids.changed, ids.changed_id, _ = _schedule(scene, "changed", days=302)
+    _reschedule(scene, ids.changed, title=scene.say("Another title"))
+    ids.off, ids.off_id, _ = _schedule(scene, "off", days=303)
+    _cancel(scene, ids.off)
+    ids.reopened, ids.reopened_id, _ = _schedule(scene, "reopened", days=304)
+    _cancel(scene, ids.reopened)
+    scene.do(scheduling_commands.reopen, "chair", text=f"M-{ids.reopened}")
+    ids.of_series, _, ids.series = _schedule(
+        scene, "of a series", days=305, repeats="weekday"
+    )
+    last, _, ids.series_ended = _schedule(
+        scene, "of an ended series", days=310, repeats="weeks"
+    )
+    scene.do(
+        series.end,
+        "chair",
+        number=last,
+        version=1,
+        values={"reason": scene.say("It is over")},
+    )
+    christmas = {"day": "2027-12-25", "holiday_countries": ["BE"], "on_holiday": "ask"}
+    ids.on_holiday, ids.on_holiday_id, _ = _schedule(
+        scene, "on a holiday", days=0, repeats="day", **christmas
+    )
+
+
+def _schedule(scene, name, *, days, repeats="once", **changes):
+    scheduled = scene.do(
+        creation.schedule,
+        "chair",
+        nonce=scene.say(name),
+        values=meeting_values(scene, name, days=days, repeats=repeats, **changes),
+    )
+    first = scheduled.meetings[0]
+    return first.number, first.id, scheduled.series.id if scheduled.series else None
+
+
+def _reschedule(scene, number, **changes):
+    meeting = scene.do(
+        scheduling_commands.editable, "chair", text=f"M-{number}"
+    ).meeting
+    scene.do(
+        scheduling_commands.reschedule,
+        "chair",
+        number=number,
+        version=meeting.version,
+        values=meeting_form_values(meeting) | {"reason": scene.say("Why")} | changes,
+    )
+
+
+def _cancel(scene, number):
+    scene.do(
+        scheduling_commands.cancel,
+        "chair",
+        number=number,
+        version=1,
+        values={"reason": scene.say("Why")},
+    )
+
+
+def seed_polls(scene) -> None:
+    """Create three polls: one decided, one closed and one open."""
+    ids, by_state = scene.ids, {}
+    for name in ("decided", "closed", "open"):
+        by_state[name] = _open_poll(scene, name)
+        setattr(ids, f"poll_{name}", by_state[name].id)
+        setattr(ids, f"slot_{name}", by_state[name].slots[0].id)
+        scene.do(
+            polls.answer,
+            "author",
+            poll_id=by_state[name].id,
+            zone=by_state[name].zone,
+            answers={by_state[name].slots[0].id: "yes"},
+        )
+    for name in ("decided", "closed"):
+        scene.do(polls.close, "chair", poll_id=by_state[name].id)
+    scene.do(polls.decide, "chair", poll_id=ids.poll_decided, slot_id=ids.slot_decided)
+
+
+def _open_poll(scene, name):
+    values = {"title": scene.say(f"Poll {name}"), "place": scene.say("Room 1")}
+    return scene.do(
+        polls.open_poll,
+        "chair",
+        nonce=f"{scene.prefix}{name}",
+        values=POLL_VALUES | values,
+    )

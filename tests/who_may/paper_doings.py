@@ -1,12 +1,26 @@
 """Seeds the white paper's sections, comments, imports, edition and recommendations."""
 
-from bot.domain.whitepaper import Section, SectionMode
+from dataclasses import asdict, replace
+from datetime import timedelta
+
+from bot.domain.whitepaper import PUBLISHED, EditionState, Section, SectionMode
+from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import UnsavedText
-from bot.services.whitepaper import comment_periods, comments, outline
+from bot.services import recommendations, whitepaper
+from bot.services.recommendations import rounds
+from bot.services.whitepaper import comments, outline
+from bot.services.whitepaper import imports as whitepaper_imports
+from bot.services.whitepaper.sections import ensure_paper
 from storage import whitepaper as papers
+from storage.tables import PaperImportRow
+from storage.whitepaper import editions, sections
 from storage.whitepaper import sections as section_rows
+from templates.whitepaper import documents
 
 from support.factories import NOW
+from who_may.scene import TODAY
+
+BODY = "The next edition follows."
 
 
 def seed_sections(scene) -> None:
@@ -64,7 +78,7 @@ def _add_unsaved_text(scene, name, section_id):
 def _add_comments(scene):
     ids = scene.ids
     window = scene.do(
-        comment_periods.open_period,
+        comments.open_period,
         "chair",
         nonce=f"{scene.prefix}window",
         values={"until": "2030-01-01", "note": scene.say("Please")},
@@ -95,3 +109,103 @@ def _add_comments(scene):
     ids.comment_answered = answered.id
     record = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept
     ids.section_version = record.version
+
+
+def recommendation_values(scene):
+    return {
+        "title": scene.say("Let vouchers cross borders"),
+        "statement": scene.say("Regions should let them."),
+        "rationale": scene.say("Companies find partners."),
+        "addressees": ["regional"],
+        "evidence": f"P-{scene.ids.number_of[scene.ids.accepted]}",
+    }
+
+
+def round_values(days=7):
+    return {"closes_on": (TODAY + timedelta(days=days)).isoformat()}
+
+
+def seed_recommendations(scene):
+    """Propose two recommendations as the chair, and start a consultation on one."""
+    proposals = [
+        scene.do(
+            recommendations.propose,
+            "chair",
+            nonce=f"advice{index}",
+            values=recommendation_values(scene),
+        ).proposed
+        for index in range(2)
+    ]
+    ids = scene.ids
+    ids.recommendation, ids.consulted = (
+        proposal.recommendation.number for proposal in proposals
+    )
+    ids.recommendation_id, ids.consulted_id = (proposal.id for proposal in proposals)
+    arguments = {"number": ids.consulted, "version": 1, "typed": round_values()}
+    scene.do(rounds.open_round, "chair", **arguments)
+
+
+def seed_paper_imports(scene):
+    """Write a section, create a draft and upload two edited versions."""
+    ids = scene.ids
+    with scene.database.begin() as session:
+        ensure_paper(session, scene.sig)
+    _write_section(scene, scene.say(BODY))
+    snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
+    edition = documents.build_draft(snapshot, as_of=as_of).edition
+    markdown = scene.do(whitepaper.save_edition, "chair", edition=edition).markdown
+    _write_section(scene, scene.say("It follows soon."))
+    edited = markdown.replace(BODY, "It follows late.").encode()
+    preview = scene.do(
+        whitepaper_imports.preview_import, "chair", file_name="draft.md", data=edited
+    )
+    scene.do(whitepaper_imports.apply_import, "chair", import_id=preview.import_id)
+    (conflict,) = scene.do(whitepaper_imports.list_conflicts, "chair")
+    ids.conflict, ids.applied_import = conflict.id, preview.import_id
+    preview = scene.do(
+        whitepaper_imports.preview_import, "chair", file_name="again.md", data=edited
+    )
+    ids.previewed_import, ids.edited_draft = preview.import_id, edited
+    _add_import_comment(scene, preview.import_id)
+    ids.edition = _publish_edition(scene)
+    ids.edition_id = ids.edition.id
+
+
+def _add_import_comment(scene, import_id):
+    """Add a comment to an edited draft, as a Word file can."""
+    edit = GeneratedEdit(
+        line=0,
+        before="",
+        after="",
+        anchor="",
+        section="",
+        by=scene.say("Editor"),
+        said=scene.say("Is this so?"),
+    )
+    with scene.database.begin() as session:
+        session.get_one(PaperImportRow, import_id).notes = [asdict(edit)]
+
+
+def _publish_edition(scene):
+    """Publish the paper first, because the conflict would block publishing."""
+    snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
+    paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
+    draft = documents.build_draft(replace(snapshot, paper=paper), as_of=as_of)
+    with scene.database.begin() as session:
+        edition = replace(draft.edition, state=EditionState.PUBLISHED)
+        return editions.add(session, scene.sig.id, edition)
+
+
+def _write_section(scene, body):
+    with scene.database.begin() as session:
+        records = sections.list_sections(session, scene.sig.id)
+        record = next(item for item in records if item.section.is_protected)
+        sections.write(
+            session,
+            record.id,
+            body,
+            author_id=None,
+            reason="",
+            base_revision=record.section.revision,
+            now=NOW,
+        )

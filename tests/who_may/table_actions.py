@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from bot.domain.actions.drafts import SourceMessage
+from bot.domain.actions.drafts import ActionDraft, SourceMessage
 from bot.domain.actions.lists import ActionFilter
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind
@@ -15,6 +15,8 @@ from who_may.scene import TODAY
 
 READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
 MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
+
+ACT = Permission.RECORD_ACTION
 
 
 def by_number(name="action_open", **extra):
@@ -100,4 +102,23 @@ ACTIONS: Table = {
     "imports.actions.check": (requires(MANAGE, arguments=row_args),),
     "imports.actions.apply_change": (requires(MANAGE, arguments=row_args),),
     "actions.creation.draft_from_message": (requires(RECORD, arguments=message_args),),
+}
+
+
+def draft_args(_scene, _caller):
+    return {"draft": ActionDraft(title="Go on")}
+
+
+RECORDING: Table = {
+    "actions.creation.form_options": (requires(ACT, arguments=draft_args),),
+    "actions.creation.record": (
+        requires(
+            ACT, arguments=lambda scene, w: draft_args(scene, w) | {"source": "new"}
+        ),
+    ),
+    "actions.creation.interpret": (
+        requires(
+            ACT, arguments=lambda _scene, _caller: {"typed": "go on by 3 December"}
+        ),
+    ),
 }

@@ -3,7 +3,7 @@
 from bot.domain.common.permissions import Permission
 
 from who_may.asking import Table, requires
-from who_may.call_doings import SURVEY_DEADLINE
+from who_may.building import SURVEY_DEADLINE
 
 ASK, ANSWER = Permission.ASK_CLUSTERS, Permission.ANSWER_CALL
 READ = Permission.READ_STATUS

@@ -42,3 +42,15 @@ HOME: Table = {
         ),
     ),
 }
+
+DELIVERY: Table = {
+    "overview.status.delivery_log": (requires(Permission.READ_DELIVERY),)
+}
+
+READ = Permission.READ_ACTIONS
+
+DIGESTS: Table = {
+    "overview.digests.setting": (requires(READ),),
+    "overview.digests.pause": (requires(READ),),
+    "overview.digests.resume": (requires(READ),),
+}

@@ -2,7 +2,9 @@
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.outline import OutlineTemplate
+from bot.services.whitepaper.publishing import PublishRequest
 
 from who_may.asking import Case, OwnData, Table, requires
 
@@ -10,6 +12,23 @@ READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
 OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
 COUNT_ONLY = "the number of comments; of a section that is not there it is none"
+
+
+CREDIT = Permission.CREDIT_CONTRIBUTORS
+
+
+PUBLISH = Permission.PUBLISH_WHITEPAPER
+
+IMPORT = Permission.IMPORT_WHITEPAPER
+
+PAPER_EXPORTS: Table = {
+    "whitepaper.edition": (
+        requires(
+            Permission.READ_WHITEPAPER,
+            arguments=lambda _, __: {"version": ""},
+        ),
+    ),
+}
 
 
 def section(key, **extra):
@@ -146,5 +165,101 @@ PAPER_WRITING: Table = {
         requires(
             OUTLINE, arguments=lambda scene, _: {"window_id": scene.ids.comment_period}
         ),
+    ),
+}
+
+
+def own_roles(_, caller):
+    return {"person_id": caller.person.id, "version": 0, "chosen": ["software"]}
+
+
+def other_roles(scene, caller):
+    ids = sorted(member.person.id for member in scene.callers.values())
+    other = next(number for number in ids if number != caller.person.id)
+    return {"person_id": other, "version": 0, "chosen": ["software"]}
+
+
+def other_mention(scene, caller):
+    accounts = sorted(member.person.user_id for member in scene.callers.values())
+    other = next(member for member in accounts if member != caller.person.user_id)
+    return {"text": f"<@{other}>"}
+
+
+COVERAGE: Table = {
+    "whitepaper.current_document": (requires(READ),),
+    "whitepaper.credit.roles_form_data": (
+        requires(READ),
+        requires(CREDIT, arguments=other_mention),
+    ),
+    "whitepaper.credit.save_roles": (
+        requires(READ, arguments=own_roles),
+        requires(CREDIT, arguments=other_roles),
+    ),
+}
+
+
+def publish_args(scene, _):
+    """Return a request for the published edition; publishing again changes nothing."""
+    return {"publication": PublishRequest(edition=scene.ids.edition, practices=())}
+
+
+def by_version(scene, _):
+    return {"version": scene.ids.edition.version}
+
+
+EDITIONS: Table = {
+    "whitepaper.list_editions": (requires(READ),),
+    "whitepaper.compare": (
+        requires(READ, arguments=lambda _scene, _caller: {"text": ""}),
+    ),
+    "whitepaper.publishing.status": (requires(READ),),
+    "whitepaper.publishing.prepare_publication": (requires(PUBLISH),),
+    "whitepaper.publishing.publish": (requires(PUBLISH, arguments=publish_args),),
+    "whitepaper.publishing.get_withdrawable": (
+        requires(PUBLISH, arguments=by_version),
+    ),
+    "whitepaper.publishing.withdraw": (
+        requires(
+            PUBLISH,
+            arguments=lambda scene, w: by_version(scene, w) | {"reason": "Wrong."},
+        ),
+    ),
+}
+
+
+def previewed_import(scene, _):
+    return {"import_id": scene.ids.previewed_import}
+
+
+def conflict_args(scene, _):
+    return {"conflict_id": scene.ids.conflict}
+
+
+def resolution_args(scene, _):
+    pick = ConflictResolution(
+        conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
+    )
+    return {"chosen": pick}
+
+
+PAPER_IMPORTS: Table = {
+    "whitepaper.imports.preview_import": (
+        requires(
+            IMPORT,
+            arguments=lambda scene, _: {
+                "file_name": "draft.md",
+                "data": scene.ids.edited_draft,
+            },
+        ),
+    ),
+    "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.keep_as_comments": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.imports.list_conflicts": (requires(IMPORT),),
+    "whitepaper.imports.get_conflict": (requires(IMPORT, arguments=conflict_args),),
+    "whitepaper.imports.resolve_conflict": (
+        requires(IMPORT, arguments=resolution_args),
     ),
 }

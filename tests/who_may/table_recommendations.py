@@ -4,7 +4,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import ChairDecision, RoundReply, Stance
 
-from who_may import advice_doings
+from who_may import paper_doings
 from who_may.asking import Case, Filtered, Table, requires
 
 READ, PROPOSE = Permission.READ_WHITEPAPER, Permission.PROPOSE_RECOMMENDATION
@@ -17,7 +17,7 @@ def by_number(key, **extra):
 
 
 def proposal_args(scene, _):
-    return {"nonce": "new", "typed": advice_doings.recommendation_values(scene)}
+    return {"nonce": "new", "typed": paper_doings.recommendation_values(scene)}
 
 
 RECOMMENDATIONS: Table = {
@@ -42,7 +42,7 @@ RECOMMENDATIONS: Table = {
             arguments=lambda scene, _: {
                 "number": scene.ids.recommendation,
                 "version": 1,
-                "typed": advice_doings.recommendation_values(scene),
+                "typed": paper_doings.recommendation_values(scene),
             },
         ),
     ),
@@ -50,7 +50,7 @@ RECOMMENDATIONS: Table = {
         requires(
             RULE,
             arguments=by_number(
-                "recommendation", version=1, typed=advice_doings.round_values()
+                "recommendation", version=1, typed=paper_doings.round_values()
             ),
         ),
     ),

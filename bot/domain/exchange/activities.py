@@ -28,7 +28,7 @@ from bot.domain.common.schema import (
     require_date_order,
     validate_record,
 )
-from bot.domain.exchange.agendas import AGENDA_POSITION, check_agenda_position
+from bot.domain.exchange.meetings import AGENDA_POSITION, check_agenda_position
 from bot.domain.exchange.rules import (
     SuccessorLookup,
     conflict_warning,

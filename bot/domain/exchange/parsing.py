@@ -25,7 +25,6 @@ from bot.domain.common.schema import (
     json_keys,
     serialise,
 )
-from bot.domain.exchange.agendas import fill_agenda
 from bot.domain.exchange.documents import (
     LISTS,
     NUMBERED,
@@ -41,7 +40,7 @@ from bot.domain.exchange.documents import (
     storable,
     unknown_keys,
 )
-from bot.domain.exchange.meetings import MeetingRecord
+from bot.domain.exchange.meetings import MeetingRecord, fill_agenda
 from bot.domain.exchange.paper import PaperRecord
 from bot.domain.exchange.practices import CREATED_IN_SLACK, PracticeRecord
 from bot.domain.exchange.registers import DUPLICATE, SUCCESSION

@@ -1,22 +1,20 @@
 """Practices: their content, validation and workflow."""
 
-from bot.domain.practices.choices import (
-    TARGET_GROUPS,
-    Attribution,
-    EvidenceLevel,
-    GeographicScope,
-    PracticeStage,
-    PracticeType,
-    TransferReadiness,
-    TwinningRole,
-    Visibility,
-)
 from bot.domain.practices.content import (
     FOLLOW_UP_FIELDS,
     FORMATTABLE,
+    TARGET_GROUPS,
+    Attribution,
+    EvidenceLevel,
     Funding,
+    GeographicScope,
     PracticeContent,
+    PracticeStage,
+    PracticeType,
     Provenance,
+    TransferReadiness,
+    TwinningRole,
+    Visibility,
 )
 from bot.domain.practices.models import (
     BEING_REVISED,

@@ -15,6 +15,7 @@ from bot.domain.common.records import (
     EnumField,
     FieldLabel,
     IntegerField,
+    LabelledEnum,
     LongText,
     MultiChoiceField,
     NestedRecord,
@@ -26,17 +27,6 @@ from bot.domain.common.records import (
     TextList,
     declared_fields,
     form_options,
-)
-from bot.domain.practices.choices import (
-    TARGET_GROUPS,
-    Attribution,
-    EvidenceLevel,
-    GeographicScope,
-    PracticeStage,
-    PracticeType,
-    TransferReadiness,
-    TwinningRole,
-    Visibility,
 )
 
 FORMATTABLE = ("problem", "description", "evidence", "transfer")
@@ -76,6 +66,96 @@ class Provenance:
     claim: Annotated[str, ShortText(500)]
     status: Annotated[str, ShortText(40)]
     source: Annotated[str | None, ReferenceField("source")] = None
+
+
+class GeographicScope(LabelledEnum):
+    """The practice's geographical scope."""
+
+    LOCAL = "local", "Local"
+    REGIONAL = "regional", "Regional"
+    NATIONAL = "national", "National"
+    CROSS_BORDER = "cross_border", "Cross-border"
+    EU = "eu", "European"
+
+
+class PracticeType(LabelledEnum):
+    POLICY = "policy", "Policy"
+    SERVICE = "service", "Service"
+    INFRASTRUCTURE = "infrastructure", "Infrastructure"
+    TOOL = "tool", "Tool"
+    FUNDING_SCHEME = "funding_scheme", "Funding scheme"
+    GOVERNANCE_MODEL = "governance_model", "Governance model"
+    METHODOLOGY = "methodology", "Methodology"
+    TRAINING = "training", "Training"
+    NETWORK = "network", "Network"
+
+
+class PracticeStage(LabelledEnum):
+    """The practice's stage of implementation."""
+
+    PILOT = "pilot", "Pilot"
+    RUNNING = "running", "Running"
+    SCALED = "scaled", "Scaled up"
+    STOPPED = "stopped", "Stopped"
+
+
+TARGET_GROUPS = (
+    "citizens_patients",
+    "informal_carers",
+    "health_professionals",
+    "care_providers",
+    "public_authorities",
+    "payers",
+    "smes",
+    "large_companies",
+    "researchers",
+    "digital_innovation_hubs",
+    "investors",
+)
+
+
+class EvidenceLevel(LabelledEnum):
+    """The strength of the evidence, weakest first."""
+
+    NONE = "none", "No evidence yet"
+    DESCRIPTIVE = "descriptive", "Reports from those involved"
+    SURVEY = "survey", "Survey"
+    MONITORING_DATA = "monitoring_data", "Monitoring data"
+    BEFORE_AFTER = "before_after", "Before-and-after comparison"
+    CONTROLLED = "controlled", "Comparison with a control group"
+    PEER_REVIEWED = "peer_reviewed", "Peer-reviewed study"
+
+
+class TransferReadiness(LabelledEnum):
+    """How ready the practice is for others to adopt."""
+
+    PILOT = "pilot", "Still a pilot"
+    LESSONS_ONLY = "lessons_only", "Lessons only"
+    READY_FOR_TRANSFER = "ready_for_transfer", "Ready for others to adopt"
+    ADAPTED_ELSEWHERE = "adapted_elsewhere", "Already adapted elsewhere"
+
+
+class TwinningRole(LabelledEnum):
+    """Whether the practice offers experience to others, seeks theirs, or both."""
+
+    OFFERS = "offers", "Offering experience to others"
+    SEEKS = "seeks", "Seeking experience from others"
+    BOTH = "both", "Both"
+
+
+class Attribution(LabelledEnum):
+    """Who the paper credits as the source."""
+
+    ORGANISATION = "organisation", "My organisation only"
+    NAME_AND_ORGANISATION = "name_and_organisation", "My name and my organisation"
+    ANONYMOUS = "anonymous", "No one (the lead organisation is still named)"
+
+
+class Visibility(LabelledEnum):
+    """Who may read a practice: the group only, or the public."""
+
+    SIG_ONLY = "sig_only", "Members of this group only"
+    PUBLIC = "public", "Anyone: it may appear in the white paper"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

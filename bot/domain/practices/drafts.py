@@ -20,8 +20,7 @@ from bot.domain.common.rich_text import (
 from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.common.text import MENTION, decode_slack, digest
 from bot.domain.group.clusters import Cluster
-from bot.domain.practices.choices import GeographicScope
-from bot.domain.practices.content import FORMATTABLE, PracticeContent
+from bot.domain.practices.content import FORMATTABLE, GeographicScope, PracticeContent
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import plain_document, with_document

@@ -38,8 +38,12 @@ from bot.domain.common.records import (
     Timestamp,
 )
 from bot.domain.common.references import RecordKind, label
-from bot.domain.practices.choices import Attribution, Visibility
-from bot.domain.practices.content import FOLLOW_UP_FIELDS, PracticeContent
+from bot.domain.practices.content import (
+    FOLLOW_UP_FIELDS,
+    Attribution,
+    PracticeContent,
+    Visibility,
+)
 
 
 class PracticeStatus(LabelledEnum):
@@ -200,7 +204,9 @@ def next_status(
             refers to the practice as ``name``.
     """
     if not is_possible(event, status):
-        message = f"{name} is {status.word}, so it can't be {event.value.participle} now."
+        message = (
+            f"{name} is {status.word}, so it can't be {event.value.participle} now."
+        )
         raise InvalidTransitionError(message)
     return event.value.target
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from bot.domain.common.countries import COUNTRIES
-from bot.domain.practices.choices import Visibility
+from bot.domain.practices.content import Visibility
 from bot.domain.practices.models import REMOVED, Practice, PracticeStatus
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS

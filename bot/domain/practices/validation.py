@@ -16,13 +16,14 @@ from bot.domain.common.money import CURRENCIES
 from bot.domain.common.records import LongText, ShortText, declared_fields
 from bot.domain.common.text import length_error, normalise, normalise_line
 from bot.domain.group.cluster_profiles import check_nuts
-from bot.domain.practices.choices import Attribution, Visibility
 from bot.domain.practices.content import (
     FIELDS,
     FORMATTABLE,
     MAX_TRL,
+    Attribution,
     Funding,
     PracticeContent,
+    Visibility,
 )
 from bot.domain.practices.texts import readable_text, tidy_formatted
 

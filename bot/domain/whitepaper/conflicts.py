@@ -10,8 +10,12 @@ from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.records import DbColumn, NestedRecords
 from bot.domain.common.text import digest, normalise
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
-from bot.domain.whitepaper.losses import Loss
-from bot.domain.whitepaper.reimport import GeneratedEdit, MergeOutcome, PaperImportPlan
+from bot.domain.whitepaper.reimport import (
+    GeneratedEdit,
+    Loss,
+    MergeOutcome,
+    PaperImportPlan,
+)
 from bot.domain.whitepaper.sections import StoredSection
 
 _WOULD_BE_LOST = (

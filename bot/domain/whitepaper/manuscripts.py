@@ -8,13 +8,14 @@ from itertools import islice, pairwise
 from typing import Self
 
 from bot.domain.common import names
-from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.models import TITLE_PAGE, Paper, Section, SectionMode
 from bot.domain.whitepaper.outline import STANDARD_SECTIONS, new_key
 from bot.domain.whitepaper.reimport import (
     UNPLACED,
     BodyEdit,
     GeneratedEdit,
+    Loss,
+    LossKind,
     MergeOutcome,
     PaperImportPlan,
 )

@@ -33,11 +33,11 @@ from bot.services.imports.table_plans import (
 )
 from bot.services.practices import imports as practice_imports
 from bot.services.scheduling import creation
+from storage import imports as imported_rows
 from storage import meetings
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members
-from storage.imports import rows as imported_rows
 
 P = ParamSpec("P")
 T = TypeVar("T")

@@ -37,7 +37,7 @@ from bot.domain.practices.validation import check_lengths, require_valid
 from bot.services.group.owners import SlackNames, named_members
 from bot.services.group.unit_of_work import UserUnitOfWork, query
 from storage import actions, meetings, practices
-from storage.imports import rows as imported_rows
+from storage import imports as imported_rows
 
 PERMISSIONS = {
     TableKind.PRACTICES: Permission.SUBMIT_PRACTICE,

@@ -13,21 +13,19 @@ from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission, may
 from bot.domain.group.models import Person
 from bot.domain.matching import (
-    Introduction,
-    IntroductionStatus,
-    Offer,
-    OfferKind,
-    other_side,
-)
-from bot.domain.matching.pairs import (
     AgreedIntroduction,
     ClusterSuccessors,
     DirectIntroduction,
+    Introduction,
     IntroductionRequest,
+    IntroductionStatus,
+    Offer,
+    OfferKind,
     OfferMatch,
     OfferPair,
     find_pairs,
     match_pair,
+    other_side,
     successors_of,
 )
 from bot.services.group.unit_of_work import (

@@ -9,15 +9,16 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Theme
 from bot.domain.matching import (
+    ClusterSuccessors,
     Offer,
     OfferFilter,
     OfferInput,
     OfferKind,
+    OfferListEntry,
     OfferState,
     check_offer_input,
     default_until,
 )
-from bot.domain.matching.pairs import ClusterSuccessors, OfferListEntry
 from bot.domain.practices import Practice, PracticeStatus, Visibility
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query

@@ -8,8 +8,7 @@ from typing import NamedTuple
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.common.permissions import Permission
-from bot.domain.practices.choices import Visibility
-from bot.domain.practices.content import PracticeContent
+from bot.domain.practices.content import PracticeContent, Visibility
 from bot.domain.practices.duplicates import fold_gist, gist_of, most_similar
 from bot.domain.practices.models import (
     BEING_REVISED,

@@ -10,7 +10,7 @@ from bot.domain.whitepaper.changes import EditionDiff, compare_editions
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.whitepaper.common import ensure_paper
+from bot.services.whitepaper.sections import ensure_paper
 from storage import whitepaper as whitepaper_rows
 from storage.common.database import Database
 from storage.whitepaper import editions

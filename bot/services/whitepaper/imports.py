@@ -37,9 +37,9 @@ from bot.domain.whitepaper.reimport import (
 from bot.domain.whitepaper.sections import REASON_LIMIT, StaleTextError, StoredSection
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.whitepaper import comment_periods, import_bases
+from bot.services.whitepaper import comments, import_bases
 from bot.services.whitepaper.comments import store_comment
-from bot.services.whitepaper.common import (
+from bot.services.whitepaper.sections import (
     ensure_paper,
     list_sections,
     set_title,
@@ -395,7 +395,7 @@ def save_as_comments(
             content=content,
             nonce=comment_nonce(edit, version=import_plan.version),
         )
-        comment_periods.forward_to_author(work, comment, anchor=edit.anchor)
+        comments.forward_to_author(work, comment, anchor=edit.anchor)
         titles.append(target.section.title)
     skipped = max(0, len(import_plan.generated) - limit)
     return ImportedComments(titles=tuple(dict.fromkeys(titles)), skipped=skipped)

@@ -28,7 +28,7 @@ from bot.domain.whitepaper.sections import (
 )
 from bot.services.group.members.queries import membership_of
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.whitepaper.common import (
+from bot.services.whitepaper.sections import (
     ensure_paper,
     find,
     is_writer,

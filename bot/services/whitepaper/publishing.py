@@ -30,7 +30,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.whitepaper.common import (
+from bot.services.whitepaper.sections import (
     ensure_paper,
     is_writer,
     list_sections,

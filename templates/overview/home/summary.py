@@ -29,8 +29,7 @@ from templates.actions.formatting import DONE
 from templates.common import buttons, words
 from templates.common.messages import Post, button, row, section
 from templates.common.text import mrkdwn, truncate
-from templates.common.times import reader_time
-from templates.common.words import count, long_date, sentence_case
+from templates.common.words import count, long_date, reader_time, sentence_case
 from templates.group.checklist import checklist
 from templates.meetings import rsvps
 from templates.overview import status

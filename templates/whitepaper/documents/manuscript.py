@@ -14,10 +14,9 @@ from markdown_it.token import Token
 from bot.domain.common import names
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices.images import PASTED, Picture
-from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
 from bot.domain.whitepaper.markers import FRONT_MATTER, import_error
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
 from bot.domain.whitepaper.sections import TITLE_LIMIT
 from templates.common.text import markdown_inline
 from templates.whitepaper.documents.handwritten import (

@@ -17,7 +17,7 @@ from bot.domain.common.rich_text import (
     tidy,
     to_markdown,
 )
-from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from templates.common.text import markdown_inline
 from templates.whitepaper.documents.nodes import REGION_END, REGION_START
 from templates.whitepaper.documents.pages import HtmlElement

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from copy import deepcopy
 from itertools import groupby
 
-from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from templates.whitepaper.documents.word_math import equation_text
 from templates.whitepaper.documents.word_package import (
     VAL,

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from string import ascii_lowercase
 
-from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from templates.whitepaper.documents.word_package import (
     W,
     WordPackage,

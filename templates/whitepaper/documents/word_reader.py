@@ -16,8 +16,8 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import clean
 from bot.domain.practices.images import PASTED, Picture, pasted_name
 from bot.domain.whitepaper.editions import CHART_FILES
-from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import import_error
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from templates.practices.photos import shrink_image
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.word import (
@@ -180,7 +180,10 @@ def read_word(data: bytes, images: ImageCollector | None = None) -> WordFile:
     except MALFORMED_FILE_ERRORS:
         raise import_error(_BROKEN) from None
     return WordFile(
-        rejected=rejected, accepted=accepted, tracked=tracked, comments=[*comments.values()]
+        rejected=rejected,
+        accepted=accepted,
+        tracked=tracked,
+        comments=[*comments.values()],
     )
 
 

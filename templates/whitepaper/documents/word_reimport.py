@@ -15,10 +15,15 @@ from markdown_it.token import Token
 from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.diff import DiffRange, pair_paragraphs
-from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.pasted_text import as_markdown
-from bot.domain.whitepaper.reimport import GeneratedEdit, is_prompt, without_prompt
+from bot.domain.whitepaper.reimport import (
+    GeneratedEdit,
+    Loss,
+    LossKind,
+    is_prompt,
+    without_prompt,
+)
 from templates.whitepaper.documents.handwritten import (
     FOOTNOTE_DEFINITION,
     markdown_parser,

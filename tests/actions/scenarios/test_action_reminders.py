@@ -9,11 +9,10 @@ from bot.services.scheduling import commands as scheduling_commands
 from storage.group import members, sigs
 from storage.group.directory import directory
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.factories_meetings import make_meeting
 from support.groups import TEAM
 from support.reminder_group import add_action as act
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 # A Wednesday, 13:00 in the group's time zone.

@@ -11,7 +11,6 @@ from bot.domain.actions import FINISHED, ActionStatus
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import PersonState
-from bot.services.actions import assignments
 from bot.services.actions import commands as action_commands
 from storage.group import members
 from storage.tables import AuditEventRow, OutboxRow
@@ -90,7 +89,7 @@ def test_assigning_guest_notifies_sponsor(group):
         group.database, group.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
     )
 
-    group.do(assignments.assign, "chair", number=1, user_id="UEXT")
+    group.do(action_commands.assign, "chair", number=1, user_id="UEXT")
 
     notices = group.told()
     assert ("assigned", "UEXT") in notices
@@ -109,6 +108,6 @@ def test_deactivated_member_cannot_be_assigned(group):
         members.save_person(session, replace(other, state=PersonState.LEFT))
 
     with pytest.raises(InvalidInputError, match="deactivated"):
-        group.do(assignments.assign, "chair", number=1, user_id="UOTHER")
+        group.do(action_commands.assign, "chair", number=1, user_id="UOTHER")
 
     assert group.read().owner == group.key("member")

@@ -19,7 +19,6 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import Role
 from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
-from bot.services.actions import assignments
 from bot.services.actions import commands as action_commands
 from bot.services.actions import queries as action_queries
 from storage import actions
@@ -115,20 +114,20 @@ def test_unowned_action_can_be_taken_once(group):
     with pytest.raises(NotAllowedError, match="no owner yet"):
         group.do(action_commands.complete, "other", number=1)
 
-    group.do(assignments.assign_to_self, "other", number=1)
+    group.do(action_commands.assign_to_self, "other", number=1)
 
     assert group.read().owner == group.key("other")
     with pytest.raises(
         InvalidTransitionError, match="A-1 has already been assigned to someone else"
     ):
-        group.do(assignments.assign_to_self, "member", number=1)
+        group.do(action_commands.assign_to_self, "member", number=1)
 
 
 def test_assign_notifies_new_and_previous_owner(group):
     group.add()
 
-    result = group.do(assignments.assign, "chair", number=1, typed="<@UOTHER>")
-    same = group.do(assignments.assign, "chair", number=1, user_id="UOTHER")
+    result = group.do(action_commands.assign, "chair", number=1, typed="<@UOTHER>")
+    same = group.do(action_commands.assign, "chair", number=1, user_id="UOTHER")
 
     assert result.shown.owner_user_id == "UOTHER"
     assert not same.is_new
@@ -146,7 +145,7 @@ def test_unknown_owner_is_rejected(group, text, error, message):
     group.add()
 
     with pytest.raises(error, match=message):
-        group.do(assignments.assign, "chair", number=1, typed=text)
+        group.do(action_commands.assign, "chair", number=1, typed=text)
 
     assert group.read().owner == group.key("member")
 
@@ -301,7 +300,7 @@ def test_action_of_other_group_is_not_found(group):
     for use_case in (
         action_commands.complete,
         action_commands.reopen,
-        assignments.assign_to_self,
+        action_commands.assign_to_self,
     ):
         with pytest.raises(NotFoundError):
             use_case(group.database, group.meeting.clock, caller=stranger, number=1)

@@ -19,15 +19,14 @@ from bot.services.meetings import guests, rsvps
 from bot.services.scheduling import creation
 from bot.web.middleware import PER_MINUTE
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.exchange_files import CORPUS
 from support.groups import TEAM, ensure_cluster
 from support.mail_server import FROM, SmtpHandler, calendar_of, free_port
 from support.processes import wait_for
 from support.scenarios_forms import messages_with
-from support.time_travel import tick
 from support.web_client import links_in, open_listener, serve_pages, visit
-from who_may.poll_doings import POLL_VALUES
+from who_may.meeting_doings import POLL_VALUES
 from who_may.walking import dump
 
 CHANNEL, ADDRESS = "CSIG", "office@example.org"

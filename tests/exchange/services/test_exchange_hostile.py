@@ -16,8 +16,7 @@ from bot.domain.group.models import Sig
 from bot.services import exchange
 from storage.group import sigs
 
-from support.exchange_broken import BROKEN, BROKEN_FORM_FIELDS
-from support.exchange_broken_parts import BROKEN_PARTS, part_case
+from support.exchange_broken import BROKEN, BROKEN_FORM_FIELDS, BROKEN_PARTS, part_case
 from support.exchange_files import (
     clock,
     export_json,

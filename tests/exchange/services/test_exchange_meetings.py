@@ -31,8 +31,13 @@ from support.exchange_files import (
     load_corpus,
     seed_database,
 )
-from support.exchange_full import MEETING_FIELDS, WRITTEN_DECISION, full_group
-from support.exchange_full_parts import COMMENTS, SERIES
+from support.exchange_full import (
+    COMMENTS,
+    MEETING_FIELDS,
+    SERIES,
+    WRITTEN_DECISION,
+    full_group,
+)
 from support.exchange_small import (
     export_to,
     paper_of,

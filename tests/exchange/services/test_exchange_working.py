@@ -9,7 +9,6 @@ from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper.comments import CommentKind
 from bot.services import exchange, recommendations
 from bot.services.recommendations import rounds
-from bot.services.whitepaper import comment_periods
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import imports as whitepaper_imports
 from storage import recommendations as consensus
@@ -58,7 +57,7 @@ def open_round(paper):
 
 def comment_on_paper(paper):
     values = {"until": days_from_now(paper, 10), "note": "Before the meeting."}
-    paper.do(comment_periods.open_period, paper.chair, nonce="w", values=values)
+    paper.do(comment_service.open_period, paper.chair, nonce="w", values=values)
     section_id = paper.kept("introduction").id
     comment = paper.do(
         comment_service.add_comment,

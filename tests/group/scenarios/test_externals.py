@@ -11,7 +11,7 @@ from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.scenarios_forms import (
     STEP_1,
     STEP_2,
@@ -20,7 +20,6 @@ from support.scenarios_forms import (
     open_more_questions,
     share_practice,
 )
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 INVITATION = {

@@ -13,7 +13,7 @@ from storage.group import clusters
 from templates.practices import offline_form
 from templates.whitepaper import imports
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.groups import assign_role
 from support.meeting_group import add_meeting, load_group
 from support.printed_paper import photo
@@ -21,7 +21,6 @@ from support.processes import wait_for
 from support.sample_tables import bytes_of, to_file
 from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import files
-from support.time_travel import tick
 from who_may.walking import dump
 
 CHANNEL = "CSIG"

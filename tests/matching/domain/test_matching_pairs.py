@@ -8,8 +8,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.group.clusters import OrganisationStatus
-from bot.domain.matching import OfferKind, OfferState
-from bot.domain.matching.pairs import current_successors, find_pairs, match_pair
+from bot.domain.matching import (
+    OfferKind,
+    OfferState,
+    current_successors,
+    find_pairs,
+    match_pair,
+)
 
 from support.factories_matching import TODAY, make_offer
 

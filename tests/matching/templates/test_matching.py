@@ -12,16 +12,14 @@ from bot.domain.group.clusters import Theme
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.matching import (
     MAX_TEXT,
+    AgreedIntroduction,
+    DirectIntroduction,
     Introduction,
+    IntroductionRequest,
     IntroductionStatus,
     OfferFilter,
     OfferInput,
     OfferKind,
-)
-from bot.domain.matching.pairs import (
-    AgreedIntroduction,
-    DirectIntroduction,
-    IntroductionRequest,
     OfferListEntry,
     OfferMatch,
     OfferPair,

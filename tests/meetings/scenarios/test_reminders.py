@@ -11,11 +11,10 @@ from bot.services.scheduling import commands as scheduling_commands
 from storage.actions import reminders as action_reminders
 from storage.group import members, sigs
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.factories_meetings import make_meeting
 from support.groups import TEAM, assign_role
 from support.scenarios_forms import messages_with
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)

@@ -14,10 +14,9 @@ from bot.services.scheduling import commands as scheduling_commands
 from storage import actions, meetings, minutes
 from storage.group import clusters, sigs
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.factories_meetings import make_meeting
 from support.groups import TEAM, assign_role
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)

@@ -9,10 +9,9 @@ from bot.services.group import members
 from bot.services.overview import backups
 from bot.services.scheduling import creation
 
-from support.clocks import RunningClock
+from support.clocks import RunningClock, tick
 from support.groups import TEAM
 from support.processes import wait_for
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 

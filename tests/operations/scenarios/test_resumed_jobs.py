@@ -10,7 +10,7 @@ from bot.domain.common.jobs import MAX_ATTEMPTS
 from bot.jobs import job as requests
 from bot.jobs.leases import JobLeases
 from storage.tables import JobRow
-from templates.common.jobs import INTERRUPTED
+from templates.common.notices import INTERRUPTED
 from templates.imports.spreadsheets import SAVE
 from templates.overview.privacy import SEND, SENDING, SHOW
 

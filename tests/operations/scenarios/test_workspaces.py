@@ -21,13 +21,12 @@ from bot.settings import SettingsError, load
 from bot.slack.oauth import OAuthWorkspaces
 from storage.group import members, sigs
 
-from support.clocks import RunningClock
+from support.clocks import RunningClock, tick
 from support.groups import onboard
 from support.processes import wait_for
 from support.refused_scenes import InProcessTransport
 from support.scenarios_forms import messages_with, share_practice
 from support.setup_forms import add_admin, set_up
-from support.time_travel import tick
 from who_may.walking import dump
 
 KEY, NEW_KEY = "k" * 32, "n" * 32

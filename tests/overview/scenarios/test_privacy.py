@@ -12,11 +12,10 @@ from bot.services import actions
 from bot.services.group import members
 from storage.group.members import add_person, set_membership
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.groups import TEAM
 from support.processes import wait_for
 from support.scenarios_forms import messages_with, open_short_form
-from support.time_travel import tick
 from who_may.walking import dump
 
 CHANNEL = "CSIG"

@@ -23,7 +23,7 @@ from bot.domain.practices import (
     TwinningRole,
     tidy,
 )
-from bot.domain.practices.choices import TARGET_GROUPS, PracticeStage
+from bot.domain.practices.content import TARGET_GROUPS, PracticeStage
 from bot.domain.practices.offline_form import MAX_BYTES, read
 from templates.practices import offline_form
 

@@ -28,7 +28,7 @@ from bot.domain.practices import (
     TwinningRole,
     Visibility,
 )
-from bot.domain.practices.choices import PracticeStage
+from bot.domain.practices.content import PracticeStage
 from storage import practices
 from storage.group import clusters, members, networks, sigs, themes
 

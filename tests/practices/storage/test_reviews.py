@@ -21,7 +21,7 @@ from bot.domain.practices import (
     TwinningRole,
     Visibility,
 )
-from bot.domain.practices.choices import PracticeStage
+from bot.domain.practices.content import PracticeStage
 from storage import practices as practice_rows
 from storage import practices as stored
 from storage.practices import queries as practice_queries

@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, offline_form
-from bot.domain.practices.choices import TransferReadiness
+from bot.domain.practices.content import TransferReadiness
 from bot.domain.practices.filters import FilterOptions, parse
 from templates.practices import exports
 from templates.practices import offline_form as offline_form_views

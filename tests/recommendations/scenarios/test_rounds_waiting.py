@@ -12,9 +12,8 @@ from bot.services.group.members import Origin
 from bot.services.recommendations import rounds
 from storage.group import sigs
 
-from support.clocks import Clock
+from support.clocks import Clock, tick
 from support.groups import TEAM, assign_role
-from support.time_travel import tick
 
 CHANNEL = "CSIG"
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)

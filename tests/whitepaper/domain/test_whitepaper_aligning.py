@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.whitepaper.diff import changed_ranges, equal_ranges
+from bot.domain.whitepaper.diff import changed_ranges, equal_ranges, merge
 
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.
@@ -12,6 +12,9 @@ long_list_pairs = st.integers(330, 360).flatmap(
         st.permutations(range(size)), st.lists(st.integers(0, size), max_size=400)
     )
 )
+
+lines = st.lists(st.sampled_from(["a", "b", "c", "", "d e"]), max_size=8)
+texts = lines.map("\n".join)
 
 
 def apply_changes(old, new):
@@ -59,3 +62,63 @@ def test_long_repetitive_lists_finish_quickly():
     old = ["first", *["a", "b"] * 100_000]
 
     assert apply_changes(old, [*["b", "a"] * 90_000, "last"])[-1] == "last"
+
+
+def test_edits_to_different_paragraphs_merge():
+    base = "One.\n\nTwo.\n\nThree."
+
+    merged = merge(base, "One, edited.\n\nTwo.\n\nThree.", "One.\n\nTwo.\n\nThree!")
+
+    assert merged == "One, edited.\n\nTwo.\n\nThree!"
+
+
+def test_edits_to_same_line_conflict():
+    assert merge("One.", "One, mine.", "One, yours.") is None
+
+
+def test_edits_to_adjacent_lines_conflict():
+    assert merge("1\n2\n3", "one\n2\n3", "1\ntwo\n3") is None
+
+
+def test_additions_at_same_position_conflict():
+    assert merge("", "Mine.", "Yours.") is None
+
+
+def test_identical_addition_is_applied_once():
+    base, extended = "One.\n\nTwo.\n\nThree.", "One.\n\nTwo.\n\nThree.\n\nFour."
+
+    assert merge(base, extended, extended.replace("One", "1")) == extended.replace(
+        "One", "1"
+    )
+
+
+def test_deletion_conflicts_with_edit():
+    assert merge("a\n\nb\n\nc", "a\n\nc", "a\n\nB\n\nc") is None
+
+
+def test_unicode_line_separators_do_not_split_lines():
+    assert merge("a\x0cb\u2028c\nd", "a\x0cb\u2028c\ne", "a\x0cb\u2028c\nd") == (
+        "a\x0cb\u2028c\ne"
+    )
+
+
+@given(texts, texts)
+def test_unchanged_side_yields_other_side(base, other):
+    assert merge(base, other, base) == other
+    assert merge(base, base, other) == other
+    assert merge(base, other, other) == other
+
+
+@given(texts, texts, texts)
+def test_merge_is_symmetric(base, ours, theirs):
+    assert merge(base, ours, theirs) == merge(base, theirs, ours)
+
+
+@given(texts, texts, texts)
+def test_merge_keeps_all_added_lines(base, ours, theirs):
+    merged = merge(base, ours, theirs)
+
+    if merged is not None:
+        merged_lines = set(merged.split("\n"))
+        added = {*ours.split("\n"), *theirs.split("\n")} - {*base.split("\n")}
+        assert added <= merged_lines

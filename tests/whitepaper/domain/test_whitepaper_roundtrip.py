@@ -10,9 +10,8 @@ from hypothesis import strategies as st
 
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, contains_marker
-from bot.domain.whitepaper.losses import LossKind
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, parse_draft
-from bot.domain.whitepaper.reimport import UNPLACED, MergeOutcome, plan_import
+from bot.domain.whitepaper.reimport import UNPLACED, LossKind, MergeOutcome, plan_import
 from templates.whitepaper import documents
 
 from support.factories_paper import (

@@ -4,16 +4,17 @@ from datetime import date
 from itertools import product
 
 from bot.cli import whitepaper
+from bot.domain.common.permissions import Role
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.services import practices
 from bot.services.group import members
 from bot.services.group.members import Origin
-from bot.services.whitepaper import outline
+from bot.services.whitepaper import credit, outline
 from storage.whitepaper import editions
 
 from support.factories import make_content
-from support.groups import TEAM
+from support.groups import TEAM, assign_role
 from support.review_board import DECLARED
 from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft, files
@@ -195,5 +196,37 @@ def test_only_editors_edit_others_roles(slack, convenor):
 
     slack.wait_until(
         lambda: messages_with(chair, CHANNEL, "<@UMEMBER> will be credited")
+    )
+    assert slack.complaints == []
+
+
+def test_concurrent_role_change_reopens_modal_with_selection(slack, convenor):
+    deps, member = convenor.deps, slack.person("UMEMBER")
+    assign_role(deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    member.command("/whitepaper", "credit", channel=CHANNEL)
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"roles": ["software"]})
+    chair = members.find(
+        deps.db, Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
+    )
+    current = credit.roles_form_data(
+        deps.db, deps.clock, caller=chair, text="<@UMEMBER>"
+    )
+    credit.save_roles(
+        deps.db,
+        deps.clock,
+        caller=chair,
+        person_id=current.person_id,
+        version=current.version,
+        chosen=["resources"],
+    )
+
+    assert member.submit().errors == {}
+    assert "changed these roles to: Resources." in str(member.view)
+    assert "software" in str(member.view["blocks"][-1]["element"]["initial_options"])
+    assert member.submit().errors == {}
+
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "in the next draft with: Software")
     )
     assert slack.complaints == []

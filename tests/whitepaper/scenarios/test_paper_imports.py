@@ -5,7 +5,7 @@ from io import BytesIO
 import docx
 import pytest
 
-from bot.services.whitepaper.common import ensure_paper
+from bot.services.whitepaper.sections import ensure_paper
 from storage import whitepaper
 from storage.group import sigs
 from storage.whitepaper import sections

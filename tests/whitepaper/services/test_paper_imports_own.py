@@ -14,9 +14,9 @@ from bot.cli import app
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.common.permissions import Role
 from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.losses import LossKind
 from bot.domain.whitepaper.manuscripts import looks_like_a_paper
 from bot.domain.whitepaper.outline import FORMER_SECTIONS
+from bot.domain.whitepaper.reimport import LossKind
 from bot.services import whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.uploads import whitepaper as uploads

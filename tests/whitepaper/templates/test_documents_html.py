@@ -13,11 +13,19 @@ from bot.domain.whitepaper.editions import ExportFormat
 from templates.whitepaper import documents
 from templates.whitepaper.documents import sanitised_html
 from templates.whitepaper.documents.export import export
-from templates.whitepaper.documents.sanitised_html import render_handwritten
+from templates.whitepaper.documents.sanitised_html import (
+    PRACTICES_PER_BATCH,
+    render_generated,
+    render_handwritten,
+)
 
 from support.factories_paper import AS_OF, make_practice, make_section, make_snapshot
 from support.paper_readers import Page, collapse_spaces, our_page
 from support.printed_paper import SQUARE
+
+CASES = [
+    f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(PRACTICES_PER_BATCH + 2)
+]
 
 
 def markdown_with(*bodies):
@@ -334,3 +342,16 @@ def test_exported_html_equals_draft_html():
     )
 
     assert export(draft.edition, ExportFormat.HTML).content.decode() == draft.html
+
+
+def test_batched_rendering_loses_no_practice():
+    whole = render_generated("".join(CASES))
+
+    assert whole.html == "".join(render_generated(case).html for case in CASES)
+    assert len(whole.headings) == len(CASES)
+
+
+def test_link_definition_reaches_all_practices():
+    whole = render_generated("".join([*CASES, "[it]: https://example.org"]))
+
+    assert whole.html.count("<a href") == len(CASES)

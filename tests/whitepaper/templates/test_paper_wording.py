@@ -9,6 +9,7 @@ from bot.domain.whitepaper.editions import PublicationKind
 from templates.whitepaper import documents
 from templates.whitepaper.documents import publications, words
 
+from support.factories import make_content
 from support.factories_paper import AS_OF
 from support.young_group import short_practice, young_group
 
@@ -70,3 +71,19 @@ def test_reworded_labels_are_not_changes():
     assert "Who takes part" in old
     assert "Facts as of" in old
     assert compare_editions(old, new).changes == ()
+
+
+@pytest.mark.parametrize(
+    ("region", "expected"),
+    [
+        ("Odense", "Odense, Denmark"),
+        ("Odense, Denmark", "Odense, Denmark"),
+        ("Odense (Denmark)", "Odense, Denmark"),
+        ("Denmark", "Denmark"),
+        ("Region of Southern Denmark", "Region of Southern Denmark, Denmark"),
+    ],
+)
+def test_country_is_not_repeated_after_region(region, expected):
+    content = make_content(country="DK", nuts=None, nuts_name=region)
+
+    assert words.place(content) == expected

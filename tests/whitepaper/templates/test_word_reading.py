@@ -7,8 +7,8 @@ from io import BytesIO
 
 import pytest
 
-from bot.domain.whitepaper.losses import LossKind
 from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.whitepaper.reimport import LossKind
 from templates.whitepaper.documents.manuscript import from_word
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.documents.word_reimport import apply_word_edits

@@ -14,10 +14,10 @@ from templates.common.forms import read_values
 from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
+from support.clocks import tick
 from support.meeting_group import change, invite_guest
 from support.processes import wait_for
 from support.scenarios_forms import messages_with
-from support.time_travel import tick
 from who_may.walking import dump
 
 CHANNEL = "CSIG"

@@ -11,7 +11,7 @@ from bot.domain.common.errors import (
 )
 from bot.domain.common.outbox import MessageState
 from bot.domain.whitepaper.comments import CommentState
-from bot.services.whitepaper import comment_periods, comments
+from bot.services.whitepaper import comments
 
 
 def add_comment(group, user, text="I agree.", key="analysis", nonce=None, **values):
@@ -27,7 +27,7 @@ def add_comment(group, user, text="I agree.", key="analysis", nonce=None, **valu
 def open_period(group, days=14, nonce="w", **values):
     until = (group.clock() + timedelta(days=days)).date()
     return group.do(
-        comment_periods.open_period,
+        comments.open_period,
         "chair",
         nonce=nonce,
         values={"until": until.isoformat()} | values,
@@ -61,13 +61,13 @@ def test_period_is_announced_once_with_reminder(group):
     assert repeated == period
     assert (announcement.recipient, announcement.due_at) == ("CSIG", group.clock())
     assert reminder.due_at == period.closes_at - timedelta(days=2)
-    assert comment_periods.load_period_notice(group.database, reminder).period == period
+    assert comments.load_period_notice(group.database, reminder).period == period
 
 
 def test_invalid_closing_date_is_rejected(group):
     for values in ({"until": "2020-01-01"}, {"until": ""}, {"until": "soon"}):
         with pytest.raises(InvalidInputError) as error:
-            group.do(comment_periods.open_period, "chair", nonce="w", values=values)
+            group.do(comments.open_period, "chair", nonce="w", values=values)
 
         assert set(error.value.fields) == {"until"}
 
@@ -76,11 +76,11 @@ def test_ending_period_early_cancels_reminder(group):
     period = open_period(group)
 
     group.elapsed = timedelta(hours=1)
-    group.do(comment_periods.end_period, "chair", period_id=period.id)
+    group.do(comments.end_period, "chair", period_id=period.id)
 
     reminder = group.message(f"comments_reminder:{period.id}")
     assert reminder.state is MessageState.CANCELLED
-    assert comment_periods.load_period_notice(group.database, reminder) is None
+    assert comments.load_period_notice(group.database, reminder) is None
     assert add_comment(group, "member").is_late
 
 
@@ -207,7 +207,7 @@ def test_reply_notifies_author_privately(group):
         )
 
     message = group.message(f"comment:{comment.id}:v{answered.version}:answered")
-    notice = comment_periods.load_reply_notice(group.database, message)
+    notice = comments.load_reply_notice(group.database, message)
     assert message.recipient == "UMEMBER"
     assert (notice.section, notice.comment.answer) == (
         "Cross-cutting analysis",

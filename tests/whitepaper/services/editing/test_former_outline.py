@@ -15,7 +15,7 @@ from bot.domain.whitepaper.outline import (
     initial_paper,
 )
 from bot.services.whitepaper import outline, publishing
-from bot.services.whitepaper.common import ensure_paper
+from bot.services.whitepaper.sections import ensure_paper
 from storage import whitepaper
 
 from support.paper_group import PaperFixture
