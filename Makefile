@@ -50,7 +50,7 @@ test: $(TOOLS)  ## every test
 	$(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
 
 moments: $(TOOLS)  ## every test, at edge-case dates and times
-	$(BIN)/python tests/tools/every_moment.py $(WORKERS) $(ARGS)
+	$(BIN)/python tests/tools/edge_dates.py $(WORKERS) $(ARGS)
 
 coverage: $(TOOLS)  ## every test, with branch coverage; takes half as long again
 	$(BIN)/pytest -n 2 --dist loadfile --cov --cov-report=term $(ARGS)
@@ -85,7 +85,7 @@ simulate: $(TOOLS)  ## a year of 1,000 groups; ARGS="--groups 10 --weeks 4" for 
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/simulation.py $(ARGS)
 
 schema: $(TOOLS)  ## save a database of the current schema for the tests
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/keep_schema.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/save_schema.py
 
 container: $(READY)  ## build the image and try it; needs root and buildah
 	$(BIN)/python .ci/container.py $(ARGS)
@@ -94,14 +94,14 @@ strings: $(READY)  ## all user-facing text, for proofreading
 	@$(BIN)/python tests/tools/list_strings.py
 
 intents wishes: $(TOOLS)  ## train the intent classifier on bot/intents/*.txt
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/learn_intents.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/train_intents.py
 
 refused: $(TOOLS)  ## user scenarios while Slack fails, then a simulated month of failures
-	$(BIN)/pytest tests/delivery/test_refused_group.py --refused-scenes 300
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/refused.py $(ARGS)
+	$(BIN)/pytest tests/delivery/test_random_errors.py --refused-scenes 300
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/slack_failures.py $(ARGS)
 
 picture: $(TOOLS)  ## regenerate the images in the README
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/picture.py
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/screenshots.py
 
 # ARGS=--upgrade picks the newest releases; otherwise only pyproject.toml changes apply.
 COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \

@@ -15,7 +15,6 @@ from slack_sdk.errors import SlackApiError
 
 from bot import features
 from bot.delivery import LEASE, BackgroundWorker, OutboxWorker, factory
-from bot.deps import Deps
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
@@ -30,6 +29,7 @@ from bot.services.overview import backups, heartbeat
 from bot.services.overview import delivery as delivery_service
 from bot.settings import Settings
 from bot.slack import bolt, errors, jobs, oauth
+from bot.slack.deps import Deps
 from bot.slack.home_tabs import HomeRefresher
 from bot.slack.oauth import OAuthWorkspaces
 from bot.slack.socket_mode import SocketConnection

@@ -4,7 +4,7 @@ from bot.domain.common.permissions import Permission
 from bot.services import inbox, practices
 from bot.services.practices import reviews
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import find_practice, read_button
+from handlers.practices.lookup import find_practice, read_button
 from handlers.practices.reviews import open_review
 from templates import inbox as inbox_views
 from templates.practices import buttons

@@ -22,7 +22,7 @@ from storage.common.database import Database, open_database
 from storage.migrate import upgrade
 from storage.tables import metadata, search
 
-from support import exchange_files, moments, postgres
+from support import exchange_files, postgres, simulated_time
 from support.engines import Engines
 from support.factories import NOW
 
@@ -59,7 +59,7 @@ _NO_SERVER = (
 def pytest_configure(config):
     """Switch to the simulated time before tests are collected."""
     try:
-        moment = moments.parse_moment(config.getoption("--at"))
+        moment = simulated_time.parse_moment(config.getoption("--at"))
     except ValueError as error:
         raise pytest.UsageError(f"--at: {error}") from None
     travel = time_machine.travel(moment)

@@ -35,7 +35,7 @@ from bot.services.whitepaper import imports as whitepaper_imports
 from bot.settings import load_templates_folder
 from bot.uploads import whitepaper as whitepaper_rules
 from storage.common.database import Database
-from templates.practices.photos import shrink_image
+from templates.practices.image_files import shrink_image
 from templates.whitepaper import documents, import_previews
 from templates.whitepaper.documents import custom_templates, figures, publications
 from templates.whitepaper.documents.word import is_office_file

@@ -2,7 +2,6 @@
 
 from slack_bolt import Ack, App
 
-from bot.deps import Deps
 from bot.domain.common.outbox import MessageKind
 from bot.features import (
     actions,
@@ -25,6 +24,7 @@ from bot.features import (
     whitepaper,
 )
 from bot.slack import callers, middleware, replies
+from bot.slack.deps import Deps
 from bot.slack.listeners import ANYTHING, Listeners
 from bot.slack.router import Router
 

@@ -11,9 +11,9 @@ from typing import Any
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot.deps import Deps
 from bot.domain.common.privacy import Erasure, PersonIdentifiers
 from bot.slack import errors
+from bot.slack.deps import Deps
 from bot.slack.errors import RetryPolicy
 from storage.overview.privacy import erasure as erasure_rows
 from templates.common.messages import Post

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 from slack_sdk import WebClient
 
-from bot.deps import Deps
 from bot.domain.common.text import digest
 from bot.domain.email.outlook import Outlook
 from bot.domain.group.models import GroupPage, Sig
 from bot.services.email import outlook
 from bot.slack import errors
+from bot.slack.deps import Deps
 from storage.common.database import Database
 from templates.email import outlook as outlook_views
 

@@ -6,12 +6,12 @@ from datetime import date, datetime, timedelta
 from functools import partial
 from pathlib import Path
 
-from bot.deps import Deps
 from bot.domain.group.models import Sig
 from bot.jobs import erasures, group_pages
 from bot.jobs.periodic import PeriodicJobs, PeriodicTask
 from bot.services.overview import backups, privacy
 from bot.services.overview.search import refresh_index
+from bot.slack.deps import Deps
 
 
 class MaintenanceJobs(PeriodicJobs):

@@ -8,7 +8,6 @@ from typing import Any
 from slack_bolt import Args
 from slack_sdk.errors import SlackApiError
 
-from bot.deps import Deps
 from bot.domain.common.errors import (
     ConvenorError,
     InvalidInputError,
@@ -18,6 +17,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import Permission, may
 from bot.services.group import members
 from bot.services.group.members import Caller, Origin, Profile, SlackAccount
+from bot.slack.deps import Deps
 from bot.slack.payloads import channel_of, group_of, user_of
 
 logger = logging.getLogger(__name__)

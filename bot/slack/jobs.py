@@ -10,11 +10,11 @@ from slack_bolt import Args, BoltRequest
 from slack_bolt.authorization import AuthorizeResult
 from slack_bolt.kwargs_injection import build_required_kwargs
 
-from bot.deps import Deps
 from bot.domain.common.errors import ConvenorError, UnavailableError
 from bot.domain.common.jobs import JobRecord
-from bot.jobs.job import Job, is_temporary
 from bot.slack import errors
+from bot.slack.deps import Deps
+from bot.slack.job import Job, is_temporary
 from bot.slack.listeners import Listeners
 from bot.slack.replies import guarded, reply
 from bot.slack.workspaces import Workspace

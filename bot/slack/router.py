@@ -11,7 +11,6 @@ from typing import Any, ParamSpec, TypeVar
 from slack_bolt import Args
 from slack_sdk.models.views import View
 
-from bot.deps import Deps
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.permissions import Permission
@@ -19,6 +18,7 @@ from bot.services.group import form_drafts
 from bot.services.group.callers import Caller, Origin, require_permission
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.callers import caller, is_in_modal, origin_of
+from bot.slack.deps import Deps
 from bot.slack.files import SharedFile
 from bot.slack.jobs import JobWork, deliver_files, start_job
 from bot.slack.listeners import FileKind, Listeners, SubcommandHandler

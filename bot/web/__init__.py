@@ -17,9 +17,9 @@ from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, R
 from starlette.routing import Route
 
 from bot import metrics
-from bot.deps import Deps
 from bot.domain.common.errors import NotSavedError
 from bot.services.overview import backups
+from bot.slack.deps import Deps
 from bot.web.middleware import SecurityMiddleware
 from templates.overview.link_pages import WebPage
 

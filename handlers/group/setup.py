@@ -17,7 +17,6 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.models.views import View
 
-from bot.deps import Deps
 from bot.domain.common.errors import (
     InvalidInputError,
     SetupNeededError,
@@ -31,6 +30,7 @@ from bot.services.group import members
 from bot.services.group import setup as setup_service
 from bot.services.group.setup import Founder
 from bot.slack.callers import profile_of
+from bot.slack.deps import Deps
 from bot.slack.oauth import OAuthWorkspaces
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from bot.slack.scopes import UNINSTALL_EVENTS

@@ -13,11 +13,11 @@ from bot.domain.common.errors import NotAllowedError, NotFoundError
 from bot.domain.common.text import digest
 from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan
-from bot.jobs.job import Job
 from bot.services.group import form_drafts
 from bot.services.imports.spreadsheets import apply_plan
 from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
+from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from bot.uploads import spreadsheets, workbooks
 from handlers.group.names import slack_names
@@ -56,7 +56,9 @@ def _handle_table(request: Request, file: SharedFile, _: str) -> None:
 
 def _read_button(request: Request) -> tuple[Request, ButtonPayload]:
     payload = read_value(request.value)
-    return replace(request, known_caller=request.for_group(int(payload["g"])).caller), payload
+    return replace(
+        request, known_caller=request.for_group(int(payload["g"])).caller
+    ), payload
 
 
 def _read_as(request: Request) -> None:

@@ -13,13 +13,13 @@ from bot.domain.common.content import ContentKind, ContentSource, require_size
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
-from bot.jobs.job import button_request
 from bot.services import practices
 from bot.services.group import callers, members
 from bot.slack import files as slack_files
 from bot.slack import lookups
 from bot.slack.callers import profile_of
 from bot.slack.files import SharedFile
+from bot.slack.job import button_request
 from bot.slack.router import Request, Router
 from bot.slack.shortcuts import in_loading_view
 from bot.uploads.classification import classify, read_as

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from http import HTTPStatus
 from typing import ParamSpec, TypeVar
 
-from bot.deps import Deps
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import digest
@@ -23,6 +22,7 @@ from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import rsvps
 from bot.services.overview import privacy
 from bot.services.practices import follow_ups
+from bot.slack.deps import Deps
 from templates.overview import link_pages as link_page_views
 from templates.overview import privacy_texts
 from templates.overview.link_pages import NOTHING, SEND, WebPage

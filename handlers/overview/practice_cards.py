@@ -5,7 +5,7 @@ from bot.services import matching, practices, recommendations
 from bot.services.actions import queries as action_queries
 from bot.services.practices import reviews
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import find_practice, read_button
+from handlers.practices.lookup import find_practice, read_button
 from templates import recommendations as recommendation_views
 from templates.actions.cards import with_actions
 from templates.matching import messages as matching_messages

@@ -7,10 +7,10 @@ from functools import partial
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Person
-from bot.jobs.job import Job
 from bot.services.group import members
 from bot.services.group.callers import Caller
 from bot.services.overview import privacy
+from bot.slack.job import Job
 from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
 from templates.common.messages import Post, as_view, read_value, sentence

@@ -7,7 +7,7 @@ from bot.domain.practices.models import Practice, PracticeEvent
 from bot.domain.practices.reviews import parse_label
 from bot.services import practices
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import (
+from handlers.practices.lookup import (
     COMMAND,
     find_practice,
     handle_stale_button,

@@ -9,7 +9,7 @@ from bot.slack import files as slack_files
 from bot.slack.router import Request, Router
 from templates.common import forms
 from templates.practices import images as image_views
-from templates.practices.photos import shrink_image
+from templates.practices.image_files import shrink_image
 
 
 def register(on: Router) -> None:

@@ -29,7 +29,7 @@ from bot.slack.replies import in_same_modal
 from bot.slack.router import AfterAck, Request, Router
 from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.uploads import workbooks
-from handlers.practices.helpers import COMMAND
+from handlers.practices.lookup import COMMAND
 from handlers.practices.short_form import open_draft
 from templates.common import forms
 from templates.practices import imports

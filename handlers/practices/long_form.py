@@ -16,7 +16,7 @@ from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import COMMAND, find_practice, read_button
+from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common import forms
 from templates.common.messages import Post
 from templates.practices import buttons, form

@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 
 from bot.services import practices
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import COMMAND, find_practice, read_button
+from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common.files import OutgoingFile
 from templates.common.messages import Post
 from templates.practices import buttons, cards, exports

@@ -7,7 +7,7 @@ from bot.domain.practices.models import PracticeEvent
 from bot.services.practices import reviews
 from bot.services.practices.reviews import ReviewSubmission
 from bot.slack.router import Request, Router
-from handlers.practices.helpers import handle_stale_button, read_button
+from handlers.practices.lookup import handle_stale_button, read_button
 from templates.common.messages import Post
 from templates.practices import buttons
 from templates.practices import reviews as review_views

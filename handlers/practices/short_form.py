@@ -30,7 +30,7 @@ from bot.services.group.callers import Caller, require_permission
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.router import Request, Router
 from handlers.practices import long_form
-from handlers.practices.helpers import COMMAND, read_button
+from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals as member_forms

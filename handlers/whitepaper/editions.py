@@ -17,7 +17,6 @@ from bot.domain.whitepaper.editions import (
     parse_publication,
 )
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
-from bot.jobs.job import Job
 from bot.services import inbox, whitepaper
 from bot.services.group.setup import channels
 from bot.services.practices import images as practice_images
@@ -25,6 +24,7 @@ from bot.services.whitepaper import credit, outline, publishing
 from bot.slack import canvases, errors
 from bot.slack.canvases import CanvasLocation
 from bot.slack.files import FileUpload
+from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from templates import inbox as inbox_views
 from templates.common import messages, notices

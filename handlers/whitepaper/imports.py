@@ -6,11 +6,11 @@ from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.markers import require_size
-from bot.jobs.job import Job
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper.imports import PaperImportPreview
 from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
+from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from bot.uploads import whitepaper
 from templates.common import forms

@@ -7,7 +7,7 @@ from templates.common import forms
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn
-from templates.practices.photos import EXTENSIONS
+from templates.practices.image_files import EXTENSIONS
 
 FORM, REMOVE = "picture", "picture_remove"
 FILE, ALT = "file", "alt"

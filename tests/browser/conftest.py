@@ -21,7 +21,7 @@ from bot.playground import page
 from bot.playground.server import Playground
 
 from browser import sample_app
-from playground.kit import client_of, connected
+from playground.helpers import client_of, connected
 
 _NAMES = ("chromium", "chromium-browser", "google-chrome")
 _ARGUMENTS = [

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser.hands import send
+from browser.helpers import send
 from support.processes import run_process
 from support.word_editor import WordEditor
 

@@ -5,7 +5,7 @@ import pytest
 from templates.whitepaper import documents
 from templates.whitepaper.documents.pages import render_html
 
-from browser.hands import assert_accessible
+from browser.helpers import assert_accessible
 from support.factories_paper import AS_OF, corpus_snapshot
 from support.printed_paper import SQUARE, paper
 

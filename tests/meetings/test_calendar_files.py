@@ -15,7 +15,7 @@ from storage.common import outbox
 from storage.group import members
 from storage.tables import OutboxRow
 
-from playground.kit import client_of
+from playground.helpers import client_of
 from support.calendar_client import CalendarClient
 from support.calendar_group import (
     CHANNEL,

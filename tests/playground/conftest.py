@@ -14,7 +14,7 @@ from slack_bolt.adapter.socket_mode import SocketModeHandler
 from bot.playground import page
 from bot.playground.server import Playground
 
-from playground.kit import (
+from playground.helpers import (
     EXTRA_SCOPES,
     bolt_app,
     client_of,
@@ -22,7 +22,7 @@ from playground.kit import (
     open_modal,
     seed_workspace,
 )
-from playground.paging import MANIFEST
+from playground.page_client import MANIFEST
 
 
 @pytest.fixture

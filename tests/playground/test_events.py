@@ -2,10 +2,7 @@
 
 import pytest
 
-from playground.kit import (
-    OTHER_TEAM,
-    open_modal,
-)
+from playground.helpers import OTHER_TEAM, open_modal
 
 pytestmark = pytest.mark.usefixtures("quiet_bolt")
 

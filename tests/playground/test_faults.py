@@ -8,7 +8,7 @@ import pytest
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import error_code, modal
+from playground.helpers import error_code, modal
 
 
 def test_rate_limit_sets_retry_after_and_expires(slack, client):

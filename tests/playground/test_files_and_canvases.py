@@ -3,7 +3,7 @@
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import error_code, fetch, section
+from playground.helpers import error_code, fetch, section
 
 
 def document(markdown: str) -> dict:

@@ -8,7 +8,7 @@ from slack_bolt import BoltResponse
 
 from bot.playground.server import Playground
 
-from playground.kit import (
+from playground.helpers import (
     bolt_app,
     client_of,
     fetch,

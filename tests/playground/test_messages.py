@@ -3,7 +3,7 @@
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from playground.kit import actions, button, error_code, section
+from playground.helpers import actions, button, error_code, section
 
 METADATA = {"event_type": "reminder", "event_payload": {"key": "meeting:12"}}
 

@@ -4,14 +4,7 @@ import pytest
 
 from bot.playground.people import ClientRefusalError
 
-from playground.kit import (
-    field,
-    modal,
-    open_modal,
-    option,
-    section,
-    text_input,
-)
+from playground.helpers import field, modal, open_modal, option, section, text_input
 
 pytestmark = pytest.mark.usefixtures("quiet_bolt")
 

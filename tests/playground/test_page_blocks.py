@@ -15,7 +15,7 @@ from bot.playground.page.text import DomElement, Tree, text_content
 from bot.playground.people import ClientRefusalError
 from bot.playground.schema import SLOTS, with_ids_and_defaults
 
-from playground.kit import option, plain
+from playground.helpers import option, plain
 
 BRUSSELS = ZoneInfo("Europe/Brussels")
 NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC

@@ -24,7 +24,7 @@ from bot.playground.page.text import (
     text_content,
     with_emoji,
 )
-from bot.playground.people.typing import escape
+from bot.playground.people.markup import escape
 
 NOON = datetime(2026, 5, 31, 12, tzinfo=UTC).timestamp()
 CONTEXT = RenderContext(

@@ -14,7 +14,7 @@ from websockets.sync.client import connect
 
 from bot.playground.server import Playground
 
-from playground.kit import client_of, fetch, seed_workspace
+from playground.helpers import client_of, fetch, seed_workspace
 from support.processes import wait_for
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.playground.people import ClientRefusalError
 
-from playground.kit import (
+from playground.helpers import (
     OTHER_TEAM,
     actions,
     button,

@@ -7,7 +7,15 @@ from slack_sdk.errors import SlackApiError
 
 from bot.playground.people import ClientRefusalError
 
-from playground.kit import error_code, field, home, modal, plain, section, text_input
+from playground.helpers import (
+    error_code,
+    field,
+    home,
+    modal,
+    plain,
+    section,
+    text_input,
+)
 
 
 @pytest.fixture

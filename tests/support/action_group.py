@@ -13,7 +13,7 @@ from storage.tables import OutboxRow
 
 from support.factories import NOW
 from support.groups import TEAM
-from support.held_meeting import make_meeting_group
+from support.live_meeting import make_meeting_group
 
 TODAY = NOW.date()
 

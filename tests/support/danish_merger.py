@@ -20,7 +20,7 @@ from storage.group import clusters, sigs
 from storage.group import members as member_rows
 from templates.whitepaper.documents import build_draft
 
-from support import copies
+from support import database_cache
 from support.exchange_files import export_json, import_json, load_corpus
 
 TEAM, CHANNEL, CHAIR = "T0PLAYGROUND", "CSIG", "UCHAIR"
@@ -89,7 +89,9 @@ def _assign_actions(actions):
 
 def prepare(database):
     """Import the group, give it a channel and a chair, and return the chair."""
-    copies.populate_cached(database, "five Danish clusters", lambda: _fill(database))
+    database_cache.populate_cached(
+        database, "five Danish clusters", lambda: _fill(database)
+    )
     return chair(database)
 
 

@@ -31,8 +31,8 @@ from storage.tables import MeetingRow, OutboxRow, PracticeRevisionRow
 from templates.common.messages import Post
 
 from support.factories import NOW
-from who_may.meeting_doings import make_notes_draft
 from who_may.scene import TODAY, Scene
+from who_may.seed_meetings import make_notes_draft
 
 # A channel without a group, where the bot posts its welcome.
 FREE_CHANNEL = "CFREE"

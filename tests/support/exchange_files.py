@@ -9,7 +9,7 @@ from bot.domain.common.errors import ImportRejectedError
 from bot.services import exchange
 from storage.group import sigs
 
-from support import copies
+from support import database_cache
 from support.paths import ROOT
 
 # The tests use the demo's sample group, so there is only one to maintain.
@@ -33,7 +33,7 @@ def import_json(database, value, **options):
 def seed_database(database, value):
     """Populate a database as if the file had been imported into an empty one."""
     data = json.dumps(value).encode()
-    copies.populate_cached(database, data, lambda: import_json(database, data))
+    database_cache.populate_cached(database, data, lambda: import_json(database, data))
 
 
 def export_json(database, folder, sig_id=None):

@@ -15,7 +15,7 @@ from storage.common.database import open_database
 from storage.group import clusters, members, sigs
 from storage.tables import MembershipRow
 
-from support import copies
+from support import database_cache
 from support.exchange_files import CORPUS
 from support.factories import NOW, make_content, make_practice
 
@@ -84,7 +84,7 @@ def import_sample_group(database):
     def fill():
         return exchange.import_file(database, lambda: NOW, CORPUS).sig
 
-    return copies.populate_cached(database, "the sample group", fill)
+    return database_cache.populate_cached(database, "the sample group", fill)
 
 
 def import_sample_group_at(url):

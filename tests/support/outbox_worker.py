@@ -4,7 +4,7 @@ from bot.delivery import OutboxWorker
 from bot.slack.workspaces import SingleWorkspace
 from storage.common import outbox
 
-from playground.kit import client_of
+from playground.helpers import client_of
 
 CHANNEL = "CSIG"
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from bot.playground.server import Playground
 
-from support import moments
+from support import simulated_time
 from support.paths import ROOT
 
 
@@ -53,7 +53,7 @@ def run_process(
     }
     with subprocess.Popen(  # noqa: S603 - our own command line
         [sys.executable, *arguments],
-        env=inherited | environment | moments.subprocess_environment(),
+        env=inherited | environment | simulated_time.subprocess_environment(),
         cwd=folder,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -71,7 +71,7 @@ def bot_spawner(
     environment: dict[str, str], folder: Path, *, lease: float
 ) -> Iterator[Callable[[], int]]:
     """Yield a function that starts a bot and returns its pid; stop all bots on exit."""
-    script = [str(ROOT / "tests" / "crash" / "nursery.py"), str(lease)]
+    script = [str(ROOT / "tests" / "crash" / "fork_server.py"), str(lease)]
     with run_process(script, environment, folder, stdin=subprocess.PIPE) as child:
 
         def spawn() -> int:

@@ -15,8 +15,8 @@ from storage import meetings
 from storage.group import clusters, members, sigs
 
 from support.factories_matching import add_two_clusters
+from support.forms import messages_with
 from support.groups import TEAM
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 

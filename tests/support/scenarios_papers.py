@@ -1,6 +1,6 @@
 """Drafting the paper through Slack, for scenario tests."""
 
-from support.scenarios_forms import messages_with
+from support.forms import messages_with
 
 CHANNEL = "CSIG"
 

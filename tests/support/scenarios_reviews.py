@@ -6,8 +6,8 @@ from bot.domain.practices.reviews import Criterion
 from bot.domain.whitepaper import assemble
 from storage import practices, whitepaper
 
+from support.forms import messages_with
 from support.groups import assign_role
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 MEMBERS = {

@@ -14,8 +14,8 @@ from sqlmodel import AutoString
 
 from storage.tables import metadata
 
-from who_may.building import seed_scene
 from who_may.scene import Scene
+from who_may.seed import seed_scene
 
 OTHER_TEAM = "TELSEWHERE"
 # Columns without free text: identifiers, codes, kinds and timestamps.

@@ -35,8 +35,8 @@ from support import postgres
 from support.groups import TEAM, add_caller, onboard
 from support.home_group import add_workload
 from support.processes import ROOT
-from tools import bench_answers, bench_papers, bench_records
-from tools.bench_rows import percentiles, timed
+from tools import bench_papers, bench_records, bench_requests
+from tools.timing import percentiles, timed
 
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
 Times = list[float]
@@ -169,9 +169,9 @@ def bench_home_tab(folder: Path, rounds: int) -> None:
 
 
 PARTS = {
-    "acknowledging": bench_answers.bench_acks,
-    "starting": bench_answers.bench_startup,
-    "files": bench_answers.bench_file_parsing,
+    "acknowledging": bench_requests.bench_acks,
+    "starting": bench_requests.bench_startup,
+    "files": bench_requests.bench_file_parsing,
     "paper": bench_papers.bench_formats,
     "growth": bench_papers.bench_scaling,
     "home": bench_home_tab,

@@ -17,7 +17,7 @@ from templates.whitepaper.documents import pages
 from templates.whitepaper.documents.export import export
 
 from support.factories_paper import AS_OF, corpus_snapshot
-from tools.bench_rows import median, print_header, print_row
+from tools.timing import median, print_header, print_row
 
 # The other tools are timed as whole processes; ours runs in the started bot.
 BASELINES = (

@@ -18,8 +18,8 @@ from templates.whitepaper.documents import publications
 
 from support.factories_paper import AS_OF
 from tools.bench_papers import with_practices
-from who_may.building import seed_scene
 from who_may.scene import Scene, clock
+from who_may.seed import seed_scene
 
 SIZES = (20, 200, 1000)
 

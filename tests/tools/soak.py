@@ -19,8 +19,8 @@ from PIL import Image, ImageDraw
 from support import postgres
 from support.fault_injection import CHANNEL, READERS, start_deployment
 from support.processes import ROOT, http_get
-from tools.bench_rows import percentiles
-from tools.refused import COMMANDS
+from tools.slack_failures import COMMANDS
+from tools.timing import percentiles
 
 RATE, SAMPLE_SECONDS = 20, 10
 METRICS = {

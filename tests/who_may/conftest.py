@@ -6,9 +6,9 @@ import pytest
 
 from storage.common.database import open_database
 
-from who_may.building import seed_scene
+from who_may.checker import SceneSnapshot
 from who_may.scene import Scene, clock
-from who_may.walking import SceneSnapshot
+from who_may.seed import seed_scene
 
 
 @pytest.fixture(scope="session")

@@ -10,7 +10,7 @@ from bot.domain.common.reimport import RecordChange
 from storage import actions
 
 from support.factories import NOW
-from who_may.asking import Case, OwnData, Table, requires
+from who_may.rules import Case, OwnData, Table, requires
 from who_may.scene import TODAY
 
 READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION

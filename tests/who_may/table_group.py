@@ -9,7 +9,7 @@ from bot.services.group import networks, themes
 from bot.services.group.members import SlackAccount
 from storage.group import clusters as cluster_rows
 
-from who_may.asking import Case, OwnData, Table, Unrestricted, requires
+from who_may.rules import Case, OwnData, Table, Unrestricted, requires
 from who_may.scene import TODAY
 
 READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS

@@ -5,7 +5,7 @@ from datetime import timedelta
 from bot.domain.common.permissions import Permission
 from bot.domain.matching import OfferFilter, OfferInput, OfferKind
 
-from who_may.asking import Case, Filtered, Table, requires
+from who_may.rules import Case, Filtered, Table, requires
 from who_may.scene import TODAY
 from who_may.table_group import by_id
 

@@ -6,8 +6,8 @@ from bot.domain.meetings.agendas import MoveDirection
 from bot.domain.meetings.planning import SeriesScope
 from bot.domain.meetings.views import HolidayChoice, MeetingFilter, SeenVersions
 
-from who_may.asking import Table, requires
-from who_may.meeting_doings import REASON_VALUES, guest_values, meeting_values
+from who_may.rules import Table, requires
+from who_may.seed_meetings import REASON_VALUES, guest_values, meeting_values
 
 READ, SCHEDULE = Permission.READ_MEETINGS, Permission.SCHEDULE_MEETINGS
 

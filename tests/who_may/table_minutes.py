@@ -9,9 +9,9 @@ from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
 from templates.minutes.document import compose
 
-from who_may.asking import Case, OwnData, Table, requires
-from who_may.meeting_doings import make_notes_draft
+from who_may.rules import Case, OwnData, Table, requires
 from who_may.scene import TODAY
+from who_may.seed_meetings import make_notes_draft
 
 RUN, NOTE = Permission.RUN_MEETING, Permission.TAKE_NOTES
 READ, WRITE = Permission.READ_MINUTES, Permission.WRITE_MINUTES

@@ -6,7 +6,7 @@ from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, Planne
 from bot.domain.practices import PracticeContent
 
 from support.sample_tables import tables_of
-from who_may.asking import Case, OwnData, Table, Unrestricted, requires
+from who_may.rules import Case, OwnData, Table, Unrestricted, requires
 from who_may.scene import make_content
 
 MANAGE, DRAFT = Permission.MANAGE_MEMBERS, Permission.DRAFT_WHITEPAPER

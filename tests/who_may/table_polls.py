@@ -2,8 +2,8 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.asking import Table, requires
-from who_may.meeting_doings import POLL_VALUES
+from who_may.rules import Table, requires
+from who_may.seed_meetings import POLL_VALUES
 
 ASK, ANSWER = Permission.POLL_DATES, Permission.ANSWER_POLL
 READ = Permission.READ_RSVP

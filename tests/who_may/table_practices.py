@@ -10,8 +10,8 @@ from bot.domain.practices.offline_form.answers import ParsedPractice
 from bot.domain.whitepaper import Edition
 from storage import practices as practice_rows
 
-from support.review_board import CHANGES, DECLARED
-from who_may.asking import (
+from support.review_group import CHANGES, DECLARED
+from who_may.rules import (
     Case,
     Filtered,
     OwnData,

@@ -4,8 +4,8 @@ from bot.domain.common.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import ChairDecision, RoundReply, Stance
 
-from who_may import paper_doings
-from who_may.asking import Case, Filtered, Table, requires
+from who_may import seed_whitepaper
+from who_may.rules import Case, Filtered, Table, requires
 
 READ, PROPOSE = Permission.READ_WHITEPAPER, Permission.PROPOSE_RECOMMENDATION
 RULE, VOTE = Permission.RULE_RECOMMENDATIONS, Permission.VOTE
@@ -17,7 +17,7 @@ def by_number(key, **extra):
 
 
 def proposal_args(scene, _):
-    return {"nonce": "new", "typed": paper_doings.recommendation_values(scene)}
+    return {"nonce": "new", "typed": seed_whitepaper.recommendation_values(scene)}
 
 
 RECOMMENDATIONS: Table = {
@@ -42,7 +42,7 @@ RECOMMENDATIONS: Table = {
             arguments=lambda scene, _: {
                 "number": scene.ids.recommendation,
                 "version": 1,
-                "typed": paper_doings.recommendation_values(scene),
+                "typed": seed_whitepaper.recommendation_values(scene),
             },
         ),
     ),
@@ -50,7 +50,7 @@ RECOMMENDATIONS: Table = {
         requires(
             RULE,
             arguments=by_number(
-                "recommendation", version=1, typed=paper_doings.round_values()
+                "recommendation", version=1, typed=seed_whitepaper.round_values()
             ),
         ),
     ),

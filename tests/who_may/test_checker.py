@@ -10,8 +10,8 @@ from bot.services.group import clusters
 from bot.services.group.members import require_access, require_permission
 from storage.common import audit
 
-from who_may import walking
-from who_may.asking import (
+from who_may import checker
+from who_may.rules import (
     Case,
     Filtered,
     InnerStep,
@@ -128,7 +128,7 @@ def always_true(clock, caller):
     ],
 )
 def test_problems_are_described(snapshot, function, case, expected):
-    assert walking.problems(function, case, snapshot, ROLES) == expected
+    assert checker.problems(function, case, snapshot, ROLES) == expected
 
 
 def test_own_data_rule_excludes_expired_guest(snapshot):
@@ -137,8 +137,8 @@ def test_own_data_rule_excludes_expired_guest(snapshot):
 
     case, roles = Case(OwnData(reason="their own")), (Role.EXTERNAL.value, EXPIRED)
 
-    assert walking.problems(checks_access, case, snapshot, roles) == []
-    assert walking.problems(unchecked, case, snapshot, roles) == [
+    assert checker.problems(checks_access, case, snapshot, roles) == []
+    assert checker.problems(unchecked, case, snapshot, roles) == [
         f"{EXPIRED} got through"
     ]
 
@@ -151,7 +151,7 @@ def test_missing_stale_and_empty_entries_are_reported():
         "gone.one": (requires(MERGE),),
     }
 
-    assert walking.coverage_problems(use_cases, table) == [
+    assert checker.coverage_problems(use_cases, table) == [
         "gone.one does not exist any more",
         "new.one is not in the table",
         "old.one names neither a permission nor a reason",
@@ -160,25 +160,25 @@ def test_missing_stale_and_empty_entries_are_reported():
 
 
 def test_all_use_cases_are_discovered():
-    use_cases = walking.use_cases()
+    use_cases = checker.use_cases()
 
     assert use_cases["group.clusters.add"] is clusters.add
     assert "practices.drafts.submit" in use_cases  # in a module of a package
     assert not [name for name in use_cases if "._" in name]
-    for module in walking.modules():
-        for name, function in walking.functions_in(module):
+    for module in checker.modules():
+        for name, function in checker.functions_in(module):
             takes_caller = "caller" in inspect.signature(function).parameters
             assert (name in use_cases) is takes_caller
 
 
 def test_snapshot_reset_undoes_changes(snapshot):
-    unchecked(snapshot.reset().database, walking.clock, caller=_chair(snapshot))
+    unchecked(snapshot.reset().database, checker.clock, caller=_chair(snapshot))
     assert snapshot.changes() == ["audit_event"]
 
     snapshot.reset()
 
     assert snapshot.changes() == []
-    assert walking.dump(snapshot.scene.database) == snapshot.rows
+    assert checker.dump(snapshot.scene.database) == snapshot.rows
 
 
 def _chair(snapshot):

@@ -5,8 +5,8 @@ import os
 from pathlib import Path
 
 from support import queries
-from who_may import walking
-from who_may.asking import InnerStep, PureHelper
+from who_may import checker
+from who_may.rules import InnerStep, PureHelper
 from who_may.table import TABLE
 
 COUNTS_FILE = Path(__file__).with_name("queries.json")
@@ -19,14 +19,14 @@ def count_statements(snapshot, use_case, case):
     )
     arguments = case.arguments(scene, caller)
     with queries.record_statements(scene.database) as statements:
-        walking.call(use_case, scene, caller, arguments)
+        checker.call(use_case, scene, caller, arguments)
     return len(statements)
 
 
 def test_statement_counts_do_not_exceed_recorded_counts(snapshot):
     counts = {
         name: count_statements(snapshot, use_case, TABLE[name][0])
-        for name, use_case in sorted(walking.use_cases().items())
+        for name, use_case in sorted(checker.use_cases().items())
         if not isinstance(TABLE[name][0].rule, PureHelper | InnerStep)
     }
     if os.environ.get("UPDATE_GOLDEN"):

@@ -120,7 +120,7 @@ def _read_field(form: FormReader, name: str) -> Any:
             return form.text(name, limit) or ""
         case IntegerField(high=high):
             return _read_number(form, name, high)
-        case TimeOfDay(says=message):
+        case TimeOfDay(error=message):
             return form.time_of_day(name, message)
         case TextList():
             return _read_countries(form, name)

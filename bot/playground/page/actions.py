@@ -11,7 +11,7 @@ from bot.playground.page.messages import SLACKBOT
 from bot.playground.page.screen import DIRECT, HOME, UserScreen
 from bot.playground.page.surface import Surface, SurfaceElement
 from bot.playground.page.text import Tree
-from bot.playground.people import ActionOutcome, ClientRefusalError, typing
+from bot.playground.people import ActionOutcome, ClientRefusalError, markup
 from bot.playground.people.forms import find_field
 from bot.playground.people.interactions import Target, blocks_of
 from bot.playground.schema import elements
@@ -124,9 +124,9 @@ class PageAction(UserScreen):
         """
         values = self.person.chosen(target)
         before = values.get(ids[0], {}).get(ids[1], {}).get("rich_text_value")
-        if text == (typing.to_markup(before) or None):
+        if text == (markup.to_markup(before) or None):
             return before
-        return typing.from_markup(self.slack.workspace, text) if text else None
+        return markup.from_markup(self.slack.workspace, text) if text else None
 
 
 def perform(action: PageAction, verb: str) -> Json:
@@ -169,7 +169,7 @@ def _send(action: PageAction) -> ActionOutcome:
         action.slack.workspace.post(
             action.slack.workspace.channels[channel_id],
             user=SLACKBOT,
-            text=typing.escape(outcome.text or f"{name} failed: {outcome.error}"),
+            text=markup.escape(outcome.text or f"{name} failed: {outcome.error}"),
             ephemeral_to=action.person.id,
         )
     return outcome

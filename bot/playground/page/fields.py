@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from bot.playground.models import Json
 from bot.playground.page.surface import Attributes, SurfaceElement
 from bot.playground.page.text import Child, Tree, button, el, icon, plain, text
-from bot.playground.people import ClientRefusalError, typing
+from bot.playground.people import ClientRefusalError, markup
 from bot.playground.schema import TEXT_INPUTS, choices
 
 _SEARCH_THRESHOLD = 8  # longer lists get a search box
@@ -114,7 +114,7 @@ def _dispatch_trigger(widget: SurfaceElement) -> str | None:
 
 
 def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
-    text = typing.to_markup(widget.value) or None
+    text = markup.to_markup(widget.value) or None
     return [el("textarea", text, rows=4, dir="auto", **widget.single_attributes())]
 
 

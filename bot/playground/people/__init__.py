@@ -10,8 +10,8 @@ from bot.playground.delivery.dispatcher import COMMAND, DeliveryAttempt
 from bot.playground.methods import SlackError
 from bot.playground.models import Channel, Json, SlackFile, SlackMessage
 from bot.playground.people.interactions import Interactor
+from bot.playground.people.markup import encode, extract_tables, rich_text
 from bot.playground.people.outcome import ActionOutcome, ClientRefusalError, outcome
-from bot.playground.people.typing import encode, extract_tables, rich_text
 
 __all__ = ["ActionOutcome", "ClientRefusalError", "SimulatedUser"]
 

@@ -6,8 +6,8 @@ from datetime import date, datetime, time
 from typing import Any
 
 from bot.playground.models import Json, SlackFile, SlackView
+from bot.playground.people.markup import rich_text
 from bot.playground.people.outcome import ClientRefusalError
-from bot.playground.people.typing import rich_text
 from bot.playground.schema import SLOTS, TEXT_INPUTS, choices, elements
 from bot.playground.workspace import SimulatedWorkspace
 

@@ -21,7 +21,7 @@ from bot.domain.whitepaper.editions import PublicationKind
 from bot.domain.whitepaper.markers import FRONT_MATTER
 from templates.common.typesetter import Replacement
 from templates.common.words import long_date
-from templates.practices.photos import data_url
+from templates.practices.image_files import data_url
 
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
 ENGLISH = "en"

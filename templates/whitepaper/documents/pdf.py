@@ -18,7 +18,7 @@ from bot.domain.common.errors import NotInstalledError, UnavailableError
 from bot.domain.practices.images import Picture
 from templates.common.text import truncate
 from templates.common.typesetter import GlyphReplacer, typeset
-from templates.practices.photos import data_url, printed_width, size_of
+from templates.practices.image_files import data_url, printed_width, size_of
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     UNTITLED,
@@ -93,7 +93,10 @@ def _typst_data(
 ) -> dict[str, Any]:
     """Return the data for ``paper.typ``."""
     front_matter, main = content.front_matter, parse_html(content.main)
-    builder, day = NodeBuilder(main, text_filter=replacer, breaks=True), front_matter.as_of
+    builder, day = (
+        NodeBuilder(main, text_filter=replacer, breaks=True),
+        front_matter.as_of,
+    )
     title, lines = builder.cover(content.header)
     plain_title = replacer(front_matter.title) or UNTITLED
     return {

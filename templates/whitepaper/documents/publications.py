@@ -34,7 +34,7 @@ from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
 from templates.common import words as common_words
 from templates.common.text import Markdown, markdown_inline, safe_url, slug
-from templates.practices.photos import size_of
+from templates.practices.image_files import size_of
 from templates.recommendations import labels
 from templates.whitepaper.documents import PaperDraft, pdf, summaries, word, words
 from templates.whitepaper.documents.export import export, file_name

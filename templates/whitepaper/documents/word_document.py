@@ -17,7 +17,7 @@ from docx.shared import Mm, Pt, RGBColor
 
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.editions import PublicationKind
-from templates.practices.photos import printed_width, size_of
+from templates.practices.image_files import printed_width, size_of
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     ACCENT,

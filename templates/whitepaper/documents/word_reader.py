@@ -18,7 +18,7 @@ from bot.domain.practices.images import PASTED, Picture, pasted_name
 from bot.domain.whitepaper.editions import CHART_FILES
 from bot.domain.whitepaper.markers import import_error
 from bot.domain.whitepaper.reimport import Loss, LossKind
-from templates.practices.photos import shrink_image
+from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.word import (
     MALFORMED_FILE_ERRORS,

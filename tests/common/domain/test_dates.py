@@ -48,7 +48,7 @@ def describe(reading):
             return " ".join(["?", *map(str, days)])
         case PastDate(day=day, instead=instead):
             return f"over {day} {instead or ''}".strip()
-        case InvalidDate(why=why):
+        case InvalidDate(reason=why):
             return "?" if why == UNCLEAR.reason else "no day"
     return "none"
 

@@ -15,11 +15,11 @@ from bot.playground.models import ENTERPRISE
 from templates.common.forms import read_values
 from templates.common.messages import info_modal
 
+from support.forms import messages_with, submit_welcome
 from support.groups import TEAM
 from support.meeting_group import add_meeting, load_group
 from support.processes import wait_for
-from support.scenarios_forms import messages_with, submit_welcome
-from who_may.walking import dump
+from who_may.checker import dump
 
 CHANNEL = "CSIG"
 

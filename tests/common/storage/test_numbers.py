@@ -17,7 +17,7 @@ from storage import practices
 from storage.common.database import open_database
 from storage.group import sigs
 
-from support import moments
+from support import simulated_time
 from support.paths import ROOT
 
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
@@ -167,7 +167,7 @@ def test_two_processes_share_sqlite_file_without_gaps(sqlite_url):
     processes = [
         subprocess.Popen(  # noqa: S603
             [sys.executable, "-c", _SCRIPT, str(ROOT), sqlite_url, str(sig_id), name],
-            env=os.environ | moments.subprocess_environment(),
+            env=os.environ | simulated_time.subprocess_environment(),
             stderr=subprocess.PIPE,
             text=True,
         )

@@ -16,7 +16,7 @@ from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteCh
 from bot.services import decisions, minutes
 from storage.common import outbox
 
-from support.held_meeting import make_meeting_group
+from support.live_meeting import make_meeting_group
 from support.scenarios_meetings import set_attendance
 
 CONSENSUS, RULING = DecisionKind.CONSENSUS, DecisionKind.RULING

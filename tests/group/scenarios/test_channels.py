@@ -14,7 +14,7 @@ from storage.common import outbox
 from storage.group import sigs as sig_rows
 from storage.tables import OutboxRow
 
-from support.scenarios_forms import messages_with
+from support.forms import messages_with
 from support.setup_forms import (
     add_admin,
     direct_messages_with,

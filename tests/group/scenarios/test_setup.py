@@ -6,7 +6,7 @@ from bot.services.group.members import SlackAccount
 from bot.services.group.setup.commands import make_chair
 from storage.group import sigs as sig_rows
 
-from support.scenarios_forms import messages_with
+from support.forms import messages_with
 from support.setup_forms import (
     GROUP,
     add_admin,

@@ -12,7 +12,7 @@ from bot.cli import demo, first_day
 from bot.cli.story import SimulatedClock
 from bot.domain.common.clock import system_clock
 
-from support.scenarios_forms import field_text, input_names
+from support.forms import field_text, input_names
 
 CHANNEL = "CSIG"
 PUBLISH = {"publish": ["publish"]}

@@ -2,8 +2,8 @@
 
 from bot.domain.common.permissions import Role
 
+from support.forms import messages_with, share_practice
 from support.groups import assign_role
-from support.scenarios_forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft
 
 SENTENCE = "Regions should let vouchers be spent abroad."

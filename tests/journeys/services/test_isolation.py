@@ -27,12 +27,12 @@ from templates.overview import status as status_views
 from templates.whitepaper import documents
 
 from support import every_message, three_groups
-from who_may import walking
-from who_may.asking import Case, InnerStep, PureHelper, requires
+from who_may import checker
+from who_may.rules import Case, InnerStep, PureHelper, requires
 from who_may.scene import clock
 from who_may.table import TABLE
 
-USE_CASES = walking.use_cases()
+USE_CASES = checker.use_cases()
 CASES = [
     pytest.param(name, case, id=f"{name}-{number}")
     for name, cases in sorted(TABLE.items())
@@ -67,7 +67,7 @@ def stage(migrated_sqlite, tmp_path_factory):
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
     scenes = three_groups.build_three_groups(database)
-    stage = walking.SceneSnapshot(scenes[0], path)
+    stage = checker.SceneSnapshot(scenes[0], path)
     stage.scenes = scenes
     with database.read() as session:
         stage.ledger = three_groups.ChangeTracker(session.connection())
@@ -98,7 +98,7 @@ def test_every_text_column_has_marker_of_each_group(scenes):
 def test_use_case_does_not_leak_or_change_other_group(stage, scenes, name, case):
     scene = scenes[0]
     for role in ROLES:
-        result, error = walking.outcome(USE_CASES[name], case, scene, role)
+        result, error = checker.outcome(USE_CASES[name], case, scene, role)
 
         assert_no_leak(scene, scenes, f"{result!r} {error}")
         if stage.is_dirty():
@@ -165,7 +165,7 @@ def test_use_case_without_group_filter_is_detected(scenes):
         cross_group_leak(read_any, case, *scenes[:2]) == "found what is somebody else's"
     )
     assert cross_group_leak(touch_any, case, *scenes[:2]) == "was not refused"
-    result, _ = walking.outcome(read_any, case, scenes[1], "chair")
+    result, _ = checker.outcome(read_any, case, scenes[1], "chair")
     with pytest.raises(AssertionError):
         assert_no_leak(scenes[0], scenes, repr(result))
 
@@ -177,7 +177,7 @@ def cross_group_leak(function, case, scene, other):
     if not refers_to_rows(arguments, case.arguments(scene, caller)):
         return None
     try:
-        result = walking.call(function, scene, caller, arguments)
+        result = checker.call(function, scene, caller, arguments)
     except ConvenorError as error:
         return "names them in a refusal" if other.word in str(error) else None
     if result:
@@ -203,7 +203,7 @@ def test_exports_and_papers_contain_one_group(scenes, tmp_path, index):
     draft = documents.build_draft(snapshot, as_of=clock().date())
     report = reports.read_for(scene.database, clock, sig=scene.sig, year="2021")
     chair = scene.callers["chair"]
-    status = walking.call(USE_CASES["overview.status.read"], scene, chair, {})
+    status = checker.call(USE_CASES["overview.status.read"], scene, chair, {})
     outputs = [
         *(path.read_text("utf-8") for path in tmp_path.iterdir()),
         draft.markdown,

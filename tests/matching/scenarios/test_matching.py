@@ -6,8 +6,8 @@ import sqlalchemy as sa
 from storage.group import members
 from storage.tables import MembershipRow
 
+from support.forms import messages_with
 from support.groups import TEAM
-from support.scenarios_forms import messages_with
 from support.scenarios_matching import (
     CHANNEL,
     MATCHING_TEXT,

@@ -8,8 +8,8 @@ import pytest
 from bot.domain.common.clock import system_clock
 from storage.group import members, sigs
 
+from support.forms import expand_form, fill, messages_with, share_practice
 from support.groups import TEAM
-from support.scenarios_forms import expand_form, fill, messages_with, share_practice
 from support.scenarios_matching import (
     CHANNEL,
     MATCHING_TEXT,

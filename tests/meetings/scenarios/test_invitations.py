@@ -15,8 +15,8 @@ from storage.group import sigs
 
 from support.calendar_client import CalendarClient
 from support.calendar_group import CalendarGroup, Clock, in_days
+from support.forms import messages_with
 from support.groups import TEAM, assign_role
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -13,8 +13,8 @@ from storage.group import members, sigs
 
 from support.clocks import Clock, tick
 from support.factories_meetings import make_meeting
+from support.forms import messages_with
 from support.groups import TEAM, assign_role
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)

@@ -15,7 +15,7 @@ from storage import minutes as minutes_rows
 from storage.common import outbox
 
 from support.factories import NOW
-from support.held_meeting import make_meeting_group
+from support.live_meeting import make_meeting_group
 from support.meeting_group import add_meeting
 from support.scenarios_meetings import add_meeting_now
 

@@ -26,6 +26,7 @@ from bot.slack import socket_mode
 
 from support.bot_process import REQUEST_MARKER
 from support.clocks import RunningClock
+from support.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
 from support.processes import (
     ROOT,
     environment_of,
@@ -33,13 +34,6 @@ from support.processes import (
     http_get,
     run_process,
     wait_for,
-)
-from support.scenarios_forms import (
-    STEP_1,
-    STEP_2,
-    messages_with,
-    open_form,
-    share_practice,
 )
 
 CHANNEL = "CSIG"

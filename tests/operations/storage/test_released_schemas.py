@@ -16,8 +16,8 @@ from storage.common.database import open_database
 from templates.whitepaper import documents
 
 from support import postgres
-from tools import keep_schema
-from tools.keep_schema import FOLDER
+from tools import save_schema
+from tools.save_schema import FOLDER
 from who_may.scene import TODAY, clock
 
 RELEASED = sorted(path.name[:4] for path in FOLDER.iterdir())
@@ -40,7 +40,7 @@ def rows_of(backup):
 def test_current_schema_fixture_has_rows_in_every_table(tmp_path):
     assert RELEASED[-1] == migrate.head(), "run: make schema"
     with closing(open_database(unpack(RELEASED[-1], tmp_path))) as database:
-        assert keep_schema.empty_tables(database) == set()
+        assert save_schema.empty_tables(database) == set()
 
 
 @pytest.mark.parametrize("schema", RELEASED)

@@ -13,10 +13,10 @@ from bot.services.group import members
 from storage.group.members import add_person, set_membership
 
 from support.clocks import Clock, tick
+from support.forms import messages_with, open_short_form
 from support.groups import TEAM
 from support.processes import wait_for
-from support.scenarios_forms import messages_with, open_short_form
-from who_may.walking import dump
+from who_may.checker import dump
 
 CHANNEL = "CSIG"
 

@@ -5,8 +5,8 @@ import io
 
 import pytest
 
+from support.forms import messages_with
 from support.groups import import_sample_group_at
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -8,7 +8,7 @@ from bot.services import exchange
 
 from support.exchange_files import CORPUS
 from support.factories import NOW
-from support.scenarios_forms import (
+from support.forms import (
     STEP_1,
     field_text,
     messages_with,

@@ -19,8 +19,8 @@ from storage.overview.search import indexing, records
 from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 from tools.search_quality import misses
-from who_may.building import seed_scene
 from who_may.scene import EXPIRED, Scene, clock
+from who_may.seed import seed_scene
 
 QUERIES = DATA / "search_queries.tsv"
 # The use case behind each kind's "Open" button.

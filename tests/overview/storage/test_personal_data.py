@@ -42,9 +42,9 @@ from templates.whitepaper import documents
 
 from support import postgres
 from support.clocks import Clock
-from who_may.building import seed_scene
+from who_may.checker import dump
 from who_may.scene import TODAY, Scene, clock
-from who_may.walking import dump
+from who_may.seed import seed_scene
 
 NAME, ADDRESS = "Harbour Quartermaster", "quay@example.org"
 YEAR = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 365))

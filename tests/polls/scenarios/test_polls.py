@@ -13,8 +13,8 @@ from storage.tables import SigRow
 
 from support.clocks import Clock
 from support.factories import NOW
+from support.forms import expand_form, fill, messages_with
 from support.groups import TEAM
-from support.scenarios_forms import expand_form, fill, messages_with
 
 CHANNEL = "CSIG"
 DEADLINE = datetime.fromisoformat("2026-11-30T16:00:00+00:00")

@@ -9,14 +9,8 @@ from bot.domain.common.permissions import Role
 from bot.domain.practices import PracticeStatus
 
 from support import scenarios_reviews
+from support.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
 from support.groups import assign_role
-from support.scenarios_forms import (
-    STEP_1,
-    STEP_2,
-    messages_with,
-    open_form,
-    share_practice,
-)
 from support.scenarios_reviews import (
     ALL_YES,
     CHANGES,

@@ -22,7 +22,7 @@ from bot.services.practices import reviews
 from bot.services.practices.reviews import ReviewSubmission
 
 from support.factories import NOW, make_content
-from support.review_board import ACCEPT, CHANGES, DECLARED, DECLINE, ReviewGroup
+from support.review_group import ACCEPT, CHANGES, DECLARED, DECLINE, ReviewGroup
 
 
 @pytest.fixture

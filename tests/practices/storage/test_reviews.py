@@ -28,7 +28,7 @@ from storage.practices import queries as practice_queries
 from storage.practices import reviews
 
 from support.factories import NOW, make_content
-from support.review_board import ACCEPT, ReviewGroup
+from support.review_group import ACCEPT, ReviewGroup
 
 FULL = make_content(
     title_original="Digiretsept",

@@ -9,8 +9,8 @@ from bot.services.group import members
 from bot.services.group.members import Origin
 from bot.services.recommendations import rounds
 
+from support.forms import messages_with
 from support.groups import TEAM, assign_role
-from support.scenarios_forms import messages_with
 from support.scenarios_papers import CHANNEL
 
 VALUES = {

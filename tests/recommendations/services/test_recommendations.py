@@ -28,7 +28,7 @@ from bot.services.whitepaper import outline
 
 from support.factories import make_content
 from support.paper_group import seed_paper
-from support.review_board import DECLARED
+from support.review_group import DECLARED
 
 VALUES = {
     "title": "Let vouchers cross borders",

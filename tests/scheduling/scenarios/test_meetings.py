@@ -12,8 +12,8 @@ from storage import meetings
 from storage.group import members, sigs
 from storage.meetings import series
 
+from support.forms import expand_form, messages_with
 from support.groups import TEAM, assign_role
-from support.scenarios_forms import expand_form, messages_with
 
 CHANNEL = "CSIG"
 

@@ -14,9 +14,9 @@ from bot.services.whitepaper import credit, outline
 from storage.whitepaper import editions
 
 from support.factories import make_content
+from support.forms import messages_with, share_practice
 from support.groups import TEAM, assign_role
-from support.review_board import DECLARED
-from support.scenarios_forms import messages_with, share_practice
+from support.review_group import DECLARED
 from support.scenarios_papers import CHANNEL, draft, files
 
 PNG = b"\x89PNG\r\n\x1a\n"

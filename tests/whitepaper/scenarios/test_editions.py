@@ -1,6 +1,6 @@
 """Editions through Slack: changes, status, publishing and withdrawing."""
 
-from support.scenarios_forms import messages_with, share_practice
+from support.forms import messages_with, share_practice
 from support.scenarios_papers import CHANNEL, draft, files
 
 

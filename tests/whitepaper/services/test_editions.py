@@ -21,7 +21,7 @@ from templates.whitepaper import documents
 
 from support.factories import make_content
 from support.paper_group import seed_paper
-from support.review_board import DECLARED
+from support.review_group import DECLARED
 
 
 @pytest.fixture

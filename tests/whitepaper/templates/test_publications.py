@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from templates.practices.photos import shrink_image
+from templates.practices.image_files import shrink_image
 from templates.whitepaper import documents, site
 from templates.whitepaper.documents import publications
 

@@ -15,10 +15,10 @@ from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
 from support.clocks import tick
+from support.forms import messages_with
 from support.meeting_group import change, invite_guest
 from support.processes import wait_for
-from support.scenarios_forms import messages_with
-from who_may.walking import dump
+from who_may.checker import dump
 
 CHANNEL = "CSIG"
 

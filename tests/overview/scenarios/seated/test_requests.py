@@ -7,8 +7,8 @@ import pytest
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.services.overview import privacy
 
+from support.forms import messages_with
 from support.meeting_group import add_meeting, change
-from support.scenarios_forms import messages_with
 
 CHANNEL = "CSIG"
 

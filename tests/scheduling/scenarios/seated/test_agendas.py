@@ -12,8 +12,8 @@ from storage import actions
 from storage.group import networks
 from storage.tables import AgendaItemRow
 
+from support.forms import fill, messages_with
 from support.meeting_group import add_items, add_meeting, change, invite_guest, read
-from support.scenarios_forms import fill, messages_with
 
 CHANNEL = "CSIG"
 

@@ -1,0 +1,187 @@
+"""A running job, and its progress message, which a restart reuses."""
+
+import logging
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError
+
+from bot.domain.common.jobs import JobRecord
+from bot.jobs.leases import JobLeases
+from bot.slack import errors, posting
+from bot.slack.files import FileUpload, MessageLocation
+from templates.common.files import OutgoingFile, UploadOutcome
+from templates.common.messages import Post
+
+logger = logging.getLogger(__name__)
+# Slack's clock decides what is found in a channel, and ours may be ahead.
+_CLOCK_SKEW = timedelta(minutes=10)
+
+
+def button_request(action_id: str, value: str = "") -> dict[str, Any]:
+    """Return a button press, as the request that resumes a job."""
+    return {"actions": [{"action_id": action_id, "value": value}]}
+
+
+def command_request(name: str, text: str = "") -> dict[str, Any]:
+    """Return a slash command, as the request that resumes a job."""
+    return {"command": name, "text": text}
+
+
+def is_temporary(error: Exception) -> bool:
+    """Whether a failed call to Slack may succeed later."""
+    return not isinstance(error, SlackApiError) or errors.classify(error).is_temporary
+
+
+@dataclass(slots=True)
+class Job:
+    """One attempt at a job; ``needs_retry`` if its latest message was not posted."""
+
+    record: JobRecord
+    leases: JobLeases
+    client: WebClient
+    progress: "JobFileUpload | None" = None
+    needs_retry: bool = False
+
+    @property
+    def started_at(self) -> datetime:
+        """When the first attempt began."""
+        return self.record.created_at
+
+    @property
+    def is_resumed(self) -> bool:
+        """Whether an earlier attempt may have done part of the work."""
+        return self.record.attempts > 1
+
+    def file_upload(self, to: str) -> FileUpload:
+        """Return the job's progress message for a person or channel."""
+        self.progress = JobFileUpload(self.client, to, job=self)
+        return self.progress
+
+    def report(self, post: Post) -> bool:
+        """Replace the progress message; False if none was posted."""
+        upload = self.progress or JobFileUpload(self.client, "", job=self)
+        upload.location = upload.location or self.earlier_message
+        upload.show(post)
+        return upload.location is not None
+
+    @property
+    def earlier_message(self) -> MessageLocation | None:
+        """The progress message that an earlier attempt recorded."""
+        channel, ts = self.record.channel_id, self.record.ts
+        return MessageLocation(channel, ts) if channel and ts else None
+
+    def save_progress(self, **progress: Any) -> bool:
+        """Save progress; False if another process has taken the job over."""
+        return self.leases.save_progress(self.record.key, **progress)
+
+
+@dataclass(slots=True)
+class JobFileUpload(FileUpload):
+    """Posts and uploads once across attempts, and is silent after a takeover."""
+
+    job: Job = field(kw_only=True)
+
+    def start(self, post: Post) -> None:
+        """Post the progress message, or reuse that of an earlier attempt."""
+        job = self.job
+        self.location = job.earlier_message or self._find_message()
+        if self.location is not None:
+            self.show(post)
+        elif job.save_progress():
+            payload = {"key": job.record.key}
+            response = self.client.chat_postMessage(
+                channel=self.recipient,
+                metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
+                **post.arguments(),
+            )
+            self.location = MessageLocation(
+                str(response["channel"]), str(response["ts"])
+            )
+            self._save_progress()
+
+    def show(self, post: Post) -> None:
+        """Update the progress message."""
+        if self.location is None or not self._save_progress():
+            return
+        channel, ts = self.location
+        try:
+            self.client.chat_update(channel=channel, ts=ts, **post.content())
+        except errors.CALL_ERRORS as error:
+            logger.warning(
+                "The progress message was not updated: %s", errors.error_code(error)
+            )
+            self.job.needs_retry = is_temporary(error)
+        else:
+            self.job.needs_retry = False
+
+    def upload(self, files: Iterable[OutgoingFile], **options: Any) -> UploadOutcome:
+        """Upload the files, unless an earlier attempt has."""
+        uploaded = self._uploaded_titles() if self.job.record.is_uploading else ()
+        files = [file for file in files if file.title not in uploaded]
+        if not self._save_progress(is_uploading=True):
+            return UploadOutcome.UNCERTAIN
+        return FileUpload.upload(self, files, **options)
+
+    def move_to(self, file_name: str) -> None:
+        """Continue in the message with the files, unless an earlier attempt has."""
+        if self.location is None or not self._save_progress():
+            return
+        if self.job.is_resumed:
+            channel, ts = self.location
+            parent = next(self._history(channel, "0", thread=ts), {})
+            if parent.get("files"):
+                return
+        FileUpload.move_to(self, file_name)
+        self._save_progress()
+
+    def _save_progress(self, **progress: Any) -> bool:
+        """Save where the message is now, too: it may have moved to the files."""
+        channel, ts = self.location or (None, None)
+        return self.job.save_progress(channel_id=channel, ts=ts, **progress)
+
+    def _find_message(self) -> MessageLocation | None:
+        """Look for a message that was posted just before the process died."""
+        if not self.job.is_resumed:
+            return None
+        channel = self.recipient
+        if channel.startswith(("U", "W")):
+            try:
+                channel = self.client.conversations_open(users=channel)["channel"]["id"]
+            except SlackApiError:
+                return None
+        since = f"{(self.job.started_at - _CLOCK_SKEW).timestamp():.6f}"
+        for message in self._history(channel, since):
+            payload = (message.get("metadata") or {}).get("event_payload") or {}
+            if payload.get("key") == self.job.record.key:
+                return MessageLocation(channel, str(message["ts"]))
+        return None
+
+    def _uploaded_titles(self) -> Collection[str]:
+        """Return the titles of files in the message, its thread and later messages."""
+        if self.location is None:
+            return ()
+        channel, ts = self.location
+        messages = [
+            *self._history(channel, ts),
+            *self._history(channel, "0", thread=ts),
+        ]
+        return {
+            file.get("title")
+            for message in messages
+            for file in message.get("files", ())
+        }
+
+    def _history(
+        self, channel: str, since: str, thread: str | None = None
+    ) -> Iterator[Mapping[str, Any]]:
+        try:
+            yield from posting.history(self.client, channel, thread, since)
+        except SlackApiError as error:
+            # Without the history scope, a duplicate is better than a lost result.
+            logger.info(
+                "A job cannot check what it posted: %s", errors.error_code(error)
+            )

@@ -1,0 +1,142 @@
+"""`/action` with text shows a preview of the parsed action before saving."""
+
+import pytest
+from sqlmodel import select
+
+from storage.tables import ActionItemRow
+
+from support.forms import field_text, fill, messages_with
+from support.scenarios_meetings import (
+    CHANNEL,
+    in_channel,
+    posted,
+    run_command,
+    seed_meeting,
+)
+
+PROMPT = "Is this right?"
+# The dates typed in these tests must be in the future.
+pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
+
+
+@pytest.fixture
+def people(slack, convenor):
+    return seed_meeting(slack, convenor)
+
+
+def action_rows(convenor):
+    with convenor.deps.db.read() as session:
+        return session.exec(select(ActionItemRow)).all()
+
+
+def preview(slack, person, line):
+    return run_command(slack, person, "/action", line, PROMPT)
+
+
+def labels(message):
+    return [button["text"]["text"] for button in message.blocks[-1]["elements"]]
+
+
+def wait_for_modal(slack, person):
+    slack.wait_until(lambda: person.view is not None)
+    return person.view
+
+
+def test_previewed_action_is_saved_or_discarded(slack, convenor, people):
+    member = people[0]
+    message = preview(slack, member, "@other and @member send it by 3 December 2027")
+    assert action_rows(convenor) == []
+    for words in ("<@UOTHER>, with <@UMEMBER>", "Friday 3 December 2027"):
+        assert words in message.text
+    assert labels(message) == ["Save", "Edit", "Discard"]
+
+    member.press(message, "Save")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved as *A-1*"))
+
+    assert "Friday 3 December 2027" in posted(slack, member, "*A-1* send it").text
+    second = preview(slack, member, "start the survey by 3 December 2027")
+    assert "*Action:* start the survey" in second.text
+    member.press(second, "Discard")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Nothing was saved"))
+    assert len(action_rows(convenor)) == 1
+    assert slack.complaints == []
+
+
+def test_ambiguous_date_offers_one_button_per_reading(slack, convenor, people):
+    member = people[0]
+    message = preview(slack, member, "send the figures by 03/04/2027")
+    assert labels(message) == [
+        "Save, due Thursday 4 March 2027",
+        "Save, due Saturday 3 April 2027",
+        "Save, no due date",
+        "Edit",
+        "Discard",
+    ]
+    member.press(message, "Edit")
+    form = wait_for_modal(slack, member)
+    assert field_text(form, "title") == "send the figures by 03/04/2027"
+    assert "read “by 03/04/2027” as a date" in str(form["blocks"][0])
+    member.close_view()
+
+    member.press(message, "Save, due Saturday 3 April 2027")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Saved as *A-1*"))
+
+    (action,) = action_rows(convenor)
+    assert (action.title, f"{action.due_on}") == ("send the figures", "2027-04-03")
+
+
+def test_owner_outside_group_is_flagged(slack, convenor, people):
+    member = people[0]
+    message = preview(slack, member, "@newcomer send the list")
+    assert "<@UNEW> isn't in the group" in message.text
+    assert labels(message)[0] == "Save without an owner"
+
+    member.press(message, "Edit")
+    assert field_text(wait_for_modal(slack, member), "title") == "send the list"
+    response = member.submit()
+    assert "isn't in the group" in response.errors["owner"]
+    fill(slack, member, {"owner": "UOTHER", "cluster": "ee"})
+    assert "one owner" in member.submit().errors["cluster"]
+    fill(slack, member, {"owner": None})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: in_channel(member, "Tallinn Health Cluster"))
+
+    member.press(message, "Save without an owner")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "already been saved"))
+    assert len(action_rows(convenor)) == 1
+
+
+def test_line_without_title_opens_form(slack, convenor, people):
+    member = people[0]
+    assert member.command("/action", "@other", channel=CHANNEL).ok
+    form = wait_for_modal(slack, member)
+    assert "Please describe what needs to be done" in str(form["blocks"][0])
+    fill(
+        slack,
+        member,
+        {
+            "title": "Book a room",
+            "due_on": "2021-11-15",
+            "co_owners": ["UCHAIR"],
+            "detail": "With a screen.",
+            "meeting": "none",
+        },
+    )
+    assert "has passed" in member.submit().errors["due_on"]
+    assert field_text(member.view, "title") == "Book a room"
+    fill(slack, member, {"due_on": "2099-11-15"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: in_channel(member, "Book a room"))
+    assert "<@UOTHER>" in in_channel(member, "Book a room")[-1].text
+
+
+def test_overlong_title_is_kept_as_detail(slack, convenor, people):
+    member, long = people[0], "send the figures " * 20
+    assert member.command("/action", f"@other {long}", channel=CHANNEL).ok
+    form = wait_for_modal(slack, member)
+    assert field_text(form, "detail") == long.strip()
+    assert len(field_text(form, "title")) <= 200
+    member.close_view()
+    longer = "send the figures " * 300
+    answer = run_command(slack, member, "/action", longer, "too long for an action")
+    assert str(answer.blocks).count("figures") == 300

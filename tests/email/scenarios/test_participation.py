@@ -1,0 +1,346 @@
+"""A cluster takes part by email only."""
+
+import json
+import logging
+import re
+from collections import Counter
+from datetime import timedelta
+from urllib.request import Request, urlopen
+
+import pytest
+from aiosmtpd.controller import Controller
+from pydantic import SecretStr
+
+from bot.cli import doctor
+from bot.services import exchange, polls, practices, surveys
+from bot.services.email import subscriptions
+from bot.services.group import members
+from bot.services.meetings import guests, rsvps
+from bot.services.scheduling import creation
+from bot.web.middleware import PER_MINUTE
+
+from support.clocks import Clock, tick
+from support.exchange_files import CORPUS
+from support.forms import messages_with
+from support.groups import TEAM, ensure_cluster
+from support.mail_server import FROM, SmtpHandler, calendar_of, free_port
+from support.processes import wait_for
+from support.web_client import links_in, open_listener, serve_pages, visit
+from who_may.checker import dump
+from who_may.seed_meetings import POLL_VALUES
+
+CHANNEL, ADDRESS = "CSIG", "office@example.org"
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+@pytest.fixture
+def smtp():
+    return SmtpHandler()
+
+
+@pytest.fixture
+def port():
+    with open_listener() as sock:
+        yield sock
+
+
+@pytest.fixture
+def settings(settings, smtp, port):
+    server = Controller(smtp, hostname="127.0.0.1", port=free_port())
+    server.start()
+    overrides = {
+        "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{server.port}"),
+        "convenor_mail_from": FROM,
+        "convenor_url": f"http://127.0.0.1:{port.getsockname()[1]}",
+    }
+    yield settings.model_copy(update=overrides)
+    server.stop()
+
+
+class EmailGroup:
+    def __init__(self, convenor, smtp):
+        self.bot, self.postbox, self.deps = convenor, smtp, convenor.deps
+        origin = members.Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
+        self.chair = members.find(self.deps.db, origin)
+        ensure_cluster(self.deps.db, self.chair.sig.id, "MT")
+        (self.cluster,) = self.do(members.role_form, user_id="").clusters
+
+    def do(self, use_case, **arguments):
+        return use_case(*self.deps.given, self.chair, **arguments)
+
+    def mails(self):
+        tick(self.bot)
+        return self.postbox.read()
+
+    def link(self, purpose):
+        links = [links_in(mail).get(purpose) for mail in self.mails()]
+        return [*filter(None, links)][-1]
+
+    def day(self, days):
+        return str(self.deps.clock().date() + timedelta(days))
+
+    def invite(self):
+        values = {
+            "name": "Island Office",
+            "cluster": self.cluster.key,
+            "email": ADDRESS,
+        }
+        self.do(subscriptions.invite, values=values)
+
+    def poll(self):
+        days = {
+            "deadline_day": self.day(6),
+            "day_1": self.day(20),
+            "day_2": self.day(21),
+        }
+        values = POLL_VALUES | days | {"title": "Monthly call"}
+        return self.do(polls.open_poll, nonce=self.day(0), values=values)
+
+    def ask(self, text, kind="question"):
+        values = {"text": text, "until": self.day(8), "kind": kind}
+        return self.do(surveys.send_survey, nonce=text, values=values).call
+
+
+@pytest.fixture
+def group(convenor, smtp, port):
+    with serve_pages(convenor, port):
+        yield EmailGroup(convenor, smtp)
+
+
+@pytest.fixture
+def subscribed(group):
+    group.invite()
+    assert "now subscribed" in visit(group.link("agree"), do="send").text
+    return group
+
+
+@pytest.mark.parametrize(
+    ("kind", "body"),
+    [
+        ("application/x-www-form-urlencoded", "List-Unsubscribe=One-Click"),
+        (
+            "multipart/form-data; boundary=b",
+            (
+                '--b\r\nContent-Disposition: form-data; name="List-Unsubscribe"\r\n\r\n'
+                "One-Click\r\n--b--\r\n"
+            ),
+        ),
+    ],
+)
+def test_one_click_unsubscribe_deletes_address(subscribed, kind, body):
+    subscribed.poll()
+    mail, source = subscribed.mails()[-1], subscribed.postbox.mails[-1].content.decode()
+    address = links_in(mail)["settings"]
+    assert f"List-Unsubscribe: <{address}>\r\n" in source
+    assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
+    assert visit(address).status == 200  # a GET changes nothing
+
+    urlopen(Request(address, body.encode(), {"Content-Type": kind})).close()  # noqa: S310 - ours
+
+    assert ADDRESS not in str(dump(subscribed.deps.db))
+
+
+def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
+    group = subscribed
+    caplog.set_level(logging.DEBUG, "bot")
+    exchange.import_file(*group.deps.given, CORPUS)
+    for _ in range(12):
+        poll = group.poll()
+        link, slot = group.link("poll"), poll.slots[1].id
+        values = visit(link).hidden | {f"slot_{slot}": "yes"}
+        assert visit(link, do="send", **values).status == 200
+        assert (
+            group.cluster.key not in group.do(polls.close, poll_id=poll.id).tally.silent
+        )
+        meeting = group.do(polls.decide, poll_id=poll.id, slot_id=slot).meeting_ref
+        assert calendar_of(group.mails()[-1]).get_param("method") == "REQUEST"
+        # The poll answer counts as an RSVP; without one, the digest asks for it.
+        assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
+        with group.deps.db.begin() as session:
+            session.connection().exec_driver_sql("DELETE FROM rsvp")
+        clock.later(days=16)  # a Monday
+        assert visit(group.link("meeting"), do="yes").status == 200
+        assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
+        clock.later(days=12)
+
+    subjects = Counter(re.split("[:?]", mail["Subject"])[0] for mail in group.mails())
+    assert subjects == {
+        "Would you like to take part by email": 1,
+        "Which dates suit you": 12,
+        "Invitation": 12,
+        "Your weekly digest": 12,
+    }
+    assert {mail["To"] for mail in group.mails()} == {ADDRESS}
+    assert ADDRESS not in caplog.text
+    assert slack.complaints == []
+
+
+def test_practice_is_submitted_from_survey_link(subscribed, clock):
+    call = subscribed.ask("remote care", "practices")
+    link = subscribed.link("call")
+    idea = {"do": "send", "what": "Nurses call patients", "result": "Fewer visits."}
+    refused = visit(link, **idea | {"what": ""})
+    assert (refused.status, "Fewer visits.</textarea>" in refused.text) == (422, True)
+    assert "contact details" in visit(link, **idea | {"what": f"Ask {ADDRESS}"}).text
+    assert ["P-1" in visit(link, **idea).text for _ in range(2)] == [True, True]
+    assert len(subscribed.do(surveys.get_survey, survey_id=call.id).call.practices) == 1
+
+    clock.later(days=4)
+    page = visit(link := subscribed.link("practice"))
+    for _ in range(10):
+        if "name" in page.hidden:
+            choice = re.search(r'type="radio" name="text" value="(.*?)"', page.text)
+            text = choice[1] if choice else "Two nurses and a telephone."
+            page = visit(link, do="send", text=text, **page.hidden)
+    assert "may be published" in page.text
+    visit(link, do="send", **page.hidden)
+
+    practice = subscribed.do(practices.find, number=1)
+    assert (practice.status, practice.cluster_id) == (
+        "submitted",
+        subscribed.cluster.id,
+    )
+    assert practice.consent.publish
+
+
+def test_no_emails_are_sent_before_confirmation(group):
+    group.invite()
+    group.invite()
+    assert "Who is responsible" in visit(group.link("agree")).text
+    group.poll()
+
+    assert len(group.mails()) == 1
+
+
+def test_only_unanswered_request_gets_one_reminder(subscribed, clock):
+    subscribed.ask("First?")
+    visit(subscribed.link("call"), do="send", text="Money")
+    subscribed.ask("Second?")
+    for _ in range(10):
+        subjects = [mail["Subject"].split()[-1] for mail in subscribed.mails()]
+        clock.later(days=1)
+
+    assert (subjects.count("First?"), subjects.count("Second?")) == (1, 2)
+
+
+def test_link_is_single_purpose_expiring_and_revocable(subscribed, clock):
+    subscribed.ask("What helps?")
+    link = subscribed.link("call")
+    expired = visit(link[:-4])
+    assert expired.status == 410
+    for other in (link.replace("call-", "data-"), link.replace("call-1", "call-2")):
+        assert visit(other)[:2] == expired[:2]
+    assert "replying on their behalf" in visit(link).text
+
+    visit(subscribed.link("settings"), do="renew")
+    assert visit(link)[:2] == expired[:2]
+    link = subscribed.link("call")
+    assert visit(link).status == 200
+    clock.later(days=10)
+    late = visit(link, do="send", text="Too late, and still mine")
+    assert (late.status, "still mine" in late.text) == (410, True)
+    clock.later(days=14)
+    assert visit(link)[:2] == expired[:2]
+
+
+def test_user_input_is_escaped_in_subject_and_page(subscribed):
+    subscribed.ask("<b>Bold</b> =?utf-8?q?a=0D=0ABcc:_x?=")
+    mail = subscribed.mails()[-1]
+
+    assert "=0D=0ABcc" in mail["Subject"]
+    assert "<b>" not in visit(links_in(mail)["call"]).source
+
+
+def test_unsubscribing_stops_emails(subscribed):
+    visit(link := subscribed.link("settings"), do="nothing")
+    subscribed.poll()
+
+    assert len(subscribed.mails()) == 1
+    assert visit(link).status == 410
+    assert subscribed.do(subscriptions.list_subscriptions).others == []
+
+
+def test_guest_replies_views_and_deletes_own_data(group):
+    terms = {"sponsor": str(group.cluster.id), "organisation": "Harbour hospital"}
+    terms |= {"purpose": "Pharmacy", "expires_on": group.day(60)}
+    group.do(
+        guests.invite, values=terms | {"name": "Head Pharmacist", "email": ADDRESS}
+    )
+    once = {"day": group.day(9), "time": "10:00", "repeats": "once"}
+    group.do(
+        creation.schedule, nonce="one", values=group.do(creation.form_defaults) | once
+    )
+    visit(group.link("meeting"), do="maybe")
+    assert ADDRESS not in visit(group.link("settings"), do="data").text
+
+    link = group.link("data")
+    assert "answer: maybe" in visit(link).text
+    visit(link, do="send", name="Chief Pharmacist", may_reminders="no")
+    stored = json.loads(visit(link, do="file").source)["data"]
+    (person,) = stored["Slack id, name and time zone"]
+    assert (person["display_name"], person["is_reminded"]) == (
+        "Chief Pharmacist",
+        False,
+    )
+    assert "secret" not in str(stored)
+    assert "What will be deleted" in visit(link, do="preview").text
+    assert "has been deleted" in visit(link, do="erase").text
+
+    assert visit(link, do="erase").status == 410
+    tick(group.bot)
+    assert not re.search(f"Pharmac|Harbour|{ADDRESS}", str(dump(group.deps.db)))
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_subscription_is_managed_in_slack(group, slack, is_own):
+    chair = slack.person("UCHAIR")
+    chair.command("/sig", "mail", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "weekly digest by email"))
+    (post,) = messages_with(chair, CHANNEL, "weekly digest by email")
+    chair.press(post, "Subscribe" if is_own else "Add someone without Slack")
+    slack.wait_until(lambda: chair.view)
+    chair.fill({} if is_own else {"name": "Office", "cluster": group.cluster.key})
+    chair.fill({"email": "office"})
+    assert [*chair.submit().errors] == ["email"]
+    chair.fill({"email": ADDRESS})
+    assert chair.submit().errors == {}
+
+    assert visit(group.link("agree")).status == 200
+    chair.command("/sig", "mail", channel=CHANNEL)
+    slack.wait_until(
+        lambda: len(messages_with(chair, CHANNEL, "weekly digest by email")) == 2
+    )
+    chair.press(
+        messages_with(chair, CHANNEL, "weekly digest by email")[-1], "Stop emails"
+    )
+    wait_for(
+        lambda: (
+            not (result := group.do(subscriptions.list_subscriptions)).own
+            and not result.others
+        )
+    )
+
+
+def test_web_server_sets_headers_limits_and_hides_routes(group, settings, clock):
+    url = settings.convenor_url
+    for path in ("/", "/docs", "/slack/events"):
+        assert visit(url + path).status == 404
+    assert "default-src 'none'" in visit(url).headers["Content-Security-Policy"]
+    assert visit(f"{url}/answer/x", text="x" * 200_000).status == 413
+    statuses = [visit(f"{url}/answer/x").status for _ in range(PER_MINUTE)]
+
+    assert statuses[-2:] == [410, 429]
+    assert visit(f"{url}/healthz").status == 200
+    clock.later(minutes=1)
+    assert visit(f"{url}/answer/x").status == 410
+
+
+def test_doctor_checks_public_url(group, settings):
+    wrong = settings.model_copy(update={"convenor_url": f"{settings.convenor_url}/no"})
+
+    assert [check.advice for check in doctor._check_public_url(settings)] == [None]
+    assert "must forward" in next(doctor._check_public_url(wrong)).advice

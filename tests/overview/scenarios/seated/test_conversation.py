@@ -1,0 +1,278 @@
+"""Messages to the bot in a channel, a thread or a direct message."""
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from bot.domain.group.models import Sig
+from storage.group import sigs
+
+from support.forms import messages_with
+from support.groups import TEAM, assign_role
+from support.meeting_group import add_meeting, invite_guest
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def bot(slack):
+    return f"@{slack.workspace.bot.name}"
+
+
+def wait_for_dm(slack, person, words):
+    """Wait for the bot's direct message that contains these words."""
+    slack.wait_until(lambda: _bot_dms(slack, person, words))
+    return _bot_dms(slack, person, words)[-1]
+
+
+def _bot_dms(slack, person, words=""):
+    bot_id = slack.workspace.bot.id
+    messages = person.direct_messages()
+    return [m for m in messages if m.user == bot_id and words in m.text]
+
+
+def send_dm(slack, person, text):
+    """Send the bot a direct message."""
+    return person.say(slack.workspace.direct_channel(person.id).id, text)
+
+
+def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
+    member = slack.person("UMEMBER")
+    member.say(CHANNEL, f"{bot} hello there")
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "your attention"))
+    answer = messages_with(member, CHANNEL, "your attention")[-1]
+    assert answer.ephemeral
+    assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
+    assert member.press(answer, "More").ok
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "I look after *"))
+    more = messages_with(member, CHANNEL, "I look after *")[-1]
+    assert member.press(more, "Next meeting").ok
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "1 h 30 min"))
+    assert not messages_with(slack.person("UOTHER"), CHANNEL, "your attention")
+    assert slack.complaints == []
+
+
+def test_direct_messages_get_expected_replies(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+    expected = (
+        ("next meeting", "M-1: Monthly meeting"),
+        ("what about m-1?", "M-1: Monthly meeting"),
+        ("my practices", "practices"),
+        ("P-7", "P-7"),
+        ("actions", "action"),
+        ("A-13", "A-13"),
+        ("D-3", "D-3"),
+        ("/meeting list", "Upcoming meetings"),
+        ("practice import", "Import a completed practice form?"),
+        ("help practice", "`/practice`"),
+        ("help", "your attention"),
+        ("<!channel> & <b>", "not sure what you mean"),
+        ("?", "your attention"),
+    )
+
+    for number, (text, answer) in enumerate(expected, start=1):
+        send_dm(slack, member, text)
+        slack.wait_until(lambda n=number: len(_bot_dms(slack, member)) == n)
+        assert answer in _bot_dms(slack, member)[-1].text, text
+    assert slack.complaints == []
+
+
+def test_reply_to_thread_stays_in_thread(slack, bot, sig, meeting):
+    member = slack.person("UMEMBER")
+    head = member.say(CHANNEL, "When do we meet?")
+    member.say(CHANNEL, f"{bot} next meeting", thread_ts=head.ts)
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "M-1: Monthly meeting"))
+
+    answer = messages_with(member, CHANNEL, "M-1: Monthly meeting")[-1]
+    assert (answer.ephemeral, answer.thread_ts) == (True, head.ts)
+
+
+def test_duplicate_event_is_answered_once(slack, sig):
+    slack.faults.duplicate_next(2)
+    member = slack.person("UMEMBER")
+
+    send_dm(slack, member, "hello")
+    wait_for_dm(slack, member, "your attention")
+    send_dm(slack, member, "next meeting")
+
+    wait_for_dm(slack, member, "meeting")
+    assert len(_bot_dms(slack, member, "your attention")) == 1
+
+
+def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
+    member = slack.person("UMEMBER")
+    channel = slack.workspace.direct_channel("UMEMBER").id
+    event = {"type": "message", "channel": channel, "channel_type": "im"}
+    event |= {"user": "UMEMBER", "text": "hello"}
+    for number, changes in enumerate(
+        (
+            {"bot_id": "B0OTHER"},
+            {"subtype": "message_changed", "message": {}},
+            {"subtype": "message_deleted"},
+            {"edited": {"user": "UMEMBER", "ts": "1.0"}},
+            {"user": slack.workspace.bot.id},
+            {"user": None},
+        )
+    ):
+        payload = event | {"ts": f"170000000{number}.000100"} | changes
+        delivery = slack.site.emit({k: v for k, v in payload.items() if v})
+        delivery.wait()
+
+    direct = slack.workspace.direct_channel(member.id).id
+    member.upload(direct, "form.txt", b"nothing", comment="hello")
+
+    send_dm(slack, member, "next meeting")
+    wait_for_dm(slack, member, "meeting")
+    assert not _bot_dms(slack, member, "your attention")
+
+
+def test_guest_and_outsider_get_polite_refusal(slack, bot, sig):
+    for user in ("UGUEST", "USTRANGER"):
+        person = slack.person(user)
+        person.say(CHANNEL, f"{bot} next meeting")
+        slack.wait_until(
+            lambda p=person: messages_with(p, CHANNEL, "Guests need an invitation")
+        )
+        assert messages_with(person, CHANNEL, "Guests need an invitation")[-1].ephemeral
+
+
+def test_guest_cannot_view_uninvited_meeting(slack, convenor, sig, meeting):
+    invite_guest(convenor.deps.db, CHANNEL, "UEXT", meetings=(9,))
+    person = slack.person("UEXT")
+
+    send_dm(slack, person, "M-1")
+
+    assert wait_for_dm(slack, person, "invited to")
+
+
+def test_newcomer_joins_from_reply(slack, bot, sig, meeting):
+    newcomer = slack.person("UNEW")
+    newcomer.say(CHANNEL, f"{bot} hi")
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+
+    slack.wait_until(lambda: newcomer.view is not None)
+    assert newcomer.view["callback_id"] == "members_welcome"
+    newcomer.fill({"cluster": "none"})
+    assert newcomer.submit().errors == {}
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
+
+
+def test_newcomer_question_is_answered_after_joining(slack, sig, meeting):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "M-1: Monthly meeting"))
+
+
+def test_newcomer_change_request_is_not_run_after_joining(
+    slack, convenor, sig, meeting
+):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "put data protection on the agenda", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+    newcomer.press(messages_with(newcomer, CHANNEL, "Select *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
+    assert not messages_with(newcomer, CHANNEL, "data protection")
+
+
+def test_messages_outside_group_channel(slack, bot, sig, meeting):
+    newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
+    send_dm(slack, newcomer, "hello")
+    assert wait_for_dm(slack, newcomer, "You're not in a group yet")
+    newcomer.say("CELSE", f"{bot} hello")
+    slack.wait_until(
+        lambda: messages_with(newcomer, "CELSE", "You're not in a group yet")
+    )
+
+    member.say("CELSE", f"{bot} next meeting")
+
+    slack.wait_until(lambda: messages_with(member, "CELSE", "M-1: Monthly meeting"))
+
+
+def test_member_of_several_groups_is_asked_which(slack, convenor, sig, meeting):
+    db = convenor.deps.db
+    with db.begin() as session:
+        second = sigs.add(session, Sig(name="Second"))
+        sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    add_meeting(db, second.id, now=convenor.deps.clock(), title="Of the second")
+    member = slack.person("UMEMBER")
+    send_dm(slack, member, "next meeting")
+    question = wait_for_dm(slack, member, "Which one do you mean?")
+
+    member.press(question, "Second")
+
+    slack.wait_until(
+        lambda: any("Of the second" in m.text for m in member.direct_messages())
+    )
+    assert slack.complaints == []
+
+
+def test_reply_buttons_keep_their_group(slack, convenor, sig):
+    db = convenor.deps.db
+    with db.begin() as session:
+        second = sigs.add(session, Sig(name="Second"))
+        sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    meeting = add_meeting(
+        db, second.id, now=convenor.deps.clock(), title="Of the second"
+    )
+    member = slack.person("UMEMBER")
+    member.open_home()
+    slack.wait_until(lambda: member.home is not None)
+    member.choose(member.home, "home_group", str(second.id))
+    slack.wait_until(lambda: member.home["private_metadata"].startswith('{"g":2'))
+    member.press(member.home, "More")
+    slack.wait_until(lambda: "'Less'" in str(member.home))
+    slack.faults.refuse("fatal_error", method="views.open")
+    member.press(member.home, "Next meeting")
+    card = wait_for_dm(slack, member, "Of the second")
+
+    member.press(card, "Attending", value=str(meeting.id))
+
+    slack.wait_until(
+        lambda: any("You're attending" in m.text for m in member.direct_messages())
+    )
+
+
+def test_request_needing_form_opens_it_with_one_click(slack, sig):
+    member = slack.person("UMEMBER")
+    send_dm(slack, member, "I would like to share a practice of our hospital")
+    question = wait_for_dm(slack, member, "Share a practice")
+
+    member.press(question, "Yes")
+
+    slack.wait_until(lambda: member.view is not None)
+    assert member.view["callback_id"] == "practice_idea"
+    assert slack.complaints == []
+
+
+def test_ambiguous_request_offers_choices(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+    send_dm(slack, member, "progress")
+    question = wait_for_dm(slack, member, "Is it one of these?")
+
+    member.press(question, "Show the white paper's status")
+
+    assert wait_for_dm(slack, member, "There are no editions yet")
+
+
+def test_question_after_slash_command_is_answered(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+
+    member.command("/meeting", "when is the next call?", channel=CHANNEL)
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "M-1: Monthly meeting"))

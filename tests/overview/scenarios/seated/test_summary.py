@@ -1,0 +1,92 @@
+"""A command without arguments shows pending items and next steps on one screen."""
+
+import pytest
+
+from bot.services.group import members
+from bot.services.group.members import Origin
+
+from support.forms import messages_with
+from support.groups import TEAM
+from support.home_group import add_workload
+
+CHANNEL = "CSIG"
+BARE_COMMANDS = ("/sig", "/meeting", "/whitepaper")
+
+
+def summary_for(slack, person, command):
+    """Type a bare command and return the summary."""
+
+    def screens():
+        return [m for m in person.messages(CHANNEL) if "home_more" in str(m.blocks)]
+
+    before = len(screens())
+    person.command(command, channel=CHANNEL)
+    slack.wait_until(lambda: len(screens()) > before)
+    return screens()[-1]
+
+
+def labels(message):
+    """Return the labels of a message's buttons."""
+    return [
+        element["text"]["text"]
+        for block in message.blocks
+        for element in (*block.get("elements", ()), block.get("accessory") or {})
+        if element.get("type") == "button"
+    ]
+
+
+@pytest.mark.parametrize("command", BARE_COMMANDS)
+def test_bare_command_shows_summary_with_buttons(
+    slack, convenor, sig, meeting, command
+):
+    member = slack.person("UMEMBER")
+
+    message = summary_for(slack, member, command)
+
+    assert message.ephemeral
+    assert len(message.text.splitlines()) <= 5
+    expected = [
+        "Attending",
+        "Maybe",
+        "Not attending",
+        "Send a substitute",
+        "Share a practice",
+        "More",
+    ]
+    assert labels(message) == expected
+    member.press(message, "Attending")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "You're attending."))
+
+
+def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
+    member = slack.person("UMEMBER")
+    origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
+    caller = members.find(convenor.deps.db, origin)
+    with convenor.deps.db.begin() as session:
+        add_workload(session, caller, actions=3)
+
+    message = summary_for(slack, member, "/sig")
+
+    assert "(plus 2 other items under *More*)" in message.text
+    member.press(message, "Done")
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "A-1 is done"))
+    assert "(plus 1 other item under *More*)" in summary_for(slack, member, "/sig").text
+
+
+def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
+    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
+    caller = members.find(convenor.deps.db, origin)
+    with convenor.deps.db.begin() as session:
+        add_workload(session, caller, actions=1, first=5)  # every fifth has no owner
+
+    assert "without an owner" in summary_for(slack, chair, "/meeting").text
+    assert "without an owner" not in summary_for(slack, member, "/meeting").text
+
+
+def test_newcomer_is_invited_to_join(slack, convenor, sig):
+    newcomer = slack.person("UNEW")
+
+    newcomer.command("/meeting", channel=CHANNEL)
+
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))

@@ -1,0 +1,173 @@
+"""Editing a practice: by its author, concurrently and repeatedly."""
+
+import pytest
+
+from storage import practices
+
+from support.forms import STEP_1, field_text, messages_with, open_form, share_practice
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture(params=["sqlite", "postgresql"])
+def database_url(request):
+    return request.getfixturevalue(f"{request.param}_url")
+
+
+def test_author_can_edit_before_acceptance(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+
+    open_form(slack, member, channel=CHANNEL, text="edit p-01")
+    assert member.view["title"]["text"] == "Edit P-1"
+    member.fill({"title": "A better title"})
+    assert member.submit().errors == {}
+    ticked = member.view["state"]["values"]["consent"]["value"]["selected_options"]
+    assert [option["value"] for option in ticked] == ["rights", "publish", "patients"]
+    member.fill({"evidence": "500 checks by now."})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Your changes to"))
+
+    chair.command("/practice", "accept 1 good", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted as good practice")
+    )
+    member.command("/practice", "show P-1", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "A better title"))
+    slack.wait_until(lambda: slack.said("500 checks by now."))
+
+
+def test_unsaved_edit_is_private(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    open_form(slack, member, channel=CHANNEL, text="edit P-1")
+    member.fill({"title": "Not yet for others"})
+    assert member.submit().errors == {}
+    member.fill({"evidence": "Half a sente"})
+    member.press(member.view, "Save and finish later")
+    slack.wait_until(lambda: "has been saved" in str(member.view))
+    member.close_view()
+
+    chair.command("/practice", "show P-1", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, f"P-1 {STEP_1['title']}"))
+    open_form(slack, member, channel=CHANNEL, text="edit P-1")
+
+    assert field_text(member.view, "title") == "Not yet for others"
+    assert member.submit().errors == {}
+    assert field_text(member.view, "evidence") == "Half a sente"
+    assert not slack.said("Half a sente") or not messages_with(
+        chair, CHANNEL, "Half a sente"
+    )
+
+
+def test_members_only_edit_hides_title_in_announcement(slack, convenor):
+    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, STEP_1["title"]))
+
+    open_form(slack, member, channel=CHANNEL, text="edit P-1")
+    assert member.submit().errors == {}
+    member.fill({"visibility": "sig_only"})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: not messages_with(guest, CHANNEL, STEP_1["title"]))
+    assert messages_with(guest, CHANNEL, "(members only)")
+
+
+def test_duplicate_edit_delivery_is_not_conflict(slack, convenor):
+    member = slack.person("UMEMBER")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    open_form(slack, member, channel=CHANNEL, text="edit P-1")
+    member.fill({"title": "Once"})
+
+    slack.faults.duplicate_next()
+    assert member.submit().errors == {}
+    member.fill({"evidence": "Twice the same."})
+    slack.faults.duplicate_next()
+    assert member.submit().errors == {}
+
+    slack.wait_until(
+        lambda: len(messages_with(member, CHANNEL, "Your changes to")) == 2
+    )
+    assert messages_with(member, CHANNEL, "went wrong") == []
+
+
+def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
+    (announcement,) = messages_with(chair, CHANNEL, "has been submitted")
+    open_form(slack, member, channel=CHANNEL, text="edit P-1")
+    member.fill({"title": "Something else"})
+    assert member.submit().errors == {}
+    assert member.submit().errors == {}
+
+    chair.press(announcement, "Accept")
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "That button was out of date")
+    )
+    # The announcement itself is brought up to date by the outbox, a moment later.
+    slack.wait_until(
+        lambda: (
+            "“Something else”"
+            in messages_with(chair, CHANNEL, "has been submitted")[0].text
+        )
+    )
+    chair.press(messages_with(chair, CHANNEL, "has been submitted")[0], "Accept")
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
+
+
+def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    for person in (member, chair):
+        open_form(slack, person, channel=CHANNEL, text="edit P-1")
+        assert person.submit().errors == {}
+    member.fill({"evidence": "What the author says."})
+    assert member.submit().errors == {}
+    chair.fill({"evidence": "What the chair says."})
+
+    assert chair.submit().errors == {}
+
+    warning = str(chair.view["blocks"][0])
+    assert "Someone else changed P-1 while you were editing" in warning
+    assert "How do you know it works?" in warning
+    assert field_text(chair.view, "evidence") == "What the chair says."
+    assert load_practice(convenor, 1).content.evidence == "What the author says."
+
+    chair.press(chair.view, "Show changes")
+    slack.wait_until(lambda: "changes" in chair.view["title"]["text"])
+    assert "What the author says." in str(chair.view["blocks"])
+    chair.close_view()
+    chair.close_view()
+    open_form(slack, chair, channel=CHANNEL, text="edit P-1")
+    assert chair.submit().errors == {}
+    assert field_text(chair.view, "evidence") == "What the chair says."
+
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Your changes to"))
+    assert load_practice(convenor, 1).content.evidence == "What the chair says."
+    open_form(slack, chair, channel=CHANNEL, text="compare P-1")
+    diff = str(chair.view["blocks"])
+    assert "'text': 'author '" in diff
+    assert "'text': 'chair '" in diff
+    assert slack.complaints == []
+
+
+def load_practice(convenor, number):
+    with convenor.deps.db.read() as session:
+        return practices.get(session, 1, number)

@@ -1,0 +1,286 @@
+"""The short form and its follow-up questions, through Slack."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+import sqlalchemy as sa
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.practices import PracticeStatus
+from storage import practices
+from storage.common import outbox
+from storage.group import members
+from storage.tables import PracticeRow
+
+from support.forms import STEP_1, STEP_2, field_text, messages_with, open_short_form
+from support.groups import assign_role
+
+CHANNEL = "CSIG"
+ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
+
+
+@pytest.fixture
+def member(slack, convenor):
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    return slack.person("UMEMBER")
+
+
+def load_practice(convenor, number=1):
+    with convenor.deps.db.read() as session:
+        return practices.get(session, 1, number)
+
+
+def share_idea(slack, person, **values):
+    person.fill(ANSWERS | values)
+    assert person.submit().errors == {}
+    slack.wait_until(
+        lambda: messages_with(person, CHANNEL, "has been saved as an idea")
+    )
+    return messages_with(person, CHANNEL, "has been saved as an idea")[-1]
+
+
+def test_short_form_shares_idea_with_group(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    assert field_text(member.view, "where") == "Estonia"
+
+    reply = share_idea(slack, member)
+
+    assert reply.ephemeral
+    other = slack.person("UOTHER")
+    slack.wait_until(
+        lambda: messages_with(other, CHANNEL, "has been shared as an idea")
+    )
+    (announcement,) = messages_with(other, CHANNEL, "has been shared as an idea")
+    assert (
+        announcement.text
+        == "*P-1* “We call every patient” (Estonia) has been shared as an idea."
+    )
+    other.press(announcement, "Read")
+    slack.wait_until(lambda: other.view is not None)
+    assert "Fewer come back" in str(other.view)
+    assert slack.complaints == []
+
+
+def test_short_form_input_carries_over_to_long_form(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"where": "Riga, Latvia"})
+    member.press(member.view, "More questions")
+    slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
+
+    assert field_text(member.view, "title") == "We call every patient"
+    assert field_text(member.view, "description") == "We call every patient."
+    member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert member.submit().errors == {}
+    assert field_text(member.view, "evidence") == "Fewer come back"
+    member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+    assert load_practice(convenor).content.country == "LV"
+
+
+def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.press(share_idea(slack, member), "More questions")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert member.submit().errors == {}
+    member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+    other = slack.person("UOTHER")
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "has been submitted"))
+    assert len(messages_with(other, CHANNEL, "P-1")) == 1
+
+
+def test_contact_details_warning_is_shown_once(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"result": "Ask anna@example.org"})
+
+    assert member.submit().errors == {}
+
+    assert "looks like contact details" in str(member.view)
+    assert field_text(member.view, "result") == "Ask anna@example.org"
+    assert member.submit().errors == {}
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
+    )
+    assert load_practice(convenor).content.evidence == "Ask anna@example.org"
+
+
+def test_contact_details_in_place_trigger_warning(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS | {"where": "Tartu, +372 5123 4567"})
+
+    assert member.submit().errors == {}
+
+    assert "looks like contact details" in str(member.view)
+    assert member.submit().errors == {}
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
+    )
+
+
+def test_newcomer_joins_through_short_form(slack, convenor, member):
+    newcomer = slack.person("UNEW")
+    open_short_form(slack, newcomer, channel=CHANNEL)
+    assert "*Your data:* I store" in str(newcomer.view)
+
+    reply = share_idea(slack, newcomer, cluster="Cluster EE")
+
+    assert "You represent *Cluster EE*" in reply.text
+    idea = load_practice(convenor)
+    assert (idea.cluster_name, idea.content.country) == ("Cluster EE", "EE")
+    open_short_form(slack, newcomer, channel=CHANNEL)
+    assert newcomer.view["callback_id"] == "practice_idea"
+    assert slack.complaints == []
+
+
+def test_newcomer_can_add_unlisted_cluster(slack, convenor, member):
+    newcomer = slack.person("UNEW")
+    open_short_form(slack, newcomer, channel=CHANNEL)
+
+    share_idea(slack, newcomer, cluster="unlisted")
+
+    assert newcomer.view["callback_id"] == "members_not_listed"
+    newcomer.fill({"name": "Health Lithuania", "country": "LT"})
+    assert newcomer.submit().errors == {}
+    assert load_practice(convenor).cluster_name == "Health Lithuania"
+
+
+def test_allow_publication_button_submits_idea(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    reply = share_idea(slack, member, title="Calls after discharge")
+    assert load_practice(convenor).consent is None
+
+    member.press(reply, "Allow publication")
+
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    assert load_practice(convenor).consent.publish
+    chair = slack.person("UCHAIR")
+    (request,) = slack.wait_until(chair.direct_messages)
+    assert "needs your approval" in request.text
+    assert "review" not in str(request.blocks).lower()
+
+
+def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    what = "We call every patient on their first day at home after an operation."
+    member.press(share_idea(slack, member, what=what), "Add missing details")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"publish": ["publish"]})
+
+    assert list(member.submit().errors) == ["title"]
+    member.fill({"title": "Calls after discharge"})
+    assert member.submit().errors == {}
+
+    practice = load_practice(convenor)
+    assert practice.status is PracticeStatus.SUBMITTED
+    assert practice.content.title == "Calls after discharge"
+    assert practice.content.description == what
+
+
+def test_duplicate_delivery_creates_one_idea(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    slack.faults.duplicate_next()
+
+    share_idea(slack, member)
+
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(ANSWERS)
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "*P-2*"))
+
+
+def test_guest_is_refused_before_form_opens(slack, convenor):
+    guest = slack.person("UGUEST")
+
+    guest.command("/practice", channel=CHANNEL)
+
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "Guests need an invitation"))
+    assert guest.view is None
+
+
+def trigger_follow_up(slack, convenor, person):
+    """Trigger the weekly follow-up question, and return its message."""
+    with convenor.deps.db.begin() as session:
+        author = members.find_person(session, slack.team_id, person.user.id)
+        now = convenor.deps.clock()
+        question = OutboxMessage(
+            key="practice:question:now",
+            kind=MessageKind.PRACTICE_QUESTION,
+            sig_id=1,
+            object_id=author.id,
+            recipient=person.user.id,
+            due_at=now,
+        )
+        permission = replace(
+            question,
+            key="practice:1:permission",
+            kind=MessageKind.PRACTICE_PERMISSION,
+            object_id=1,
+            due_at=now - timedelta(days=7),
+        )
+        outbox.enqueue(session, question, permission)
+        outbox.cancel(session, permission.key, reason="as if it was sent")
+        # As if it had been shared a week ago.
+        shared = {"submitted_at": now - timedelta(days=7)}
+        session.connection().execute(sa.update(PracticeRow).values(**shared))
+    convenor.deps.wake()
+    slack.wait_until(person.direct_messages)
+    return person.direct_messages()[0]
+
+
+def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    share_idea(slack, member)
+
+    question = trigger_follow_up(slack, convenor, member)
+    assert "Resources needed" in question.text
+    member.press(question, "Answer")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"resources": "Two people"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: len(member.direct_messages()) > 1)
+    next_question = member.direct_messages()[1]
+    assert "*Thank you!*" in next_question.text
+    assert "What could others adopt?" in next_question.text
+    member.press(next_question, "I don't know")
+    slack.wait_until(
+        lambda: "What problem does it solve?" in member.direct_messages()[1].text
+    )
+    member.press(member.direct_messages()[1], "Not now")
+    slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
+
+    idea = load_practice(convenor)
+    assert (idea.content.resources, idea.unknown) == ("Two people", ("transfer",))
+    assert slack.complaints == []
+
+
+def test_author_consents_after_editor_completes_idea(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    share_idea(slack, member)
+    chair = slack.person("UCHAIR")
+    chair.command("/practice", "edit P-1", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
+    assert chair.submit().errors == {}
+    chair.fill({"transfer": STEP_2["transfer"]})
+    assert chair.submit().errors == {}
+
+    slack.wait_until(member.direct_messages)
+    question = member.direct_messages()[0]
+    assert "An editor has updated your idea" in question.text
+    assert "Show changes" in str(question.blocks)
+    member.press(question, "Allow publication")
+
+    slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+    assert load_practice(convenor).consent.publish
+    assert slack.complaints == []

@@ -1,0 +1,227 @@
+"""Scheduling and answering follow-up questions and requests for permission."""
+
+from dataclasses import replace
+from datetime import timedelta
+from itertools import pairwise
+
+import pytest
+from sqlmodel import select
+
+from bot.domain.common.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    StaleVersionError,
+)
+from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.practices import PracticeStatus
+from bot.services import practices
+from storage.common import outbox
+from storage.common.statements import update_rows
+from storage.tables import OutboxRow
+
+from support.factories import make_content
+from support.review_group import DECLARED, ReviewGroup
+
+WEEK = timedelta(days=7)
+REST = {
+    "transfer": "The list of questions.",
+    "problem": "People are alone at home.",
+    "summary": "A call on the first day at home.",
+    "themes": ("telehealth",),
+}
+
+
+@pytest.fixture
+def group(database):
+    return ReviewGroup(database)
+
+
+@pytest.fixture
+def idea(group):
+    return group.share(what="We call every patient.", result="Fewer come back")
+
+
+def run(group, use_case, idea, by="author", **values):
+    args = group.database, group.clock, group.people[by]
+    return use_case(*args, practice_id=idea.id, **values)
+
+
+def answer(group, idea, **values):
+    return run(
+        group, practices.answer, idea, change=lambda content: replace(content, **values)
+    )
+
+
+def outbox_messages(group, message_kind=MessageKind.PRACTICE_QUESTION):
+    with group.database.read() as session:
+        kind = OutboxRow.kind == message_kind
+        keys = session.exec(select(OutboxRow.key).where(kind)).all()
+        return [outbox.by_key(session, key) for key in sorted(keys)]
+
+
+def test_author_gets_one_question_per_week(group, idea):
+    group.share(what="Another idea")
+    for _ in range(4 * 7):
+        practices.schedule_follow_ups(group.database, group.clock)
+        group.moment += WEEK / 7
+    practices.schedule_follow_ups(group.database, group.clock)
+
+    sent = outbox_messages(group)
+
+    assert len(sent) == 4
+    assert {message.recipient for message in sent} == {
+        group.people["author"].person.user_id
+    }
+    for earlier, later in pairwise(sent):
+        assert later.due_at - earlier.due_at >= WEEK - timedelta(hours=1)
+    # The first week belongs to the request for permission.
+    assert practices.load_question(group.database, sent[0]) is None
+    assert practices.load_question(group.database, sent[1]).name == "resources"
+
+
+def pass_weeks(group, weeks):
+    """Let time pass, and return the questions that went out."""
+    names = []
+    for _ in range(7 * weeks):
+        practices.schedule_follow_ups(group.database, group.clock)
+        group.moment += WEEK / 7
+        for message in outbox_messages(group):
+            if message.state is MessageState.PENDING and message.due_at <= group.moment:
+                question = practices.load_question(group.database, message)
+                state = MessageState.SENT if question else MessageState.CANCELLED
+                with group.database.begin() as session:
+                    update_rows(session, OutboxRow, {"state": state}, id=message.id)
+                names += [question.name] if question else []
+    return names
+
+
+def test_questions_stop_after_two_unanswered_and_resume(group, idea):
+    assert pass_weeks(group, 6) == ["resources", "resources"]
+
+    answer(group, idea, resources="Two people")
+
+    assert pass_weeks(group, 4) == ["transfer", "transfer"]
+
+
+def test_permission_is_requested_once_for_old_idea(group, idea):
+    group.moment += 60 * WEEK
+
+    assert pass_weeks(group, 3) == []
+
+    (request,) = outbox_messages(group, MessageKind.PRACTICE_PERMISSION)
+    assert (
+        practices.load_permission_request(group.database, request).practice.id
+        == idea.id
+    )
+    run(group, practices.confirm, idea, revision=1)
+    assert practices.load_permission_request(group.database, request) is None
+
+
+def test_answer_keeps_accepted_revision(group):
+    values = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
+    practice = group.decide(practices.accept, "chair", group.share(**values))
+    assert pass_weeks(group, 2)[0] == "resources"
+
+    after = answer(group, practice, resources="Two people").practice
+
+    assert (after.accepted_revision, after.revision) == (1, 2)
+
+
+def test_chair_reminds_author_at_most_weekly(group, idea):
+    for _ in range(2):
+        run(group, practices.remind_author, idea, "chair")
+
+    assert len(outbox_messages(group, MessageKind.PRACTICE_PERMISSION)) == 1
+
+
+def test_answers_chain_to_next_question_and_submission(group, idea):
+    question = answer(group, idea, resources="Two people")
+    for name, value in REST.items():
+        assert question.name == name
+        question = answer(group, idea, **{name: value})
+    assert question.name is None
+
+    revision = question.practice.revision
+    submitted = run(group, practices.confirm, idea, revision=revision)
+    repeated = run(group, practices.confirm, idea, revision=revision)
+
+    assert submitted.status is PracticeStatus.SUBMITTED
+    assert submitted.consent.publish
+    assert submitted.consent.names_no_patient
+    assert repeated == submitted
+
+
+def test_skipped_question_is_never_repeated(group, idea):
+    names = []
+    question = run(group, practices.skip_question, idea, field="resources")
+    while question.name:
+        names.append(question.name)
+        question = run(group, practices.skip_question, idea, field=question.name)
+
+    assert names == list(REST)
+    assert pass_weeks(group, 3) == []
+    with pytest.raises(InvalidInputError):
+        run(group, practices.skip_question, idea, field="anything")
+
+
+def test_answer_is_applied_to_working_copy(group, idea):
+    def keep(content):
+        return replace(content, summary="Begun in the form")
+
+    run(group, practices.save_edit, idea, revision=1, change=keep)
+    answer(group, idea, transfer="The list")
+
+    resumed = run(group, practices.resume_edit, idea)
+
+    assert (resumed.content.summary, resumed.content.transfer) == (
+        "Begun in the form",
+        "The list",
+    )
+    assert resumed.others == ()
+
+
+def test_only_author_can_skip_and_confirm(group, idea):
+    for other in ("chair", "member"):
+        with pytest.raises(NotAllowedError):
+            run(group, practices.confirm, idea, other, revision=1)
+        with pytest.raises(NotAllowedError):
+            run(group, practices.skip_question, idea, other, field="problem")
+
+
+def test_confirm_requires_current_revision(group):
+    idea = group.share(what="We call every patient.")
+
+    def complete(_):
+        return make_content()
+
+    with pytest.raises(InvalidInputError):
+        run(group, practices.confirm, idea, revision=1)
+    run(group, practices.edit, idea, "france", revision=1, change=complete)
+    with pytest.raises(StaleVersionError):
+        run(group, practices.confirm, idea, revision=1)
+
+    with group.database.read() as session:
+        kind = OutboxRow.kind == MessageKind.PRACTICE_EDITED
+        key = session.exec(select(OutboxRow.key).where(kind)).one()
+        message = outbox.by_key(session, key)
+    question = practices.load_completed_idea(group.database, message)
+    assert (question.name, question.practice.revision) == (None, 2)
+    submitted = run(group, practices.confirm, idea, revision=2)
+    assert submitted.status is PracticeStatus.SUBMITTED
+    assert practices.load_completed_idea(group.database, message) is None
+
+
+def test_question_can_be_answered_after_submission(group, idea):
+    run(
+        group,
+        practices.edit,
+        idea,
+        revision=1,
+        change=lambda _: make_content(),
+        declaration=DECLARED,
+    )
+
+    answer(group, idea, transfer="Late")
+
+    assert group.now(idea).content.transfer == "Late"
+    assert group.now(idea).status is PracticeStatus.SUBMITTED

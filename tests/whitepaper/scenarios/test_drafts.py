@@ -1,0 +1,165 @@
+"""`/whitepaper draft` for the chair and other members."""
+
+import re
+from datetime import date
+
+import pytest
+
+from bot.cli import whitepaper
+from bot.domain.whitepaper.editions import ExportFormat
+
+from support.forms import STEP_1, STEP_2, messages_with, share_practice
+from support.scenarios_papers import draft, files
+
+CHANNEL = "CSIG"
+MAIN = ["pdf", "docx", "md"]
+
+
+def test_draft_contains_submitted_text(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
+    chair.command("/practice", "accept P-1", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
+
+    paper = draft(slack, chair)
+
+    visible = re.sub(r"&#(\d+);", lambda match: chr(int(match[1])), paper["md"])
+    for value in (STEP_1 | STEP_2).values():
+        if isinstance(value, str) and " " in value:
+            assert all(line in visible for line in value.splitlines())
+    assert "*Edition 0.1*" in messages_with(chair, CHANNEL, "*Edition")[0].text
+    assert (
+        "1 practice from 1 country" in messages_with(chair, CHANNEL, "*Edition")[0].text
+    )
+    assert paper["html"].startswith("<!DOCTYPE html>")
+    assert slack.complaints == []
+
+
+def test_unchanged_draft_reuses_edition(slack, convenor):
+    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    first = draft(slack, chair)
+    second = draft(slack, chair)
+
+    assert second == first
+
+    share_practice(slack, member, channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
+    chair.command("/practice", "accept P-1", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "has been accepted. I've notified")
+    )
+    third = draft(slack, chair)
+
+    assert third != second
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.2*"))
+
+
+def test_member_is_refused_privately(slack, convenor):
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "the chair, secretariat"))
+
+    assert all(message.ephemeral for message in member.messages(CHANNEL))
+    assert files(member) == []
+
+
+def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
+    chair = slack.person("UCHAIR")
+    paper = draft(slack, chair)
+
+    paths = whitepaper.write(
+        settings.database_url,
+        tmp_path / "paper",
+        as_of=date(2001, 1, 1),
+        formats=[ExportFormat.MARKDOWN, ExportFormat.HTML],
+    )
+
+    assert {path.suffix[1:]: path.read_text("utf-8") for path in paths} == paper
+
+
+@pytest.mark.parametrize("private", [True, False])
+def test_draft_from_other_channel_goes_to_group_channel(slack, convenor, private):
+    chair = slack.person("UCHAIR")
+    slack.workspace.add_channel(
+        id="CPRIVATE",
+        name="chairs",
+        members=["UCHAIR"],
+        bot_is_member=False,
+        private=private,
+    )
+    chair.command("/practice", "list", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "No one has shared a practice yet")
+    )
+
+    chair.command("/whitepaper", "draft", channel="CPRIVATE")
+    slack.wait_until(lambda: files(chair))
+
+    assert files(chair, "CPRIVATE") == []
+
+
+def test_refused_upload_is_reported(slack, convenor, caplog):
+    slack.installation.scopes.discard("files:write")
+    chair = slack.person("UCHAIR")
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "not allowed to upload files")
+    )
+
+    assert caplog.text.count("Files cannot be uploaded here") == 1
+
+
+@pytest.mark.parametrize("method", ["chat.update", "files.completeUploadExternal"])
+def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
+    chair = slack.person("UCHAIR")
+    slack.faults.lose_answer(method=method)
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
+
+    assert [file.name.rpartition(".")[2] for file in files(chair)][:3] == MAIN
+    unconfirmed = bool(messages_with(chair, CHANNEL, "Slack didn't confirm the upload"))
+    assert unconfirmed is (method != "chat.update")
+
+
+def test_files_are_uploaded_without_chat_update(slack, convenor):
+    slack.installation.methods_off.add("chat.update")
+    chair = slack.person("UCHAIR")
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+
+    slack.wait_until(lambda: len(files(chair)) == 4)
+
+
+def test_failure_replaces_progress_message(slack, convenor):
+    chair = slack.person("UCHAIR")
+    with convenor.deps.db.begin() as session:
+        session.connection().exec_driver_sql("DROP TABLE edition")
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(
+        lambda: (
+            messages_with(chair, CHANNEL, "I couldn't load the data")
+            or messages_with(chair, CHANNEL, "couldn't create the white paper")
+        )
+    )
+
+    assert messages_with(chair, CHANNEL, "Creating a draft of the white paper") == []
+
+
+def test_help_is_private(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    for text in ("help", "drft"):
+        chair.command("/whitepaper", text, channel=CHANNEL)
+    slack.wait_until(
+        lambda: len(messages_with(chair, CHANNEL, "/whitepaper draft")) == 2
+    )
+
+    assert messages_with(chair, CHANNEL, "Did you mean `/whitepaper draft`?")
+    assert all(message.ephemeral for message in chair.messages(CHANNEL))

@@ -1,0 +1,212 @@
+"""`/whitepaper export` through Slack."""
+
+import re
+import zipfile
+from datetime import date
+from io import BytesIO
+
+import pytest
+
+from bot.cli import whitepaper
+from bot.domain.whitepaper.editions import ExportFormat
+from storage.group import sigs
+from storage.whitepaper import editions
+from templates.whitepaper import documents
+from templates.whitepaper.documents import pdf, word
+
+from support.factories_paper import make_practice, make_snapshot
+from support.forms import messages_with
+
+CHANNEL = "CSIG"
+# The progress message in its final state, once the upload is confirmed.
+DONE = re.compile(r"\*Edition .* of the white paper as [^.…]+\.$", re.MULTILINE)
+FILES = [ExportFormat.MARKDOWN, ExportFormat.HTML, ExportFormat.PDF, ExportFormat.DOCX]
+
+
+@pytest.fixture
+def edition(convenor):
+    """Store edition 0.1, whose content differs from the group's current data."""
+    snapshot = make_snapshot(practices=(make_practice(1, title="Häälisõnum 🚀"),))
+    edition = documents.build_draft(snapshot, as_of=date(2026, 3, 1)).edition
+    with convenor.deps.db.begin() as session:
+        (sig,) = sigs.all_sigs(session)
+        return editions.add(session, sig.id, edition)
+
+
+def received_files(person):
+    return [file for message in person.direct_messages() for file in message.files]
+
+
+def dms_with(person, words):
+    return [message for message in person.direct_messages() if words in message.text]
+
+
+def export(slack, person, text, channel=CHANNEL):
+    """Request an export and return the file."""
+    before = len(received_files(person))
+    assert person.command("/whitepaper", f"export {text}", channel=channel).ok
+    slack.wait_until(lambda: len(received_files(person)) == before + 1)
+    slack.wait_until(
+        lambda: any(DONE.match(message.text) for message in dms_with(person, ""))
+    )
+    return received_files(person)[-1]
+
+
+def test_member_gets_every_format_by_dm(slack, convenor, edition):
+    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+
+    contents = {}
+    for form in FILES:
+        file = export(slack, member, f"{form}")
+        assert file.name == f"white-paper-0.1.{form}"
+        contents[form] = member.download(file)
+
+    assert contents[ExportFormat.MARKDOWN].decode() == edition.markdown
+    assert contents[ExportFormat.HTML].startswith(b"<!DOCTYPE html>")
+    assert contents[ExportFormat.PDF].startswith(b"%PDF-1.7")
+    assert zipfile.ZipFile(BytesIO(contents[ExportFormat.DOCX])).testzip() is None
+    assert dms_with(member, "so I wrote 🚀 as [rocket]")
+    # One progress message per export, updated in place.
+    assert (
+        len([message for message in member.direct_messages() if not message.files]) == 4
+    )
+    assert received_files(other) == []
+    assert all(message.ephemeral for message in member.messages(CHANNEL))
+    assert slack.complaints == []
+
+
+def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
+    chair = slack.person("UCHAIR")
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
+    from_slack = {
+        form: chair.download(export(slack, chair, f"{form} 0.1")) for form in FILES
+    }
+
+    paths = whitepaper.write(
+        settings.database_url, tmp_path, as_of=date(2001, 1, 1), formats=FILES
+    )
+
+    assert [path.read_bytes() for path in paths] == list(from_slack.values())
+
+
+def test_export_without_editions_suggests_drafting(slack, convenor):
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export pdf", channel=CHANNEL)
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "There are no editions yet")
+    )
+
+    assert messages_with(member, CHANNEL, "/whitepaper draft")[0].ephemeral
+    assert member.direct_messages() == []
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("", "md, html, pdf, docx, canvas"),
+        ("rtf", "md, html, pdf, docx, canvas"),
+        ("pdf 7.7", "There's no edition 7.7"),
+        ("pdf <!channel>", "There's no edition"),
+    ],
+)
+def test_invalid_request_is_answered_privately(
+    slack, convenor, edition, text, expected
+):
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", f"export {text}", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, expected))
+
+    assert received_files(member) == []
+    assert all(message.ephemeral for message in member.messages(CHANNEL))
+
+
+def test_guest_cannot_export(slack, convenor, edition):
+    guest = slack.person("UGUEST")
+
+    guest.command("/whitepaper", "export pdf", channel=CHANNEL)
+    slack.wait_until(lambda: guest.messages(CHANNEL) or guest.direct_messages())
+
+    assert received_files(guest) == []
+
+
+def test_canvas_export_creates_private_canvas(slack, convenor, edition):
+    slack.installation.scopes |= {"canvases:write"}
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export canvas", channel=CHANNEL)
+    slack.wait_until(lambda: dms_with(member, "as a canvas is ready"))
+
+    (canvas,) = slack.workspace.canvases.values()
+    assert canvas["access"] == {"UMEMBER": "read"}
+    assert "P-1" in canvas["markdown"]
+    assert received_files(member) == []
+    assert slack.complaints == []
+
+
+def test_free_workspace_uses_channel_canvas(slack, convenor, edition):
+    slack.installation.scopes |= {"canvases:write"}
+    member = slack.person("UMEMBER")
+    slack.workspace.is_free = True
+    for _ in range(2):
+        before = len(dms_with(member, "It's the canvas of the group's channel"))
+        member.command("/whitepaper", "export canvas", channel=CHANNEL)
+        slack.wait_until(
+            lambda count=before: (
+                len(dms_with(member, "It's the canvas of the group's channel")) > count
+            )
+        )
+        (canvas,) = slack.workspace.canvases.values()
+        canvas["markdown"] += "\nWhat somebody wrote there."
+
+    assert canvas["markdown"].count("What somebody wrote there.") == 2
+    assert canvas["markdown"].startswith("# ")
+    assert [item["id"] for item in slack.person("UCHAIR").canvases()] == [canvas["id"]]
+    assert slack.complaints == []
+
+
+def test_canvas_falls_back_to_html(slack, convenor, edition):
+    slack.installation.scopes -= {"canvases:write"}
+    member = slack.person("UMEMBER")
+
+    file = export(slack, member, "canvas")
+
+    assert file.name == "white-paper-0.1.html"
+
+
+@pytest.mark.parametrize("form", ["pdf", "docx"])
+def test_missing_extra_is_reported_with_hint(slack, edition, monkeypatch, form):
+    for module in (pdf, word):
+        monkeypatch.setattr(module, "find_spec", lambda _: None)
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", f"export {form}", channel=CHANNEL)
+    slack.wait_until(lambda: dms_with(member, "couldn't be created"))
+
+    assert dms_with(member, "convenor doctor shows how")
+    assert dms_with(member, "Edition 0.1 itself isn't affected.")
+    assert received_files(member) == []
+
+
+def test_refused_upload_suggests_cli(slack, convenor, edition, caplog):
+    slack.installation.scopes.discard("files:write")
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export md", channel=CHANNEL)
+    slack.wait_until(lambda: dms_with(member, "I'm not allowed to upload files here"))
+
+    assert dms_with(member, "`convenor whitepaper draft --format md`")
+
+
+def test_disabled_dms_are_reported(slack, convenor, edition, caplog):
+    slack.faults.refuse(method="chat.postMessage", error="messages_tab_disabled")
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export md", channel=CHANNEL)
+
+    slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "I can't send you a direct message")
+    )
+    assert received_files(member) == []

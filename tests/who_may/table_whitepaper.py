@@ -1,0 +1,265 @@
+"""Access rules for the white paper: outline, text, comments, editions and imports."""
+
+from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.domain.whitepaper.outline import OutlineTemplate
+from bot.services.whitepaper.publishing import PublishRequest
+
+from who_may.rules import Case, OwnData, Table, requires
+
+READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
+OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
+COMMENT = Permission.COMMENT_WHITEPAPER
+COUNT_ONLY = "the number of comments; of a section that is not there it is none"
+
+
+CREDIT = Permission.CREDIT_CONTRIBUTORS
+
+
+PUBLISH = Permission.PUBLISH_WHITEPAPER
+
+IMPORT = Permission.IMPORT_WHITEPAPER
+
+PAPER_EXPORTS: Table = {
+    "whitepaper.edition": (
+        requires(
+            Permission.READ_WHITEPAPER,
+            arguments=lambda _, __: {"version": ""},
+        ),
+    ),
+}
+
+
+def section(key, **extra):
+    """Return arguments that identify a section."""
+    return lambda scene, _: {"section_id": getattr(scene.ids, key)} | extra
+
+
+def own_section(**extra):
+    """Return arguments that identify the caller's own section."""
+    return lambda scene, caller: {"section_id": scene.mine("section", caller)} | extra
+
+
+def by_name(key):
+    return lambda scene, _: {"name": getattr(scene.ids, key)}
+
+
+def own_name(scene, caller):
+    return {"name": scene.mine("section", caller)}
+
+
+def save_args(scene, caller):
+    ids = {"section_id": scene.mine("section", caller), "base_revision": 3}
+    return ids | {"body": "Another text.", "reason": "Because"}
+
+
+def settings(scene, _):
+    ids = {"section_id": scene.ids.section_stale, "version": scene.ids.section_version}
+    return ids | {"typed": {"title": scene.say("Renamed"), "mode": "handwritten"}}
+
+
+def position(scene, _):
+    return {
+        "section_id": scene.ids.section_free,
+        "version": 1,
+        "typed": {"text": "Our position."},
+    }
+
+
+def answer_args(scene, _):
+    values = {"state": "declined", "answer": "No."}
+    return {"comment_id": scene.ids.comment, "version": 1, "typed": values}
+
+
+def owner_case(arguments):
+    return Case(OwnData(permissions=(WRITE,), reason="a section of theirs"), arguments)
+
+
+PERIOD_ARGS = {"nonce": "new", "typed": {"until": "2030-01-01"}}
+
+PAPER_WRITING: Table = {
+    "whitepaper.outline.outline": (requires(READ),),
+    "whitepaper.outline.card": (requires(READ, arguments=section("section_free")),),
+    "whitepaper.outline.apply_template": (
+        requires(OUTLINE, arguments=lambda *_: {"template": OutlineTemplate.SHORT}),
+    ),
+    "whitepaper.outline.update_title": (
+        requires(
+            OUTLINE,
+            arguments=lambda scene, _: {"typed": {"title": scene.mark("A title")}},
+        ),
+    ),
+    "whitepaper.outline.move": (
+        requires(OUTLINE, arguments=section("section_free", place=3, step=1)),
+    ),
+    "whitepaper.outline.remove": (
+        requires(OUTLINE, arguments=section("section_free")),
+    ),
+    "whitepaper.outline.restore_section": (
+        requires(OUTLINE, arguments=section("section_gone")),
+    ),
+    "whitepaper.outline.new_section_options": (requires(OUTLINE),),
+    "whitepaper.outline.add": (
+        requires(
+            OUTLINE,
+            arguments=lambda *_: {"nonce": "new", "typed": {"title": "Ethics"}},
+        ),
+    ),
+    "whitepaper.outline.settings": (
+        requires(OUTLINE, arguments=section("section_free")),
+    ),
+    "whitepaper.outline.update_settings": (requires(OUTLINE, arguments=settings),),
+    "whitepaper.outline.lock": (
+        requires(OUTLINE, arguments=section("section_free", locked=True)),
+    ),
+    "whitepaper.outline.change_state": (
+        owner_case(own_section(revision=3, state=SectionState.IN_REVIEW)),
+        requires(
+            OUTLINE,
+            arguments=section("section_free", revision=3, state=SectionState.AGREED),
+        ),
+    ),
+    "whitepaper.sections.section_for_editing": (owner_case(own_name),),
+    "whitepaper.sections.save": (owner_case(save_args),),
+    "whitepaper.sections.discard": (requires(WRITE, arguments=own_section()),),
+    "whitepaper.sections.history": (requires(READ, arguments=by_name("section_free")),),
+    "whitepaper.sections.difference": (
+        requires(READ, arguments=section("section_free", number=2)),
+    ),
+    "whitepaper.sections.restore": (
+        owner_case(own_section(number=2, base_revision=3)),
+    ),
+    "whitepaper.sections.get_section": (
+        requires(READ, arguments=section("section_free")),
+    ),
+    "whitepaper.comments.overview": (requires(READ),),
+    "whitepaper.comments.section_comments": (
+        requires(READ, arguments=by_name("section_free")),
+    ),
+    "whitepaper.comments.comment_form_data": (
+        requires(COMMENT, arguments=by_name("section_free")),
+    ),
+    "whitepaper.comments.count_unanswered": (
+        requires(READ, arguments=section("section_free"), shared=COUNT_ONLY),
+    ),
+    "whitepaper.comments.reply_form_data": (
+        requires(ANSWER, arguments=lambda scene, _: {"comment_id": scene.ids.comment}),
+    ),
+    "whitepaper.comments.add_comment": (
+        requires(
+            COMMENT,
+            arguments=section("section_free", nonce="new", typed={"text": "I agree."}),
+        ),
+    ),
+    "whitepaper.comments.position": (
+        requires(COMMENT, arguments=by_name("section_free")),
+    ),
+    "whitepaper.comments.save_position": (requires(COMMENT, arguments=position),),
+    "whitepaper.comments.answer": (requires(ANSWER, arguments=answer_args),),
+    "whitepaper.comment_periods.commentable_sections": (requires(OUTLINE),),
+    "whitepaper.comment_periods.open_period": (
+        requires(OUTLINE, arguments=lambda *_: PERIOD_ARGS),
+    ),
+    "whitepaper.comment_periods.end_period": (
+        requires(
+            OUTLINE, arguments=lambda scene, _: {"window_id": scene.ids.comment_period}
+        ),
+    ),
+}
+
+
+def own_roles(_, caller):
+    return {"person_id": caller.person.id, "version": 0, "chosen": ["software"]}
+
+
+def other_roles(scene, caller):
+    ids = sorted(member.person.id for member in scene.callers.values())
+    other = next(number for number in ids if number != caller.person.id)
+    return {"person_id": other, "version": 0, "chosen": ["software"]}
+
+
+def other_mention(scene, caller):
+    accounts = sorted(member.person.user_id for member in scene.callers.values())
+    other = next(member for member in accounts if member != caller.person.user_id)
+    return {"text": f"<@{other}>"}
+
+
+COVERAGE: Table = {
+    "whitepaper.current_document": (requires(READ),),
+    "whitepaper.credit.roles_form_data": (
+        requires(READ),
+        requires(CREDIT, arguments=other_mention),
+    ),
+    "whitepaper.credit.save_roles": (
+        requires(READ, arguments=own_roles),
+        requires(CREDIT, arguments=other_roles),
+    ),
+}
+
+
+def publish_args(scene, _):
+    """Return a request for the published edition; publishing again changes nothing."""
+    return {"publication": PublishRequest(edition=scene.ids.edition, practices=())}
+
+
+def by_version(scene, _):
+    return {"version": scene.ids.edition.version}
+
+
+EDITIONS: Table = {
+    "whitepaper.list_editions": (requires(READ),),
+    "whitepaper.compare": (
+        requires(READ, arguments=lambda _scene, _caller: {"text": ""}),
+    ),
+    "whitepaper.publishing.status": (requires(READ),),
+    "whitepaper.publishing.prepare_publication": (requires(PUBLISH),),
+    "whitepaper.publishing.publish": (requires(PUBLISH, arguments=publish_args),),
+    "whitepaper.publishing.get_withdrawable": (
+        requires(PUBLISH, arguments=by_version),
+    ),
+    "whitepaper.publishing.withdraw": (
+        requires(
+            PUBLISH,
+            arguments=lambda scene, w: by_version(scene, w) | {"reason": "Wrong."},
+        ),
+    ),
+}
+
+
+def previewed_import(scene, _):
+    return {"import_id": scene.ids.previewed_import}
+
+
+def conflict_args(scene, _):
+    return {"conflict_id": scene.ids.conflict}
+
+
+def resolution_args(scene, _):
+    pick = ConflictResolution(
+        conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
+    )
+    return {"chosen": pick}
+
+
+PAPER_IMPORTS: Table = {
+    "whitepaper.imports.preview_import": (
+        requires(
+            IMPORT,
+            arguments=lambda scene, _: {
+                "file_name": "draft.md",
+                "data": scene.ids.edited_draft,
+            },
+        ),
+    ),
+    "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.keep_as_comments": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.imports.list_conflicts": (requires(IMPORT),),
+    "whitepaper.imports.get_conflict": (requires(IMPORT, arguments=conflict_args),),
+    "whitepaper.imports.resolve_conflict": (
+        requires(IMPORT, arguments=resolution_args),
+    ),
+}
