@@ -8,7 +8,6 @@ from bot.domain.common.contact_details import fingerprint
 from bot.domain.matching import OfferInput, OfferKind
 from bot.services import matching
 from bot.slack.router import Request, Router, SelectOptions
-from templates.common import help as help_messages
 from templates.common.messages import Post
 from templates.matching import messages as matching_messages
 from templates.matching import offers as offer_views
@@ -54,7 +53,7 @@ def _offer(request: Request, rest: str) -> None:
         case "list", "":
             request.reply(_list(request, OfferListPosition()))
         case _:
-            request.reply(help_messages.unknown(COMMAND, f"offer {rest}"))
+            request.reply(request.listeners.help.unknown(COMMAND, f"offer {rest}"))
 
 
 def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> None:

@@ -97,7 +97,7 @@ def _expanded_form(
     request: Request, use_case: UseCase[..., PollDraft] = polls.add_slots
 ) -> View:
     state, values = poll_modals.read(request.view)
-    draft = request.read(use_case, values=values, shown=state.shown)
+    draft = request.read(use_case, values=values, slot_count=state.shown)
     draft = replace(draft, generation=draft.generation + state.generation)
     state = replace(state, shown=draft.slot_count, generation=draft.generation)
     return poll_modals.expanded(state, draft)

@@ -94,7 +94,7 @@ def _show(request: Request) -> None:
 def _handle_chair_action(request: Request) -> None:
     survey_id, sig_id = request.numbers
     survey = request.for_group(sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], call_id=survey_id
+        _CHAIR_ACTIONS[request.action_id], survey_id=survey_id
     )
     request.reply(cards.card(survey), instead=request.is_private)
 

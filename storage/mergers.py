@@ -42,7 +42,7 @@ from storage.common.statements import (
 from storage.group.directory import CLUSTERS, NAME
 from storage.group.members import MEMBERS
 from storage.group.networks import network_ids
-from storage.group.successions import all_successions, lineage, load_successions
+from storage.group.successions import load_successions
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,

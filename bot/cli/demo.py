@@ -21,13 +21,13 @@ from bot.cli.story import DemoStage, SimulatedClock
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.zones import resolve, zone_of
+from bot.features import HELP
 from bot.playground import manifest, page
 from bot.playground.server import Playground
 from bot.settings import load
 from bot.slack import scopes
 from storage import migrate
 from storage.common.database import open_database
-from templates.common import help as helps
 
 # The times at which messages are typically due: digests at nine in both of the members'
 # time zones, reminders of the meetings at ten and two, and a poll's deadline.
@@ -150,7 +150,7 @@ def running_empty(
 
 def _local_slack(port: int, clock: SimulatedClock) -> Playground:
     slack = Playground(
-        port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=clock.now
+        port=port, commands=HELP.commands, events=scopes.EVENTS, clock=clock.now
     )
     slack.extra_routes += page.routes(slack, manifest=manifest.load_manifest())
     return slack

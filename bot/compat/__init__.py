@@ -4,10 +4,11 @@
 four top-level packages install the import hook below, so a program needs no change.
 """
 
+import inspect
 import pkgutil
 import sys
 import warnings
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import cache, partial, wraps
 from importlib import import_module
 from importlib.abc import Loader
@@ -22,6 +23,13 @@ def moves() -> dict[str, str]:
     table = pkgutil.get_data(__name__, "moves.txt") or b""
     lines = (line for line in table.decode().splitlines() if not line.startswith("#"))
     return dict(line.split() for line in lines)
+
+
+def resolve(path: str) -> Any:
+    """Return the object at a current path of the table."""
+    name, _, key = path.removesuffix("]").partition("[")
+    target = pkgutil.resolve_name(name)
+    return target[key] if key else target
 
 
 @cache
@@ -86,7 +94,7 @@ def _look_up(module: ModuleType, name: str) -> object:
             new = f"{moved_to}:{name}"
         if new is not None:
             _warn(old, new)
-            successor = pkgutil.resolve_name(new)
+            successor = resolve(new)
             _alias_members()
             return successor
     raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
@@ -118,9 +126,13 @@ def _alias_members() -> None:
             continue
         old_name = old.rpartition(".")[2]
         if keyword:
-            setattr(cls, member, _accepting(getattr(cls, member), old_name, keyword[0]))
-        else:
-            setattr(cls, old_name, _MemberAlias(old, new))
+            _accept_keyword(cls, member, old_name, keyword[0])
+            continue
+        setattr(cls, old_name, _MemberAlias(old, new))
+        if member in getattr(cls, "__dataclass_fields__", ()):
+            _accept_keyword(cls, "__init__", old_name, member)
+        elif member in getattr(cls, "_fields", ()):
+            _accept_keyword(cls, "__new__", old_name, member)
 
 
 class _MemberAlias:
@@ -134,16 +146,25 @@ class _MemberAlias:
         member = self._new.rpartition(".")[2]
         return getattr(owner if instance is None else instance, member)
 
+    def __set__(self, instance: object, value: object) -> None:
+        _warn(self._old, self._new)
+        setattr(instance, self._new.rpartition(".")[2], value)
 
-def _accepting(method: Callable[..., Any], old: str, new: str) -> Callable[..., Any]:
-    @wraps(method)
+
+def _accept_keyword(cls: type, name: str, old: str, new: str) -> None:
+    """Wrap a method so that it also accepts a keyword by its old name."""
+    method = inspect.getattr_static(cls, name)
+    function = getattr(method, "__func__", method)
+
+    @wraps(function)
     def call(*args: object, **kwargs: object) -> object:
         if old in kwargs:
             _warn(f"The keyword {old}", new)
             kwargs[new] = kwargs.pop(old)
-        return method(*args, **kwargs)
+        return function(*args, **kwargs)
 
-    return call
+    # A class method or static method stays one.
+    setattr(cls, name, call if method is function else type(method)(call))
 
 
 def _warn(old: str, new: str) -> None:

@@ -27,6 +27,7 @@ from bot.slack import callers, middleware, replies
 from bot.slack.deps import Deps
 from bot.slack.listeners import ANYTHING, Listeners
 from bot.slack.router import Router
+from templates.common.help import Help
 
 # Listeners are bound and periodic jobs run in this order.
 FEATURES = (
@@ -49,9 +50,11 @@ FEATURES = (
     imports.FEATURE,
     overview.FEATURE,
 )
-RENDERERS = {kind: f for each in FEATURES for kind, f in each.renderers.items()}
-UPDATES = {kind: f for each in FEATURES for kind, f in each.updates.items()}
-FALLBACKS = {kind: f for each in FEATURES for kind, f in each.fallbacks.items()}
+COMMANDS = ("/practice", "/sig", "/meeting", "/decision", "/action", "/whitepaper")
+HELP = Help(COMMANDS, (line for feature in FEATURES for line in feature.help))
+RENDERERS = {kind: f for feature in FEATURES for kind, f in feature.renderers.items()}
+UPDATES = {kind: f for feature in FEATURES for kind, f in feature.updates.items()}
+FALLBACKS = {kind: f for feature in FEATURES for kind, f in feature.fallbacks.items()}
 # Not Slack messages: their carrier renders them itself.
 CARRIER_KINDS = frozenset(
     {
@@ -72,7 +75,10 @@ def register(app: App, deps: Deps) -> Listeners:
     middleware.register(app)
     replies.register(app)
     listeners = Listeners(
-        app, permissions_of=callers.permissions_lookup(deps), metrics=deps.metrics
+        app,
+        permissions_of=callers.permissions_lookup(deps),
+        help=HELP,
+        metrics=deps.metrics,
     )
     for feature in FEATURES:
         for bind in feature.listeners:

@@ -10,6 +10,7 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
 from bot.slack.router import Router
 from storage.common.database import Database
+from templates.common.help import HelpLine
 from templates.common.messages import Post
 
 T = TypeVar("T")
@@ -57,6 +58,7 @@ class Feature:
         fallbacks: What to do when delivery fails, instead of notifying the chair.
         group_jobs: Periodic jobs that run for one group at a time.
         jobs: Periodic jobs that cover all groups.
+        help: Its lines in the help of the slash commands and in docs/commands.md.
     """
 
     listeners: Sequence[Callable[[Router], None]] = ()
@@ -65,3 +67,4 @@ class Feature:
     fallbacks: Mapping[MessageKind, DeliveryFallback] = field(default_factory=dict)
     group_jobs: Sequence[Callable[[Database, Clock, Sig], object]] = ()
     jobs: Sequence[Callable[[Database, Clock], object]] = ()
+    help: Sequence[HelpLine] = ()

@@ -3,6 +3,7 @@
 from functools import partial
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.group import form_drafts, members, setup
 from handlers.group import clusters as clusters_handlers
@@ -13,6 +14,7 @@ from handlers.group import onboarding as onboarding_handlers
 from handlers.group import setup as setup_handlers
 from handlers.group import themes as themes_handlers
 from storage.common.database import Database
+from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.group import members as people
 from templates.group import messages as group_notices
@@ -64,4 +66,61 @@ FEATURE = Feature(
         MessageKind.CLUSTER_PROPOSAL_REFRESH: members.load_original_request,
     },
     jobs=(form_drafts.delete_expired,),
+    help=(
+        HelpLine(
+            "/sig setup",
+            "set up a group in this channel, or change its settings",
+            rank=1,
+        ),
+        HelpLine(
+            "/sig members",
+            "list members and guests, and their roles",
+            Permission.READ_MEMBERS,
+            rank=4,
+        ),
+        HelpLine(
+            "/sig clusters", "list the member clusters", Permission.READ_GROUP, rank=5
+        ),
+        HelpLine(
+            "/sig clusters show Medtech",
+            "show a cluster's profile, by name or short name",
+            Permission.READ_GROUP,
+        ),
+        HelpLine(
+            "/sig clusters edit",
+            "edit your cluster's profile",
+            Permission.EDIT_OWN_CLUSTER,
+        ),
+        HelpLine(
+            "/sig clusters add",
+            "add a cluster (chair, secretariat)",
+            Permission.MANAGE_CLUSTERS,
+        ),
+        HelpLine(
+            "/sig networks",
+            "list partner networks, their contacts and when you were last in touch",
+            Permission.READ_GROUP,
+        ),
+        HelpLine(
+            "/sig networks contact ScanBalt",
+            "record a contact and the next step",
+            Permission.RECORD_CONTACT,
+        ),
+        HelpLine(
+            "/sig networks add",
+            "add a network (chair, secretariat, editors)",
+            Permission.MANAGE_NETWORKS,
+        ),
+        HelpLine("/sig themes", "list the group's themes", Permission.READ_GROUP),
+        HelpLine(
+            "/sig themes add",
+            "add a theme (chair, secretariat, editors)",
+            Permission.MANAGE_THEMES,
+        ),
+        HelpLine(
+            "/sig themes merge Skills",
+            "merge a theme into another (chair, secretariat, editors)",
+            Permission.MANAGE_THEMES,
+        ),
+    ),
 )

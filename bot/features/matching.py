@@ -1,9 +1,11 @@
 """Offers, requests and introductions between clusters."""
 
 from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services import matching
 from handlers import matching as matching_handlers
+from templates.common.help import HelpLine
 from templates.matching import messages as asking
 
 FEATURE = Feature(
@@ -26,4 +28,21 @@ FEATURE = Feature(
     fallbacks={
         MessageKind.INTRODUCTION: matching.introduce_directly,
     },
+    help=(
+        HelpLine(
+            "/sig offer",
+            "post an offer or a request for your cluster",
+            Permission.STATE_OFFER,
+        ),
+        HelpLine(
+            "/sig offer list",
+            "list all offers and requests; edit or close yours",
+            Permission.READ_GROUP,
+        ),
+        HelpLine(
+            "/sig match",
+            "find offers and requests that match across clusters",
+            Permission.MATCH_OFFERS,
+        ),
+    ),
 )

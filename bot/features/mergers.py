@@ -3,9 +3,11 @@
 from functools import partial
 
 from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services import mergers
 from handlers import mergers as mergers_handlers
+from templates.common.help import HelpLine
 from templates.mergers import messages as succession_views
 
 _succession = partial(renderer, mergers.load_message)
@@ -17,4 +19,16 @@ FEATURE = Feature(
         MessageKind.CLUSTERS_CHANGED: _succession(succession_views.announcement),
         MessageKind.CLUSTERS_RESTORED: _succession(succession_views.restoration),
     },
+    help=(
+        HelpLine(
+            "/sig merge",
+            "merge, split, rename or replace clusters (chair, secretariat)",
+            Permission.MERGE_CLUSTERS,
+        ),
+        HelpLine(
+            "/sig merge list",
+            "list mergers and other changes to clusters, or undo one",
+            Permission.READ_GROUP,
+        ),
+    ),
 )

@@ -1,6 +1,7 @@
 """Live meetings, notes and minutes."""
 
 from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services import minutes
 from bot.services.meetings import reminders as meeting_reminders
@@ -9,6 +10,7 @@ from bot.services.minutes.notes import drafts
 from handlers.minutes import approval as approval_handlers
 from handlers.minutes import live as live_handlers
 from templates import minutes as minutes_views
+from templates.common.help import HelpLine
 from templates.minutes import live as thread
 from templates.minutes import notes as notes_views
 from templates.minutes import requests
@@ -45,4 +47,26 @@ FEATURE = Feature(
         MessageKind.MEETING_NOTE_REFRESH: live.note_message,
         MessageKind.MINUTES_REFRESH: minutes.circulated_message,
     },
+    help=(
+        HelpLine(
+            "/meeting start",
+            "optional: open a thread for notes during the meeting (chair, secretariat)",
+            Permission.RUN_MEETING,
+        ),
+        HelpLine(
+            "/meeting note Estonia shows the figures",
+            "add a note; leave out the text to open a form",
+            Permission.TAKE_NOTES,
+        ),
+        HelpLine(
+            "/meeting end",
+            "optional: close that thread (chair, secretariat)",
+            Permission.RUN_MEETING,
+        ),
+        HelpLine(
+            "/meeting minutes M-4",
+            "read the minutes, or paste or upload notes and post them",
+            Permission.READ_MINUTES,
+        ),
+    ),
 )

@@ -3,6 +3,7 @@
 from functools import partial
 
 from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.actions import notifications as action_notifications
 from bot.services.group import setup
@@ -16,6 +17,7 @@ from handlers.overview import privacy as privacy_handlers
 from handlers.overview import search as search_handlers
 from handlers.overview import status as status_handlers
 from templates.common import notices
+from templates.common.help import HelpLine
 from templates.common.messages import sentence
 from templates.overview import conversation, privacy
 from templates.overview import digests as digest_views
@@ -57,4 +59,51 @@ FEATURE = Feature(
         MessageKind.ACTION_DIGEST_REFRESH: action_notifications.load_original,
     },
     jobs=(lambda db, clock: delivery.expire_held_messages(db, clock()),),
+    help=(
+        HelpLine(
+            "/practice search prescription Estonia",
+            "search practices; you can add the filters of `list` at the end",
+            rank=3,
+        ),
+        HelpLine("/practice show P-7", "read a practice", rank=4),
+        HelpLine(
+            "/sig status",
+            "see the group's status at a glance",
+            Permission.READ_STATUS,
+            rank=2,
+        ),
+        HelpLine(
+            "/sig search vouchers",
+            "search practices, minutes, decisions, actions, surveys and the white "
+            "paper",
+            rank=3,
+        ),
+        HelpLine(
+            "/sig report 2026",
+            "get the annual report, with a table and a chart",
+            Permission.READ_STATUS,
+        ),
+        HelpLine(
+            "/sig page",
+            "add a group page to the channel, which I'll keep up to date",
+            Permission.CHANGE_GROUP,
+        ),
+        HelpLine(
+            "/sig recap", "catch up on what you missed; add a day to start from", rank=7
+        ),
+        HelpLine("/sig deadlines", "see what's due, and when", rank=8),
+        HelpLine(
+            "/sig pending",
+            "see who hasn't replied yet; with practices, who hasn't contributed",
+            Permission.READ_STATUS,
+        ),
+        HelpLine("/sig pause until 15 April", "pause your reminders; off resumes them"),
+        HelpLine("/sig privacy", "view, correct or delete your data"),
+        HelpLine("/meeting join", "get the join link", Permission.READ_MEETINGS),
+        HelpLine(
+            "/action reminders",
+            "pause, stop or restart your weekly digest",
+            Permission.READ_ACTIONS,
+        ),
+    ),
 )

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from functools import partial
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice, Review, remarks_of
 from bot.features.base import Feature, MessageRenderer, renderer
 from bot.services import practices
@@ -12,6 +13,7 @@ from handlers import practices as practices_handlers
 from handlers.practices import images as images_handlers
 from handlers.practices import reviews as reviews_handlers
 from storage.common.database import Database
+from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.practices import cards, follow_ups, imports
 from templates.practices import notifications as practice_notifications
@@ -99,4 +101,69 @@ FEATURE = Feature(
         MessageKind.PRACTICE_REFRESH: practices.load_announcement,
     },
     jobs=(practices.schedule_follow_ups,),
+    help=(
+        HelpLine(
+            "/practice",
+            "share a practice; add a description or a link to fill in the form",
+            Permission.SUBMIT_PRACTICE,
+            rank=1,
+        ),
+        HelpLine("/practice list", "list the group's practices", rank=2),
+        HelpLine("/practice mine", "list your practices, or continue a draft", rank=5),
+        HelpLine(
+            "/practice list theme:ai country:EE",
+            "filter by theme, country, cluster, status or `mine`, in any combination",
+            rank=6,
+        ),
+        HelpLine(
+            "/practice edit P-7",
+            "edit your practice; editing an accepted one creates a new version",
+            Permission.SUBMIT_PRACTICE,
+        ),
+        HelpLine(
+            "/practice compare P-7", "see what has changed since the previous version"
+        ),
+        HelpLine(
+            "/practice withdraw P-7",
+            "withdraw your practice",
+            Permission.SUBMIT_PRACTICE,
+        ),
+        HelpLine(
+            "/practice accept P-7 good",
+            "accept it without a review as `good`, `promising` or `lessons` (chair, "
+            "secretariat, editors)",
+            Permission.ACCEPT_PRACTICE,
+        ),
+        HelpLine(
+            "/practice reject P-7",
+            "reject it and give a reason (chair, secretariat)",
+            Permission.REJECT_PRACTICE,
+        ),
+        HelpLine(
+            "/practice supersede P-7 P-12",
+            "replace it with a newer practice (editors)",
+            Permission.SUPERSEDE_PRACTICE,
+        ),
+        HelpLine(
+            "/practice suggest",
+            "suggest a practice of the month: the accepted one that has waited "
+            "longest to be presented",
+            Permission.READ_PRACTICES,
+        ),
+        HelpLine(
+            "/practice export csv",
+            "download practices as `csv`, `json` or `md`; takes the same filters as "
+            "`list`",
+        ),
+        HelpLine(
+            "/practice import",
+            "upload a form filled in by someone without Slack",
+            Permission.SUBMIT_PRACTICE,
+        ),
+        HelpLine(
+            "/practice picture P-7",
+            "add an image to your practice",
+            Permission.SUBMIT_PRACTICE,
+        ),
+    ),
 )

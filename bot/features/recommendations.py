@@ -1,10 +1,12 @@
 """Recommendations and their consensus rounds."""
 
 from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
 from templates import recommendations as advice
+from templates.common.help import HelpLine
 
 FEATURE = Feature(
     listeners=(recommendations_handlers.register,),
@@ -23,4 +25,21 @@ FEATURE = Feature(
         ),
     },
     jobs=(rounds.close_overdue_rounds,),
+    help=(
+        HelpLine(
+            "/whitepaper recommend",
+            "propose a recommendation; add R-3 to view it and respond for your cluster",
+            Permission.PROPOSE_RECOMMENDATION,
+        ),
+        HelpLine(
+            "/whitepaper amend R-3",
+            "correct an adopted recommendation or add evidence",
+            Permission.DRAFT_WHITEPAPER,
+        ),
+        HelpLine(
+            "/whitepaper recommendations",
+            "list open, adopted and rejected recommendations",
+            Permission.READ_WHITEPAPER,
+        ),
+    ),
 )

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import ReminderStage
@@ -21,6 +22,7 @@ from handlers.scheduling import agendas as agendas_handlers
 from handlers.scheduling import meetings as meetings_handlers
 from storage.common.database import Database
 from templates.actions import reminders as action_reminders
+from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.meetings import calendars
 from templates.meetings import messages as meeting_notices
@@ -117,5 +119,56 @@ FEATURE = Feature(
     group_jobs=(
         _extend_series,
         lambda db, clock, sig: meeting_reminders.plan_all(db, clock, [sig]),
+    ),
+    help=(
+        HelpLine(
+            "/meeting next", "show the next meeting", Permission.READ_MEETINGS, rank=1
+        ),
+        HelpLine(
+            "/meeting agenda",
+            "show the next meeting's agenda",
+            Permission.READ_MEETINGS,
+            rank=3,
+        ),
+        HelpLine(
+            "/meeting schedule",
+            "schedule a meeting or a series (chair, secretariat)",
+            Permission.SCHEDULE_MEETINGS,
+            rank=4,
+        ),
+        HelpLine(
+            "/meeting list",
+            "list upcoming meetings; add `past` or `cancelled` for the others",
+            Permission.READ_MEETINGS,
+            rank=5,
+        ),
+        HelpLine(
+            "/meeting show M-4", "show its details", Permission.READ_MEETINGS, rank=6
+        ),
+        HelpLine(
+            "/meeting move M-4",
+            "reschedule a meeting, or the rest of its series",
+            Permission.SCHEDULE_MEETINGS,
+        ),
+        HelpLine(
+            "/meeting link M-4",
+            "set the join link for the whole series",
+            Permission.SCHEDULE_MEETINGS,
+        ),
+        HelpLine(
+            "/meeting cancel M-4",
+            "cancel a meeting and give a reason",
+            Permission.SCHEDULE_MEETINGS,
+        ),
+        HelpLine(
+            "/meeting reopen M-4",
+            "restore a cancelled meeting",
+            Permission.SCHEDULE_MEETINGS,
+        ),
+        HelpLine(
+            "/meeting agenda Licence of the paper",
+            "propose an agenda item; put M-5 first to choose the meeting",
+            Permission.PROPOSE_AGENDA,
+        ),
     ),
 )

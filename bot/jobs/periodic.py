@@ -32,7 +32,10 @@ class PeriodicJobs:
     def due_tasks(self) -> Iterator[PeriodicTask]:
         """Yield the jobs if the interval has passed or the clock was set back."""
         now = self.clock()
-        if self.last_run_at and self.last_run_at <= now < self.last_run_at + self.interval:
+        if (
+            self.last_run_at
+            and self.last_run_at <= now < self.last_run_at + self.interval
+        ):
             return
         self.last_run_at = now
         with self.db.read() as session:

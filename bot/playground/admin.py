@@ -61,7 +61,9 @@ class WorkspaceAdmin:
     def invite_bot(self, channel: str) -> DeliveryAttempt | None:
         """Add the bot to a channel."""
         conversation = self._workspace.channels[channel]
-        return self._sim.set_membership(self._workspace.bot.id, conversation, is_joining=True)
+        return self._sim.set_membership(
+            self._workspace.bot.id, conversation, is_joining=True
+        )
 
     def remove_bot(self, channel: str) -> DeliveryAttempt | None:
         """Remove the bot from a channel."""

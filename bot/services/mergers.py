@@ -44,6 +44,7 @@ from storage.common.database import lock_globally
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
 from storage.group import sigs
+from storage.group import successions as succession_rows
 
 # An announcement that could not be sent within a week is dropped.
 _MESSAGE_LIFETIME = timedelta(days=7)
@@ -100,7 +101,7 @@ def undo(work: UserUnitOfWork, *, succession_id: int) -> Succession:
     succession = merger_rows.get(work.session, work.sig.id, succession_id)
     if succession.undone_at is not None:
         return succession
-    lineage = merger_rows.lineage(work.session, work.sig.id)
+    lineage = succession_rows.lineage(work.session, work.sig.id)
     if reason := _undo_obstacle(work, succession, lineage):
         raise InvalidTransitionError(reason)
     undone = merger_rows.restore(work.session, work.sig.id, succession, now=work.now)
@@ -114,9 +115,11 @@ def list_successions(
 ) -> SuccessionPage:
     """Return past successions, newest first, with any obstacle to undoing each."""
     may_undo = work.may(Permission.MERGE_CLUSTERS)
-    history = merger_rows.all_successions(work.session, work.sig.id, undone=True)[::-1]
+    history = succession_rows.all_successions(work.session, work.sig.id, undone=True)[
+        ::-1
+    ]
     offset = offset if 0 <= offset < len(history) else 0
-    lineage = merger_rows.lineage(work.session, work.sig.id)
+    lineage = succession_rows.lineage(work.session, work.sig.id)
     items = []
     for succession in history[offset : offset + limit]:
         is_undoable = may_undo and succession.undone_at is None
@@ -151,7 +154,7 @@ def _check_plan(
 ) -> tuple[Parties, SuccessionPreview]:
     """Validate a plan and compute its preview."""
     session, sig_id = work.session, work.sig.id
-    lineage, clusters = merger_rows.lineage(session, sig_id), work.clusters()
+    lineage, clusters = succession_rows.lineage(session, sig_id), work.clusters()
     parties = validate_plan(plan, clusters, lineage, today=work.today)
     old = parties.predecessors
     names = {

@@ -26,7 +26,7 @@ from bot.slack.replies import (
     reply,
     with_origin,
 )
-from templates.common import help as help_views
+from templates.common.help import Help
 
 logger = logging.getLogger(__name__)
 # Gets the text after the sub-command: "P-7" for `/practice show P-7`.
@@ -79,6 +79,7 @@ class SlashCommand:
 
     name: str
     permissions_of: PermissionsLookup
+    help: Help = field(default_factory=Help)
     subcommands: dict[str, SubcommandHandler] = field(default_factory=dict)
     fallback: SubcommandHandler | None = None
     takes_pasted_text: bool = False
@@ -93,16 +94,16 @@ class SlashCommand:
         elif help_topic in self.subcommands:
             reply(
                 args,
-                help_views.show(self.name, self.permissions_of(args), word=help_topic),
+                self.help.show(self.name, self.permissions_of(args), word=help_topic),
             )
         elif word.lower() in self.subcommands:
             self.subcommands[word.lower()](args, rest.strip())
         elif word.lower() in {"", "help"}:
-            reply(args, help_views.short(self.name, self.permissions_of(args)))
+            reply(args, self.help.short(self.name, self.permissions_of(args)))
         elif self.fallback is not None:
             self.fallback(args, text)
         else:
-            reply(args, help_views.unknown(self.name, word))
+            reply(args, self.help.unknown(self.name, word))
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,6 +128,7 @@ class Listeners:
     app: App
     permissions_of: PermissionsLookup
     metrics: Metrics = field(default_factory=Metrics)
+    help: Help = field(default_factory=Help)
     commands: dict[str, SlashCommand] = field(default_factory=dict)
     actions: dict[str, BoltHandler] = field(default_factory=dict)
     shortcuts: dict[str, BoltHandler] = field(default_factory=dict)
@@ -227,7 +229,9 @@ class Listeners:
 
     def command(self, name: str) -> SlashCommand:
         """Return a slash command, creating it on first use."""
-        return self.commands.setdefault(name, SlashCommand(name, self.permissions_of))
+        return self.commands.setdefault(
+            name, SlashCommand(name, self.permissions_of, self.help)
+        )
 
     def _timed(self, handler: BoltHandler, name: str = "") -> BoltHandler:
         def run(args: Args) -> None:

@@ -173,7 +173,11 @@ def bind_details(
     edit = partial(registers.edit, register=register)
     add = partial(registers.add, register=register)
     handlers.bind_form(
-        f"{handlers.noun}_details", rebuild, edit=edit, add=add, whole=handlers.expanded_form
+        f"{handlers.noun}_details",
+        rebuild,
+        edit=edit,
+        add=add,
+        whole=handlers.expanded_form,
     )
 
 

@@ -44,7 +44,7 @@ from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
 from handlers.imports import uploads
 from templates.common import buttons
-from templates.common import help as helps
+from templates.common.help import ALL as ALL_COMMANDS
 from templates.common.messages import Post
 from templates.group import picker
 from templates.overview import briefings, conversation
@@ -69,7 +69,7 @@ def register(on: Router) -> None:
     for command in _BARE_COMMANDS:
         on.subcommand(command, "", handler=_answer, anybody=True)
         on.fallback(command, handler=partial(_on_sentence, command), anybody=True)
-    on.action(helps.ALL, handler=_show_all_commands, anybody=True)
+    on.action(ALL_COMMANDS, handler=_show_all_commands, anybody=True)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
     on.action(*groups, handler=_on_group_selected, anybody=True)
     on.subcommand("/sig", "recap", handler=_recap)
@@ -92,12 +92,12 @@ def _on_sentence(command: str, request: Request, text: str) -> None:
     if more and (recognition.intent != catalogue.UNCLEAR or recognition.choices):
         _answer(request, str(request.args.body["text"]))
     else:
-        request.reply(helps.unknown(command, first))
+        request.reply(request.listeners.help.unknown(command, first))
 
 
 def _show_all_commands(request: Request) -> None:
     command = request.listeners.commands[request.value]
-    request.reply(helps.show(command.name, command.permissions_of(request.args)))
+    request.reply(command.help.show(command.name, command.permissions_of(request.args)))
 
 
 def _on_message(request: Request) -> None:

@@ -113,9 +113,8 @@ def _may_join(request: Request, user_id: str) -> bool:
 
 def _show_help(request: Request) -> None:
     caller, _ = _caller_and_argument(request)
-    request.reply(
-        conversation.hello(caller.sig, with_commands=request.action_id == buttons.HELP)
-    )
+    commands = request.listeners.help if request.action_id == buttons.HELP else None
+    request.reply(conversation.hello(caller.sig, commands=commands))
 
 
 def _run_command(request: Request) -> None:

@@ -59,7 +59,8 @@ def _free_text(request: Request, text: str) -> None:
     elif is_reference(text, RecordKind.PRACTICE):
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
-        request.reply(practice_lists.share_or_search(text))
+        closest = request.listeners.help.nearest(COMMAND, text.partition(" ")[0])
+        request.reply(practice_lists.share_or_search(text, closest))
 
 
 def _start(request: Request, text: str) -> None:

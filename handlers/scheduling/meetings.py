@@ -24,7 +24,6 @@ from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
 from bot.slack.router import Request, Router
 from templates.actions.cards import with_actions
-from templates.common import help as helps
 from templates.common.messages import Post
 from templates.meetings import cards
 from templates.meetings import messages as meeting_messages
@@ -100,7 +99,7 @@ def _list(request: Request, rest: str) -> None:
     if rest.lower() in _FILTERS:
         request.reply(_listing(request, _FILTERS[rest.lower()]))
     else:
-        request.reply(helps.unknown(COMMAND, f"list {rest}"))
+        request.reply(request.listeners.help.unknown(COMMAND, f"list {rest}"))
 
 
 def _turn_page(request: Request) -> None:
@@ -265,7 +264,7 @@ def _submit_cancel(request: Request) -> Post | View:
     is_single = state.scope is SeriesScope.THIS
     use_case = scheduling_commands.cancel if is_single else series_service.end
     result = request.save(
-        use_case, number=state.number, version=state.seen.meeting, typed=state.typed
+        use_case, number=state.number, version=state.seen.meeting, values=state.typed
     )
     if result.is_stale:
         return scheduling_modals.cancel_modal(

@@ -33,6 +33,7 @@ from storage.exchange.meetings import (
 )
 from storage.exchange.rows import TABLES, GroupRows
 from storage.group import clusters, networks, sigs, themes
+from storage.group import successions as succession_rows
 from storage.tables import OfferRow, SigRow
 
 _CONCURRENT_CHANGE = (
@@ -59,7 +60,7 @@ def load(session: Session, sig_id: int) -> ExchangeDocument:
             for network in networks.networks(session, sig_id)
         ],
         "clusters": clusters.clusters(session, sig_id),
-        "successions": mergers.all_successions(session, sig_id),
+        "successions": succession_rows.all_successions(session, sig_id),
         "practices": activities.load_practices(rows),
         **load_meetings(rows),
         SERIES: load_series(rows),

@@ -110,7 +110,9 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
             country=(organisation.country or None) if organisation else None,
             credit=credit
             and tuple(role for role in CreditRole if role in credit.roles),
-            credit_by=rows.directory.people.get(credit.changed_by or 0) if credit else None,
+            credit_by=rows.directory.people.get(credit.changed_by or 0)
+            if credit
+            else None,
         )
         entry = ExchangeEntry(value=member, extra=membership.extra or {})
         by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)

@@ -83,7 +83,9 @@ def write_attendance(session: Session, meeting: Meeting, *, parties: Directory) 
         for row in session.exec(query)
         if parties.key_of(row.person_id, row.cluster_id)
     }
-    for (person_id, cluster_id), values in attendance_values(meeting.attendance, parties):
+    for (person_id, cluster_id), values in attendance_values(
+        meeting.attendance, parties
+    ):
         row = remaining.pop((person_id, cluster_id), None)
         if row is None:
             values |= {"person_id": person_id, "cluster_id": cluster_id}

@@ -180,8 +180,8 @@ class SectionCommentRow(Table, OfGroup, Versioned, table=True):
     section_id: int = parent("section.id", index=True)
     window_id: int | None = mention("comment_window.id")
     kind: CommentKind = choice(CommentKind, "kind")
-    person_id: Annotated[int | None, AuthoredBy(erase_if="kind <> 'position'")] = mention(
-        "person.id", index=True
+    person_id: Annotated[int | None, AuthoredBy(erase_if="kind <> 'position'")] = (
+        mention("person.id", index=True)
     )
     cluster_id: int | None = mention("cluster.id", index=True)
     text: UserText[str]

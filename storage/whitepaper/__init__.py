@@ -13,6 +13,7 @@ from storage import funding, matching, meetings, mergers, practices
 from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
 from storage.group import clusters, networks, sigs, themes
+from storage.group import successions as succession_rows
 from storage.group.directory import Directory, directory
 from storage.meetings import decisions
 from storage.practices import images as image_rows
@@ -51,7 +52,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         editions=editions.all_editions(session, sig_id),
         offers=matching.offers(session, sig_id),
         schemes=funding.ROWS.all(session, sig_id),
-        successions=mergers.all_successions(session, sig_id),
+        successions=succession_rows.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
     # Add the endorsing clusters, taking mergers into account.

@@ -136,7 +136,7 @@ def due_date_prompt(action: PendingAction) -> str:
 def _owner_text(proposal: ActionProposal) -> str:
     draft = proposal.draft
     if proposal.ambiguous:
-        return f"Who do you mean by “{mrkdwn(proposal.ambiguous.written)}”?"
+        return f"Who do you mean by “{mrkdwn(proposal.ambiguous.text)}”?"
     cluster = "every cluster" if draft.cluster == ALL_CLUSTERS else proposal.cluster
     owner = f"<@{draft.owner}>" if draft.owner else mrkdwn(cluster)
     co_owners = ", ".join(f"<@{id_}>" for id_ in draft.co_owners if id_)

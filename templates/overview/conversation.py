@@ -11,8 +11,8 @@ from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.intents import Choice, Recognition, Wish, catalogue
 from templates.common import buttons, forms
-from templates.common import help as helps
 from templates.common.buttons import start_hint
+from templates.common.help import Help
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn, plain, truncate
 from templates.group.picker import group_modal
@@ -62,14 +62,14 @@ _SHORTCUTS = {
 }
 
 
-def hello(sig: Sig, *, with_commands: bool = False) -> Post:
+def hello(sig: Sig, *, commands: Help | None = None) -> Post:
     """Say what users can ask, with buttons for the commonest requests."""
     text = f"I look after *{mrkdwn(sig.name)}*. {_EXAMPLES}"
-    if not with_commands:
+    if commands is None:
         return _with_shortcuts(sig, text)
     lines = ["*All commands* (add `help` for examples):"]
-    for command in helps.COMMANDS:
-        words = ", ".join(helps.subcommands(command))
+    for command in commands.commands:
+        words = ", ".join(commands.subcommands(command))
         lines.append(f"• `{command}`: {truncate(words, _MAX_TEXT)}")
     return Post.of(text, _shortcuts(sig), "\n".join(lines))
 

@@ -186,7 +186,8 @@ def plain_text(name: str, form: ParsedForm) -> str:
             "  The file's character encoding is unclear. Choose the correct spelling:"
         )
         lines += [
-            f"  “{encoding.word}”: --encoding {encoding.page}" for encoding in form.ways
+            f"  “{encoding.word}”: --encoding {encoding.page}"
+            for encoding in form.encodings
         ]
     return "\n".join(lines)
 

@@ -14,7 +14,6 @@ from bot.domain.common.words import is_query
 from bot.domain.practices import LIMITS, Practice, PracticeContent
 from bot.domain.practices.filters import PracticeFilters
 from templates.common import pagination
-from templates.common.help import nearest
 from templates.common.messages import (
     Post,
     button,
@@ -130,10 +129,12 @@ def _title(practice: Practice) -> str:
     return truncate(title, _TITLE_LIMIT) or "_Untitled_"
 
 
-def share_or_search(raw_text: str) -> Post:
-    """Ask whether free text is the title of a new practice or a search."""
+def share_or_search(raw_text: str, closest: str | None = None) -> Post:
+    """Ask whether free text is the title of a new practice or a search.
+
+    ``closest`` is the subcommand that its first word resembles, if any.
+    """
     excerpt = truncate(mrkdwn(normalise_line(raw_text)), _QUOTE_LIMIT)
-    closest = nearest(_COMMAND, raw_text.partition(" ")[0])
     hint = f" Did you mean `{_COMMAND} {closest}`?" if closest else ""
     text = (
         f"I don't recognise `{_COMMAND} {excerpt}`.{hint} Would you like to share a "

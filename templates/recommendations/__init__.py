@@ -202,7 +202,7 @@ def _line(view: RecommendationView) -> str:
     record = view.record
     text = heading(record)
     if record.round is not None and record.round.is_open:
-        text += f" · {count(len(view.tally.said), 'answer')}"
+        text += f" · {count(len(view.tally.replies), 'answer')}"
         text += f" · closes {reader_time(record.round.closes_at)}"
     if view.may_answer and view.own_stance is None:
         text += " · *your cluster hasn't replied*"

@@ -80,7 +80,7 @@ _TEXT_LIMIT = 1200
 def overview(comments_overview: CommentsOverview) -> Post:
     """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
-    lines += [f"• {_open_until(period)}" for period in comments_overview.windows]
+    lines += [f"• {_open_until(period)}" for period in comments_overview.periods]
     if not comments_overview.periods:
         lines.append("No comment period is open, but comments are welcome at any time.")
     end_buttons = map(_end_button, comments_overview.periods[:1])

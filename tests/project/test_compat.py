@@ -22,7 +22,9 @@ for line in sys.stdin:
         old = f"{old_module}:{name}"
         new = moves.get(old, f"{moves.get(old_module, old_module)}:{name}")
         try:
-            if getattr(module, name) is not pkgutil.resolve_name(new):
+            if (value := getattr(module, name)) is not (target := compat.resolve(new)) and (
+                not inspect.ismethod(value) or value != target
+            ):
                 print(old, "is not", new)
         except (AttributeError, ImportError) as error:
             print(old, error)
@@ -31,6 +33,17 @@ for old, new in moves.items():
         method, _, keyword = new.rpartition(".")
         if keyword not in inspect.signature(pkgutil.resolve_name(method)).parameters:
             print(new, "is no keyword")
+    elif "." in old.partition(":")[2]:
+        path, _, member = old.rpartition(".")
+        cls, successor = pkgutil.resolve_name(path), new.rpartition(".")[2]
+        is_declared = any(
+            successor in {*vars(base), *vars(base).get("__annotations__", ())}
+            for base in cls.__mro__
+        )
+        if member not in vars(cls):
+            print(old, "has no alias")
+        if not is_declared and f"self.{successor}" not in inspect.getsource(cls):
+            print(new, "does not exist")
     else:
         pkgutil.resolve_name(old)
 """
@@ -60,6 +73,9 @@ from bot.slack.router import Request
 print(Request.tell is Request.reply)
 from bot.services.work import Asked
 print(Asked.by == Asked.for_caller)
+from handlers.asking import Ask
+request = Ask(args=None, deps=None, listeners=None, found="chair")
+print(request.found == request.known_caller == "chair")
 """
 
 # `git pull` leaves the folder of a package that has moved if bytecode is in it.
@@ -110,7 +126,7 @@ def test_old_program_runs_with_deprecation_warnings():
 
 
 def test_old_methods_work_on_classes_that_are_not_imported():
-    assert run(OLD_MEMBERS).stdout.split() == ["True", "True"]
+    assert run(OLD_MEMBERS).stdout.split() == ["True"] * 3
 
 
 def test_stale_bytecode_folders_do_not_hide_modules(tmp_path):

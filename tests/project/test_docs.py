@@ -13,10 +13,10 @@ from markdown_it import MarkdownIt
 from typer.main import get_command
 
 from bot.cli import app
+from bot.features import HELP
 from bot.playground.methods import GUESSED, METHODS
 from bot.settings import Settings
 from bot.slack import scopes
-from templates.common import help as helps
 
 from support import reference_pages
 from support.paths import ROOT
@@ -96,7 +96,7 @@ def test_generated_pages_are_up_to_date(generate):
 
 
 @pytest.mark.parametrize(
-    "example", [line.example for lines in helps.COMMANDS.values() for line in lines]
+    "example", [line.example for lines in HELP.commands.values() for line in lines]
 )
 def test_every_slash_command_is_documented(example):
     assert f"`{example}`" in page("commands")
@@ -131,10 +131,10 @@ def test_manifest_scopes_match_documentation(name):
 def test_manifest_lists_every_command(name):
     commands = manifest(name)["features"]["slash_commands"]
 
-    assert {command["command"] for command in commands} == set(helps.COMMANDS)
+    assert {command["command"] for command in commands} == set(HELP.commands)
     assert all(command["should_escape"] for command in commands)
     for command in commands:
-        for word in helps.subcommands(command["command"]):
+        for word in HELP.subcommands(command["command"]):
             assert word in command["usage_hint"]
 
 

@@ -45,7 +45,11 @@ class Deployment:
         settings = environment_of(self.slack, self.url, channel=CHANNEL) | {
             "PORT": str(port)
         }
-        script = [str(ROOT / "tests" / "crash" / "run_checkout.py"), "run", str(version)]
+        script = [
+            str(ROOT / "tests" / "crash" / "run_checkout.py"),
+            "run",
+            str(version),
+        ]
         bot = self.stack.enter_context(run_process(script, settings, self.folder))
         bot.address = f"http://127.0.0.1:{port}"
         wait_for(lambda: is_ready(bot))

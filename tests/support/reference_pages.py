@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from bot.domain.common.permissions import Permission, Role
-from templates.common import help as help_views
+from bot.features import HELP
 from templates.group.labels import ROLES
 
 _GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'
@@ -27,7 +27,7 @@ secretariat. Members can write only the sections assigned to them.
 def commands() -> str:
     """Return docs/commands.md."""
     parts = [_GENERATED, _COMMANDS.strip()]
-    for command, lines in help_views.COMMANDS.items():
+    for command, lines in HELP.commands.items():
         parts.append(f"## {command}")
         parts.append("\n".join(f"- `{line.example}`: {line.does}" for line in lines))
     return "\n\n".join(parts) + "\n"

@@ -10,11 +10,11 @@ import pytest
 from bot import app as composition
 from bot.app import Convenor
 from bot.domain.common.clock import Clock, system_clock
+from bot.features import HELP
 from bot.playground.server import Playground
 from bot.settings import Settings, load
 from storage.common.database import Database
 from storage.group import sigs
-from templates.common import help as helps
 
 from support.engines import Engines
 from support.groups import TEAM, onboard
@@ -40,7 +40,7 @@ _current_clock = _CurrentTestClock()
 
 @pytest.fixture
 def slack() -> Iterator[Playground]:
-    commands = list(helps.COMMANDS)
+    commands = list(HELP.commands)
     with Playground(commands=commands) as playground:
         workspace = playground.workspace
         workspace.add_user(

@@ -150,7 +150,7 @@ def decode_unambiguous(data: bytes, hint: str) -> str:
     """
     decoded = decode(data, hint)
     if decoded.candidates:
-        words = " or ".join(f"“{candidate.word}”" for candidate in decoded.ways)
+        words = " or ".join(f"“{candidate.word}”" for candidate in decoded.candidates)
         raise _file_error(f"I can't tell whether this file says {words}. {hint}")
     return decoded.text
 

@@ -118,9 +118,7 @@ class PersonIdentifiers:
         if isinstance(value, list):
             return [self.redact(item, replacement) for item in value]
         if isinstance(value, dict):
-            return {
-                key: self.redact(item, replacement) for key, item in value.items()
-            }
+            return {key: self.redact(item, replacement) for key, item in value.items()}
         return value
 
 

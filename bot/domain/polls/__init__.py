@@ -215,7 +215,11 @@ def tally(
     best: dict[tuple[int, str], PollAnswer] = {}
     for vote in sorted(ballots, key=lambda vote: [*PollAnswer].index(vote.answer)):
         voice = vote.speaks_for and lineage.vote_holder(vote.speaks_for)
-        if voice in seats and vote.cluster and voice == lineage.vote_holder(vote.cluster):
+        if (
+            voice in seats
+            and vote.cluster
+            and voice == lineage.vote_holder(vote.cluster)
+        ):
             best.setdefault((vote.slot_id, voice), vote.answer)
 
     def count(slot: Slot) -> SlotCount:

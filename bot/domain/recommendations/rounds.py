@@ -244,7 +244,9 @@ def _current_voters(key: str, lineage: Lineage) -> frozenset[str]:
     voter = lineage.vote_holder(key)
     if voter is not None:
         return frozenset({voter})
-    after = (_current_voters(follower, lineage) for follower in lineage.descendants(key))
+    after = (
+        _current_voters(follower, lineage) for follower in lineage.descendants(key)
+    )
     return frozenset().union(*after)
 
 

@@ -80,7 +80,9 @@ class Contributor:
 
     def roles(self, attributed: Collection[int]) -> frozenset[CreditRole]:
         """Return the overridden roles if there are any, otherwise the derived ones."""
-        return self.derived_roles(attributed) if self.override is None else self.override
+        return (
+            self.derived_roles(attributed) if self.override is None else self.override
+        )
 
 
 def sort_roles(roles: Collection[str]) -> tuple[CreditRole, ...]:

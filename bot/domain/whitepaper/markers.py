@@ -252,7 +252,7 @@ def _pair_markers(
     open_marker: tuple[_SectionMarker, re.Match[str]] | None = None
     for marker in markers:
         begin, end = _BEGIN.fullmatch(marker.content), _END.fullmatch(marker.content)
-        where, content = f"Line {marker.line}:", f"“{marker.said[:60]}”"
+        where, content = f"Line {marker.line}:", f"“{marker.content[:60]}”"
         if not begin and not end:
             problems.append(f"{where} this marker has been changed: {content}.")
             continue

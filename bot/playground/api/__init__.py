@@ -47,7 +47,11 @@ def call(sim: SimulatorContext, name: str, *, token: str | None, args: Args) -> 
         raise SlackError("unknown_method", req_method=name)
     credentials = token, args.text("code"), args.text("refresh_token")
     sim = next(
-        (other for other in sim.neighbours if other.installation.has_credential(*credentials)),
+        (
+            other
+            for other in sim.neighbours
+            if other.installation.has_credential(*credentials)
+        ),
         sim,
     )
     if name == "oauth.v2.access":

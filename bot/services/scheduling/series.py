@@ -155,11 +155,10 @@ def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
         saved = meeting_rows.change(session, sig_id, moved)
         meeting_notifications.announce_with_series(work, saved, announcement=notice)
         meeting_reminders.replan(work, [saved.number])
-    for meeting, slot in plan.pairs:
-        if (
-            slot and meeting in plan.unchanged
-        ):  # unchanged, but it uses up its occurrence
-            kept = replace(meeting, series_id=new.id, occurs_on=slot.occurs_on)
+    for meeting, occurrence in plan.pairs:
+        # An unchanged meeting still uses up its occurrence.
+        if occurrence and meeting in plan.unchanged:
+            kept = replace(meeting, series_id=new.id, occurs_on=occurrence.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
         dropped = commands.cancel_meeting(

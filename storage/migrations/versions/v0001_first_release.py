@@ -324,7 +324,9 @@ def _paper() -> None:
     with ddl.create_table("white_paper") as table:
         table.fk_cascade("sig")
         table.nullable(sa.String(), "key")
-        table.required(sa.String(), "title", "subtitle", "language", "licence", "status")
+        table.required(
+            sa.String(), "title", "subtitle", "language", "licence", "status"
+        )
         table.required(sa.String(), "label")
         table.required(sa.Integer(), "version")
         table.nullable(sa.JSON(), "extra")

@@ -12,7 +12,9 @@ def upgrade() -> None:
     with ddl.alter_table("practice_revision", once=True) as table:
         table.with_default(sa.JSON(), "formatted", default="'[]'")
         table.choice("twinning_role", "offers seeks both", nullable=True)
-        table.with_default(sa.String(), "looking_for", "interest_disclosure", default="''")
+        table.with_default(
+            sa.String(), "looking_for", "interest_disclosure", default="''"
+        )
     with ddl.alter_table("consent", once=True) as table:
         table.with_default(sa.Boolean(), "names_no_patient", default="false")
 

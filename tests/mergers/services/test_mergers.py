@@ -10,11 +10,11 @@ from bot.domain.group.successions import Succession, SuccessionKind, SuccessionP
 from bot.services import mergers
 from bot.services.group import clusters
 from storage import meetings as meeting_rows
-from storage import mergers as merger_rows
 from storage import whitepaper
 from storage.common import outbox
 from storage.group import clusters as cluster_rows
 from storage.group import members
+from storage.group import successions as succession_rows
 
 from support.danish_merger import (
     CLUSTERS,
@@ -106,7 +106,7 @@ def test_five_votes_and_seats_become_one(database, chair):
     assert max(present[0]) == 12
     assert max(present[1]) == 8
     with database.read() as session:
-        lineage = merger_rows.lineage(session, sig_id)
+        lineage = succession_rows.lineage(session, sig_id)
         meetings = meeting_rows.all_meetings(session, sig_id)
     assert lineage.vote_holders(CLUSTERS) == {new}
     assert "mtic" in meetings[0].attendance.present, "what was is not rewritten"
@@ -317,7 +317,7 @@ def test_split_clears_memberships_and_heir_takes_actions(database, chair, tmp_pa
     )
 
     with database.read() as session:
-        lineage = merger_rows.lineage(session, chair.sig.id)
+        lineage = succession_rows.lineage(session, chair.sig.id)
         roster = members.roster(session, chair.sig.id)
     assert lineage.vote_holder("mtic") is None
     (member,) = (m for m in roster if m.person.key == "voice-mtic")

@@ -3,7 +3,8 @@
 import pytest
 
 from bot.domain.common.permissions import TABLE, Permission, Role
-from templates.common import help as helps
+from bot.features import HELP
+from templates.common.help import Help, HelpLine
 from templates.common.messages import SECTION_LIMIT
 
 
@@ -12,17 +13,17 @@ def allowed(role):
 
 
 @pytest.mark.parametrize("role", list(Role))
-@pytest.mark.parametrize("command", sorted(helps.COMMANDS))
+@pytest.mark.parametrize("command", sorted(HELP.commands))
 def test_help_lists_exactly_permitted_commands(command, role):
-    text = helps.show(command, allowed(role)).text
+    text = HELP.show(command, allowed(role)).text
 
-    for line in helps.COMMANDS[command]:
+    for line in HELP.commands[command]:
         may = line.needs is None or role in TABLE[line.needs]
         assert (f"`{line.example}` —" in text) is may
 
 
 def test_help_for_word_lists_its_subcommands():
-    text = helps.show("/sig", allowed(Role.MEMBER), word="clusters").text
+    text = HELP.show("/sig", allowed(Role.MEMBER), word="clusters").text
 
     assert [line.split("`")[1] for line in text.splitlines()] == [
         "/sig clusters",
@@ -32,36 +33,35 @@ def test_help_for_word_lists_its_subcommands():
 
 
 def test_help_for_forbidden_word_lists_everything():
-    everything = helps.show("/practice", allowed(Role.OBSERVER))
+    everything = HELP.show("/practice", allowed(Role.OBSERVER))
 
-    assert helps.show("/practice", allowed(Role.OBSERVER), word="accept") == everything
+    assert HELP.show("/practice", allowed(Role.OBSERVER), word="accept") == everything
 
 
 def test_unknown_user_sees_member_help():
-    assert helps.show("/practice") == helps.show("/practice", allowed(Role.MEMBER))
+    assert HELP.show("/practice") == HELP.show("/practice", allowed(Role.MEMBER))
 
 
 def test_other_roles_subcommands_are_only_named():
-    text = helps.show("/practice", allowed(Role.MEMBER)).text
+    text = HELP.show("/practice", allowed(Role.MEMBER)).text
 
     assert text.splitlines()[-1] == (
         "_For other roles: `review`, `accept`, `reject`, `supersede`._"
     )
-    assert "other roles" not in helps.show("/practice", set(Permission)).text
+    assert "other roles" not in HELP.show("/practice", set(Permission)).text
 
 
-@pytest.mark.parametrize("command", sorted(helps.COMMANDS))
+@pytest.mark.parametrize("command", sorted(HELP.commands))
 def test_blocks_match_fallback_text(command):
-    post = helps.show(command, set(Permission))
+    post = HELP.show(command, set(Permission))
 
     assert "\n".join(block.text.text for block in post.blocks) == post.text
 
 
-def test_long_help_is_split_without_loss(monkeypatch):
-    lines = [helps.HelpLine(f"/sig word{number}", "x" * 90) for number in range(200)]
-    monkeypatch.setitem(helps.COMMANDS, "/sig", lines)
+def test_long_help_is_split_without_loss():
+    lines = [HelpLine(f"/sig word{number}", "x" * 90) for number in range(200)]
 
-    post = helps.show("/sig")
+    post = Help(["/sig"], lines).show("/sig")
 
     assert len(post.blocks) > 1
     assert all(len(block.text.text) <= SECTION_LIMIT for block in post.blocks)
@@ -78,8 +78,8 @@ def test_long_help_is_split_without_loss(monkeypatch):
     ],
 )
 def test_unknown_word_gets_suggestion(word, suggestion):
-    assert suggestion in helps.unknown("/sig", word).text
+    assert suggestion in HELP.unknown("/sig", word).text
 
 
 def test_unknown_word_is_escaped():
-    assert "<!channel>" not in helps.unknown("/sig", "<!channel>").text
+    assert "<!channel>" not in HELP.unknown("/sig", "<!channel>").text

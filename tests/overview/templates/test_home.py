@@ -29,6 +29,7 @@ from bot.domain.polls import Poll
 from bot.domain.practices import PracticeLabel, PracticeStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Round
 from bot.domain.whitepaper import SectionState
+from bot.features import HELP
 from bot.playground import validation as playground_validation
 from templates.common import messages
 from templates.group import picker
@@ -238,7 +239,7 @@ def test_conversation_replies_are_valid_messages():
     groups = [replace(SIG, id=at, name="x" * 200) for at in range(1, 40)]
     for post in (
         conversation.hello(SIG),
-        conversation.hello(SIG, with_commands=True),
+        conversation.hello(SIG, commands=HELP),
         conversation.join_prompt(SIG, asks_cluster=True),
         conversation.welcome(SIG),
         picker.NO_GROUP,

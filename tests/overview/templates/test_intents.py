@@ -6,10 +6,10 @@ from datetime import date, datetime
 
 import pytest
 
+from bot.features import HELP
 from bot.intents import classifier, recognise, wanted
 from bot.intents.catalogue import INTENTS
 from bot.intents.context import ClusterName, Context
-from templates.common import help as helps
 
 from support.factories_meetings import make_meeting
 from support.paths import DATA
@@ -17,7 +17,7 @@ from support.paths import DATA
 # Model-written regression sets. All three have guided the training sentences, so they
 # no longer measure how unseen requests fare.
 REQUESTS = json.loads((DATA / "requests.json").read_text("utf-8"))
-ALL_COMMANDS = {name: {"", "new", *helps.subcommands(name)} for name in helps.COMMANDS}
+ALL_COMMANDS = {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
 LISTS_BY_TOPIC = {
     "/sig search in:decisions": "/decision list",
     "/sig search in:recommendations": "/whitepaper recommendations",
@@ -279,7 +279,7 @@ def test_trained_intents_are_in_catalogue_with_commands():
 
 def test_every_subcommand_has_intent():
     covered = {tuple(name.split()[:2]) for name in classifier.model().intents}
-    words = {(name, word) for name in ALL_COMMANDS for word in helps.subcommands(name)}
+    words = {(name, word) for name in ALL_COMMANDS for word in HELP.subcommands(name)}
 
     # The bot's own answers stand in for help, and /sig pause for the digest's settings.
     assert {word for _, word in words - covered} == {"help", "reminders"}

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from bot.domain.common.text import normalise_line
 from bot.domain.overview.search import MAX_COUNT
 from bot.domain.practices import LIMITS, PracticeStatus
+from bot.features import HELP
 from bot.playground.validation import check_message
 from templates.overview import search
 from templates.practices import lists as practice_views
@@ -164,7 +165,9 @@ def test_invalid_query_is_offered_only_as_title():
 def test_typo_suggests_command():
     assert (
         "Did you mean `/practice search`?"
-        in practice_views.share_or_search("serach bees").text
+        in practice_views.share_or_search(
+            "serach bees", HELP.nearest("/practice", "serach")
+        ).text
     )
 
 

@@ -1,0 +1,112 @@
+"""Help for the slash commands, with examples for the reader's role."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from difflib import get_close_matches
+from typing import NamedTuple
+
+from bot.domain.common.permissions import TABLE, Permission, Role
+from templates.common.messages import Post, blocks_of, button, pack_lines, paragraph
+from templates.common.text import mrkdwn
+
+ALL = "help_all"
+_SHORT_LENGTH = 5
+_UNRANKED = 100
+# What anyone in the workspace can do: their first command makes them a member.
+_GENERAL = frozenset(
+    permission for permission, roles in TABLE.items() if Role.MEMBER in roles
+)
+
+
+class HelpLine(NamedTuple):
+    """An example command, what it does, and the permission that it needs.
+
+    A line with a ``rank`` is listed before the others, so the short help shows it.
+    """
+
+    example: str
+    does: str
+    needs: Permission | None = None
+    rank: int = _UNRANKED
+
+
+class Help:
+    """The help lines of all features, grouped by slash command."""
+
+    def __init__(
+        self, commands: Iterable[str] = (), lines: Iterable[HelpLine] = ()
+    ) -> None:
+        grouped: dict[str, list[HelpLine]] = {command: [] for command in commands}
+        for line in sorted(lines, key=lambda line: line.rank):
+            grouped[line.example.split()[0]].append(line)
+        self.commands: Mapping[str, Sequence[HelpLine]] = {
+            command: (*own, HelpLine(f"{command} help", "show this list"))
+            for command, own in grouped.items()
+        }
+
+    def subcommands(self, command: str) -> tuple[str, ...]:
+        words = map(_subcommand, self.commands.get(command, ()))
+        return tuple(dict.fromkeys(filter(None, words)))
+
+    def short(
+        self, command: str, allowed: Collection[Permission] | None = None
+    ) -> Post:
+        """Show the first commands that the reader can use, and a button for more."""
+        lines = self._allowed_lines(command, allowed)
+        if len(lines) <= _SHORT_LENGTH + 1:
+            return self.show(command, allowed)
+        text = "\n".join(map(_format_line, lines[:_SHORT_LENGTH]))
+        return paragraph(text, button("All commands", ALL, command))
+
+    def show(
+        self,
+        command: str,
+        allowed: Collection[Permission] | None = None,
+        *,
+        word: str | None = None,
+    ) -> Post:
+        """List the commands that the reader can use, with examples.
+
+        ``allowed`` is the reader's permissions in the group; with None (not a member
+        yet) they see what members can do. ``word`` limits the list to one subcommand,
+        unless the reader cannot use it.
+        """
+        lines = self._allowed_lines(command, allowed)
+        if matching := [line for line in lines if word and _subcommand(line) == word]:
+            return paragraph("\n".join(map(_format_line, matching)))
+        texts = list(map(_format_line, lines))
+        listed = set(map(_subcommand, lines))
+        others = [name for name in self.subcommands(command) if name not in listed]
+        if others:
+            texts.append(f"_For other roles: `{'`, `'.join(others)}`._")
+        return Post(text="\n".join(texts), blocks=blocks_of(pack_lines(texts)))
+
+    def nearest(self, command: str, word: str) -> str | None:
+        """Return the subcommand that is closest to a mistyped word."""
+        words = self.subcommands(command)
+        return next(iter(get_close_matches(word.lower(), words, n=1, cutoff=0.5)), None)
+
+    def unknown(self, command: str, word: str) -> Post:
+        """Reply to an unknown subcommand with the closest one and how to get help."""
+        text = f"I don't recognise `{command} {mrkdwn(word[:40])}`."
+        if closest := self.nearest(command, word):
+            text += f" Did you mean `{command} {closest}`?"
+        text += f"\n`{command} help` lists the commands, with examples."
+        return paragraph(text)
+
+    def _allowed_lines(
+        self, command: str, allowed: Collection[Permission] | None
+    ) -> list[HelpLine]:
+        permissions = _GENERAL if allowed is None else allowed
+        return [
+            line
+            for line in self.commands.get(command, ())
+            if line.needs is None or line.needs in permissions
+        ]
+
+
+def _subcommand(line: HelpLine) -> str:
+    return (*line.example.split(), "")[1]
+
+
+def _format_line(line: HelpLine) -> str:
+    return f"`{line.example}` — {line.does}"
