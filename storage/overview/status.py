@@ -200,7 +200,7 @@ def latest(
             row,
             kind=MessageKind(row.kind),
             is_private=row.recipient[0] not in "CG",
-            about=names.get(subject_of(row.key), ""),
+            reference=names.get(subject_of(row.key), ""),
             minutes=reminder_minutes_of(row.key),
             reason=row.reason or "",
         )

@@ -46,7 +46,7 @@ def row_args(scene, _caller):
 
 
 ACTIONS: Table = {
-    "actions.commands.done": unassigned(),
+    "actions.commands.complete": unassigned(),
     "actions.commands.start": (
         *unassigned(),
         Case(
@@ -61,8 +61,8 @@ ACTIONS: Table = {
     "actions.commands.add_evidence": unassigned("action_done", evidence="See there"),
     "actions.commands.snooze": unassigned(until=TODAY + timedelta(days=3)),
     "actions.commands.set_due_date": unassigned(due_on=TODAY + timedelta(days=3)),
-    "actions.assignments.assign_form": unassigned(),
-    "actions.assignments.assign": (
+    "actions.commands.assign_form": unassigned(),
+    "actions.commands.assign": (
         requires(
             MANAGE,
             arguments=lambda scene, _: {
@@ -71,11 +71,11 @@ ACTIONS: Table = {
             },
         ),
     ),
-    "actions.assignments.assign_to_self": (requires(RECORD, arguments=by_number()),),
+    "actions.commands.assign_to_self": (requires(RECORD, arguments=by_number()),),
     "actions.commands.link": unassigned(to="M-1"),
     "actions.commands.unlink": unassigned(to="M-1"),
     "actions.commands.relink": unassigned(typed={"meeting": "M-1"}),
-    "actions.queries.listed": (
+    "actions.queries.list_actions": (
         requires(READ, arguments=lambda _scene, _caller: {"chosen": ActionFilter()}),
     ),
     "actions.queries.export": (requires(READ),),
@@ -95,11 +95,11 @@ ACTIONS: Table = {
         requires(READ, arguments=lambda _scene, _caller: {"key": "introduction"}),
     ),
     "actions.queries.editable": unassigned(),
-    "imports.actions.parties": (requires(READ),),
+    "imports.actions.owner_names": (requires(READ),),
     "imports.actions.owner_keys": (
         requires(READ, arguments=lambda _scene, _caller: {"names": {}}),
     ),
-    "imports.actions.check": (requires(MANAGE, arguments=row_args),),
+    "imports.actions.check_change": (requires(MANAGE, arguments=row_args),),
     "imports.actions.apply_change": (requires(MANAGE, arguments=row_args),),
     "actions.creation.draft_from_message": (requires(RECORD, arguments=message_args),),
 }

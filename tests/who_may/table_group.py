@@ -103,10 +103,10 @@ MEMBERS: Table = {
             shared="any account of the workspace may be given a place",
         ),
     ),
-    "group.members.commands.to_remove": (
+    "group.members.commands.get_removable": (
         requires(MANAGE_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
-    "group.members.commands.require_leavable": (
+    "group.members.commands.require_can_leave": (
         Case(Unrestricted(reason="nobody is kept in a group")),
     ),
     "group.members.commands.change": (
@@ -140,7 +140,7 @@ MEMBERS: Table = {
             arguments=by_id("person_id", "guest", seen=TODAY + timedelta(days=90)),
         ),
     ),
-    "group.members.guests.let_end": (
+    "group.members.guests.let_expire": (
         requires(INVITE, arguments=by_id("person_id", "guest")),
     ),
     "group.cluster_proposals.accept_cluster": (
@@ -175,7 +175,7 @@ REGISTERS: Table = {
     ),
     "group.clusters.own_cluster": (requires(READ_GROUP),),
     "group.clusters.networks": (requires(READ_GROUP),),
-    "group.clusters.editable": (
+    "group.clusters.get_editable": (
         requires(MANAGE_CLUSTERS, arguments=by_id("record_id", "other")),
         requires(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=by_id("record_id", "home")),
     ),
@@ -250,7 +250,7 @@ REGISTERS: Table = {
             MANAGE_SCHEMES, arguments=by_id("record_id", "scheme", register=REGISTER)
         ),
     ),
-    "group.themes.listed": (requires(READ_GROUP),),
+    "group.themes.list_themes": (requires(READ_GROUP),),
     "group.themes.add": (
         requires(
             MANAGE_THEMES,
@@ -284,10 +284,10 @@ REGISTERS: Table = {
 GROUP: Table = {
     "overview.reports.read": (requires(READ_STATUS),),
     "group.setup.settings.read": (requires(CHANGE_GROUP),),
-    "group.setup.settings.conflict": (requires(CHANGE_GROUP, arguments=settings),),
+    "group.setup.settings.find_conflict": (requires(CHANGE_GROUP, arguments=settings),),
     "group.setup.settings.save": (requires(CHANGE_GROUP, arguments=settings),),
     "overview.status.read": (requires(READ_STATUS),),
-    "mergers.choices": (requires(MERGE),),
+    "mergers.form_data": (requires(MERGE),),
     "mergers.preview": (
         requires(MERGE, arguments=lambda scene, _: {"plan": scene.ids.plan}),
     ),

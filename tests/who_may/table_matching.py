@@ -31,23 +31,23 @@ def pair_args(scene, _):
 
 
 MATCHING: Table = {
-    "matching.introductions.matches": (requires(MATCH),),
+    "matching.introductions.list_matches": (requires(MATCH),),
     "matching.introductions.propose": (requires(MATCH, arguments=pair_args),),
     "matching.introductions.answer": (
         requires(STATE, arguments=own("introduction", yes=True)),
     ),
-    "matching.offers.choices": (requires(STATE),),
-    "matching.offers.practices_to_choose": (
+    "matching.offers.form_options": (requires(STATE),),
+    "matching.offers.search_practices": (
         requires(STATE, arguments=lambda _scene, _caller: {"typed": ""}),
     ),
-    "matching.offers.state": (
+    "matching.offers.create_offer": (
         requires(
             STATE,
             arguments=lambda _scene, _caller: {"nonce": "new", "statement": STATEMENT},
         ),
     ),
-    "matching.offers.editable": (requires(STATE, arguments=own("offer")),),
-    "matching.offers.change": (
+    "matching.offers.get_editable": (requires(STATE, arguments=own("offer")),),
+    "matching.offers.update_offer": (
         requires(STATE, arguments=own("offer", version=1, statement=STATEMENT)),
     ),
     "matching.offers.close": (
@@ -55,12 +55,12 @@ MATCHING: Table = {
         requires(LEAD, arguments=by_id("offer_id", "offer")),
     ),
     "matching.offers.reopen": (requires(STATE, arguments=own("offer")),),
-    "matching.offers.listed": (
+    "matching.offers.list_offers": (
         requires(
             READ_GROUP, arguments=lambda _scene, _caller: {"shown": OfferFilter.ALL}
         ),
     ),
-    "matching.offers.of_practice": (
+    "matching.offers.offers_for_practice": (
         Case(
             Filtered(
                 (READ_GROUP,), restricted="Test beds", reason="nothing for externals"

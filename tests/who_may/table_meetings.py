@@ -98,7 +98,7 @@ MEETINGS: Table = {
             SCHEDULE, arguments=by_number("on_holiday", choice=HolidayChoice.SKIP)
         ),
     ),
-    "meetings.queries.listed": (
+    "meetings.queries.list_meetings": (
         requires(
             READ, arguments=lambda _scene, _caller: {"which": MeetingFilter.COMING}
         ),
@@ -137,7 +137,7 @@ def choices_args(scene, _):
 
 AGENDAS: Table = {
     "scheduling.agendas.get_agenda": (requires(READ, arguments=upcoming_ref),),
-    "scheduling.agendas.choices": (requires(PROPOSE, arguments=choices_args),),
+    "scheduling.agendas.new_item_options": (requires(PROPOSE, arguments=choices_args),),
     "scheduling.agendas.propose": (
         requires(
             PROPOSE,
@@ -162,7 +162,7 @@ AGENDAS: Table = {
         requires(ORDER, arguments=accepted_item(to=MoveDirection.UP)),
     ),
     "meetings.rsvps.answer": (requires(ANSWER, arguments=upcoming_id(said=Rsvp.YES)),),
-    "meetings.rsvps.answerable": (requires(ANSWER, arguments=upcoming_id()),),
+    "meetings.rsvps.get_answerable": (requires(ANSWER, arguments=upcoming_id()),),
     "meetings.rsvps.remind": (
         requires(
             Permission.SCHEDULE_MEETINGS,
@@ -206,8 +206,8 @@ CALENDARS: Table = {
     "meetings.calendars.request_named_file": (
         requires(READ, arguments=lambda scene, _: {"text": f"M-{scene.ids.upcoming}"}),
     ),
-    "meetings.guests.form": (requires(INVITE),),
-    "meetings.guests.listed": (requires(INVITE),),
+    "meetings.guests.form_options": (requires(INVITE),),
+    "meetings.guests.list_guests": (requires(INVITE),),
     "meetings.guests.invite": (requires(INVITE, arguments=invitation_args),),
     "meetings.guests.end": (requires(INVITE, arguments=guest_args),),
 }

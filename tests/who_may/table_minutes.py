@@ -65,14 +65,14 @@ LIVE: Table = {
     ),
     "minutes.live.start": (requires(RUN, arguments=by_ref("to_start")),),
     "minutes.live.end": (requires(RUN, arguments=by_ref("running")),),
-    "minutes.live.note_form": (requires(NOTE),),
-    "minutes.live.note": (
+    "minutes.live.meeting_for_note": (requires(NOTE),),
+    "minutes.live.add_note": (
         requires(
             NOTE, arguments=lambda _scene, _caller: {"text": "Said", "source": "new"}
         ),
     ),
-    "minutes.live.note_to_change": (requires(NOTE, arguments=note_args),),
-    "minutes.live.change_note": (
+    "minutes.live.get_note_for_edit": (requires(NOTE, arguments=note_args),),
+    "minutes.live.edit_note": (
         requires(
             NOTE,
             arguments=lambda scene, w: (
@@ -82,12 +82,14 @@ LIVE: Table = {
     ),
 }
 DECISIONS: Table = {
-    "decisions.form": (requires(RECORD),),
+    "decisions.form_options": (requires(RECORD),),
     "decisions.record": (
         requires(RECORD, arguments=proposal_args(DecisionKind.CONSENSUS)),
         requires(RULE, arguments=proposal_args(DecisionKind.RULING)),
     ),
-    "decisions.to_reword": (requires(RECORD, arguments=by_number("decision_first")),),
+    "decisions.get_rewordable": (
+        requires(RECORD, arguments=by_number("decision_first")),
+    ),
     "decisions.reword": (
         requires(
             RECORD,
@@ -113,13 +115,15 @@ DECISIONS: Table = {
             },
         ),
     ),
-    "decisions.listed": (requires(READ_DECISIONS),),
+    "decisions.list_decisions": (requires(READ_DECISIONS),),
     "decisions.get_decision": (
         requires(READ_DECISIONS, arguments=by_number("decision_open")),
     ),
 }
 WRITING_MINUTES: Table = {
-    "minutes.to_edit": (requires(WRITE, arguments=by_number("circulated_meeting")),),
+    "minutes.get_for_edit": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
     "minutes.edit": (
         requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
@@ -130,7 +134,9 @@ WRITING_MINUTES: Table = {
         requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
     "minutes.confirm": (requires(READ, arguments=by_number("circulated_meeting")),),
-    "minutes.to_correct": (requires(READ, arguments=by_number("circulated_meeting")),),
+    "minutes.get_for_correction": (
+        requires(READ, arguments=by_number("circulated_meeting")),
+    ),
     "minutes.suggest_correction": (
         requires(
             READ, arguments=by_number("circulated_meeting", nonce="new", text="No")
@@ -156,12 +162,12 @@ def other_meeting(scene, _):
 
 NOTES: Table = {
     "minutes.waive": (requires(WRITE, arguments=by_number("circulated_meeting")),),
-    "minutes.notes.drafts.read": (
+    "minutes.notes.drafts.parse": (
         requires(
             READ, arguments=lambda _scene, _caller: {"text": "Notes", "names": {}}
         ),
     ),
-    "minutes.notes.drafts.keep": (
+    "minutes.notes.drafts.store": (
         requires(
             READ,
             arguments=lambda _scene, _caller: {
@@ -175,7 +181,7 @@ NOTES: Table = {
     "minutes.notes.drafts.choose_owner": (
         requires(WRITE, arguments=draft_args(index=0, key="x")),
     ),
-    "minutes.notes.drafts.correct": (
+    "minutes.notes.drafts.edit_item": (
         requires(WRITE, arguments=draft_args(index=0, typed={"text": "Other"})),
     ),
     "minutes.notes.drafts.change_meeting": (requires(WRITE, arguments=other_meeting),),
@@ -190,7 +196,7 @@ NOTES: Table = {
     "minutes.notes.drafts.owner_choices": (
         requires(WRITE, arguments=lambda _scene, _caller: {"names": {}}),
     ),
-    "minutes.notes.offline.preview": (
+    "minutes.notes.drafts.preview_file": (
         requires(
             WRITE,
             arguments=lambda _scene, _caller: {
@@ -204,12 +210,12 @@ NOTES: Table = {
     "minutes.notes.commands.save": (
         requires(WRITE, arguments=draft_args(compose=compose)),
     ),
-    "minutes.notes.threads.of_meeting": (
+    "minutes.notes.threads.list_threads": (
         requires(READ, arguments=by_number("circulated_meeting")),
     ),
     "minutes.notes.threads.save_replies": (
         requires(WRITE, arguments=by_number("circulated_meeting", replies=())),
     ),
-    "group.owners.accounts": (Case(OwnData(reason="who is in their group")),),
+    "group.owners.user_ids": (Case(OwnData(reason="who is in their group")),),
 }
 MINUTES: Table = LIVE | DECISIONS | WRITING_MINUTES | NOTES

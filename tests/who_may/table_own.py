@@ -58,15 +58,15 @@ def for_cluster(scene, _):
 
 
 OWN: Table = {
-    "practices.images.current": image_cases(),
+    "practices.images.get_image": image_cases(),
     "practices.images.save": image_cases(alt="A ward", content=b"picture"),
     "practices.images.remove": image_cases(),
-    "email.outlook.begin_page": (requires(Permission.CHANGE_GROUP),),
-    "email.outlook.own_page": (requires(Permission.CHANGE_GROUP),),
+    "email.outlook.reserve_page": (requires(Permission.CHANGE_GROUP),),
+    "email.outlook.get_page": (requires(Permission.CHANGE_GROUP),),
     "group.setup.channels.free_channel": (
         Case(OwnData(reason="the channel that they are in")),
     ),
-    "imports.table_plans.plan": (
+    "imports.table_plans.plan_tables": (
         Case(
             OwnData(
                 reason="it saves nothing, and refuses each row that they may not save"
@@ -102,14 +102,14 @@ OWN: Table = {
             duration="60",
         ),
     ),
-    "practices.imports.collect_for": (
+    "practices.imports.save_draft_for_cluster": (
         requires(Permission.ACCEPT_PRACTICE, arguments=for_cluster),
     ),
-    "email.subscriptions.subscriptions": (Case(DATA_RIGHTS),),
+    "email.subscriptions.list_subscriptions": (Case(DATA_RIGHTS),),
     "email.subscriptions.subscribe": (Case(ADDRESS, given(address="own@example.org")),),
-    "email.subscriptions.agree": (Case(ADDRESS),),
-    "email.subscriptions.renew": (Case(DATA_RIGHTS),),
-    "email.subscriptions.stop": own_or_other(
+    "email.subscriptions.confirm": (Case(ADDRESS),),
+    "email.subscriptions.renew_links": (Case(DATA_RIGHTS),),
+    "email.subscriptions.unsubscribe": own_or_other(
         "who has no address in this group has none to stop"
     ),
     "email.subscriptions.invite": (

@@ -42,8 +42,8 @@ POLLS: Table = {
     "polls.open_poll": (requires(ASK, arguments=form),),
     "polls.voter_answers": (requires(ANSWER, arguments=poll("open")),),
     "polls.answer": (requires(ANSWER, arguments=answers),),
-    "polls.listed": (requires(READ),),
-    "polls.numbered": (
+    "polls.list_polls": (requires(READ),),
+    "polls.get_by_number": (
         requires(
             READ,
             arguments=lambda _scene, _caller: {"text": "1"},
@@ -51,7 +51,7 @@ POLLS: Table = {
         ),
     ),
     "polls.get_poll": (requires(READ, arguments=poll("open")),),
-    "polls.to_change": (requires(ASK, arguments=poll("open")),),
+    "polls.get_editable": (requires(ASK, arguments=poll("open")),),
     "polls.close": (requires(ASK, arguments=poll("open")),),
     "polls.cancel": (requires(ASK, arguments=poll("open")),),
     "polls.extend": (requires(ASK, arguments=poll("open", version=1, values=LATER)),),

@@ -121,12 +121,14 @@ READING: Table = {
         ),
     ),
     "practices.queries.compare": (requires(READ, arguments=by_id("edited")),),
-    "practices.queries.version": (requires(READ, arguments=by_id("edited", number=1)),),
+    "practices.queries.get_revision": (
+        requires(READ, arguments=by_id("edited", number=1)),
+    ),
     "practices.lists.export": (Case(READABLE),),
-    "practices.lists.chosen": (
+    "practices.lists.filter_practices": (
         Case(READABLE, lambda _scene, _caller: {"filters": ""}),
     ),
-    "practices.lists.suggested": (requires(READ),),
+    "practices.lists.suggest": (requires(READ),),
     "practices.queries.read": (
         requires(READ, arguments=by_id("accepted")),
         Case(OwnData(reason=OWN), own()),
@@ -139,23 +141,25 @@ READING: Table = {
             },
         ),
     ),
-    "practices.queries.mine": (Case(OwnData(reason="what the caller wrote")),),
-    "practices.queries.listed": (Case(READABLE),),
+    "practices.queries.list_own": (Case(OwnData(reason="what the caller wrote")),),
+    "practices.queries.list_practices": (Case(READABLE),),
     "practices.queries.may_read": (Case(Predicate((READ,)), loaded("accepted")),),
     "practices.queries.may_edit": (Case(Predicate((ACCEPT,)), loaded("waiting")),),
-    "practices.queries.possible": (
+    "practices.queries.allowed_events": (
         Case(PureHelper(reason="tells which buttons to show")),
     ),
     "practices.queries.require_own": (
         Case(PureHelper(reason="lets pass whose draft it is")),
     ),
-    "practices.queries.of_group": (
+    "practices.queries.require_visible": (
         Case(PureHelper(reason="lets pass what is of the group")),
     ),
-    "practices.queries.reach_of": (
+    "practices.queries.readable_states": (
         Case(PureHelper(reason="tells which states the caller reads")),
     ),
-    "practices.notifications.refresh": (requires(READ, arguments=loaded("accepted")),),
+    "practices.notifications.refresh_announcement": (
+        requires(READ, arguments=loaded("accepted")),
+    ),
 }
 
 WRITING: Table = {
@@ -185,7 +189,7 @@ WRITING: Table = {
     "practices.imports.import_form": (
         requires(SUBMIT, arguments=lambda scene, _: {"reading": parsed_form(scene)}),
     ),
-    "practices.decisions.if_stale": (
+    "practices.decisions.get_if_stale": (
         requires(REVIEW, arguments=by_id("accepted", event=PracticeEvent.TAKE_UP)),
     ),
     "practices.decisions.accept": (requires(ACCEPT, arguments=by_id("waiting")),),
@@ -203,11 +207,11 @@ WRITING: Table = {
         ),
     ),
     "practices.decisions.supersede": (requires(SUPERSEDE, arguments=supersession),),
-    "practices.edits.resume": (
+    "practices.edits.resume_edit": (
         requires(ACCEPT, arguments=by_id("edited")),
         Case(OwnData((SUBMIT,), reason=OWN), own()),
     ),
-    "practices.edits.keep_edit": (
+    "practices.edits.save_edit": (
         requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
         Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
@@ -215,7 +219,7 @@ WRITING: Table = {
         requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
         Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
-    "practices.drafts.become_version": (
+    "practices.drafts.merge_into_practice": (
         requires(
             ACCEPT,
             arguments=lambda scene, caller: draft(scene, caller, scene.ids.waiting),
@@ -247,8 +251,8 @@ WRITING: Table = {
         ),
     ),
     "practices.follow_ups.answer": (Case(OWN_IDEA, own_idea(change=shorten)),),
-    "practices.follow_ups.leave_open": (Case(OWN_IDEA, own_idea(field="problem")),),
-    "practices.follow_ups.next_of": (Case(OWN_IDEA, own_idea()),),
+    "practices.follow_ups.skip_question": (Case(OWN_IDEA, own_idea(field="problem")),),
+    "practices.follow_ups.get_next_question": (Case(OWN_IDEA, own_idea()),),
     "practices.follow_ups.confirm": (Case(OWN_IDEA, own_idea(revision=1, needed=1)),),
     "practices.queries.require_possible": (
         requires(REJECT, arguments=loaded("waiting", event=PracticeEvent.REJECT)),
@@ -260,17 +264,19 @@ WRITING: Table = {
     "practices.queries.require_editable": (
         requires(ACCEPT, arguments=loaded("waiting")),
     ),
-    "practices.drafts.choices": (requires(SUBMIT),),
+    "practices.drafts.form_options": (requires(SUBMIT),),
     "practices.drafts.save_draft": (requires(SUBMIT, arguments=draft_args),),
     "practices.drafts.submit": (requires(SUBMIT, arguments=submit_args),),
 }
 
 REVIEWING: Table = {
-    "practices.reviews.take_up": (requires(REVIEW, arguments=by_id("waiting")),),
-    "practices.reviews.keep": (requires(REVIEW, arguments=review_args()),),
-    "practices.reviews.give": (requires(REVIEW, arguments=review_args(needed=1)),),
+    "practices.reviews.start_review": (requires(REVIEW, arguments=by_id("waiting")),),
+    "practices.reviews.save_first_page": (requires(REVIEW, arguments=review_args()),),
+    "practices.reviews.submit_review": (
+        requires(REVIEW, arguments=review_args(needed=1)),
+    ),
     "practices.reviews.queue": (requires(REVIEW),),
-    "practices.reviews.of_practice": (requires(ACCEPT, arguments=by_id("waiting")),),
+    "practices.reviews.get_summary": (requires(ACCEPT, arguments=by_id("waiting")),),
     "practices.reviews.remarks": (requires(ACCEPT, arguments=loaded("sent_back")),),
     "whitepaper.load_snapshot": (requires(DRAFT),),
     "whitepaper.save_edition": (

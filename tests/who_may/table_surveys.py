@@ -18,17 +18,17 @@ SURVEYS: Table = {
     "surveys.form_defaults": (
         requires(ASK, arguments=lambda _scene, _caller: {"text": "What?"}),
     ),
-    "surveys.draft": (
+    "surveys.preview_survey": (
         requires(ASK, arguments=lambda _scene, _caller: {"values": FORM}),
     ),
-    "surveys.ask": (
+    "surveys.send_survey": (
         requires(
             ASK, arguments=lambda _scene, _caller: {"nonce": "new", "values": FORM}
         ),
     ),
     "surveys.list_surveys": (requires(READ),),
     "surveys.get_survey": (requires(READ, arguments=open_survey()),),
-    "surveys.answerable": (requires(ANSWER, arguments=open_survey()),),
+    "surveys.get_answerable": (requires(ANSWER, arguments=open_survey()),),
     "surveys.answer": (
         requires(ANSWER, arguments=open_survey(values={"text": "Time"})),
     ),

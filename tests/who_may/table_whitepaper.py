@@ -22,7 +22,7 @@ PUBLISH = Permission.PUBLISH_WHITEPAPER
 IMPORT = Permission.IMPORT_WHITEPAPER
 
 PAPER_EXPORTS: Table = {
-    "whitepaper.edition": (
+    "whitepaper.get_edition": (
         requires(
             Permission.READ_WHITEPAPER,
             arguments=lambda _, __: {"version": ""},
@@ -124,7 +124,7 @@ PAPER_WRITING: Table = {
     "whitepaper.sections.save": (owner_case(save_args),),
     "whitepaper.sections.discard": (requires(WRITE, arguments=own_section()),),
     "whitepaper.sections.history": (requires(READ, arguments=by_name("section_free")),),
-    "whitepaper.sections.difference": (
+    "whitepaper.sections.revision_diff": (
         requires(READ, arguments=section("section_free", number=2)),
     ),
     "whitepaper.sections.restore": (
@@ -156,12 +156,12 @@ PAPER_WRITING: Table = {
         requires(COMMENT, arguments=by_name("section_free")),
     ),
     "whitepaper.comments.save_position": (requires(COMMENT, arguments=position),),
-    "whitepaper.comments.answer": (requires(ANSWER, arguments=answer_args),),
-    "whitepaper.comment_periods.commentable_sections": (requires(OUTLINE),),
-    "whitepaper.comment_periods.open_period": (
+    "whitepaper.comments.save_reply": (requires(ANSWER, arguments=answer_args),),
+    "whitepaper.comments.commentable_sections": (requires(OUTLINE),),
+    "whitepaper.comments.open_period": (
         requires(OUTLINE, arguments=lambda *_: PERIOD_ARGS),
     ),
-    "whitepaper.comment_periods.end_period": (
+    "whitepaper.comments.end_period": (
         requires(
             OUTLINE, arguments=lambda scene, _: {"window_id": scene.ids.comment_period}
         ),
@@ -254,7 +254,7 @@ PAPER_IMPORTS: Table = {
     ),
     "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
     "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
-    "whitepaper.imports.keep_as_comments": (
+    "whitepaper.imports.save_as_comments": (
         requires(IMPORT, arguments=previewed_import),
     ),
     "whitepaper.imports.list_conflicts": (requires(IMPORT),),

@@ -107,7 +107,10 @@ def unfinished(session: Session) -> Sequence[Erasure]:
     """Return the erasures whose clean-up has not finished."""
     return [
         record_of(
-            Erasure, row, signs=PersonIdentifiers(account=row.account, names=row.names)
+            Erasure,
+            row,
+            identifiers=PersonIdentifiers(account=row.account, names=row.names),
+            cursors=row.places,
         )
         for row in session.exec(select(ErasureRow).order_by(col(ErasureRow.id)))
     ]
