@@ -230,6 +230,21 @@ def test_paths_in_developer_docs_exist(name):
     assert [path for path in paths if not (ROOT / path).exists()] == []
 
 
+def test_tests_cited_by_security_page_exist():
+    paths = re.findall(r"`([\w/]+\.py)`", (ROOT / "SECURITY.md").read_text("utf-8"))
+
+    assert paths
+    assert [path for path in paths if not (ROOT / "tests" / path).exists()] == []
+
+
+def test_names_in_developer_guide_are_in_the_files_it_cites():
+    citations = re.findall(r"`(\w+)`\s+\(`([\w/]+\.py)`\)", page("developers"))
+
+    assert citations
+    for name, path in citations:
+        assert re.search(rf"\b{name}\b", (ROOT / path).read_text("utf-8")), (name, path)
+
+
 def test_project_mentions_no_local_paths_or_registries():
     suffixes = {".py", ".md", ".toml", ".json", ".lock", ".html", ".js", ".css", ".sh"}
     names = [".ci/run", "Makefile", ".env.example"]
