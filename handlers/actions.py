@@ -34,7 +34,7 @@ from templates.actions import (
     previews,
 )
 from templates.common.messages import Post
-from templates.meetings import cards as buttons
+from templates.meetings import cards as meeting_cards
 
 COMMAND = "/action"
 
@@ -42,8 +42,8 @@ COMMAND = "/action"
 class _Operation(NamedTuple):
     """An operation on an action item, with the view that confirms it.
 
-    Text after the command is passed to the use case as the argument named ``parameter``. If
-    there is none, ``form`` asks for it.
+    Text after the command is passed to the use case as the argument named
+    ``parameter``. If there is none, ``form`` asks for it.
     """
 
     use_case: Callable[..., ActionResult]
@@ -53,12 +53,12 @@ class _Operation(NamedTuple):
 
 
 _SNOOZE = _Operation(
-    action_commands.snooze, confirmations.snoozed, "words", edit_modals.snooze
+    action_commands.snooze, confirmations.snoozed, "phrase", edit_modals.snooze
 )
 _DUE = _Operation(
     action_commands.set_due_date,
     confirmations.due_date_changed,
-    "words",
+    "phrase",
     edit_modals.due,
 )
 _BLOCK = _Operation(action_commands.block, parameter="reason", form=edit_modals.block)
@@ -68,7 +68,7 @@ _CANCEL = _Operation(
 _EVIDENCE = _Operation(
     action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
 )
-_ASSIGN = _Operation(action_commands.assign, confirmations.assigned, "typed")
+_ASSIGN = _Operation(action_commands.assign, confirmations.assigned, "text")
 # Keyed by action id. The subcommand is the id without its prefix.
 _OPERATIONS: Mapping[str, _Operation] = {
     formatting.DONE: _Operation(action_commands.complete, parameter="evidence"),
@@ -106,7 +106,7 @@ _FORMS: Mapping[
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "", handler=lambda request, _: _open(request))
-    on.action(buttons.ACTION, handler=_open)
+    on.action(meeting_cards.ACTION, handler=_open)
     on.action(
         *previews.SAVES,
         *previews.SAVES_FOR,
@@ -281,10 +281,8 @@ def _message_form(request: Request, message: drafts.SourceMessage, source: str) 
     )
     if parsed.existing is not None:
         return previews.already_saved_modal(parsed.existing)
-    problem, remark = (
-        previews.form_warning(parsed),
-        previews.due_date_note(parsed),
-    )
+    problem = previews.form_warning(parsed)
+    remark = previews.due_date_note(parsed)
     return _form(request, parsed.draft, source, problem=problem, remark=remark)
 
 

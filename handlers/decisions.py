@@ -14,7 +14,7 @@ from templates import decisions as cards
 from templates.actions.cards import with_actions
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post
-from templates.meetings import cards as buttons
+from templates.meetings import cards as meeting_cards
 
 COMMAND = "/decision"
 _VOTES = {action_id: choice for choice, action_id in cards.VOTE.items()}
@@ -27,7 +27,7 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "show", handler=_show)
     on.subcommand(COMMAND, "supersede", handler=_supersede)
     on.fallback(COMMAND, handler=_show_or_open)
-    on.action(buttons.DECISION, handler=_open)
+    on.action(meeting_cards.DECISION, handler=_open)
     on.action(
         cards.SHOW,
         handler=lambda request: request.reply(_card(request, int(request.value))),

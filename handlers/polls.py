@@ -40,10 +40,8 @@ def register(on: Router) -> None:
 def _poll_command(request: Request, text: str) -> None:
     match text.lower().split():
         case [] | ["new", *_]:
-            draft, nonce = (
-                _default_draft(request, text.partition(" ")[2]),
-                request.new_modal_state().nonce,
-            )
+            draft = _default_draft(request, text.partition(" ")[2])
+            nonce = request.new_modal_state().nonce
             state = PollModalState(
                 sig_id=request.caller.sig.id, nonce=nonce, generation=draft.generation
             )
@@ -60,10 +58,8 @@ def _poll_command(request: Request, text: str) -> None:
 
 def _default_draft(request: Request, first_day: str) -> PollDraft:
     """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
-    draft, now = (
-        request.read(polls.form_defaults),
-        today(request.deps.clock, request.caller.sig),
-    )
+    draft = request.read(polls.form_defaults)
+    now = today(request.deps.clock, request.caller.sig)
     day = day_and_time(first_day, today=now, near=now).get("day", "")
     deadline = str(draft.values["deadline_day"])
     if day <= deadline:

@@ -278,7 +278,7 @@ def votes_form(
 def wording_form(
     state: RecordModalState, stored: Decision, unsaved: Decision | None = None
 ) -> View:
-    """Return the wording modal. ``typed`` is unsaved input after a conflict."""
+    """Return the wording modal. ``unsaved`` is the user's input after a conflict."""
     blocks = [
         forms.note(
             "Use this to correct the wording only. To change what was decided, record "

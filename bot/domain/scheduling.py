@@ -158,11 +158,11 @@ class Presenter:
 class Agenda:
     """A meeting's agenda as one reader sees it. ``presenters`` is keyed by party key.
 
-    ``suggestion`` is a practice that could be presented. ``own_item_ids`` holds the ids of the
-    reader's proposals. ``is_open`` means it can be edited and ``is_running`` that the
-    meeting is in progress. ``is_full`` means the reader may see the group's other
-    records. ``is_stale`` means the reader's change was rejected because the agenda had
-    changed.
+    ``suggestion`` is a practice that could be presented. ``own_item_ids`` holds the ids
+    of the reader's proposals. ``is_open`` means it can be edited and ``is_running``
+    that the meeting is in progress. ``is_full`` means the reader may see the group's
+    other records. ``is_stale`` means the reader's change was rejected because the
+    agenda had changed.
     """
 
     meeting: Meeting

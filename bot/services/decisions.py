@@ -221,10 +221,8 @@ def reword(
 def supersede(work: UserUnitOfWork, *, old: int, new: int) -> RecordedDecision:
     """Make one adopted decision supersede another. Idempotent."""
     session, sig_id = work.session, work.sig.id
-    before, after = (
-        decision_rows.lock(session, sig_id, old),
-        decision_rows.lock(session, sig_id, new),
-    )
+    before = decision_rows.lock(session, sig_id, old)
+    after = decision_rows.lock(session, sig_id, new)
     if after.decision.supersedes == old and before.superseded_by == new:
         return after
     decisions = [row.decision for row in decision_rows.all_decisions(session, sig_id)]

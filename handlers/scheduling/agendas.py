@@ -53,10 +53,8 @@ def _agenda_command(request: Request, text: str) -> None:
 
 
 def _propose(request: Request) -> None:
-    number, suggested = (
-        str(request.numbers[0]),
-        request.action_id == agenda_views.SUGGESTED,
-    )
+    number = str(request.numbers[0])
+    suggested = request.action_id == agenda_views.SUGGESTED
     _open_new(
         request,
         request.read(agendas.new_item_options, text=number, suggested=suggested),

@@ -122,10 +122,8 @@ def _show(request: Request, text: str) -> None:
 
 
 def _schedule(request: Request, text: str) -> None:
-    defaults, nonce = (
-        request.read(creation.form_defaults),
-        request.new_modal_state().nonce,
-    )
+    defaults = request.read(creation.form_defaults)
+    nonce = request.new_modal_state().nonce
     day, zone = today(request.deps.clock, request.caller.sig), str(defaults["zone"])
     values = {**defaults, **prefill_schedule(text, today=day, zone=zone)}
     request.open_modal(
@@ -151,10 +149,8 @@ def _submit_schedule(request: Request) -> Post:
 def _reschedule(request: Request, text: str) -> None:
     name, _, when = f" {text}".partition(" to ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
-    day, near = (
-        today(request.deps.clock, request.caller.sig),
-        editable.meeting.starts_local.date(),
-    )
+    day = today(request.deps.clock, request.caller.sig)
+    near = editable.meeting.starts_local.date()
     requested = day_and_time(when, today=day, near=near, zone=editable.meeting.zone)
     state = replace(
         _form_state(request, editable),

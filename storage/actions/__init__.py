@@ -151,10 +151,8 @@ def add(
     Raises:
         InvalidInputError: Its owner or a linked record is unknown.
     """
-    number, parties = (
-        next_number(session, sig_id, RecordKind.ACTION),
-        directory(session, sig_id),
-    )
+    number = next_number(session, sig_id, RecordKind.ACTION)
+    parties = directory(session, sig_id)
     values = _values(replace(action, number=number), parties, _ids(session, sig_id))
     values["source"] = _source_in(sig_id, source) if source else None
     action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)

@@ -51,12 +51,10 @@ def _load(session: Session, **where: Any) -> tuple[RecordedDecision, ...]:
 
 
 _RECORDS = Repository(DecisionRow, _load, _NOT_FOUND, key="number")
-all_decisions, first, find, lock = (
-    _RECORDS.all,
-    _RECORDS.first,
-    _RECORDS.get,
-    _RECORDS.lock,
-)
+all_decisions = _RECORDS.all
+first = _RECORDS.first
+find = _RECORDS.get
+lock = _RECORDS.lock
 
 
 def of_meeting(session: Session, meeting_id: int) -> tuple[RecordedDecision, ...]:

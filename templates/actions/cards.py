@@ -225,10 +225,8 @@ def _warnings(actions: OpenActions) -> str:
 
 
 def _page_value(action_list: ActionList, offset: int) -> str:
-    text, is_mine = (
-        truncate(action_list.filters.as_text, _FILTER),
-        action_list.filters.is_mine,
-    )
+    text = truncate(action_list.filters.as_text, _FILTER)
+    is_mine = action_list.filters.is_mine
     return forms.pack_metadata(
         {"g": action_list.sig_id, "f": text, "m": is_mine, "o": offset}
     )

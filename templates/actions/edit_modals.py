@@ -59,7 +59,7 @@ def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
 
 def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the entered links."""
-    return {"typed": read_text(view), **_opened_version(view)}
+    return {"values": read_text(view), **_opened_version(view)}
 
 
 def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
@@ -184,10 +184,8 @@ def link(details: ActionDetails) -> View:
     """Ask for the action's links, including an agenda item if its meeting has any."""
     action, fields = details.view.action, []
     for name, kind in LINK_FIELDS.items():
-        current, hint = (
-            action.links.get(name),
-            f"For example, {kind}-7. Leave empty for none.",
-        )
+        current = action.links.get(name)
+        hint = f"For example, {kind}-7. Leave empty for none."
         fields.append(forms.text(name, name.title(), current, limit=20, hint=hint))
     if action.meeting and details.meeting and details.meeting.agenda:
         titles = {str(item.id): item.title for item in details.meeting.agenda}

@@ -26,10 +26,8 @@ _CLOSED_TEXTS = {
 
 def reminder(action_reminder: ActionReminder) -> Post:
     """Remind an owner of an action item, or show its new status if that has changed."""
-    action, group = (
-        action_reminder.view.action,
-        mrkdwn(truncate(action_reminder.sig.name, _NAME)),
-    )
+    action = action_reminder.view.action
+    group = mrkdwn(truncate(action_reminder.sig.name, _NAME))
     line = _title(action)
     if action.due_on is not None:
         line += f"\nDue {long_date(action.due_on)}."
@@ -48,10 +46,8 @@ def reminder(action_reminder: ActionReminder) -> Post:
 
 def assigned(assignments: NewAssignments) -> Post:
     """Notify someone of their new action items, each with its buttons."""
-    group, total = (
-        mrkdwn(truncate(assignments.sig.name, _NAME)),
-        len(assignments.actions),
-    )
+    group = mrkdwn(truncate(assignments.sig.name, _NAME))
+    total = len(assignments.actions)
     meetings = {view.action.meeting for view in assignments.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
     new = "a new action" if total == 1 else f"{total} new actions"

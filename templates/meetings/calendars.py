@@ -72,10 +72,8 @@ def note(meeting: Meeting) -> Post:
 
 def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
     """Show a newly created feed link, or the status of the existing feed."""
-    group, value = (
-        mrkdwn(calendar_feed.sig.name),
-        f"{calendar_feed.sig.id}:{calendar_feed.fingerprint}",
-    )
+    group = mrkdwn(calendar_feed.sig.name)
+    value = f"{calendar_feed.sig.id}:{calendar_feed.fingerprint}"
     if not calendar_feed.fingerprint:
         return paragraph(
             f"Your calendar link for *{group}* has been turned off. Type `/meeting "

@@ -23,6 +23,10 @@ REOPEN = "meeting_reopen"
 SHOW = "meeting_show"
 NEW = "meeting_new"
 LINK = "meeting_link"
+# Buttons on meeting messages that other features handle.
+DECISION = "meeting_decision"
+ACTION = "meeting_action"
+AGENDA = "agenda_show"
 PAGES = pagination.paging_action_ids("meeting")
 FILTERS = {period: f"meeting_list_{period}" for period in MeetingFilter}
 _HEADINGS = {
@@ -32,14 +36,6 @@ _HEADINGS = {
 }
 _TITLE = 300
 _TEXT = 3000
-
-DECISION = "meeting_decision"
-
-
-ACTION = "meeting_action"
-
-
-AGENDA = "agenda_show"
 
 
 def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
@@ -80,10 +76,8 @@ def listing(
     meetings_list: MeetingList, *, offset: int = 0, reader: str | None = None
 ) -> Post:
     """Return one page of the list. ``reader`` is the reader's time zone."""
-    page, period = (
-        pagination.ListPage(meetings_list.meetings, offset),
-        meetings_list.filter,
-    )
+    page = pagination.ListPage(meetings_list.meetings, offset)
+    period = meetings_list.filter
     return Post.of(
         f"*{_HEADINGS[period]}:* {page.total}{page.range_text}",
         [

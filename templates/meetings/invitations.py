@@ -17,7 +17,7 @@ from bot.domain.meetings.calendars import (
     Invitation,
     organiser_of,
 )
-from templates.common.text import safe_url as link
+from templates.common.text import safe_url
 
 # A calendar holds at least one component (RFC 5545, 3.4): a zone, in any year.
 _EMPTY = {"UTC": [2026]}
@@ -107,8 +107,8 @@ def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
 
 def _safe_url(url: str) -> str:
     """Return a safe http(s) URL or an empty string, since a URI cannot escape CRLF."""
-    safe_url = link(url) if url else ""
-    return "" if safe_url.startswith("mailto:") else safe_url
+    address = safe_url(url) if url else ""
+    return "" if address.startswith("mailto:") else address
 
 
 def _description(invitation: Invitation) -> str:

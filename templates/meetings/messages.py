@@ -117,14 +117,10 @@ def holiday_question(question: HolidayQuestion) -> Post:
 
 def holiday_resolved(meeting: Meeting) -> Post:
     """Replace the holiday question with its outcome."""
+    name, start = meetings.bold_title(meeting), meetings.local_start(meeting)
     if meeting.is_cancelled:
-        return _post(
-            f"{meetings.bold_title(meeting)} ({meetings.local_start(meeting)}) has been "
-            "cancelled."
-        )
-    return _post(
-        f"{meetings.bold_title(meeting)} will be on {meetings.local_start(meeting)}."
-    )
+        return _post(f"{name} ({start}) has been cancelled.")
+    return _post(f"{name} will be on {start}.")
 
 
 def scheduled(result: ScheduledMeetings, *, reader: str | None = None) -> Post:

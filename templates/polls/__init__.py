@@ -80,9 +80,9 @@ def counts(view: PollView, count: SlotCount) -> str:
         PollAnswer.NO: (":x:", count.no),
     }
     parts = [
-        f"{emoji} {len(clusters)} {answer.word.lower()} ({_cluster_names(view, clusters)})"
-        for answer, (emoji, clusters) in groups.items()
-        if clusters
+        f"{emoji} {len(keys)} {answer.word.lower()} ({_cluster_names(view, keys)})"
+        for answer, (emoji, keys) in groups.items()
+        if keys
     ]
     return " · ".join(parts) or "No votes yet."
 
@@ -191,17 +191,17 @@ def zone_corrected(view: PollView) -> Post:
 def opened(poll: Poll) -> Post:
     """Confirm a new poll to its creator."""
     return paragraph(
-        f"I'm posting {bold_title(poll)} in the channel. I'll privately remind anyone who "
-        f"hasn't voted and send you the result when it closes ({deadline(poll)}). To "
-        f"check progress, use `/meeting poll {poll.number}`."
+        f"I'm posting {bold_title(poll)} in the channel. I'll privately remind anyone "
+        f"who hasn't voted and send you the result when it closes ({deadline(poll)}). "
+        f"To check progress, use `/meeting poll {poll.number}`."
     )
 
 
 def answered(poll: Poll) -> Post:
     """Confirm a vote."""
     return paragraph(
-        f"Thank you for voting in {bold_title(poll)}. You can change your answers until "
-        f"{deadline(poll)} by selecting *Vote* again."
+        f"Thank you for voting in {bold_title(poll)}. You can change your answers "
+        f"until {deadline(poll)} by selecting *Vote* again."
     )
 
 

@@ -139,8 +139,8 @@ def deadline(state: PollModalState, poll: Poll) -> View:
 def zone(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the poll's time zone."""
     intro = (
-        f"The times in {polls.bold_title(poll)} will stay as written, but in the new time "
-        "zone. I'll keep the votes and notify everyone who has voted."
+        f"The times in {polls.bold_title(poll)} will stay as written, but in the new "
+        "time zone. I'll keep the votes and notify everyone who has voted."
     )
     menu = group_modals.zone(poll.zone, hint="Type the name of a large city.")
     return forms.modal(NEW_ZONE, state, intro, menu, title="Time zone")
@@ -148,10 +148,8 @@ def zone(state: PollModalState, poll: Poll) -> View:
 
 def _details(draft: PollDraft) -> list[Block]:
     """Return the inputs for everything except the times."""
-    value_of, lengths = (
-        FormReader(draft.values).raw,
-        {str(n): duration(n) for n in DURATIONS},
-    )
+    value_of = FormReader(draft.values).raw
+    lengths = {str(n): duration(n) for n in DURATIONS}
     title_label, format_label = "Meeting title", "Format"
     link = "If you already have one. It must start with https://"
     zone_hint = "All times in this form are in this time zone."

@@ -72,11 +72,9 @@ _STATE_PREFIXES = {
 
 
 def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
-    """Show one page of an agenda. ``notice`` is an escaped confirmation shown on top."""
-    page, number = (
-        pagination.ListPage(_all_items(agenda), offset),
-        agenda.meeting.number,
-    )
+    """Show one page of an agenda. ``notice`` is escaped mrkdwn shown on top."""
+    page = pagination.ListPage(_all_items(agenda), offset)
+    number = agenda.meeting.number
     head = f"{_STALE if agenda.is_stale else notice}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_standing_items(agenda))] if agenda.standing else [head]
     content: list[Content] = [*lines]
@@ -106,9 +104,8 @@ def saved(agenda: Agenda) -> Post:
             "Thank you. Your proposal has gone to the chair, and you can edit it "
             "until it's accepted."
         )
-    return listing(
-        agenda, offset=len(_all_items(agenda)), notice=confirmation
-    )  # the last page
+    last_page = len(_all_items(agenda))
+    return listing(agenda, offset=last_page, notice=confirmation)
 
 
 def _all_items(agenda: Agenda) -> list[AgendaItem]:
@@ -188,10 +185,8 @@ def _head(agenda: Agenda) -> str:
 
 def _item_line(agenda: Agenda, item: AgendaItem) -> str:
     """Return an agenda item as one line, numbered if it has been accepted."""
-    position, is_done = (
-        rules.position_of(agenda.accepted, item.id),
-        item.state is AgendaState.DONE,
-    )
+    position = rules.position_of(agenda.accepted, item.id)
+    is_done = item.state is AgendaState.DONE
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
     speaker = agenda.presenters.get(item.presenter or "")
     facts = [
@@ -285,7 +280,7 @@ def edit_item_modal(
     options: AgendaItemOptions,
     unsaved: AgendaItem | None = None,
 ) -> View:
-    """Return the edit modal. ``typed`` is the user's unsaved input after a conflict."""
+    """Return the edit modal. ``unsaved`` is the user's input after a conflict."""
     stored, item = options.item, unsaved or options.item
     current = (
         truncate(mrkdwn(stored.title), _LINE),

@@ -57,7 +57,7 @@ class MeetingModalState:
     typed: FormValues = field(default_factory=dict)
 
     def meta(self, keep: Collection[str] = ()) -> dict[str, Any]:
-        """Return the metadata to store, with only the inputs named in ``kept``."""
+        """Return the metadata to store, with only the inputs named in ``keep``."""
         # An empty multi-select is a meaningful value; an empty text input is not.
         values = {
             k: v for k, v in self.typed.items() if k in keep and v not in ("", None)
@@ -85,10 +85,8 @@ def read(view: Mapping[str, Any]) -> MeetingModalState:
 
 def schedule_modal(state: MeetingModalState) -> View:
     """Return the form for a new meeting or series."""
-    inputs, title = (
-        (_details(state.typed), _recurrence_inputs(state.typed)),
-        "Schedule a meeting",
-    )
+    inputs = (_details(state.typed), _recurrence_inputs(state.typed))
+    title = "Schedule a meeting"
     view = forms.modal(SCHEDULE, state.meta(), inputs, title=title, submit="Preview")
     return ExpandableModal(view, Meeting, Series)
 
@@ -177,10 +175,8 @@ def _scope(
 
 
 def _reason(values: FormValues, *, required: bool) -> Block:
-    value, hint = (
-        FormReader(values).raw("reason"),
-        "This will be posted in the channel.",
-    )
+    value = FormReader(values).raw("reason")
+    hint = "This will be posted in the channel."
     return forms.text(
         "reason",
         "Reason",

@@ -127,13 +127,13 @@ def test_move_and_cancel_files_update_client(slack, group, worker, clock):
     meeting = group.schedule()
     other = group.schedule(in_days(20))
     worker.deliver_due()
-    clock.later(hours=1)
+    clock.advance(hours=1)
     moved = group.move(meeting, in_days(12))
     worker.deliver_due()
     for file, _ in uploads(slack):
         client.receive(member.download(file))
     assert client.start_times == [moved.starts_at, other.starts_at]
-    clock.later(hours=1)
+    clock.advance(hours=1)
 
     group.cancel(meeting)
     worker.deliver_due()
@@ -155,7 +155,7 @@ def test_lost_response_is_looked_up_in_thread(slack, group, worker, database, cl
     slack.faults.lose_answer(method=COMPLETE)
     worker.deliver_due()
     assert states(database) == [MessageState.CLAIMED]
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
 
     start_worker(slack, database, clock, "second").deliver_due()
 
@@ -168,7 +168,7 @@ def test_failed_upload_is_retried(slack, group, worker, database, clock):
     slack.faults.server_error(method=COMPLETE)
     worker.deliver_due()
     assert uploads(slack) == []
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
 
     start_worker(slack, database, clock, "second").deliver_due()
 
@@ -181,7 +181,7 @@ def test_rate_limited_upload_is_retried_later(slack, group, worker, database, cl
     slack.faults.rate_limit(retry_after=30, method=COMPLETE)
     worker.deliver_due()
     assert states(database) == [MessageState.PENDING]
-    clock.later(seconds=31)
+    clock.advance(seconds=31)
 
     worker.deliver_due()
 
@@ -194,7 +194,7 @@ def test_uncertain_upload_is_not_retried_without_history_scope(
     group.schedule()
     slack.faults.lose_answer(method=COMPLETE)
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     slack.installation.scopes.discard("channels:history")
 
     worker.deliver_due()
@@ -209,7 +209,7 @@ def test_superseded_file_is_not_sent(slack, group, worker, database, clock):
     worker.deliver_due()
     slack.faults.clear()
     moved = group.move(meeting, in_days(12))
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
 
     worker.deliver_due()
 
@@ -305,7 +305,7 @@ def test_lost_response_is_looked_up_in_direct_messages(
     request_file(database, clock, group, meeting)
     slack.faults.lose_answer(method=COMPLETE)
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
 
     worker.deliver_due()
 

@@ -117,10 +117,10 @@ class ActionFormOptions:
 class ActionProposal:
     """The interpretation of a typed line, shown for confirmation.
 
-    ``draft`` has no date if ``when`` is ambiguous. ``full_title`` is the title including the
-    date phrase, and ``is_sure`` means that a word such as "by" marks that phrase as a
-    date. ``warnings`` are keyed by Slack user id. ``unknown`` is an @name that matches
-    no one.
+    ``draft`` has no date if ``when`` is ambiguous. ``full_title`` is the title
+    including the date phrase, and ``is_sure`` means that a word such as "by" marks that
+    phrase as a date. ``warnings`` are keyed by Slack user id. ``unknown`` is an @name
+    that matches no one.
     """
 
     draft: ActionDraft
@@ -249,9 +249,8 @@ def _parse_named_owners(text: str, index: OwnerIndex) -> ParsedActionLine:
     first, *others = matches
     title, owner = rest[_match_end(_SEPARATOR, rest) :], first.owner
     co_owners = tuple(user_id_of(match.owner) for match in others)
-    if not all(
-        co_owners
-    ):  # only people can be co-owners, so keep the other names in the title
+    # Only people can be co-owners, so keep any other names in the title.
+    if not all(co_owners):
         names = ", ".join(match.text for match in others)
         title, co_owners = f"{title} (with {names})", ()
     return ParsedActionLine(
@@ -314,8 +313,8 @@ class SourceMessage:
 class ParsedDueDate:
     """The due date found in a line.
 
-    ``original_day`` is the date meant when the line was written, if that has passed and the
-    phrase was reinterpreted from today.
+    ``original_day`` is the date meant when the line was written, if that has passed and
+    the phrase was reinterpreted from today.
     """
 
     match: dates.DueDateMatch

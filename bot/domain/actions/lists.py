@@ -156,8 +156,8 @@ def to_report(
 ) -> tuple[ActionItem, ...]:
     """Return the actions completed since the last meeting and not yet reported.
 
-    ``reported_on`` maps action ids to the date they were reported. ``last`` is the date of
-    the last meeting held; anything completed earlier is left out, even if it was
+    ``reported_on`` maps action ids to the date they were reported. ``last`` is the date
+    of the last meeting held; anything completed earlier is left out, even if it was
     imported later.
     """
     completed = [

@@ -44,10 +44,10 @@ class CalendarMethod(StrEnum):
 class Invitation:
     """A meeting as a calendar event.
 
-    ``uid`` never changes. ``created_at`` is the file's creation time for an invitation and
-    the last change for a feed. ``changed_at`` is the last change to any of its content.
-    ``attendee`` is the recipient of an email invitation; without one, the event is
-    published and requests no reply.
+    ``uid`` never changes. ``created_at`` is the file's creation time for an invitation
+    and the last change for a feed. ``changed_at`` is the last change to any of its
+    content. ``attendee`` is the recipient of an email invitation; without one, the
+    event is published and requests no reply.
     """
 
     meeting: Meeting
@@ -111,7 +111,8 @@ class CalendarFileRequest:
 class CalendarFeed:
     """A person's calendar feed. ``secret`` is only set just after it is created.
 
-    ``fingerprint`` distinguishes this feed from earlier ones, and is empty if there is none.
+    ``fingerprint`` distinguishes this feed from earlier ones, and is empty if there is
+    none.
     """
 
     sig: Sig

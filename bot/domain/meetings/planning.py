@@ -1,4 +1,4 @@
-"""Parse and validate the forms for scheduling and editing meetings."""
+"""Pre-fill, parse and validate the forms for scheduling and editing meetings."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -87,8 +87,8 @@ _CADENCES = {
 class Schedule:
     """A meeting and its recurrence. ``series`` is None for a one-off meeting.
 
-    ``occurrences`` are the next occurrences. ``people`` counts members by time zone, for the
-    preview.
+    ``occurrences`` are the next occurrences. ``people`` counts members by time zone,
+    for the preview.
     """
 
     meeting: Meeting

@@ -33,8 +33,8 @@ class RsvpView:
     """A meeting's RSVPs, limited to what the reader may see.
 
     ``names`` maps cluster keys to names and is empty if the reader may not see them.
-    ``own_reply`` is None until the reader replies. ``others`` counts attendees who represent
-    no cluster.
+    ``own_reply`` is None until the reader replies. ``others`` counts attendees who
+    represent no cluster.
     """
 
     meeting: Meeting

@@ -1,4 +1,4 @@
-"""Update an action item: its status, due date, snooze, result and links."""
+"""Update an action item: its status, owner, due date, snooze, result and links."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
@@ -111,15 +111,15 @@ def snooze(
     *,
     number: int,
     until: date | None = None,
-    words: str = "",
+    phrase: str = "",
     moves_due: bool = False,
 ) -> ActionResult:
     """Snooze reminders until a date, or end the snooze if it is None.
 
-    ``words`` is a typed date phrase. ``moves_due`` also extends the due date if needed.
+    ``phrase`` is a date as typed. ``moves_due`` also extends the due date if needed.
     """
-    if words:
-        until = parse_day(words, today=common.caller_today(work), name="until")
+    if phrase:
+        until = parse_day(phrase, today=common.caller_today(work), name="until")
     change = partial(
         action_rules.snooze, until=until, today=work.today, moves_due=moves_due
     )
@@ -132,16 +132,16 @@ def set_due_date(
     *,
     number: int,
     due_on: date | None = None,
-    words: str = "",
+    phrase: str = "",
     version: int | None = None,
 ) -> ActionResult:
     """Set or clear the due date, and notify the owner if someone else did so.
 
-    ``words`` is a typed date phrase. ``version`` is the one that the modal was opened
+    ``phrase`` is a date as typed. ``version`` is the one that the modal was opened
     with.
     """
-    if words:
-        due_on = parse_day(words, today=common.caller_today(work), name="due_on")
+    if phrase:
+        due_on = parse_day(phrase, today=common.caller_today(work), name="due_on")
     change = partial(action_rules.set_due_date, on=due_on, today=work.today)
     return apply_change(
         work, number, change, ActionChange.MOVED, version=version, notify=True
@@ -153,10 +153,8 @@ def load_notification(
     work: UnitOfWork, message: OutboxMessage
 ) -> ActionNotification | None:
     """Load a change notification, or return None if it no longer applies."""
-    view, verb = (
-        common.view_for_message(work, message),
-        ActionChange(message.key.split(":")[2]),
-    )
+    view = common.view_for_message(work, message)
+    verb = ActionChange(message.key.split(":")[2])
     if view is None or not still_applies(view.action, verb):
         return None
     actor_id = action_rows.latest_actor(
@@ -264,25 +262,25 @@ def relink(
     work: UserUnitOfWork,
     *,
     number: int,
-    typed: Mapping[str, str],
+    values: Mapping[str, str],
     version: int | None = None,
 ) -> ActionResult:
     """Replace an action item's links with those entered in the modal.
 
     ``version`` is the one that the modal was opened with.
     """
-    item_id = _agenda_item_id(work, typed)
+    item_id = _agenda_item_id(work, values)
     links, problems = dict[str, int | str | None](), dict[str, str]()
     for name in (*LINK_FIELDS, "section"):
         try:
-            links[name] = _parse_link_field(work, name, typed.get(name, "").strip())
+            links[name] = _parse_link_field(work, name, values.get(name, "").strip())
         except (InvalidInputError, NotFoundError) as error:
             problems[name] = str(error)
     if problems:
         raise InvalidInputError(problems)
 
     def change(action: ActionItem) -> ActionItem:
-        if "point" in typed and action.meeting == links["meeting"]:
+        if "point" in values and action.meeting == links["meeting"]:
             action = replace(action, agenda_item=item_id)
         return _with_links(action, links)
 
@@ -395,7 +393,7 @@ def assign(
     work: UserUnitOfWork,
     *,
     number: int,
-    typed: str = "",
+    text: str = "",
     user_id: str | None = None,
     cluster: str | None = None,
     version: int | None = None,
@@ -403,15 +401,15 @@ def assign(
 ) -> ActionResult:
     """Assign an action item and notify the new and previous owners.
 
-    ``typed`` is the command's argument in Slack markup. If the new owner is a guest,
+    ``text`` is the command's argument in Slack markup. If the new owner is a guest,
     their sponsor is notified too. ``version`` is the one that the modal was opened
     with.
     """
     action_rows.lock(work.session, work.sig.id, number)
     view = common.get_editable(work, number, version=version)
-    if typed:
-        user_id = mentioned_user(typed)
-        cluster = None if user_id else _resolve_owner(work, typed, names or {})
+    if text:
+        user_id = mentioned_user(text)
+        cluster = None if user_id else _resolve_owner(work, text, names or {})
     owner = _key_of(work, user_id) if user_id else cluster
     if owner is None:
         raise InvalidInputError({"owner": _OWNER_MISSING.format(ref=view.action.ref)})

@@ -139,10 +139,8 @@ def views_of(
     parties: Directory | None = None,
 ) -> tuple[ActionView, ...]:
     """Return views of action items, using a fixed number of queries."""
-    parties, user_ids = (
-        parties or directory(session, sig_id),
-        slack_user_ids(session, sig_id),
-    )
+    parties = parties or directory(session, sig_id)
+    user_ids = slack_user_ids(session, sig_id)
     people = {key: row_id for row_id, key in parties.people.items()}
     clusters = {key: row_id for row_id, key in parties.clusters.items()}
     users = {key: user_ids.get(row_id) for key, row_id in people.items()}
@@ -264,10 +262,8 @@ def notify_owners(
     A notification lists all the reader's actions from its own onwards, so a pending one
     covers this action too.
     """
-    kind, user_ids = (
-        MessageKind.ACTIONS_ASSIGNED,
-        slack_user_ids(work.session, work.sig.id),
-    )
+    kind = MessageKind.ACTIONS_ASSIGNED
+    user_ids = slack_user_ids(work.session, work.sig.id)
     people = {*new.people, *representative_ids(new.clusters, members)} - {
         work.caller.person.id
     }

@@ -193,10 +193,8 @@ def _build_item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
 
 def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
     meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
-    action_id, thread = (
-        stored.action_id,
-        thread_of(work, meeting.id) if meeting else None,
-    )
+    action_id = stored.action_id
+    thread = thread_of(work, meeting.id) if meeting else None
     kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(action_id)
     work.post_announcement(kind, action_id, key=key, thread_key=thread)
 

@@ -7,9 +7,8 @@ and a superseded file is never sent.
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.domain.common import outbox as messages
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission, may
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import (
@@ -28,8 +27,7 @@ from storage.group import mailboxes, members
 from storage.meetings import calendars as calendar_rows
 from storage.meetings.calendars import EmailRecipient
 
-# Recipient schemes that tell the worker to deliver a file or an email.
-FILE = messages.FILE
+# The recipient scheme that tells the worker to deliver an email.
 MAIL = "mail"
 
 

@@ -53,7 +53,7 @@ def announce_change(work: UnitOfWork, meeting: Meeting, *, kind: MessageKind) ->
 def announce_with_series(
     work: UnitOfWork, meeting: Meeting, *, announcement: OutboxMessage
 ) -> None:
-    """Update a meeting that was rescheduled or cancelled by ``announcement`` of its series.
+    """Update a meeting that was rescheduled or cancelled along with its series.
 
     A calendar file is sent if the meeting was already announced. Otherwise its
     announcement is replanned, if it still takes place.
@@ -162,10 +162,8 @@ def _supersede(work: UnitOfWork, meeting: Meeting) -> bool:
     """
     posted = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
     for key, recipient in posted.items():
-        kind, new = (
-            MessageKind.MEETING_OVERTAKEN,
-            f"{key}{_OVERTAKEN}{meeting.sequence}",
-        )
+        kind = MessageKind.MEETING_OVERTAKEN
+        new = f"{key}{_OVERTAKEN}{meeting.sequence}"
         work.enqueue(kind, meeting.id, to=recipient, key=new, until=_EXPIRES_AFTER)
     before = product(_NOTICES, range(meeting.sequence))
     keys = [_key(meeting, kind, sequence) for kind, sequence in before]

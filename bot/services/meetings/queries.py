@@ -43,9 +43,8 @@ def card_view(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
     """Return the data for a meeting's public card."""
     with db.read() as session:
         sig = sig_rows.get(session, sig_id)
-        work = UnitOfWork(
-            session=session, sig=sig, now=meeting.starts_at
-        )  # the time is not used
+        # The forecast does not depend on the time.
+        work = UnitOfWork(session=session, sig=sig, now=meeting.starts_at)
         return MeetingView(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
 
 

@@ -124,10 +124,8 @@ def load_nudge(
 
 def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
     keys = forecast_of(work, meeting).silent
-    representatives, active = (
-        reachable_representatives(work.roster()),
-        work.active_clusters(),
-    )
+    representatives = reachable_representatives(work.roster())
+    active = work.active_clusters()
     return [
         representatives[cluster.id].person
         for cluster in active

@@ -1,7 +1,6 @@
 """The meeting and the Slack thread that new actions and decisions belong to."""
 
-from bot.domain import meetings as domain_meetings
-from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings import STARTED, Meeting, MeetingStatus, MinutesStatus
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.meetings import visible_meetings
 from storage.common import outbox
@@ -33,6 +32,6 @@ def open_meeting(work: UserUnitOfWork) -> Meeting | None:
 
 def latest_started(work: UserUnitOfWork) -> Meeting | None:
     all_meetings = (m.at(work.now) for m in visible_meetings(work))
-    started = [m for m in all_meetings if m.status in domain_meetings.STARTED]
+    started = [m for m in all_meetings if m.status in STARTED]
     running = [m for m in started if m.status is MeetingStatus.IN_PROGRESS]
     return max(running or started, key=lambda m: (m.starts_at, m.number), default=None)

@@ -285,10 +285,8 @@ def _apply_state(
 
 def _new_position(form: FormReader, meeting: Meeting, item: AgendaItem) -> int | None:
     """Return the selected position if the item is accepted and it has changed."""
-    value, current = (
-        form.raw("place"),
-        rules.position_of(accepted_items(meeting), item.id),
-    )
+    value = form.raw("place")
+    current = rules.position_of(accepted_items(meeting), item.id)
     is_valid = current and value.isascii() and value.isdecimal()
     return int(value) if is_valid and int(value) != current else None
 

@@ -131,10 +131,8 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
     ends = {m.number: rules.last_position(m) for m in meetings}
     added = []
     for meeting in meetings:
-        to, states = (
-            rules.next_meeting(meetings, meeting, now=work.now),
-            [AgendaState.DEFERRED],
-        )
+        to = rules.next_meeting(meetings, meeting, now=work.now)
+        states = [AgendaState.DEFERRED]
         if meeting.number == ended or meeting.status is MeetingStatus.HELD:
             states.append(AgendaState.PROPOSED)
         for item in rules.in_state(meeting, *states):

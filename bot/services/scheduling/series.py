@@ -117,9 +117,9 @@ def _plan(
         form.add_error("repeats", _ONCE)
     form.raise_errors()
     new = replace(parsed.series or old, replaces_id=old.id, regions=old.regions)
-    first, meetings = (
-        _occurrence_date(meeting),
-        sorted(meeting_notifications.meetings_of(work, old), key=_occurrence_date),
+    first = _occurrence_date(meeting)
+    meetings = sorted(
+        meeting_notifications.meetings_of(work, old), key=_occurrence_date
     )
     if scope is SeriesScope.ALL:
         upcoming = [_occurrence_date(m) for m in meetings if m.starts_at > work.now]

@@ -29,22 +29,22 @@ def read(title, *, later=0, next_meeting=None, then=None):
 def test_future_weekday_is_relative_to_message_date(later):
     due = read("Send the figures by Friday", later=later)
 
-    assert due.found.title == "Send the figures"
-    assert due.found.reading.day == FRIDAY
-    assert due.was is None
+    assert due.match.title == "Send the figures"
+    assert due.match.reading.day == FRIDAY
+    assert due.original_day is None
 
 
 def test_tomorrow_is_relative_to_message_date():
     due = read("Send it by tomorrow", later=1)
 
-    assert due.found.reading.day == FRIDAY
+    assert due.match.reading.day == FRIDAY
 
 
 def test_past_weekday_is_reinterpreted_from_today():
     due = read("Send the figures by Friday", later=4)
 
-    assert due.found.reading.day == date(2026, 11, 27)
-    assert due.was == FRIDAY
+    assert due.match.reading.day == date(2026, 11, 27)
+    assert due.original_day == FRIDAY
 
 
 @pytest.mark.parametrize(
@@ -54,8 +54,8 @@ def test_past_weekday_is_reinterpreted_from_today():
 def test_past_date_does_not_roll_over_to_next_year(phrase, later):
     due = read(f"Send the figures {phrase}", later=later)
 
-    assert isinstance(due.found.reading, PastDate)
-    assert due.found.reading.day == FRIDAY
+    assert isinstance(due.match.reading, PastDate)
+    assert due.match.reading.day == FRIDAY
 
 
 def test_ambiguous_date_drops_past_readings():
@@ -76,9 +76,9 @@ def test_next_meeting_is_relative_to_message_date():
     over = read("Send it by the next meeting", later=9, then=then, next_meeting=now)
     missing = read("Send it by the next meeting", later=9, then=then)
 
-    assert (ahead.found.reading.day, ahead.was) == (then, None)
-    assert (over.found.reading.day, over.was) == (now, then)
-    assert missing.found.reading == PastDate(day=then, words="by the next meeting")
+    assert (ahead.match.reading.day, ahead.original_day) == (then, None)
+    assert (over.match.reading.day, over.original_day) == (now, then)
+    assert missing.match.reading == PastDate(day=then, words="by the next meeting")
 
 
 PHRASES = (
@@ -89,7 +89,7 @@ PHRASES = (
 
 @given(phrase=st.sampled_from(PHRASES), later=st.integers(0, 800))
 def test_parsed_date_is_never_in_past(phrase, later):
-    match = read(f"Send the figures {phrase}", later=later).found
+    match = read(f"Send the figures {phrase}", later=later).match
     today = WRITTEN + timedelta(days=later)
 
     if isinstance(match.reading, ExactDate):

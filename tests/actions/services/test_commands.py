@@ -50,7 +50,7 @@ def test_second_done_reports_first_actor(group):
     stored = group.read()
     assert (stored.status, stored.done_on) == (ActionStatus.DONE, days(0))
     assert stored.evidence == "See the list"
-    assert group.told() == []
+    assert group.notifications() == []
 
 
 def test_change_by_other_notifies_owner_and_creator(group):
@@ -61,7 +61,7 @@ def test_change_by_other_notifies_owner_and_creator(group):
     group.do(action_commands.reopen, "chair", number=1)
     group.do(action_commands.block, "chair", number=1, reason="No figures yet")
 
-    assert sorted(group.told()) == [
+    assert sorted(group.notifications()) == [
         (verb, user_id)
         for verb in ("blocked", "done", "reopened")
         for user_id in ("UEDITOR", "UMEMBER")
@@ -105,7 +105,7 @@ def test_guest_sees_and_updates_only_own_actions(group):
     )
     group.do(action_commands.complete, "guest", number=2)
 
-    assert [v.action.ref for v in listing.found] == ["A-2"]
+    assert [v.action.ref for v in listing.actions] == ["A-2"]
     assert group.read(2).status is ActionStatus.DONE
 
 
@@ -129,9 +129,12 @@ def test_assign_notifies_new_and_previous_owner(group):
     result = group.do(action_commands.assign, "chair", number=1, typed="<@UOTHER>")
     same = group.do(action_commands.assign, "chair", number=1, user_id="UOTHER")
 
-    assert result.shown.owner_user_id == "UOTHER"
+    assert result.view.owner_user_id == "UOTHER"
     assert not same.is_new
-    assert sorted(group.told()) == [("assigned", "UOTHER"), ("taken_away", "UMEMBER")]
+    assert sorted(group.notifications()) == [
+        ("assigned", "UOTHER"),
+        ("taken_away", "UMEMBER"),
+    ]
 
 
 @pytest.mark.parametrize(
@@ -205,17 +208,17 @@ def test_list_is_sorted_by_due_date_and_counts_gaps(group):
         action_queries.list_actions, "member", filters=ActionFilter(is_mine=True)
     )
 
-    assert [v.action.title for v in all_open.found] == [
+    assert [v.action.title for v in all_open.actions] == [
         "Late",
         "Of others",
         "Soon",
         "Some day",
     ]
-    summary = all_open.work
+    summary = all_open.open_actions
     assert (summary.overdue, summary.without_owner, summary.without_date) == (1, 1, 1)
-    assert [v.action.title for v in late.found] == ["Late"]
-    assert [v.action.title for v in own.found] == ["Late", "Soon"]
-    assert own.chosen.is_mine
+    assert [v.action.title for v in late.actions] == ["Late"]
+    assert [v.action.title for v in own.actions] == ["Late", "Soon"]
+    assert own.filters.is_mine
 
 
 def test_unknown_filter_word_is_rejected(group):
@@ -229,7 +232,7 @@ def test_filter_by_unknown_meeting_raises(group):
     assert (
         group.do(
             action_queries.list_actions, "chair", filters=parse_filter("meeting M-1")
-        ).found
+        ).actions
         == ()
     )
 
@@ -350,10 +353,10 @@ def test_agenda_item_link_follows_meeting(group):
             typed={"meeting": "1", "point": "99"},
         )
 
-    assert group.do(action_queries.show, "member", reference=1).point == first
+    assert group.do(action_queries.show, "member", reference=1).agenda_item == first
     related = group.do(
         action_queries.related_to, "member", kind=RecordKind.MEETING, number=1
     )
-    assert related.points[related.actions[0].action.agenda_item] == first.title
+    assert related.agenda_titles[related.actions[0].action.agenda_item] == first.title
     group.do(action_commands.unlink, "member", number=1, to="M-1")
     assert group.read().agenda_item is None

@@ -58,10 +58,10 @@ def test_action_is_linked_to_running_meeting(group):
     (done,) = group.record().actions
     assert done.action.title == "send the list"
     assert done.action.due_on == date(2027, 2, 19)
-    assert saved.shown.owner_user_id == "UOTHER"
+    assert saved.view.owner_user_id == "UOTHER"
     assert done.action.meeting == group.number
     thread_key = outbox_message(
-        group, f"action:{saved.shown.action_id}:recorded"
+        group, f"action:{saved.view.action_id}:recorded"
     ).thread_key
     assert thread_key == f"meeting:{group.record().meeting.id}:started"
 
@@ -72,7 +72,7 @@ def test_record_is_idempotent_on_source(group):
     repeat = record(group, title="Something else")
 
     assert (first.is_new, repeat.is_new) == (True, False)
-    assert repeat.shown.action == first.shown.action
+    assert repeat.view.action == first.view.action
     assert len(all_actions(group)) == 1
 
 
@@ -156,8 +156,8 @@ def test_sponsor_of_guest_owner_is_notified_once(group):
     first = record(group, owner="UGUEST")
     record(group, owner="UGUEST")
 
-    assert first.told == 1
-    key = f"action:{first.shown.action_id}:sponsored:v1:UOTHER"
+    assert first.notified == 1
+    key = f"action:{first.view.action_id}:sponsored:v1:UOTHER"
     assert outbox_message(group, key).recipient == "UOTHER"
 
 
@@ -194,7 +194,7 @@ def test_date_only_line_has_empty_title(group):
 
     proposal = interpret(group, "<@UMEMBER> by Friday", "member")
 
-    assert (proposal.draft.title, proposal.whole) == ("", "by Friday")
+    assert (proposal.draft.title, proposal.full_title) == ("", "by Friday")
     assert proposal.draft.owner == "UMEMBER"
     assert proposal.draft.due_on == date(2027, 2, 12)
 
@@ -211,7 +211,7 @@ def test_ambiguous_date_leaves_due_date_empty(group):
 
     assert proposal.draft.due_on is None
     assert proposal.draft.title == "send it"
-    assert proposal.whole == "send it by 03/04"
+    assert proposal.full_title == "send it by 03/04"
     assert isinstance(proposal.when, AmbiguousDate)
     assert proposal.when.days == (date(2027, 3, 4), date(2027, 4, 3))
 

@@ -91,7 +91,7 @@ def test_assigning_guest_notifies_sponsor(group):
 
     group.do(action_commands.assign, "chair", number=1, user_id="UEXT")
 
-    notices = group.told()
+    notices = group.notifications()
     assert ("assigned", "UEXT") in notices
     assert ("taken_away", "UMEMBER") in notices
     assert {user_id for verb, user_id in notices if verb == "sponsored"} == {

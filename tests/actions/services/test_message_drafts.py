@@ -43,7 +43,7 @@ def test_undated_message_becomes_title_without_detail(group):
 
     assert (result.draft.title, result.draft.detail) == ("Find a room", "")
     assert result.draft.due_on is None
-    assert result.until.found.reading is None
+    assert result.due.match.reading is None
 
 
 def test_ambiguous_date_stays_in_title(group):
@@ -51,7 +51,7 @@ def test_ambiguous_date_stays_in_title(group):
 
     assert result.draft.title == "Send the figures by 03/04/2027"
     assert result.draft.due_on is None
-    assert len(result.until.found.reading.days) == 2
+    assert len(result.due.match.reading.days) == 2
 
 
 def test_date_without_due_marker_stays_in_title(group):
@@ -65,7 +65,7 @@ def test_past_date_in_old_message_is_relative_to_today(group):
     result = draft_from(group, "Send it by tomorrow", days_ago=10)
 
     assert result.draft.due_on == TODAY + timedelta(days=1)
-    assert result.until.was == TODAY - timedelta(days=9)
+    assert result.due.original_day == TODAY - timedelta(days=9)
 
 
 def test_message_date_uses_callers_zone(group):
@@ -78,7 +78,7 @@ def test_message_date_uses_callers_zone(group):
     result = draft_from(group, "Send it by tomorrow", days_ago=hours / 24)
 
     assert result.draft.due_on == TODAY + timedelta(days=1)
-    assert result.until.was is None
+    assert result.due.original_day is None
 
 
 @pytest.mark.parametrize(
@@ -99,7 +99,7 @@ def test_message_date_uses_callers_zone(group):
     ],
 )
 def test_owners_are_inferred_from_mentions(group, line, mentions, owner, co_owners):
-    draft = draft_from(group, line, named=mentions).draft
+    draft = draft_from(group, line, mentions=mentions).draft
 
     assert (draft.owner, draft.co_owners) == (owner, co_owners)
 
@@ -107,7 +107,7 @@ def test_owners_are_inferred_from_mentions(group, line, mentions, owner, co_owne
 def test_leading_cluster_name_is_owner(group):
     line = "Tallinn Health Cluster: send it to <@UOTHER|other>"
 
-    result = draft_from(group, line, named=("UOTHER",))
+    result = draft_from(group, line, mentions=("UOTHER",))
 
     assert result.draft.cluster == "ee"
     assert result.draft.owner == ""
@@ -125,7 +125,9 @@ def test_long_message_is_kept_in_detail(group):
 
 
 def test_date_only_message_has_empty_title(group):
-    result = draft_from(group, "<@UOTHER|other> by 19 February 2027", named=("UOTHER",))
+    result = draft_from(
+        group, "<@UOTHER|other> by 19 February 2027", mentions=("UOTHER",)
+    )
 
     assert (result.draft.title, result.draft.owner) == ("", "UOTHER")
     assert result.draft.due_on == date(2027, 2, 19)

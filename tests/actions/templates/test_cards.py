@@ -123,7 +123,7 @@ def test_list_warns_of_gaps_and_pages_with_filter():
     views = [make_view(n, owner=None, due_on=None) for n in range(1, 26)]
 
     post = cards.listing(
-        make_list(views, which=ActionStatusFilter.ALL, meeting=4), offset=10
+        make_list(views, status=ActionStatusFilter.ALL, meeting=4), offset=10
     )
     later = cards.read_page(post.blocks[-1].elements[-1].value)
 

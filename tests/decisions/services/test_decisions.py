@@ -94,7 +94,7 @@ def test_each_cluster_has_one_vote(group):
     vote(group, "other", VoteChoice.ABSTAIN)
 
     assert second.before is VoteChoice.AGAINST
-    result = view_of(group).counted
+    result = view_of(group).tally
     assert (len(result.in_favour), len(result.against), len(result.abstain)) == (
         *(1, 0, 1),
     )
@@ -108,7 +108,7 @@ def test_member_without_cluster_cannot_vote(group, name):
 
     with pytest.raises(NotAllowedError):
         vote(group, name)
-    assert view_of(group).counted.voices == ()
+    assert view_of(group).tally.voters == ()
 
 
 def test_vote_after_close_is_rejected(group):
@@ -118,7 +118,7 @@ def test_vote_after_close_is_rejected(group):
 
     with pytest.raises(InvalidTransitionError, match="Voting on D-1 has closed"):
         vote(group, "other", VoteChoice.AGAINST)
-    assert view_of(group).counted.against == ()
+    assert view_of(group).tally.against == ()
 
 
 def test_close_is_idempotent(group):
@@ -173,7 +173,7 @@ def test_invalid_entered_votes_store_nothing(group):
         InvalidInputError, match="One of these clusters is no longer in the group"
     ):
         enter(group, **{"for": ["xx"]})
-    assert view_of(group).counted.voices == ()
+    assert view_of(group).tally.voters == ()
 
 
 def pass_deadline(group, number=1):
@@ -291,7 +291,7 @@ def test_reword_is_allowed_until_minutes_are_approved(group):
     group.decide(kind=CONSENSUS)
     assert reword(group, "We go on!").stored.decision.text == "We go on!"
     stale = reword(group, "We go on?")
-    assert stale.typed.decision.text == "We go on?"
+    assert stale.unsaved.decision.text == "We go on?"
     group.end()
     record = group.circulate(takes_in=group.record().takes_in)
     revision = record.newest.revision

@@ -122,7 +122,7 @@ def test_no_meeting_on_holiday_or_in_skipped_month(series):
         day = slot.moment.starts_local.date()
         assert holidays.on(day, series.holiday_countries) == ()
         assert day.month not in series.skip_months
-        if slot.fate is OccurrenceOutcome.MEETS_LATER:
+        if slot.outcome is OccurrenceOutcome.MEETS_LATER:
             assert day.weekday() < SATURDAY
 
 
@@ -256,14 +256,14 @@ def test_holiday_policy_skips_moves_or_asks():
         series = replace(easter_monday, on_holiday=policy)
         return list(islice(occurrences(series), 2))[1]
 
-    assert second(OnHoliday.SKIP).fate is OccurrenceOutcome.HOLIDAY
+    assert second(OnHoliday.SKIP).outcome is OccurrenceOutcome.HOLIDAY
     assert [slot.country for slot in second(OnHoliday.SKIP).holidays] == ["BE", "DE"]
     later = second(OnHoliday.NEXT_WORKING_DAY)
-    assert later.fate is OccurrenceOutcome.MEETS_LATER
+    assert later.outcome is OccurrenceOutcome.MEETS_LATER
     assert later.moment.starts_local.date() == date(2021, 4, 6)
     assert later.occurs_on == date(2021, 4, 5)
     asked = second(OnHoliday.ASK)
-    assert asked.fate is OccurrenceOutcome.ASKS
+    assert asked.outcome is OccurrenceOutcome.ASKS
     assert asked.moment.starts_local.date() == date(2021, 4, 5)
 
 

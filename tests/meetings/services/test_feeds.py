@@ -86,7 +86,7 @@ def test_feed_bytes_do_not_depend_on_time(group):
     secret = open_feed(group, member(group)).secret
     before = read_feed(group, secret)
 
-    group.clock.later(hours=5)
+    group.clock.advance(hours=5)
 
     assert read_feed(group, secret) == before
 
@@ -97,7 +97,7 @@ def test_accepted_item_updates_entry_but_proposal_does_not(group, time_machine):
     client = CalendarClient()
     client.receive(read_feed(group, secret))
     (before,) = client.entries.values()
-    group.clock.later(hours=2)
+    group.clock.advance(hours=2)
     # Rows are dated by the database's clock.
     time_machine.move_to(system_clock() + timedelta(hours=2))
     group.put_on_agenda(meeting, "Only proposed", by="UMEMBER")
@@ -143,10 +143,10 @@ def test_feed_ends_when_guest_access_expires(group):
     last = group.clock().date() + timedelta(days=1)
     guest = member(group, Role.EXTERNAL, "UGUEST", expires_on=last)
     secret = open_feed(group, guest).secret
-    group.clock.later(days=1)
+    group.clock.advance(days=1)
     assert read_feed(group, secret)
 
-    group.clock.later(days=1)
+    group.clock.advance(days=1)
 
     assert read_feed(group, secret) is None
 
