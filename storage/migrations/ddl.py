@@ -5,11 +5,12 @@ not change. They never import the current table definitions.
 """
 
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
+from alembic.operations import BatchOperations
 
 ColumnType = sa.types.TypeEngine[Any]
 Column = sa.Column[Any]
@@ -101,6 +102,15 @@ class TableBuilder:
             op.create_index(self.constraint_name("ix", *names), self.name, names)
 
 
+def batch_alter(table: str) -> AbstractContextManager[BatchOperations]:
+    """Alter a table in Alembic's batch mode, which copies the table on SQLite.
+
+    The copy needs only the names of the tables it refers to. Reflecting those as well
+    would take most of a migration's time.
+    """
+    return op.batch_alter_table(table, reflect_kwargs={"resolve_fks": False})
+
+
 @contextmanager
 def create_table(name: str, *key: str) -> Iterator[TableBuilder]:
     """Create a table; without ``key``, its primary key is a leading ``id`` column."""
@@ -128,26 +138,42 @@ def alter_table(name: str, *, once: bool = False) -> Iterator[TableBuilder]:
     """
     table = TableBuilder(name)
     yield table
-    add(name, table.parts)
-    with op.batch_alter_table(name) as batch:
+    columns = [part for part in table.parts if isinstance(part, sa.Column)]
+    temporary = [c for c in columns if once and c.server_default is not None]
+    if temporary and _is_empty_on_sqlite(name):
+        # There are no rows to fill, and dropping a default copies the table again.
+        for column in temporary:
+            column.server_default = None
+        temporary = []
+    with batch_alter(name) as batch:
+        _add(batch, table.parts)
         for names in table.uniques:
-            batch.create_unique_constraint(
-                table.constraint_name("uq", *names), list(names)
-            )
-        for part in table.parts:
-            if once and isinstance(part, sa.Column) and part.server_default is not None:
-                batch.alter_column(part.name, server_default=None)
+            constraint = table.constraint_name("uq", *names)
+            batch.create_unique_constraint(constraint, list(names))
+    with batch_alter(name) as batch:
+        for column in temporary:
+            batch.alter_column(column.name, server_default=None)
     table.create_indexes()
+
+
+def _is_empty_on_sqlite(table: str) -> bool:
+    connection = op.get_bind()
+    has_rows = sa.exists().select_from(sa.table(table)).select()
+    return connection.dialect.name == "sqlite" and not connection.scalar(has_rows)
 
 
 def add(table: str, parts: Sequence[TableElement]) -> None:
     """Add columns and CHECK constraints."""
-    with op.batch_alter_table(table) as batch:
-        for part in parts:
-            if isinstance(part, sa.Column):
-                batch.add_column(part)
-            elif isinstance(part, sa.CheckConstraint):
-                batch.create_check_constraint(part.name, part.sqltext)  # type: ignore[arg-type]
+    with batch_alter(table) as batch:
+        _add(batch, parts)
+
+
+def _add(batch: BatchOperations, parts: Sequence[TableElement]) -> None:
+    for part in parts:
+        if isinstance(part, sa.Column):
+            batch.add_column(part)
+        else:
+            batch.create_check_constraint(part.name, part.sqltext)  # type: ignore[arg-type]
 
 
 def nullable_columns(kind: ColumnType, *names: str) -> list[Column]:
@@ -164,7 +190,7 @@ def one_of(name: str, values: str) -> str:
 def drop(table: str, *names: str) -> None:
     """Drop columns and their constraints."""
     inspector = sa.inspect(op.get_bind())
-    with op.batch_alter_table(table) as batch:
+    with batch_alter(table) as batch:
         for check in inspector.get_check_constraints(table):
             if (constraint := str(check["name"])).removeprefix(f"ck_{table}_") in names:
                 batch.drop_constraint(op.f(constraint), type_="check")

@@ -28,7 +28,7 @@ def _settings() -> None:
         table.with_default(sa.Time(), "quiet_until", default="'07:00:00'")
     # Until now, a group's channel could only come from the server configuration.
     op.execute("UPDATE sig SET configured_channel_id = channel_id")
-    with op.batch_alter_table("outbox") as batch:
+    with ddl.batch_alter("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=True)
     with ddl.create_table("sig_objectives") as table:
         table.fk_cascade("sig")
@@ -182,7 +182,7 @@ def downgrade() -> None:
     ddl.drop("membership", "meetings", "invited_by", "key")
     ddl.drop("person", "notice_version", "notice_seen_at")
     op.execute("DELETE FROM outbox WHERE sig_id IS NULL")
-    with op.batch_alter_table("outbox") as batch:
+    with ddl.batch_alter("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=False)
     ddl.drop(
         "sig",

@@ -137,7 +137,7 @@ def _notes_and_decisions() -> None:
         table.nullable(sa.String(), "source")
         table.nullable(sa.JSON(), "extra")
         table.unique("source")
-    with op.batch_alter_table("decision") as batch:
+    with ddl.batch_alter("decision") as batch:
         batch.alter_column("meeting_id", existing_type=sa.Integer(), nullable=True)
     with ddl.create_table("ballot", "decision_id", "cluster_id") as table:
         table.fk_cascade("decision")
@@ -181,7 +181,7 @@ def downgrade() -> None:
     ddl.drop_tables("ballot", "meeting_note", "rsvp")
     # The earlier schema cannot hold decisions taken outside a meeting.
     op.execute("DELETE FROM decision WHERE meeting_id IS NULL")
-    with op.batch_alter_table("decision") as batch:
+    with ddl.batch_alter("decision") as batch:
         batch.alter_column("meeting_id", existing_type=sa.Integer(), nullable=False)
     ddl.drop(
         "decision",

@@ -25,6 +25,6 @@ def downgrade() -> None:
 
 
 def _allow(states: str) -> None:
-    with op.batch_alter_table("practice") as batch:
+    with ddl.batch_alter("practice") as batch:
         batch.drop_constraint(op.f(_CHECK), type_="check")
         batch.create_check_constraint(op.f(_CHECK), ddl.one_of("status", states))
