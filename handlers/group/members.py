@@ -211,11 +211,8 @@ def _let_expire(request: Request) -> None:
 
 
 def _run_practice_command(request: Request, text: str) -> None:
-    sig, payload = (
-        request.for_group(int(request.value)).caller.sig,
-        {"command": PRACTICE, "text": text},
-    )
-    request.redispatch(payload, channel=sig.channel_id)
+    sig = request.for_group(int(request.value)).caller.sig
+    request.redispatch({"command": PRACTICE, "text": text}, channel=sig.channel_id)
 
 
 def _account(state: MemberModalState) -> SlackAccount:

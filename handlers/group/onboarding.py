@@ -56,9 +56,7 @@ def _welcome(
         zone=newcomer.zone,
         asked=pending,
     )
-    if not (
-        welcome.clusters or welcome.shows_notice
-    ):  # there is nothing to choose from
+    if not (welcome.clusters or welcome.shows_notice):  # nothing to choose from
         request.open_modal(member_modals.not_listed(state))
         return
     view = member_modals.welcome(

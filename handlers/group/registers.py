@@ -83,11 +83,9 @@ class RegisterHandlers(Generic[C]):
 
     def edit(self, request: Request, found: C | None = None) -> None:
         """Open a record's form, or a blank one."""
-        state = (
-            request.new_modal_state().of(found.record)
-            if found
-            else request.new_modal_state()
-        )
+        state = request.new_modal_state()
+        if found:
+            state = state.of(found.record)
         request.open_modal(self.form(request, state, found))
 
     def expanded_form(self, request: Request) -> View:
@@ -201,10 +199,8 @@ def bind_plain(
         )
         request.reply(sentence(f"{removed.name} has been removed."), instead=True)
 
-    listing, card = (
-        partial(register_views.generic_listing, noun),
-        partial(register_views.generic_card, noun),
-    )
+    listing = partial(register_views.generic_listing, noun)
+    card = partial(register_views.generic_card, noun)
     handlers = bind(on, register, listing=listing, card=card, form=form)
     bind_details(handlers, register, form)
     on.action(f"{noun}s_remove", handler=remove)

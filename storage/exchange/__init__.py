@@ -21,7 +21,7 @@ from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
 from bot.domain.exchange.paper import PaperRecord
 from bot.domain.exchange.registers import NetworkRecord, OfferRecord
 from bot.domain.group.clusters import Cluster, Theme
-from storage import actions, funding, matching, mergers
+from storage import actions, funding, matching
 from storage import meetings as meeting_rows
 from storage.exchange import activities, group, paper
 from storage.exchange.meetings import (
@@ -128,9 +128,8 @@ def _save(session: Session, sig_id: int, document: ExchangeDocument) -> None:
     activities.save_recommendations(rows, document)
     nonces = {record.nonce for record in document.all(OfferRecord)}
     for row in rows.all(OfferRow) if nonces else ():
-        row.version += (
-            row.nonce in nonces
-        )  # so that a concurrent edit gets a version conflict
+        if row.nonce in nonces:
+            row.version += 1  # so that a concurrent edit gets a conflict
     rows.save("offers", document)
     activities.save_surveys(rows, document)
     for record in document.all(PaperRecord):

@@ -199,10 +199,8 @@ def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
 def load_surveys(rows: GroupRows) -> list[SurveyRecord]:
     """Load the group's surveys with their answers and shared practices."""
     answers = rows.parts(SurveyAnswerRecord, CallAnswerRow.call_id, "said_at")
-    links, numbers = (
-        rows.by_parent(CallPracticeRow.call_id),
-        rows.names(RecordKind.PRACTICE),
-    )
+    links = rows.by_parent(CallPracticeRow.call_id)
+    numbers = rows.names(RecordKind.PRACTICE)
 
     def to_record(row: CallRow) -> SurveyRecord:
         shared = filter(None, (numbers[link.practice_id] for link in links[row.id]))

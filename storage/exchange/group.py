@@ -33,10 +33,9 @@ from storage.tables import (
 
 def load_sig(rows: GroupRows) -> SigRecord:
     """Load the group with the history of its objectives."""
-    history = rows.parts(ObjectivesRevision, SigObjectivesRow.sig_id, "revision")[
-        rows.sig_id
-    ]
-    return rows.record(SigRecord, sigs.get(rows.session, rows.sig_id), history=history)
+    sig = sigs.get(rows.session, rows.sig_id)
+    revisions = rows.parts(ObjectivesRevision, SigObjectivesRow.sig_id, "revision")
+    return rows.record(SigRecord, sig, history=revisions[sig.id])
 
 
 def save_sig(rows: GroupRows, document: ExchangeDocument) -> None:
@@ -96,9 +95,8 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
         .execution_options(populate_existing=True)
     )
     by_list: dict[str, tuple[ExchangeEntry[MemberRecord], ...]] = {}
-    results: Any = rows.session.exec(
-        query
-    )  # the last two are outer joins and may be None
+    results: Any = rows.session.exec(query)  # outer joins give None
+    people = rows.directory.people
     for membership, person, organisation, credit in results:
         member = rows.record(
             LISTS[membership.listed_as],
@@ -110,9 +108,7 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
             country=(organisation.country or None) if organisation else None,
             credit=credit
             and tuple(role for role in CreditRole if role in credit.roles),
-            credit_by=rows.directory.people.get(credit.changed_by or 0)
-            if credit
-            else None,
+            credit_by=people.get(credit.changed_by or 0) if credit else None,
         )
         entry = ExchangeEntry(value=member, extra=membership.extra or {})
         by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)
@@ -140,11 +136,8 @@ def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
             else _add_person(rows, member)
         )
         membership = _save_membership(rows, person_id, member)
-        membership.key, membership.title, membership.listed_as = (
-            member.key,
-            member.title,
-            name,
-        )
+        membership.key, membership.title = member.key, member.title
+        membership.listed_as = name
         membership.extra = dict(entry.extra) or None
         if not existing_id:
             membership.position = position = position + 1

@@ -49,7 +49,5 @@ class RetentionPolicy:
 UserText = Annotated[T, DataClass.USER_TEXT]  # user-written: may name anyone
 SystemText = Annotated[T, DataClass.SYSTEM_TEXT]  # system-written: at most a Slack id
 Secret = Annotated[T, DataClass.SECRET]  # never exported
-Pseudonymised = Annotated[
-    int | None, DataClass.PSEUDONYMISED
-]  # replaced by a pseudonym on erasure
+Pseudonymised = Annotated[int | None, DataClass.PSEUDONYMISED]  # replaced on erasure
 Author = Annotated[int | None, AuthoredBy()]

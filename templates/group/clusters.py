@@ -105,7 +105,8 @@ def listing(cluster_list: ClusterList, offset: int = 0) -> Post:
     """Return one page of the cluster list, with former clusters last."""
     clusters = cluster_list.clusters
     active = sum(not is_former(c) for c in clusters)
-    head = f"*{count(active, 'cluster')}*{pagination.ListPage(clusters, offset).range_text}"
+    page = pagination.ListPage(clusters, offset)
+    head = f"*{count(active, 'cluster')}*{page.range_text}"
     if active < len(clusters):
         head += f", followed by {count(len(clusters) - active, 'former cluster')}"
     if cluster_list.note:
@@ -145,7 +146,8 @@ def _line(cluster: Cluster) -> str:
         facts.append(count(cluster.members_total, "member"))
     if is_former(cluster):
         facts.append(f"former: {cluster.status.word}")
-    return f"*{truncate(name_with_acronym(cluster), _NAME_LIMIT)}* — {mrkdwn(', '.join(facts))}"
+    name = truncate(name_with_acronym(cluster), _NAME_LIMIT)
+    return f"*{name}* — {mrkdwn(', '.join(facts))}"
 
 
 def _meta(cluster: Cluster) -> str:

@@ -37,8 +37,8 @@ def proposed(notice: ProposalNotice) -> Post:
     """Ask the chair to confirm a new cluster's vote, or show the decision."""
     proposal = notice.proposal
     text = (
-        f"{_mention(notice.proposer.user_id)} has joined *{mrkdwn(notice.sig.name)}* with "
-        f"a new cluster: {_cluster(notice)}."
+        f"{_mention(notice.proposer.user_id)} has joined *{mrkdwn(notice.sig.name)}* "
+        f"with a new cluster: {_cluster(notice)}."
     )
     if proposal.state is ProposalState.OPEN:
         text += " It can take part now, and vote once you've confirmed it."

@@ -82,11 +82,12 @@ def contact(
     state: RecordModalState, result: EditResult[Network], day: date | str
 ) -> View:
     """Return the form for logging a contact."""
+    name = name_with_acronym(result.form_record)
     return forms.modal(
         CONTACT,
         state,
         _conflict_notice(result),
-        f"When was the group last in touch with *{name_with_acronym(result.form_record)}*?",
+        f"When was the group last in touch with *{name}*?",
         forms.date_picker("day", "Date", day, required=True),
         registers.inputs(result.form_record, "next_step"),
         title="Log a contact",
@@ -95,10 +96,12 @@ def contact(
 
 def _line(card: NetworkCard) -> str:
     network, icon = card.record, ":hourglass: " if card.is_contact_due else ""
-    facts = f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last_contact(card)}"
+    name = truncate(name_with_acronym(network), _NAME_LIMIT)
+    relation = mrkdwn(Relation.said(network.relation))
+    facts = f"{relation}, {_liaison(card)}, {_last_contact(card)}"
     step = truncate(mrkdwn(network.next_step or ""), _STEP_LIMIT)
     next_step = f"\nNext step: {step}" if step and not card.is_ended else ""
-    return f"{icon}*{truncate(name_with_acronym(network), _NAME_LIMIT)}* — {facts}{next_step}"
+    return f"{icon}*{name}* — {facts}{next_step}"
 
 
 def _liaison(card: NetworkCard) -> str:

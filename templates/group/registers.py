@@ -90,7 +90,8 @@ def generic_listing(
 
 def count_heading(noun: str, records: Sequence[object], offset: int) -> str:
     """Return a list heading with the record count and the range shown."""
-    heading = f"*{count(len(records), noun)}*{pagination.ListPage(records, offset).range_text}"
+    page = pagination.ListPage(records, offset)
+    heading = f"*{count(len(records), noun)}*{page.range_text}"
     return heading if records else f"No {noun}s yet."
 
 

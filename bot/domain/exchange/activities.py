@@ -148,10 +148,8 @@ def _redirect_action(
 ) -> ActionRecord:
     if action.status in FINISHED:
         return action
-    owner, co_owners = (
-        successor_of(action.owner),
-        dict.fromkeys(map(successor_of, action.co_owners)),
-    )
+    owner = successor_of(action.owner)
+    co_owners = dict.fromkeys(map(successor_of, action.co_owners))
     if owner != action.owner:
         co_owners.pop(owner, None)
     return replace(action, owner=owner, co_owners=tuple(co_owners))

@@ -57,6 +57,7 @@ from bot.domain.meetings.decisions import VoteChoice
 from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
 
 _RECORD_COUNT = IntegerField(0, 100_000)
+# How far a meeting has progressed; held and cancelled rank the same.
 _FINAL_RANK = len(MeetingStatus) - 2
 _STATUS_RANK = {
     status: min(rank, _FINAL_RANK) for rank, status in enumerate(MeetingStatus)
@@ -189,6 +190,13 @@ class MeetingRecord(Meeting):
     series: Annotated[str | None, ReferenceField("series")] = None
 
 
+field_order(
+    AgendaItem,
+    "position kind title minutes presenter practice",
+    position=0,
+    kind="discussion",
+    minutes=0,
+)
 field_order(Votes, in_favour=0, against=0, abstain=0)
 field_order(Attendance, "present apologies absent external_present")
 field_order(Decision, "id! number? text kind status votes supersedes", kind="consensus")
@@ -364,15 +372,6 @@ def _meeting_warnings(
         yield conflict_warning(f"A version of the minutes of {name}")
     for key in rejected_keys(new.notes, old.notes, "position"):
         yield conflict_warning(f"Note {key} of {name}")
-
-
-field_order(
-    AgendaItem,
-    "position kind title minutes presenter practice",
-    position=0,
-    kind="discussion",
-    minutes=0,
-)
 
 
 def check_agenda_position(

@@ -56,10 +56,8 @@ def merge_document(
             value = replace(
                 value, decisions=(*map(merge_decision, value.decisions), *remaining)
             )
-            if has_other_series:
-                value = replace(
-                    value, series=None
-                )  # the file's series are not imported
+            if has_other_series:  # the file's series are not imported
+                value = replace(value, series=None)
         if isinstance(value, DecisionRecord):
             value = merge_decision(value)
         elif old:
@@ -186,10 +184,8 @@ class ImportDiff:
 def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
     """Compare a merged document with the group."""
     before, after = keys_of(group), keys_of(group, document)
-    added, changed = (
-        defaultdict[str, list[str]](list),
-        defaultdict[str, list[str]](list),
-    )
+    added: defaultdict[str, list[str]] = defaultdict(list)
+    changed: defaultdict[str, list[str]] = defaultdict(list)
     unchanged: list[str] = []
 
     def differs(name: str, key: str, new: Any, old: Any) -> bool:

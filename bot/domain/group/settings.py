@@ -137,8 +137,8 @@ def _menu_error(name: str, value: str) -> str:
         return "I don't recognise this language. Please choose one from the list."
     if name == "zone" and value not in zones():
         return (
-            f"I don't recognise the time zone {_truncate(value)}. Type the name of a major "
-            "city in your country and choose it from the list, for example "
+            f"I don't recognise the time zone {_truncate(value)}. Type the name of a "
+            "major city in your country and choose it from the list, for example "
             "Europe/Brussels."
         )
     if name == "chairs_channel_id" and value and not _PRIVATE_CHANNEL.fullmatch(value):
@@ -173,7 +173,8 @@ def _unknown_country(code: str) -> str:
             f"Please use the ISO 3166 code {iso_code} for {COUNTRIES[iso_code]}, not "
             f"{code}."
         )
-    return f"I don't recognise the country {_truncate(code)}. Please choose one from the list."
+    name = _truncate(code)
+    return f"I don't recognise the country {name}. Please choose one from the list."
 
 
 def _truncate(value: str) -> str:

@@ -56,7 +56,7 @@ def get_cluster(database, sig, key="cl-ee"):
 
 def add(database, caller, nonce="n", **values):
     return clusters.add(
-        database, clock, caller=caller, nonce=nonce, values=BASICS | values
+        database, clock, caller=caller, nonce=nonce, typed=BASICS | values
     )
 
 
@@ -252,10 +252,10 @@ def test_edit_conflict_shows_both_versions_then_overwrites(database, sig, chair)
 
     assert first.stored.city == "Tartu"
     assert repeated == first
-    assert (second.stored.city, second.typed.city) == ("Tartu", "Tallinn")
+    assert (second.stored.city, second.unsaved.city) == ("Tartu", "Tallinn")
 
     third = edit(database, chair, second.stored, city="Tallinn")
-    assert (third.typed, third.stored.city) == (None, "Tallinn")
+    assert (third.unsaved, third.stored.city) == (None, "Tallinn")
 
 
 def test_member_edits_only_own_cluster(database, sig):

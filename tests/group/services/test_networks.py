@@ -44,7 +44,7 @@ def add(database, caller, nonce="n", **values):
         register=networks.REGISTER,
         caller=caller,
         nonce=nonce,
-        values=DETAILS | values,
+        typed=DETAILS | values,
     )
 
 
@@ -56,7 +56,7 @@ def edit(database, caller, network, **values):
         caller=caller,
         record_id=network.id,
         version=network.version,
-        values=DETAILS | {"name": network.name} | values,
+        typed=DETAILS | {"name": network.name} | values,
     )
 
 
@@ -190,7 +190,7 @@ def test_next_step_conflict_shows_both_versions(database, sig, chair):
     second = log_contact(database, chair, network, step="Write to them")
 
     assert second.stored.next_step == "Call them"
-    assert second.typed.next_step == "Write to them"
+    assert second.unsaved.next_step == "Write to them"
     third = log_contact(database, chair, network, step="Write to them", version=2)
     assert third.stored.next_step == "Write to them"
 

@@ -85,7 +85,7 @@ def order(database, caller):
 def add(database, caller, nonce="n", **values):
     defaults = {"label": "Patient safety", "description": "What harms nobody."}
     return themes.add(
-        database, clock, caller=caller, nonce=nonce, values=defaults | values
+        database, clock, caller=caller, nonce=nonce, typed=defaults | values
     )
 
 
@@ -97,7 +97,7 @@ def edit(database, caller, original, **values):
         caller=caller,
         record_id=original.id,
         version=original.version,
-        values=defaults | values,
+        typed=defaults | values,
     )
 
 
@@ -172,9 +172,9 @@ def test_edit_conflict_shows_both_versions(database, sig, chair):
     second = edit(database, chair, original, label="Thinking machines")
 
     assert second.stored.label == "Learning machines"
-    assert second.typed.label == "Thinking machines"
+    assert second.unsaved.label == "Thinking machines"
     third = edit(database, chair, second.stored, label="Thinking machines")
-    assert (third.typed, third.stored.label) == (None, "Thinking machines")
+    assert (third.unsaved, third.stored.label) == (None, "Thinking machines")
 
 
 def test_merge_moves_references_and_can_be_undone(database, sig, chair):

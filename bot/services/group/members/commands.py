@@ -59,10 +59,8 @@ def replan(work: UnitOfWork) -> None:
     twice for the same expiry date, even if the recipient changes.
     """
     session, sig = work.session, work.sig
-    group, states = (
-        queries.load(session, sig),
-        guest_rows.lock_warnings(session, sig.id),
-    )
+    group = queries.load(session, sig)
+    states = guest_rows.lock_warnings(session, sig.id)
     started = {
         _prefix_of_key(key) for key, state in states.items() if state in _STARTED
     }

@@ -15,9 +15,13 @@ from bot.domain.common.errors import (
 )
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission, Role, may
-from bot.domain.group import settings as group_settings
 from bot.domain.group.models import Membership, Person, PersonState, Sig, SigState
-from bot.domain.group.settings import FIELDS, SettingsValues
+from bot.domain.group.settings import (
+    FIELDS,
+    SettingsValues,
+    apply_settings,
+    form_values,
+)
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.services.group.members import SlackAccount, today
 from bot.services.group.members.onboarding import record_notice_seen
@@ -135,7 +139,7 @@ def create_group(
         SetupNeededError: The channel is a chairs' private channel.
     """
     require_founder(founder)
-    new = group_settings.apply_settings(values, FIELDS, to=Sig())
+    new = apply_settings(values, FIELDS, to=Sig())
     new = replace(
         new, team_id=founder.team_id, channel_id=channel_id, is_shared=is_shared
     )
@@ -144,9 +148,7 @@ def create_group(
         existing = sig_rows.by_channel(session, founder.team_id, channel_id)
         if existing is not None:
             is_leader = _is_leader(session, clock, existing, founder)
-            is_same = group_settings.form_values(
-                existing
-            ) == group_settings.form_values(new)
+            is_same = form_values(existing) == form_values(new)
             return SetupResult(
                 sig=existing, is_created=is_leader and is_same, may_change=is_leader
             )
