@@ -3,9 +3,11 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import fields
+from functools import cache
 from operator import attrgetter, itemgetter
 from typing import Any, TypeVar
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, select
 
 from bot.domain.common.records import PERSON, ReferenceField
@@ -108,22 +110,14 @@ class GroupRows:
 
     def column(self, table: Any, name: str, *, by: str = "id") -> dict[Any, Any]:
         """Return one column of the group's rows, keyed by another."""
-        query = select(getattr(table, by), getattr(table, name))
-        return dict(self._read(query, table.__table__))
+        return dict(self._read(_select_pairs(table, by, name)))
 
     def all(self, table: Any, *order: str) -> list[Any]:
         """Return the group's rows, sorted by ``order`` and then by primary key."""
-        query = select(table).order_by(*(getattr(table, name) for name in order))
-        return self._read(query.order_by(*table.__table__.primary_key), table.__table__)
+        return self._read(_select_rows(table, order))
 
-    def _read(self, query: Any, table: Any) -> list[Any]:
-        """Run a query for this group, joining parents by the first foreign key."""
-        while "sig_id" not in table.c:
-            (key,) = next(c.foreign_keys for c in table.c if c.foreign_keys)
-            table = key.column.table
-            query = query.join(table, key.column == key.parent)
-        query = query.where(table.c.sig_id == self.sig_id)
-        return list(self.session.exec(query.execution_options(populate_existing=True)))
+    def _read(self, query: Any) -> list[Any]:
+        return list(self.session.exec(query, params={"sig_id": self.sig_id}))
 
     def by(self, table: Any, name: str) -> dict[Any, Any]:
         """Return the group's rows, keyed by a unique column."""
@@ -233,6 +227,29 @@ class GroupRows:
             self.session.add(row)
         self.session.flush()
         return [stored[identity(record)] for record in records]
+
+
+# An import or export runs dozens of these, and building one costs more than running it.
+@cache
+def _select_pairs(table: Any, key: str, value: str) -> Any:
+    return _for_group(select(getattr(table, key), getattr(table, value)), table)
+
+
+@cache
+def _select_rows(table: Any, order: tuple[str, ...]) -> Any:
+    columns = (*(getattr(table, name) for name in order), *table.__table__.primary_key)
+    return _for_group(select(table).order_by(*columns), table)
+
+
+def _for_group(query: Any, model: Any) -> Any:
+    """Filter a query by ``:sig_id``, joining parents by the first foreign key."""
+    table = model.__table__
+    while "sig_id" not in table.c:
+        (key,) = next(c.foreign_keys for c in table.c if c.foreign_keys)
+        table = key.column.table
+        query = query.join(table, key.column == key.parent)
+    query = query.where(table.c.sig_id == bindparam("sig_id"))
+    return query.execution_options(populate_existing=True)
 
 
 def _grouped(rows: Iterable[Any], *by: str) -> defaultdict[Any, list[Any]]:

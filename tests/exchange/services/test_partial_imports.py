@@ -1,5 +1,6 @@
 """Partial imports: omitted fields are kept and null fields are cleared."""
 
+import copy
 from itertools import zip_longest
 
 import pytest
@@ -37,10 +38,17 @@ def full_db(sqlite_database):
     return sqlite_database
 
 
+@pytest.fixture(scope="module")
+def exports():
+    return {}
+
+
 @pytest.fixture
-def before(full_db, tmp_path):
-    """The export of the full group."""
-    return export_json(full_db, tmp_path / "given")
+def before(full_db, tmp_path, exports):
+    """The export of the full group, which is the same for every test."""
+    if "full" not in exports:
+        exports["full"] = export_json(full_db, tmp_path / "given")
+    return copy.deepcopy(exports["full"])
 
 
 def only_ids(records, by="id"):
@@ -181,7 +189,7 @@ def test_import_cannot_reopen_offer_or_make_it_printable(database, group, tmp_pa
     report = import_json(database, file)
 
     assert report.is_empty
-    assert report.doubts == (
+    assert report.warnings == (
         "need need-1: remains excluded from the paper.",
         "offer offer-1: remains closed.",
     )
@@ -193,7 +201,7 @@ def test_import_cannot_unmerge_themes(database, group, tmp_path):
     report = import_json(database, {"themes": [{"id": "skills", "merged_into": None}]})
 
     assert report.is_empty
-    assert report.doubts == ("theme skills: remains merged into ai.",)
+    assert report.warnings == ("theme skills: remains merged into ai.",)
 
 
 def test_references_to_departed_members_are_kept(database, group, tmp_path):
@@ -240,7 +248,7 @@ def test_conflicting_objectives_history_gives_warning(database, group, tmp_path)
     report = import_json(database, group)
 
     assert report.is_empty
-    assert report.doubts == (
+    assert report.warnings == (
         (
             "Revision 1 of the objectives differs from the version in the file,"
             " which wasn't imported."
