@@ -76,12 +76,12 @@ class ImportReport(ImportDiff):
 
     sig: Sig
     is_new_group: bool
-    doubts: tuple[str, ...]
+    warnings: tuple[str, ...]
 
     @property
     def lines(self) -> tuple[str, ...]:
         """The report as lines of plain text."""
-        to_check = [f"  please check: {warning}" for warning in self.doubts]
+        to_check = [f"  please check: {warning}" for warning in self.warnings]
         if self.is_empty:
             reason = f"{self.sig.name} already has everything in this file."
             return (f"Nothing to change: {reason}", *to_check)
@@ -244,7 +244,9 @@ def _import(
         sig = sig_rows.get(session, sig.id)
         replan(UnitOfWork(session=session, sig=sig, now=clock()))
     warnings = (*parse_warnings, *import_warnings(document, group))
-    return record_of(ImportReport, diff, sig=sig, is_new_group=is_new, doubts=warnings)
+    return record_of(
+        ImportReport, diff, sig=sig, is_new_group=is_new, warnings=warnings
+    )
 
 
 def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Path, ...]:

@@ -103,7 +103,7 @@ def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_pa
     )
     second = exchange.export(second_database, None, tmp_path / "second")
 
-    assert report.doubts == ()
+    assert report.warnings == ()
     for a, b in zip(first, second, strict=True):
         assert a.read_bytes() == b.read_bytes()
     target = report.sig

@@ -102,7 +102,7 @@ def test_repeated_import_changes_nothing(database, group, tmp_path):
 
     assert import_json(database, group).is_empty
     assert import_json(database, exported).is_empty
-    assert import_json(database, exported).doubts == ()
+    assert import_json(database, exported).warnings == ()
 
 
 def test_person_references_are_resolved_by_key(database, group):
@@ -288,4 +288,4 @@ def test_explicit_default_in_series_is_not_a_change(database, group):
 
     report = import_json(database, {"meeting_series": group["meeting_series"]})
 
-    assert (report.is_empty, report.doubts) == (True, ())
+    assert (report.is_empty, report.warnings) == (True, ())

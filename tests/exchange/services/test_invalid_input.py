@@ -102,7 +102,7 @@ def test_hostile_text_round_trips_as_plain_text(database, corpus, tmp_path, entr
         assert without_guard(cell_of(out, location)) == without_guard(location[3])
     check_files(entry, paths, out)
     assert files_below(tmp_path) - before == set(paths)
-    assert bool(report.doubts) == entry["checks"].get("duplicate_warning", False)
+    assert bool(report.warnings) == entry["checks"].get("duplicate_warning", False)
     assert import_json(database, corpus).is_empty
 
 
@@ -299,7 +299,7 @@ def test_misspelt_field_gives_warning(sqlite_database, corpus):
 
     report = import_json(sqlite_database, corpus)
 
-    assert report.doubts == (
+    assert report.warnings == (
         "m: unknown field expires.",
         "P-01: unknown field visiblity.",
         "Executive summary: unknown field lockd.",

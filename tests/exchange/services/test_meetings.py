@@ -289,7 +289,9 @@ def test_older_file_does_not_reopen_decision_and_warns(database):
     report = import_json(database, older)
 
     assert report.is_empty
-    assert report.doubts == ("D-21 remains adopted, although the file says proposed.",)
+    assert report.warnings == (
+        "D-21 remains adopted, although the file says proposed.",
+    )
     with database.read() as session:
         (after,) = meetings.decisions_outside(session, 1)
     assert after.status is DecisionStatus.ADOPTED
@@ -303,7 +305,7 @@ def test_decision_moved_to_new_meeting_stays_adopted(database):
 
     report = import_json(database, {"meetings": [meeting]})
 
-    assert "D-21 remains adopted, although the file says proposed." in report.doubts
+    assert "D-21 remains adopted, although the file says proposed." in report.warnings
     with database.read() as session:
         (after,) = meetings.find(session, 1, 99).decisions
     assert after.status is DecisionStatus.ADOPTED
@@ -327,7 +329,7 @@ def test_older_file_does_not_reschedule_held_meeting(database, corpus):
     report = import_json(database, corpus)
 
     assert report.is_empty
-    assert report.doubts == (
+    assert report.warnings == (
         "M-2021-12 remains held, although the file says scheduled.",
         "The minutes of M-2021-12 will stay circulated, although the file says none.",
     )
@@ -454,7 +456,7 @@ def test_existing_notes_minutes_and_ballots_are_not_overwritten(
     assert report.is_empty
     assert export_to(database, tmp_path, "after") == before
     suffix = "differs from the version in the file, which wasn't imported."
-    assert report.doubts == (
+    assert report.warnings == (
         f"A version of the minutes of M-1 {suffix}",
         f"Note 1 of M-1 {suffix}",
         f"The vote of c on D-1 {suffix}",
@@ -478,7 +480,7 @@ def test_series_are_imported_only_if_group_has_none(database, file, tmp_path):
     after = export_to(database, tmp_path, "after")
     assert after["meeting_series"] == SERIES
     assert "series" not in after["meetings"][1]
-    assert report.doubts == (
+    assert report.warnings == (
         (
             "The group already has its own meeting series, so those in the file "
             "weren't imported."

@@ -51,14 +51,14 @@ def test_continued_section_history_is_imported_in_full(database, file, tmp_path)
     report = import_json(database, newer)
 
     data = export_to(database, tmp_path)
-    assert report.doubts == ()
+    assert report.warnings == ()
     assert summary_of(data)["body_md"] == "Four."
     assert summary_of(data)["revisions"] == summary_of(newer)["revisions"]
     assert import_json(database, newer).is_empty
     # The older file now adds nothing.
     after = import_json(database, file)
     assert after.is_empty
-    assert after.doubts == (
+    assert after.warnings == (
         (
             "executive_summary has been edited since the export, so the text in the"
             " file wasn't imported."
@@ -84,7 +84,7 @@ def test_divergent_history_keeps_stored_revisions_and_warns(database, file, tmp_
     data = summary_of(export_to(database, tmp_path))
     assert data["body_md"] == "Other three."
     assert data["revisions"] == [make_revision(1, "One."), make_revision(2, "Two.")]
-    (warning,) = report.doubts
+    (warning,) = report.warnings
     assert warning.startswith(
         "The history of executive_summary differs from the version in the file,"
         " which wasn't imported."
@@ -98,7 +98,7 @@ def test_text_edited_in_file_has_no_author(database, file, tmp_path):
     report = import_json(database, file)
 
     data = summary_of(export_to(database, tmp_path))
-    assert report.doubts == ()
+    assert report.warnings == ()
     assert data["revision"] == 3
     assert [item["revision"] for item in data["revisions"]] == [1, 2]
 
@@ -155,7 +155,9 @@ def test_round_outcome_survives_older_file(database, file, tmp_path):
     after = export_to(database, tmp_path, "after")["recommendations"][0]
     assert (after["status"], after["dissent"]) == ("adopted", "One objected.")
     assert after["rounds"][0]["ended_at"] == before["rounds"][0]["ended_at"]
-    assert report.doubts == ("R-1 remains adopted, although the file says discussed.",)
+    assert report.warnings == (
+        "R-1 remains adopted, although the file says discussed.",
+    )
 
 
 def test_comment_ids_are_remapped_in_another_group(database, file, tmp_path):
@@ -201,7 +203,7 @@ def test_existing_comments_are_not_overwritten(database, file, tmp_path):
 
     assert report.is_empty
     assert export_to(database, tmp_path, "after") == before
-    assert report.doubts == (
+    assert report.warnings == (
         (
             "Comment period w-1 differs from the version in the file, which "
             "wasn't imported."
@@ -223,7 +225,7 @@ def test_import_answers_open_comment(database, file, tmp_path):
 
     data = paper_of(export_to(database, tmp_path))["comments"][1]
     assert answered.items() <= data.items()
-    assert report.doubts == ()
+    assert report.warnings == ()
     assert import_json(database, file).is_empty
 
 
@@ -238,7 +240,7 @@ def test_corrected_contributor_roles_are_kept(database, file):
         (person,) = credit.contributors(session, 1)
     assert report.is_empty
     assert person.override == frozenset({"methodology"})
-    assert report.doubts == ("member m: the existing contributor roles were kept.",)
+    assert report.warnings == ("member m: the existing contributor roles were kept.",)
     assert import_json(database, {"members": [{"id": "m", "credit": None}]}).is_empty
 
 
@@ -272,7 +274,7 @@ def test_file_from_earlier_release_removes_nothing(database, file, tmp_path):
 
     assert older != before
     assert report.is_empty
-    assert report.doubts == ()
+    assert report.warnings == ()
     assert export_to(database, tmp_path, "after") == before
 
 

@@ -71,8 +71,8 @@ def test_older_file_does_not_undo_final_practice_status(database, corpus, status
     report = import_json(database, corpus)
 
     assert report.is_empty
-    assert len(report.doubts) == 1
-    assert report.doubts[0].startswith("P-01 remains ")
+    assert len(report.warnings) == 1
+    assert report.warnings[0].startswith("P-01 remains ")
     with database.read() as session:
         assert practices.get(session, 1, 1).status == status
 
@@ -189,8 +189,8 @@ def test_conflicting_edition_gives_warning(database, corpus, tmp_path):
 
     report = import_json(database, other)
 
-    assert import_json(database, corpus).doubts == ()
-    assert report.doubts == (
+    assert import_json(database, corpus).warnings == ()
+    assert report.warnings == (
         "Edition 0.1 differs from the one in the file, which wasn't imported.",
     )
     exported = export_json(database, tmp_path / "out")
@@ -206,7 +206,7 @@ def test_older_file_does_not_replace_edited_section(database, corpus, tmp_path):
     report = import_json(database, corpus)
 
     assert report.is_empty
-    assert report.doubts == (
+    assert report.warnings == (
         (
             "Executive summary has been edited since the export, so the text in the"
             " file wasn't imported."
@@ -262,7 +262,7 @@ def test_practice_created_in_slack_is_not_overwritten(database, corpus, tmp_path
         )
     ]
     assert import_json(database, exported).is_empty
-    assert import_json(database, exported).doubts == ()
+    assert import_json(database, exported).warnings == ()
 
 
 def test_role_change_gives_warning(database, corpus):
@@ -271,7 +271,7 @@ def test_role_change_gives_warning(database, corpus):
 
     report = import_json(database, corpus | {"members": [member | {"role": "chair"}]})
 
-    assert report.doubts == ("member m-dk: role observer -> chair",)
+    assert report.warnings == ("member m-dk: role observer -> chair",)
 
 
 def test_concurrent_first_imports_create_one_group(database, corpus):

@@ -188,4 +188,4 @@ def test_repeated_import_changes_nothing(group, second_database, tmp_path):
     assert not import_json(second_database, exported).is_empty
     report = import_json(second_database, exported)
     assert report.is_empty
-    assert report.doubts == ()
+    assert report.warnings == ()
