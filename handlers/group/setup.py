@@ -28,6 +28,7 @@ from bot.domain.group.settings import form_values
 from bot.services.group import checklist as checklist_service
 from bot.services.group import members
 from bot.services.group import setup as setup_service
+from bot.services.group.callers import Origin
 from bot.services.group.setup import Founder
 from bot.slack.callers import profile_of
 from bot.slack.deps import Deps
@@ -35,7 +36,7 @@ from bot.slack.oauth import OAuthWorkspaces
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from bot.slack.scopes import UNINSTALL_EVENTS
 from bot.slack.workspaces import Workspace
-from templates.group import checklist
+from templates.group import checklist, picker
 from templates.group import messages as group_views
 from templates.group import modals as group_modals
 from templates.group.modals import SettingsModalState
@@ -90,6 +91,18 @@ def register(on: Router) -> None:
                 str(request.args.context.team_id)
             ),
         )
+
+
+def explain_no_group(request: Request, origin: Origin) -> None:
+    """Explain how to join a group; an admin in a channel is offered to set one up.
+
+    Raises:
+        NotAllowedError: The user is a guest, who needs an invitation instead.
+    """
+    profile = profile_of(request.args, origin)
+    members.require_may_join(profile)
+    may_set_up = profile.is_admin and _is_in_channel(request)
+    request.reply(picker.NO_GROUP_FOR_ADMIN if may_set_up else picker.NO_GROUP)
 
 
 def _set_up(request: Request, *, is_new: bool = False) -> None:
@@ -248,12 +261,18 @@ def _channel_group(request: Request) -> Sig | None:
 
 
 def _channel(request: Request) -> str:
+    if not _is_in_channel(request):
+        raise SetupNeededError(group_views.NOT_A_CHANNEL)
+    return str(request.channel)
+
+
+def _is_in_channel(request: Request) -> bool:
     channel, body = request.channel or "", request.args.body
     # Looking up a group direct message would need an extra scope.
     name = body.get("channel_name") or (body.get("channel") or {}).get("name")
-    if not channel or channel.startswith("D") or str(name).startswith("mpdm-"):
-        raise SetupNeededError(group_views.NOT_A_CHANNEL)
-    return channel
+    return bool(channel) and not (
+        channel.startswith("D") or str(name).startswith("mpdm-")
+    )
 
 
 def refresh_channels(workspace: Workspace, deps: Deps) -> None:

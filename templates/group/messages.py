@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from datetime import date
 
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.group.models import Sig
@@ -130,6 +131,11 @@ _OR_MOVE = (
 _MESSAGES_HELD = "Nothing has been lost, and I'm holding my messages for now."
 
 
+def setup_button() -> ButtonElement:
+    """Return the button that starts setting up a group in the current channel."""
+    return button("Set up a group", CREATE_GROUP, style="primary")
+
+
 def greeting() -> Post:
     """Introduce the bot and explain how to set up a group."""
     return paragraph(
@@ -137,7 +143,7 @@ def greeting() -> Post:
         "action items, best practices and white paper. A workspace admin or owner can "
         "start a group in this channel with the button below or `/sig setup`. Until "
         "then, I'll stay quiet.",
-        button("Set up a group", CREATE_GROUP, style="primary"),
+        setup_button(),
     )
 
 

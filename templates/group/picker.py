@@ -6,15 +6,14 @@ from typing import Any
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
+from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from templates.common import forms
 from templates.common.messages import paragraph
+from templates.group.messages import setup_button
 
-NO_GROUP = paragraph(
-    "Hello! You're not in a group yet. Type `/sig` in your group's channel to join. If "
-    "you don't know the channel, ask the person who invited you. A workspace admin can "
-    "create a group with `/sig setup`."
-)
+NO_GROUP = paragraph(NOT_IN_A_GROUP)
+NO_GROUP_FOR_ADMIN = paragraph(NOT_IN_A_GROUP, setup_button())
 
 
 def group_modal(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:

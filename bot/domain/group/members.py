@@ -15,6 +15,11 @@ from bot.domain.group.models import Membership, Person, PersonState, ProposalSta
 
 NAME_LIMIT = 150
 _NAME_MISSING = "Please enter your cluster's name."
+NOT_IN_A_GROUP = (
+    "You're not in a group yet. Type /sig in your group's channel to join. If you "
+    "don't know the channel, ask the person who invited you. A workspace admin can "
+    "set up a new group by typing /sig setup in its channel."
+)
 LAST_CHAIR = (
     "A group needs at least one chair. Please appoint another one first with `/sig "
     "members change`."
