@@ -42,11 +42,11 @@ from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import outline as outline_service
 from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
+from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
 from templates.common import buttons
 from templates.common.help import ALL as ALL_COMMANDS
 from templates.common.messages import Post
-from templates.group import picker
 from templates.overview import briefings, conversation
 from templates.overview import search as search_views
 from templates.overview.home import summary
@@ -136,7 +136,7 @@ def _answer(request: Request, text: str) -> None:
     elif groups:
         _answer_in(request, groups[0], words)
     else:
-        _explain_no_group(request, request.origin)
+        explain_no_group(request, request.origin)
 
 
 def _on_group_selected(request: Request) -> None:
@@ -146,7 +146,7 @@ def _on_group_selected(request: Request) -> None:
     if sig_id in groups:
         _answer_in(request, groups[sig_id], text)
     else:
-        _explain_no_group(request, origin)
+        explain_no_group(request, origin)
 
 
 def _answer_in(request: Request, sig: Sig, text: str) -> None:
@@ -362,12 +362,6 @@ def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> No
     request.reply(
         conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, wish=wish)
     )
-
-
-def _explain_no_group(request: Request, origin: Origin) -> None:
-    """Explain how to join a group; a guest is told who can invite them."""
-    members.require_may_join(profile_of(request.args, origin))
-    request.reply(picker.NO_GROUP)
 
 
 def _is_content(text: str) -> bool:

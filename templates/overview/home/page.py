@@ -15,6 +15,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
+from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from bot.domain.overview.home import Home, HomeList, HomePage, HomeScreen, OwnSection
 from bot.domain.whitepaper import SectionState
@@ -35,13 +36,6 @@ _NAME = 150
 _NOTICE_LENGTH = 600
 _TITLE = 200
 _SUMMARY = 1500
-_NO_GROUP = (
-    "*Welcome! You're not in a group yet.*\nEach group has its own channel. Go to "
-    "your group's channel and type `/sig` to join. Your meetings, actions and "
-    "practices will then appear here.\nNot sure which channel? Ask the person who "
-    "invited you, or a workspace admin. If there's no group yet, an admin can create "
-    "one with `/sig setup` in its channel."
-)
 _NEWCOMER = "*Welcome!*\n{} Your meetings, actions and practices will then appear here."
 _STATES = {
     SectionState.EMPTY: "not started",
@@ -54,7 +48,7 @@ _STATES = {
 def view(screen: HomeScreen, *, notice: str = "") -> View:
     """Return the Home view; ``notice`` is the last click's result, already escaped."""
     sig = screen.sig
-    blocks = blocks_of(_blocks(screen, sig) if sig else _NO_GROUP)
+    blocks = blocks_of(_blocks(screen, sig) if sig else f"*Welcome!*\n{NOT_IN_A_GROUP}")
     if notice:
         blocks[:0] = (
             section(truncate(notice, _NOTICE_LENGTH), block_id=NOTICE),

@@ -62,7 +62,7 @@ class FirstDay:
         self.chair, self.bruno, self.clara, self.david, self.eva, _ = people
 
     def form(self, person, callback_id):
-        self.stage.view(person, f"'callback_id': '{callback_id}")
+        self.stage.wait_for_modal(person, f"'callback_id': '{callback_id}")
         return person.view
 
     def submit(self, person, callback_id, values):
@@ -77,7 +77,7 @@ class FirstDay:
         return self.slack.workspace.direct_channel(person.id).id
 
     def direct_message(self, person, *parts):
-        return self.stage.newest(person.direct_messages, *parts)
+        return self.stage.wait_for(person.direct_messages, *parts)
 
     def home(self, person, part):
         person.open_home()
@@ -87,7 +87,7 @@ class FirstDay:
     def set_up(self):
         self.type(self.chair, "/sig", "setup")
         self.submit(self.chair, "sig_setup", {"name": "Digital Health SIG"})
-        return self.stage.answer(self.chair, "Get started")
+        return self.stage.ephemeral(self.chair, "Get started")
 
     def add_cluster(self, person, name, country):
         self.submit(person, "members_welcome", {"cluster": "unlisted"})
@@ -153,11 +153,11 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     while chair.view is not None:
         assert chair.submit().errors == {}
     chair.press(checklist, "Invite")
-    day.stage.answer(chair, "I've sent 5 invitations")
+    day.stage.ephemeral(chair, "I've sent 5 invitations")
     for person, character in zip(
         (day.bruno, day.clara, day.david), first_day.PEOPLE[1:], strict=False
     ):
-        person.press(day.told(person, "Welcome to"), "Start")
+        person.press(day.direct_message(person, "Welcome to"), "Start")
         day.add_cluster(person, character.cluster, character.country)
     chair.press(checklist, "Ask")
     day.submit(chair, "call_new", {})
@@ -184,7 +184,9 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     day.submit(day.bruno, "practice_idea", values | PUBLISH)
     lines = (pasted, f"Location: {places[pasted]}", *map("\n".join, SECTIONS))
     day.clara.say(day.direct(day.clara), "\n".join(lines))
-    day.clara.press(day.told(day.clara, "looks like a practice"), "Check and share")
+    day.clara.press(
+        day.direct_message(day.clara, "looks like a practice"), "Check and share"
+    )
     day.submit(day.clara, "practice_idea", PUBLISH)
     for person, name, make, title in (
         (day.david, "wounds.docx", word_file, in_word),
@@ -193,7 +195,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     ):
         day.share_file(person, name, make(title, places[title]), title)
     day.type(chair, "/whitepaper", "draft")
-    waiting = day.stage.answer(chair, "5 practices waiting for your approval")
+    waiting = day.stage.ephemeral(chair, "5 practices waiting for your approval")
     chair.press(waiting, "Accept and update draft")
 
     paper = day.paper(*places)
@@ -203,7 +205,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
         assert place in paper
     assert "Get started" not in str(day.home(chair, "Confirm cluster"))
     day.type(chair, "/sig", "ask list")
-    day.stage.answer(chair, "3 of 3")
+    day.stage.ephemeral(chair, "3 of 3")
     everything = [*chair.messages(CHANNEL), *chair.direct_messages()]
     everything += day.bruno.direct_messages()
     assert "reviewer" not in str([(m.text, m.blocks) for m in everything]).lower()
@@ -214,7 +216,7 @@ def test_home_and_review_command_show_same_inbox(day):
 
     day.type(day.chair, "/practice", "review")
 
-    inbox = day.stage.answer(day.chair, "Needs your decision")
+    inbox = day.stage.ephemeral(day.chair, "Needs your decision")
     home = day.home(day.chair, "Calls after discharge")
     for part in ("(2)", "Calls after discharge", "Example Health Porto", "no vote yet"):
         assert part in inbox.text
@@ -222,19 +224,19 @@ def test_home_and_review_command_show_same_inbox(day):
     day.chair.press(home, "Confirm cluster")
     day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
     day.chair.press(day.chair.home, "Accept")
-    day.told(day.bruno, "has been accepted")
+    day.direct_message(day.bruno, "has been accepted")
 
 
 def test_chair_edit_is_printed_without_approval(day):
     day.share(day.bruno, "Cals after discharge")
     day.chair.press(day.stage.message(day.chair, "has been submitted"), "Accept")
-    day.told(day.bruno, "has been accepted")
+    day.direct_message(day.bruno, "has been accepted")
 
     day.type(day.chair, "/practice", "edit P-1")
     day.submit(day.chair, "practice_step_1", {"title": "Calls after discharge"})
     day.submit(day.chair, "practice_step_2", {})
 
-    day.told(day.bruno, "An editor has updated", "will use the new text")
+    day.direct_message(day.bruno, "An editor has updated", "will use the new text")
     day.type(day.chair, "/whitepaper", "draft")
     assert "Cals" not in day.paper("Calls after discharge")
 
@@ -254,17 +256,19 @@ def test_pasted_link_becomes_practice_link(day):
     link = "https://projects.example.org/wound-care"
 
     day.bruno.say(day.direct(day.bruno), link)
-    day.bruno.press(day.told(day.bruno, "looks like a practice"), "Check and share")
+    day.bruno.press(
+        day.direct_message(day.bruno, "looks like a practice"), "Check and share"
+    )
     day.submit(day.bruno, "practice_idea", {"what": "Wound care by video"})
 
     day.type(day.bruno, "/practice", "show P-1")
-    day.stage.answer(day.bruno, "Wound care by video", link)
+    day.stage.ephemeral(day.bruno, "Wound care by video", link)
 
 
 def test_unclear_text_prompts_question_and_is_kept(day):
     day.bruno.say(day.direct(day.bruno), UNCLEAR)
 
-    question = day.told(day.bruno, "What is this?")
+    question = day.direct_message(day.bruno, "What is this?")
     assert "white paper" not in str(question.blocks)  # members may not import one
     day.bruno.press(question, "A practice")
 
@@ -279,10 +283,10 @@ def test_newcomer_content_is_read_after_joining(day, is_file):
     else:
         eva.say(day.direct(eva), "\n".join((title, *map("\n".join, SECTIONS))))
 
-    eva.press(day.told(eva, "Please join"), "Join and continue")
+    eva.press(day.direct_message(eva, "Please join"), "Join and continue")
     day.add_cluster(eva, "Sample Zorg", "NL")
 
-    day.told(eva, "looks like a practice", title)
+    day.direct_message(eva, "looks like a practice", title)
 
 
 def test_scanned_pdf_gets_explanation(day):
@@ -290,7 +294,7 @@ def test_scanned_pdf_gets_explanation(day):
 
     day.bruno.upload(day.direct(day.bruno), "scan.pdf", picture)
 
-    assert "table" not in day.told(day.bruno, "scan").text
+    assert "table" not in day.direct_message(day.bruno, "scan").text
 
 
 def test_reuploaded_file_is_recognised_as_same_practice(day):
@@ -300,44 +304,46 @@ def test_reuploaded_file_is_recognised_as_same_practice(day):
 
     day.bruno.upload(day.direct(day.bruno), "care (1).docx", data)
 
-    day.told(day.bruno, "already shared this as *P-1*")
+    day.direct_message(day.bruno, "already shared this as *P-1*")
 
 
 def test_survey_opens_from_search_result(day):
     day.type(day.chair, "/sig", "ask Who runs a voucher scheme?")
     day.submit(day.chair, "call_new", {})
     day.submit(day.chair, "call_send", {})
-    day.stage.answer(day.chair, "Survey sent")
+    day.stage.ephemeral(day.chair, "Survey sent")
 
     day.type(day.bruno, "/sig", "search vouchers")
-    day.bruno.press(day.stage.answer(day.bruno, "Nearest matches"), "Open")
+    day.bruno.press(day.stage.ephemeral(day.bruno, "Nearest matches"), "Open")
 
-    day.stage.answer(day.bruno, "Who runs a voucher scheme?", "Answer")
+    day.stage.ephemeral(day.bruno, "Who runs a voucher scheme?", "Answer")
 
 
 def test_edit_decision_button_requires_permission(day):
     day.type(day.chair, "/decision", "We adopt the voucher model")
     day.submit(day.chair, "decision_form", {})
-    day.stage.answer(day.chair, "Recorded as D-1")
+    day.stage.ephemeral(day.chair, "Recorded as D-1")
 
     for person, may_edit in ((day.chair, True), (day.bruno, False)):
         day.type(person, "/decision", "show D-1")
-        card = day.stage.answer(person, "We adopt the voucher model")
+        card = day.stage.ephemeral(person, "We adopt the voucher model")
         assert ("Edit wording" in str(card.blocks)) is may_edit
 
 
 def test_empty_comment_list_links_to_outline(day):
     day.type(day.bruno, "/whitepaper", "comments")
 
-    day.bruno.press(day.stage.answer(day.bruno, "No comments yet"), "Choose a section")
+    day.bruno.press(
+        day.stage.ephemeral(day.bruno, "No comments yet"), "Choose a section"
+    )
 
-    day.stage.answer(day.bruno, "White paper outline")
+    day.stage.ephemeral(day.bruno, "White paper outline")
 
 
 def test_consultation_has_default_closing_date(day):
     day.type(day.chair, "/whitepaper", "recommend Fund voucher schemes")
     day.submit(day.chair, "recommendation_form", {"addressees": ["eu"]})
-    day.chair.press(day.stage.answer(day.chair, "Saved as"), "Consult clusters…")
+    day.chair.press(day.stage.ephemeral(day.chair, "Saved as"), "Consult clusters…")
 
     day.submit(day.chair, "recommendation_round", {})
 
@@ -346,9 +352,9 @@ def test_consultation_has_default_closing_date(day):
 
 def test_card_names_contributing_cluster_once(day):
     day.share(day.bruno, "Calls after discharge")
-    day.stage.answer(day.bruno, "has been sent")
+    day.stage.ephemeral(day.bruno, "has been sent")
 
     day.type(day.bruno, "/practice", "show P-1")
 
-    card = day.stage.answer(day.bruno, "shared by")
+    card = day.stage.ephemeral(day.bruno, "shared by")
     assert str(card.blocks).count("Example Health Porto") == 1

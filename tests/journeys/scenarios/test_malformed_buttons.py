@@ -39,7 +39,7 @@ def test_malformed_button_value_raises_no_parse_error(harness, convenor, caplog,
 def test_malformed_button_says_it_no_longer_works(harness):
     chair = harness.slack.person("UCHAIR")
 
-    (reply, *_) = harness.told(
+    (reply, *_) = harness.replies_to(
         chair, lambda: harness.forge_press(chair, "practice_compare", ButtonPress("x"))
     )
 

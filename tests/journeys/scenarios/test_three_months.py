@@ -59,7 +59,7 @@ class Months:
         self.chair, self.bruno, self.clara, self.david, self.eva = self.people
 
     def submit(self, person, callback_id, values):
-        self.stage.view(person, f"'callback_id': '{callback_id}")
+        self.stage.wait_for_modal(person, f"'callback_id': '{callback_id}")
         person.fill(values)
         assert person.submit().errors == {}
 
@@ -67,7 +67,7 @@ class Months:
         chair = self.chair
         chair.command("/sig", "setup", channel=CHANNEL)
         self.submit(chair, "sig_setup", {"name": "Digital Health SIG"})
-        checklist = self.stage.answer(chair, "Get started")
+        checklist = self.stage.ephemeral(chair, "Get started")
         chair.press(checklist, "Schedule")
         link = "https://meet.example.org/sig"
         meeting = {"day": "2027-01-12", "time": "14:00", "join_url": link}
@@ -100,7 +100,7 @@ class Months:
         self.slack.wait_until(lambda: len(self.chair.messages(CHANNEL)) > before)
 
     def direct_message(self, person, *parts):
-        return self.stage.newest(person.direct_messages, *parts)
+        return self.stage.wait_for(person.direct_messages, *parts)
 
     def run_until(self, day):
         """Run the bot's jobs twice a day, up to the end of ``day``."""
@@ -144,18 +144,20 @@ def received(person):
 
 def test_direct_messages_stay_within_limits_for_three_months(months):
     months.set_up()
-    months.until("2027-01-06")
+    months.run_until("2027-01-06")
     months.remind()
-    months.until("2027-01-13")
+    months.run_until("2027-01-13")
     months.send_notes(JANUARY, "M-1")
-    months.until("2027-01-20")
-    months.bruno.press(months.told(months.bruno, "new actions"), "Done", value="1:1")
-    months.told(months.bruno, "A-1 is done")
-    months.until("2027-02-03")
+    months.run_until("2027-01-20")
+    months.bruno.press(
+        months.direct_message(months.bruno, "new actions"), "Done", value="1:1"
+    )
+    months.direct_message(months.bruno, "A-1 is done")
+    months.run_until("2027-02-03")
     months.remind()
-    months.until("2027-02-10")
+    months.run_until("2027-02-10")
     months.send_notes(FEBRUARY, "M-2")
-    months.until("2027-04-04")
+    months.run_until("2027-04-04")
 
     for person in months.people:
         messages = received(person)
@@ -171,5 +173,7 @@ def test_direct_messages_stay_within_limits_for_three_months(months):
     requests = [key for _, key, _ in received(months.chair) if ":notes:" in key]
     assert [key.split(":")[1] for key in requests] == ["1", "2", "3", "3", "3"]
     assert len(received(months.eva)) == 1
-    months.told(months.david, "Your cluster missed", "The survey runs until April")
-    months.told(months.david, "new action", "Book the room")
+    months.direct_message(
+        months.david, "Your cluster missed", "The survey runs until April"
+    )
+    months.direct_message(months.david, "new action", "Book the room")
