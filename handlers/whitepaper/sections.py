@@ -155,10 +155,8 @@ def _submit_settings(request: Request) -> Post:
 
 
 def _move(request: Request) -> None:
-    (section_id, place), step = (
-        request.numbers,
-        -1 if request.action_id == outline.UP else 1,
-    )
+    section_id, place = request.numbers
+    step = -1 if request.action_id == outline.UP else 1
     request.save(outline_service.move, section_id=section_id, position=place, step=step)
     request.reply(_card(request, section_id), instead=True)
 

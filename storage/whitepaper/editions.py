@@ -203,8 +203,6 @@ def add_base(
     session: Session, sig_id: int, text: str, draft: EditedDraft, *, is_exact: bool
 ) -> None:
     """Store an exported draft that is not an edition, as a base for re-import."""
-    name, preview = (
-        f"{draft.version} {draft.snapshot}",
-        _EXACT if is_exact else _SIMILAR,
-    )
+    name = f"{draft.version} {draft.snapshot}"
+    preview = _EXACT if is_exact else _SIMILAR
     add_import(session, sig_id, PaperImport(name=name, text=text, preview=preview))

@@ -294,9 +294,9 @@ def period_ended(period: CommentPeriod) -> Post:
 def period_announcement(notice: CommentPeriodNotice) -> Post:
     """Announce a comment period in the channel."""
     text = (
-        f":memo: *Please comment on {_scope(notice)}* by {_closing_date(notice)}.\nEach "
-        "cluster can also submit one joint position. Later comments will be "
-        "considered for the next edition."
+        f":memo: *Please comment on {_scope(notice)}* by "
+        f"{_closing_date(notice)}.\nEach cluster can also submit one joint position. "
+        "Later comments will be considered for the next edition."
     )
     if notice.period.note:
         text += f"\n{mrkdwn(notice.period.note)}"
@@ -345,7 +345,10 @@ def reply_notification(notice: CommentReplyNotice) -> Post:
 def proposal(data: tuple[Practice, Comment]) -> Post:
     """Send the author a change or comment made in the white paper."""
     practice, comment = data
-    text = f"Someone reviewing the white paper has a suggestion for {quoted_title(practice)}:"
+    text = (
+        "Someone reviewing the white paper has a suggestion for "
+        f"{quoted_title(practice)}:"
+    )
     text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
         text += f"\n*Suggested text:* {truncate(mrkdwn(comment.proposal), 1200)}"

@@ -160,7 +160,8 @@ def roles_saved(roles: ContributorRoles) -> Post:
             f"{subject} won't be credited with any roles in the next draft."
         )
     return paragraph(
-        f"{subject} will be credited in the next draft with: {_join_roles(roles.roles)}."
+        f"{subject} will be credited in the next draft with: "
+        f"{_join_roles(roles.roles)}."
     )
 
 

@@ -217,8 +217,6 @@ def _replacement_note(replaced: tuple[Replacement, ...]) -> str:
     items = truncate_list(
         [f"{item.character} as {item.words}" for item in replaced], _MAX_ITEMS
     )
-    characters, replacements = (
-        count(len(replaced), "character"),
-        mrkdwn("; ".join(items)),
-    )
+    characters = count(len(replaced), "character")
+    replacements = mrkdwn("; ".join(items))
     return f"\nThe PDF's fonts don't support {characters}, so I wrote {replacements}."

@@ -108,10 +108,8 @@ def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
 
 def _line(card: SectionCard, position: int | None = None) -> str:
     part = card.stored.section
-    number, lock_icon = (
-        f"{position}. " if position else "",
-        " :lock:" if part.locked else "",
-    )
+    number = f"{position}. " if position else ""
+    lock_icon = " :lock:" if part.locked else ""
     due = f"due {long_date(part.due_on)}" if part.due_on else ""
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
@@ -270,10 +268,8 @@ def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
         blocks.append(forms.note(_OWNER_LEFT))
     blocks.append(forms.user_select("person", "Owner", settings.user_id))
     if clusters := {str(cluster.id): cluster.name for cluster in settings.clusters}:
-        current, hint = (
-            str(stored.owner_cluster_id),
-            "To assign a cluster, leave the owner field above empty.",
-        )
+        current = str(stored.owner_cluster_id)
+        hint = "To assign a cluster, leave the owner field above empty."
         chosen = current if current in clusters else None
         label = "Or assign to a cluster"
         blocks.append(forms.menu("cluster", label, clusters, chosen, hint=hint))

@@ -202,10 +202,8 @@ def _body(history: SectionHistory) -> Content:
         ]
     if not body.strip():
         return [forms.note("This section hasn't been written yet.")]
-    pieces, more = (
-        split_for_sections(body),
-        forms.note("Select *Download* for the full text."),
-    )
+    pieces = split_for_sections(body)
+    more = forms.note("Select *Download* for the full text.")
     return map(mrkdwn, pieces[:_MAX_BODY_BLOCKS]), more if len(
         pieces
     ) > _MAX_BODY_BLOCKS else None
@@ -222,10 +220,8 @@ def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
 
 
 def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
-    author, newest = (
-        history.authors.get(revision.author_id or 0, ""),
-        history.stored.section.revision,
-    )
+    author = history.authors.get(revision.author_id or 0, "")
+    newest = history.stored.section.revision
     facts = [
         f"*Revision {revision.number}*",
         reader_time(revision.written_at),
@@ -308,10 +304,8 @@ def file_of(stored_section: StoredSection) -> OutgoingFile:
 
 def file_progress(stored_section: StoredSection) -> DeliveryMessages:
     """Return the progress messages for sending a section as a file."""
-    title, draft = (
-        title_of(stored_section),
-        "the Markdown file of the latest draft (`/whitepaper draft`).",
-    )
+    title = title_of(stored_section)
+    draft = "the Markdown file of the latest draft (`/whitepaper draft`)."
     done = (
         f"Here's {title}, revision {stored_section.section.revision}. Edit the text "
         "between the two markers without changing the markers themselves, then "

@@ -412,6 +412,9 @@ def with_annex(
     )
 
 
+# --- The group: clusters, networks, meetings and decisions ---
+
+
 def cluster_profiles(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[ClusterProfile, ...]:

@@ -78,9 +78,8 @@ def check(paper: Document) -> tuple[EditorFinding, ...]:
 
 def _check_paper(paper: Document) -> Iterator[EditorFinding]:
     if paper.has_default_title and not paper.subtitle:
-        yield EditorFinding(
-            PaperProblem.DEFAULT_TITLE
-        )  # the title modal also asks for the contact
+        # The title modal also asks for the contact.
+        yield EditorFinding(PaperProblem.DEFAULT_TITLE)
     elif not paper.contact and paper.has("about"):
         yield EditorFinding(PaperProblem.NO_CONTACT)
     counts = paper.counts

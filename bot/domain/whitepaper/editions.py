@@ -50,10 +50,8 @@ def stamp(
     """
     version, history = first, tuple(editions)
     if editions:
-        newest, highest = (
-            editions[-1],
-            max((edition.version for edition in editions), key=_rank),
-        )
+        newest = editions[-1]
+        highest = max((edition.version for edition in editions), key=_rank)
         version = max(next_version(highest), first, key=_rank)
         is_withdrawn = newest.state is EditionState.WITHDRAWN
         if newest.fingerprint == fingerprint and not is_withdrawn:

@@ -221,10 +221,8 @@ def _new_section(
         or not STANDARD_SECTIONS[key].is_protected
         or is_used
     ):
-        key, old = (
-            new_key(chapter.title, [*by_key, *STANDARD_SECTIONS, *taken, UNPLACED]),
-            None,
-        )
+        key = new_key(chapter.title, [*by_key, *STANDARD_SECTIONS, *taken, UNPLACED])
+        old = None
     new = Section(
         key=key, title=chapter.title, position=0, mode=SectionMode.HANDWRITTEN
     )

@@ -13,11 +13,9 @@ from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 
 _CHAIR, _SECRETARIAT = "chair", "secretariat"
-_HANDWRITTEN, _MIXED, _GENERATED = (
-    SectionMode.HANDWRITTEN,
-    SectionMode.MIXED,
-    SectionMode.GENERATED,
-)
+_HANDWRITTEN = SectionMode.HANDWRITTEN
+_MIXED = SectionMode.MIXED
+_GENERATED = SectionMode.GENERATED
 
 
 class OutlineTemplate(StrEnum):

@@ -27,36 +27,9 @@ _ABBREVIATION = re.compile(
     r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d])|(?:^| )\d{1,2})\Z",
     re.IGNORECASE,
 )
-_DANGLING = frozenset(
-    [
-        "a",
-        "an",
-        "the",
-        "and",
-        "or",
-        "but",
-        "of",
-        "to",
-        "for",
-        "with",
-        "by",
-        "from",
-        "than",
-        "that",
-        "which",
-        "because",
-        "into",
-        "between",
-        "their",
-        "our",
-        "its",
-        "is",
-        "are",
-        "was",
-        "were",
-        "has",
-        "have",
-    ]
+_DANGLING = re.compile(
+    "a|an|the|and|or|but|of|to|for|with|by|from|than|that|which|because"
+    "|into|between|their|our|its|is|are|was|were|has|have"
 )
 _LINK = re.compile(r"(?:https?://|www\.)\S", re.IGNORECASE)
 _FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
@@ -131,7 +104,8 @@ def is_cut_off(text: str) -> bool:
     """Whether a text stops mid-sentence; a missing full stop is not enough."""
     text = text.rstrip()
     last = text[-20:].rpartition(" ")[2]
-    return text.endswith(("…", "...", ",", ";", ":", "(", " -")) or last in _DANGLING
+    is_open = text.endswith(("…", "...", ",", ";", ":", "(", " -"))
+    return is_open or _DANGLING.fullmatch(last) is not None
 
 
 def is_link(title: str) -> bool:

@@ -1,4 +1,4 @@
-"""Use cases for section comments, cluster positions and replies."""
+"""Section comments, cluster positions, comment periods and their notifications."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -49,6 +49,13 @@ from storage.group import members
 from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import sections as section_rows
 
+_NO_CLUSTER = (
+    "You don't represent a cluster in this group, so you can't submit a position. You "
+    "can still comment with /whitepaper comment."
+)
+# Stored positions start at version 2, because a modal for a new one has version 1.
+_FIRST_VERSION = 2
+_EMPTY_COMMENT = "Please enter a comment or suggest new wording."
 _NOTIFICATION_TTL = timedelta(days=14)
 
 
@@ -160,15 +167,6 @@ def reply_form_data(
     """Return a comment and its section, for the reply modal."""
     comment = comment_rows.find(work.session, work.sig.id, comment_id)
     return find(work, comment.section_id), next(_comment_views(work, [comment]))
-
-
-_NO_CLUSTER = (
-    "You don't represent a cluster in this group, so you can't submit a position. You "
-    "can still comment with /whitepaper comment."
-)
-# Stored positions start at version 2, because a modal for a new one has version 1.
-_FIRST_VERSION = 2
-_EMPTY_COMMENT = "Please enter a comment or suggest new wording."
 
 
 @command(Permission.COMMENT_WHITEPAPER)
@@ -318,6 +316,9 @@ def save_reply(
     return saved
 
 
+# --- Comment periods ---
+
+
 @outline_query(Permission.OUTLINE_WHITEPAPER)
 def commentable_sections(work: UserUnitOfWork) -> tuple[StoredSection, ...]:
     """Return the sections that a comment period can cover."""
@@ -412,6 +413,9 @@ def load_period_notice(
     return CommentPeriodNotice(
         period=period, titles=titles, zone=work.sig.zone, comments=count
     )
+
+
+# --- Notifications ---
 
 
 def notify_reply(work: UserUnitOfWork, comment: Comment) -> None:

@@ -42,6 +42,7 @@ from bot.services.whitepaper.comments import store_comment
 from bot.services.whitepaper.sections import (
     ensure_paper,
     list_sections,
+    sections_by_key,
     set_title,
     write_revision,
 )
@@ -287,10 +288,7 @@ def _change_outline(
         )
     if not import_plan.sections:
         return
-    by_key = {
-        stored.section.key: stored
-        for stored in list_sections(work) + list_sections(work, is_removed=True)
-    }
+    by_key = sections_by_key(work.session, work.sig)
     ids = {key: stored.id for key, stored in by_key.items()}
     for new in import_plan.sections:
         if (old := by_key.get(new.key)) is None:

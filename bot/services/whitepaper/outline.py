@@ -37,6 +37,7 @@ from bot.services.whitepaper.sections import (
     outline_query,
     owner_label,
     require_writer,
+    sections_by_key,
     set_title,
     switch_template,
 )
@@ -176,10 +177,8 @@ def new_section_options(work: UserUnitOfWork) -> NewSectionOptions:
 def add(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> StoredSection:
     """Add a standard or custom section; idempotent by nonce."""
     paper_id, form = ensure_paper(work.session, work.sig), FormReader(values)
-    present, standard = (
-        list_sections(work),
-        outlines.STANDARD_SECTIONS.get(form.raw("known")),
-    )
+    present = list_sections(work)
+    standard = outlines.STANDARD_SECTIONS.get(form.raw("known"))
     title = form.line("title", TITLE_LIMIT) or (standard.title if standard else "")
     if not work.claim_idempotency_key("section", nonce):
         if added := _with_title(title, present):
@@ -190,10 +189,7 @@ def add(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> StoredSectio
     _check_title(form, title, present)
     mode = form.choice("mode", list(SectionMode)) or SectionMode.HANDWRITTEN
     form.raise_errors()
-    by_key = {
-        stored.section.key: stored
-        for stored in present + list_sections(work, is_removed=True)
-    }
+    by_key = sections_by_key(work.session, work.sig)
     new = Section(
         key=standard.key if standard else outlines.new_key(title, [*by_key]),
         title=title,
@@ -265,10 +261,8 @@ def update_settings(
     A mode that would hide existing text needs confirmation.
     """
     ensure_paper(work.session, work.sig)
-    stored, form = (
-        section_rows.lock(work.session, work.sig.id, section_id),
-        FormReader(values),
-    )
+    stored = section_rows.lock(work.session, work.sig.id, section_id)
+    form = FormReader(values)
     part, title = stored.section, form.title("title", TITLE_LIMIT)
     _check_title(
         form, title, (other for other in list_sections(work) if other.id != stored.id)

@@ -1,4 +1,4 @@
-"""Use cases for a section's text: editing, history, diffs and restoring."""
+"""The paper's sections: creating and finding them, and editing their text."""
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
@@ -61,6 +61,168 @@ _TOO_LONG = "Please shorten the reason to {} characters. It has {}."
 FORMER_MEMBER = "a former member"
 
 
+# --- The outline, owners and permissions, shared with the other use cases ---
+
+
+def ensure_paper(session: Session, sig: Sig, keys: Collection[str] = ()) -> int:
+    """Return the id of the group's paper, creating the standard outline if needed.
+
+    The outline is locked until the commit. ``keys`` are those of sections about to get
+    text: a theme introduction is added, and a dropped empty section is restored.
+    """
+    sigs.lock_weakly(session, sig.id)
+    paper = paper_rows.paper(session, sig.id)
+    if paper is None:
+        new = replace(initial_paper(sig), sections=DEFAULT_SECTIONS)
+        paper = paper_rows.add_paper(session, sig.id, new)
+    elif not paper.sections or outline.is_former_default(paper.sections):
+        switch_template(session, sig, paper.id, OutlineTemplate.STANDARD)
+    if keys:
+        _add_missing_sections(session, sig, paper.id, keys)
+    return paper.id
+
+
+def switch_template(
+    session: Session, sig: Sig, paper_id: int, template: OutlineTemplate
+) -> None:
+    """Switch to a template; no text is lost, and dropped sections can be restored."""
+    by_key = sections_by_key(session, sig)
+    sections, dropped = outline.apply_template(
+        template, [stored.section for stored in by_key.values()]
+    )
+    for section in sections:
+        if not section.id:
+            section_rows.add(session, paper_id, section)
+        elif section != by_key[section.key].section:
+            values = {
+                "title": section.title,
+                "mode": section.mode,
+                "position": section.position,
+            }
+            section_rows.update(session, by_key[section.key], removed_at=None, **values)
+    for section in dropped:
+        section_rows.remove(session, by_key[section.key])
+
+
+def sections_by_key(session: Session, sig: Sig) -> dict[str, StoredSection]:
+    """Return the paper's sections in order, followed by the removed ones."""
+    return {
+        stored.section.key: stored
+        for is_removed in (False, True)
+        for stored in section_rows.list_sections(session, sig.id, is_removed=is_removed)
+    }
+
+
+def _add_missing_sections(
+    session: Session, sig: Sig, paper_id: int, keys: Collection[str]
+) -> None:
+    by_key = sections_by_key(session, sig)
+    present = [
+        stored.section for stored in by_key.values() if not stored.section.is_removed
+    ]
+    new = [
+        Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
+        for theme in themes.themes(session, sig.id)
+        if (key := opening_key(theme)) in keys and key not in by_key
+    ]
+    added = [section_rows.add(session, paper_id, section) for section in new]
+    for stored in (by_key[key] for key in keys if key in by_key):
+        if stored.section.is_removed and stored.section.body is None:
+            section_rows.update(session, stored, removed_at=None)
+            added.append(stored.id)
+    if added:
+        order = [section.id for section in present]
+        positions = (
+            position
+            for position, section in enumerate(present, start=1)
+            if section.key == "practices" or section.is_opening
+        )
+        position = max(positions, default=len(order))
+        section_rows.reorder(session, [*order[:position], *added, *order[position:]])
+
+
+def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) -> None:
+    """Store the paper's title and subtitle, and any other of its fields."""
+    ensure_paper(work.session, work.sig)
+    paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
+    values: dict[str, Any] = {"title": title, "subtitle": subtitle, **extra}
+    paper_rows.update_paper(
+        work.session, work.sig.id, replace(paper, sections=(), **values)
+    )
+
+
+def find(work: UserUnitOfWork, name: str | int) -> StoredSection:
+    """Find a section by id or by user input.
+
+    Raises:
+        InvalidInputError: The input is ambiguous.
+        NotFoundError: Nothing matches.
+    """
+    if isinstance(name, int):
+        return section_rows.find(work.session, work.sig.id, name)
+    return find_section(name, list_sections(work))
+
+
+def list_sections(
+    work: UnitOfWork, *, is_removed: bool = False
+) -> tuple[StoredSection, ...]:
+    """Return the paper's sections in order, or the removed ones."""
+    return section_rows.list_sections(work.session, work.sig.id, is_removed=is_removed)
+
+
+def write_revision(
+    work: UnitOfWork, section: StoredSection, body: str, base: int, reason: str
+) -> int:
+    """Save a text based on revision ``base``, and return the new revision number."""
+    return section_rows.write(
+        work.session,
+        section.id,
+        body,
+        author_id=work.actor_id,
+        reason=reason,
+        base_revision=base,
+        now=work.now,
+    )
+
+
+def is_writer(work: UserUnitOfWork, section: StoredSection) -> bool:
+    """Whether the caller may write this section."""
+    return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, section)
+
+
+def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
+    """Check that the caller is an editor or the section's owner.
+
+    Raises:
+        NotAllowedError: They are neither.
+    """
+    if may_write(work.caller.actor, section):
+        return
+    owner = owner_label(section, member_labels(work))
+    raise NotAllowedError(
+        f"Only the editors and the owner ({owner}) can edit {section.section.title}. "
+        f"You can comment with /whitepaper comment {section.section.key}"
+    )
+
+
+def owner_label(section: StoredSection, labels: Mapping[int, str]) -> str:
+    """Describe a section's owner by role or cluster, never by name."""
+    if section.owner_person_id is not None and not section.has_lost_owner:
+        return labels.get(section.owner_person_id, FORMER_MEMBER)
+    return section.section.owner_name or "unassigned"
+
+
+def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
+    """Return a label of cluster and role for each member, by person id."""
+    names = {cluster.id: cluster.name for cluster in work.clusters()}
+    labels = {}
+    for member in work.roster():
+        role = member.membership.role.replace("_", " ")
+        name = names.get(member.membership.cluster_id or 0)
+        labels[member.person.id] = f"{name} ({role})" if name else f"the {role}"
+    return labels
+
+
 def outline_query(
     permission: Permission,
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
@@ -90,6 +252,9 @@ def outline_query(
         return named_after(run, body)
 
     return make
+
+
+# --- A section's text ---
 
 
 @outline_query(Permission.WRITE_SECTION)
@@ -233,159 +398,3 @@ def restore(
 def get_section(work: UserUnitOfWork, *, section_id: int) -> StoredSection:
     """Return a section for download."""
     return find(work, section_id)
-
-
-def ensure_paper(session: Session, sig: Sig, keys: Collection[str] = ()) -> int:
-    """Return the id of the group's paper, creating the standard outline if needed.
-
-    The outline is locked until the commit. ``keys`` are those of sections about to get
-    text: a theme introduction is added, and a dropped empty section is restored.
-    """
-    sigs.lock_weakly(session, sig.id)
-    paper = paper_rows.paper(session, sig.id)
-    if paper is None:
-        new = replace(initial_paper(sig), sections=DEFAULT_SECTIONS)
-        paper = paper_rows.add_paper(session, sig.id, new)
-    elif not paper.sections or outline.is_former_default(paper.sections):
-        switch_template(session, sig, paper.id, OutlineTemplate.STANDARD)
-    if keys:
-        _add_missing_sections(session, sig, paper.id, keys)
-    return paper.id
-
-
-def switch_template(
-    session: Session, sig: Sig, paper_id: int, template: OutlineTemplate
-) -> None:
-    """Switch to a template; no text is lost, and dropped sections can be restored."""
-    by_id = {stored.id: stored for stored in _all_sections(session, sig)}
-    sections, dropped = outline.apply_template(
-        template, [stored.section for stored in by_id.values()]
-    )
-    for section in sections:
-        if not section.id:
-            section_rows.add(session, paper_id, section)
-        elif section != by_id[section.id].section:
-            values = {
-                "title": section.title,
-                "mode": section.mode,
-                "position": section.position,
-            }
-            section_rows.update(session, by_id[section.id], removed_at=None, **values)
-    for section in dropped:
-        section_rows.remove(session, by_id[section.id])
-
-
-def _all_sections(session: Session, sig: Sig) -> tuple[StoredSection, ...]:
-    return section_rows.list_sections(session, sig.id) + section_rows.list_sections(
-        session, sig.id, is_removed=True
-    )
-
-
-def _add_missing_sections(
-    session: Session, sig: Sig, paper_id: int, keys: Collection[str]
-) -> None:
-    by_key = {stored.section.key: stored for stored in _all_sections(session, sig)}
-    present = [
-        stored.section for stored in by_key.values() if not stored.section.is_removed
-    ]
-    new = [
-        Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
-        for theme in themes.themes(session, sig.id)
-        if (key := opening_key(theme)) in keys and key not in by_key
-    ]
-    added = [section_rows.add(session, paper_id, section) for section in new]
-    for stored in (by_key[key] for key in keys if key in by_key):
-        if stored.section.is_removed and stored.section.body is None:
-            section_rows.update(session, stored, removed_at=None)
-            added.append(stored.id)
-    if added:
-        order = [section.id for section in present]
-        positions = (
-            position
-            for position, section in enumerate(present, start=1)
-            if section.key == "practices" or section.is_opening
-        )
-        position = max(positions, default=len(order))
-        section_rows.reorder(session, [*order[:position], *added, *order[position:]])
-
-
-def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) -> None:
-    """Store the paper's title and subtitle, and any other of its fields."""
-    ensure_paper(work.session, work.sig)
-    paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
-    values: dict[str, Any] = {"title": title, "subtitle": subtitle, **extra}
-    paper_rows.update_paper(
-        work.session, work.sig.id, replace(paper, sections=(), **values)
-    )
-
-
-def find(work: UserUnitOfWork, name: str | int) -> StoredSection:
-    """Find a section by id or by user input.
-
-    Raises:
-        InvalidInputError: The input is ambiguous.
-        NotFoundError: Nothing matches.
-    """
-    if isinstance(name, int):
-        return section_rows.find(work.session, work.sig.id, name)
-    return find_section(name, list_sections(work))
-
-
-def list_sections(
-    work: UnitOfWork, *, is_removed: bool = False
-) -> tuple[StoredSection, ...]:
-    """Return the paper's sections in order, or the removed ones."""
-    return section_rows.list_sections(work.session, work.sig.id, is_removed=is_removed)
-
-
-def write_revision(
-    work: UnitOfWork, section: StoredSection, body: str, base: int, reason: str
-) -> int:
-    """Save a text based on revision ``base``, and return the new revision number."""
-    return section_rows.write(
-        work.session,
-        section.id,
-        body,
-        author_id=work.actor_id,
-        reason=reason,
-        base_revision=base,
-        now=work.now,
-    )
-
-
-def is_writer(work: UserUnitOfWork, section: StoredSection) -> bool:
-    """Whether the caller may write this section."""
-    return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, section)
-
-
-def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
-    """Check that the caller is an editor or the section's owner.
-
-    Raises:
-        NotAllowedError: They are neither.
-    """
-    if may_write(work.caller.actor, section):
-        return
-    owner = owner_label(section, member_labels(work))
-    raise NotAllowedError(
-        f"Only the editors and the owner ({owner}) can edit {section.section.title}. "
-        f"You can comment with /whitepaper comment {section.section.key}"
-    )
-
-
-def owner_label(section: StoredSection, labels: Mapping[int, str]) -> str:
-    """Describe a section's owner by role or cluster, never by name."""
-    if section.owner_person_id is not None and not section.has_lost_owner:
-        return labels.get(section.owner_person_id, FORMER_MEMBER)
-    return section.section.owner_name or "unassigned"
-
-
-def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
-    """Return a label of cluster and role for each member, by person id."""
-    names = {cluster.id: cluster.name for cluster in work.clusters()}
-    labels = {}
-    for member in work.roster():
-        role = member.membership.role.replace("_", " ")
-        name = names.get(member.membership.cluster_id or 0)
-        labels[member.person.id] = f"{name} ({role})" if name else f"the {role}"
-    return labels

@@ -113,11 +113,9 @@ def _coverage(document: Document) -> bytes:
 
 def _contributions(document: Document) -> bytes:
     contributions, counts = document.contributions, document.counts
-    clusters, meetings, adopted = (
-        contributions[:_MAX_ROWS],
-        counts.meetings_held,
-        counts.recommendations,
-    )
+    clusters = contributions[:_MAX_ROWS]
+    meetings = counts.meetings_held
+    adopted = counts.recommendations
 
     def panel(title: str, name: str, total: int = 0) -> ChartPanel:
         values = [getattr(cluster, name) for cluster in clusters]

@@ -204,10 +204,8 @@ def render_html(
 ) -> str:
     """Return a self-contained page with inline styles and images, and no scripts."""
     content = render_content(markdown, pictures)
-    layout, by_name = (
-        content.front_matter.layout,
-        {escape(picture.name): picture for picture in pictures},
-    )
+    layout = content.front_matter.layout
+    by_name = {escape(picture.name): picture for picture in pictures}
     embedded = partial(_SOURCE.sub, lambda name: data_url(by_name[name[0]]))
     return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),

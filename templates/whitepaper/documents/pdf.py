@@ -93,10 +93,8 @@ def _typst_data(
 ) -> dict[str, Any]:
     """Return the data for ``paper.typ``."""
     front_matter, main = content.front_matter, parse_html(content.main)
-    builder, day = (
-        NodeBuilder(main, text_filter=replacer, breaks=True),
-        front_matter.as_of,
-    )
+    builder = NodeBuilder(main, text_filter=replacer, breaks=True)
+    day = front_matter.as_of
     title, lines = builder.cover(content.header)
     plain_title = replacer(front_matter.title) or UNTITLED
     return {

@@ -87,9 +87,8 @@ def files(
     paper, name = draft.document, f"{slug(kind.word)}-"
     has_words = key_message_sections(paper) or sorted_recommendations(paper)
     is_empty = not paper.register and (kind is PublicationKind.BOOKLET or not has_words)
-    if (
-        is_empty and kind is not PublicationKind.REPORT
-    ):  # editors start from an empty draft
+    # Editors may start from an empty draft of the paper itself.
+    if is_empty and kind is not PublicationKind.REPORT:
         raise NotFoundError(_NO_CONTENT)
     if kind is PublicationKind.SLIDES:
         slides = _slides(paper, pictures, numbers)
@@ -106,9 +105,8 @@ def files(
     for form in forms:
         exported = export(edition, form, pictures=images)
         by_name[file_name(draft.version, form, name)] = exported.content
-    if any(
-        name.endswith(".md") for name in by_name
-    ):  # Markdown only links to its images
+    # Markdown only links to its images.
+    if any(name.endswith(".md") for name in by_name):
         by_name |= {image.name: image.content for image in images}
     return by_name
 

@@ -108,10 +108,7 @@ def _recommendation() -> Recommendation:
 
 def _meeting() -> Meeting:
     decision = Decision(
-        number=1,
-        text="A decision.",
-        kind="consensus",
-        status=DecisionStatus.ADOPTED,
+        number=1, text="A decision.", kind="consensus", status=DecisionStatus.ADOPTED
     )
     return Meeting(
         number=1,

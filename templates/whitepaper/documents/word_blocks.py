@@ -185,10 +185,8 @@ class WordHtmlReader:
         """Return list items; a label that Markdown cannot express is kept as text."""
         blocks, last = list[RichBlock](), dict[int, int | None]()
         for paragraph in paragraphs:
-            item, spans = (
-                _item(paragraph) or _ListItem(0, ""),
-                (*self._spans(paragraph),),
-            )
+            item = _item(paragraph) or _ListItem(0, "")
+            spans = (*self._spans(paragraph),)
             last = {at: number for at, number in last.items() if at <= item.level}
             level = sum(at < item.level for at in last)
             before = last.get(item.level)

@@ -79,10 +79,8 @@ class WordDocumentBuilder:
 
     def write(self, content: PageContent) -> None:
         """Write the cover, table of contents, body and footnotes."""
-        front_matter, builder = (
-            self.front_matter,
-            NodeBuilder(parse_html(content.editable)),
-        )
+        front_matter = self.front_matter
+        builder = NodeBuilder(parse_html(content.editable))
         title, lines = builder.cover(content.header)
         text = self.writer.blocks(builder.body())
         first = [
@@ -170,18 +168,12 @@ class WordDocumentBuilder:
 
     def _set_properties(self) -> None:
         front_matter, properties = self.front_matter, self.document.core_properties
-        properties.title, properties.subject = (
-            front_matter.title or UNTITLED,
-            front_matter.subtitle,
-        )
-        properties.author, properties.last_modified_by = (
-            front_matter.group,
-            front_matter.group,
-        )
-        properties.keywords, properties.language = (
-            front_matter.licence,
-            front_matter.language,
-        )
+        properties.title = front_matter.title or UNTITLED
+        properties.subject = front_matter.subtitle
+        properties.author = front_matter.group
+        properties.last_modified_by = front_matter.group
+        properties.keywords = front_matter.licence
+        properties.language = front_matter.language
         properties.comments, properties.version = "", front_matter.version
         day = front_matter.as_of or _NO_DATE
         properties.created = properties.modified = datetime.combine(day, time())

@@ -127,10 +127,8 @@ class _ListCounter:
             is_legal = child(definition, "isLgl") is not None
             return _format_number(count, "decimal" if is_legal else _format(other))
 
-        form, text = (
-            _format(definition),
-            (value(definition, "lvlText") or f"%{level + 1}.")[:50],
-        )
+        form = _format(definition)
+        text = (value(definition, "lvlText") or f"%{level + 1}.")[:50]
         label = "" if form == "bullet" else _PLACEHOLDER.sub(format_counter, text)
         return level, label.strip() if label.strip(" .") else "", form
 

@@ -203,11 +203,9 @@ def suggestions(
             if changed_text and changed_text in words
         }
         authors = authors or {by for by, _ in file.tracked}
-        by, before, after = (
-            ", ".join(sorted(authors)),
-            _as_comment_text(old),
-            _as_comment_text(new),
-        )
+        by = ", ".join(sorted(authors))
+        before = _as_comment_text(old)
+        after = _as_comment_text(new)
         note = replace(
             locations[start], before=before, after=after, by=by or _UNKNOWN_AUTHOR
         )
@@ -226,10 +224,8 @@ def suggestions(
         for block in accepted[new_start:new_end]:
             commented = dict.fromkeys(block.comments, (start, [block])) | commented
     for comment in file.comments:
-        (at, blocks), by = (
-            commented.get(comment, (0, [])),
-            comment.author or _UNKNOWN_AUTHOR,
-        )
+        at, blocks = commented.get(comment, (0, []))
+        by = comment.author or _UNKNOWN_AUTHOR
         if comment.text:
             yield replace(
                 locations[at], before=_as_comment_text(blocks), said=comment.text, by=by

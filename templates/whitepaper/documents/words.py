@@ -69,10 +69,7 @@ EXTERNAL_KINDS: Mapping[str, str] = {
     "company_large": "large company",
     "patient_body": "patients' organisation",
 }
-RELATIONS: Mapping[str, str] = {
-    "member_of": "Member",
-    "liaison": "Liaison",
-}
+RELATIONS: Mapping[str, str] = {"member_of": "Member", "liaison": "Liaison"}
 WITHHELD: Mapping[str, str] = {reason: reason.word for reason in ExclusionReason}
 LICENCES: Mapping[str, tuple[str, str]] = {
     "CC-BY-4.0": (
