@@ -9,7 +9,7 @@ from bot.domain.practices.images import PASTED
 from bot.domain.recommendations.rounds import tally_round
 from bot.domain.whitepaper import Paper, Snapshot
 from bot.domain.whitepaper.outline import initial_paper
-from storage import funding, matching, meetings, mergers, practices
+from storage import funding, matching, meetings, practices
 from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
 from storage.group import clusters, networks, sigs, themes

@@ -175,7 +175,8 @@ def withdrawal_confirmation(edition: Edition) -> Post:
 def _edition(edition: Edition) -> str:
     text = (
         f"*{edition.version}* · {long_date(edition.as_of)} · "
-        f"{_STATE_LABELS[edition.state]}\n{mrkdwn(truncate(edition.summary, _TEXT_LIMIT))}"
+        f"{_STATE_LABELS[edition.state]}\n"
+        f"{mrkdwn(truncate(edition.summary, _TEXT_LIMIT))}"
     )
     if edition.said:
         text += f"\n_{mrkdwn(truncate(edition.said, _TEXT_LIMIT))}_"

@@ -48,6 +48,7 @@ def simplified_docx(data: bytes) -> bytes:
     """Return a Word file in which mammoth finds all visible text and nothing else."""
     package = WordPackage(data)
     simplify(package, accept=True)
+    package.trim_styles()
     return package.to_bytes()
 
 

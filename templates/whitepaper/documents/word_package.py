@@ -81,6 +81,21 @@ class WordPackage:
             self._chains[style_id] = [*chain.values()]
         return self._chains[style_id]
 
+    def trim_styles(self) -> None:
+        """Remove the styles that mammoth does not need; call this last.
+
+        Parsing Word's hundreds of default styles takes it longer than a short paper.
+        """
+        tags = (f"{W}pStyle", f"{W}rStyle", f"{W}tblStyle")
+        used = {node.get(VAL) for story in self.stories for node in story.iter(*tags)}
+        for part in self.parts("styles"):
+            part[:] = [
+                style
+                for style in part.iterchildren(f"{W}style")
+                if style.get(f"{W}styleId") in used
+                or style.get(f"{W}type") == "numbering"
+            ]
+
     def to_bytes(self) -> bytes:
         """Return the file's bytes, including any changes."""
         etree, output = import_module("lxml.etree"), BytesIO()

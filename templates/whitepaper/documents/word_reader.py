@@ -204,6 +204,7 @@ def _text(
         if RESERVED.search(node.text or ""):
             node.text = RESERVED.sub("\ufffd", node.text)
     losses += write_labels(package)
+    package.trim_styles()
     mammoth = import_module("mammoth")
     converted = mammoth.convert_to_html(
         BytesIO(package.to_bytes()),
