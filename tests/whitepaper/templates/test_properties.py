@@ -35,7 +35,7 @@ from support.factories_paper import (
     make_section,
     make_snapshot,
 )
-from support.paper_readers import READERS, collapse_spaces, our_page
+from support.paper_readers import READERS, collapse_spaces
 
 BODIES = {
     "introduction": "Editors wrote *this*.[^1]\n\n[^1]: A note.\n",
@@ -183,22 +183,13 @@ def expected_outline(snapshot, document):
     return outline
 
 
-@settings(max_examples=40)
-@given(snapshots())
-def test_all_parsers_see_expected_outline(snapshot):
-    draft = documents.build_draft(snapshot, as_of=AS_OF)
-    outlines = {name: read(draft.markdown).outline for name, read in READERS.items()}
-
+def assert_all_parsers_see_expected_outline(snapshot, draft, parsed):
     expected = expected_outline(snapshot, draft.document)
-    for name, outline in outlines.items():
-        assert outline == expected, name
+    for name, page in parsed.items():
+        assert page.outline == expected, name
 
 
-@settings(max_examples=40)
-@given(snapshots())
-def test_tables_elements_and_ids_keep_structure(snapshot):
-    draft = documents.build_draft(snapshot, as_of=AS_OF)
-    parsed = {name: read(draft.markdown) for name, read in READERS.items()}
+def assert_tables_elements_and_ids_keep_structure(draft, parsed):
     ids = re.findall(r'<[^>]* id="([^"]*)"', draft.html)
 
     for page in parsed.values():
@@ -210,12 +201,7 @@ def test_tables_elements_and_ids_keep_structure(snapshot):
     assert len(ids) == len(set(ids))
 
 
-@settings(max_examples=40)
-@given(snapshots())
-def test_each_practice_appears_once_with_all_text(snapshot):
-    draft = documents.build_draft(snapshot, as_of=AS_OF)
-    visible = our_page(draft.markdown).text
-
+def assert_each_practice_appears_once_with_all_text(snapshot, draft, visible):
     for practice in snapshot.practices:
         anchor = f"{{#{practice.ref.lower()}}}"
         assert draft.markdown.count(anchor) == 1
@@ -231,10 +217,7 @@ def test_each_practice_appears_once_with_all_text(snapshot):
             assert collapse_spaces(normalise(text)) in visible
 
 
-@settings(max_examples=40)
-@given(snapshots())
-def test_files_are_clean_and_reproducible(snapshot):
-    draft = documents.build_draft(snapshot, as_of=AS_OF)
+def assert_files_are_clean_and_reproducible(snapshot, draft):
     front = yaml.safe_load(draft.markdown.split("\n---\n")[0].removeprefix("---\n"))
 
     pages._content.cache_clear()  # force a second rendering
@@ -246,3 +229,17 @@ def test_files_are_clean_and_reproducible(snapshot):
         assert not re.search("[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]", text)
     for key, body in BODIES.items():
         assert f"-->\n{body}\n<!-- sig:end {key} -->" in draft.markdown
+
+
+@settings(max_examples=40)
+@given(snapshots())
+def test_any_text_keeps_structure_content_and_reproducibility(snapshot):
+    draft = documents.build_draft(snapshot, as_of=AS_OF)
+    parsed = {name: read(draft.markdown) for name, read in READERS.items()}
+
+    assert_all_parsers_see_expected_outline(snapshot, draft, parsed)
+    assert_tables_elements_and_ids_keep_structure(draft, parsed)
+    assert_each_practice_appears_once_with_all_text(
+        snapshot, draft, parsed["our page"].text
+    )
+    assert_files_are_clean_and_reproducible(snapshot, draft)
