@@ -348,7 +348,7 @@ def _add_image(slide: Any, picture: Picture, *, top: float, size: float) -> None
     width, height = size_of(picture)
     bounds = (_WIDTH - _MARGIN - size, top, size * width / max(width, height))
     added = slide.shapes.add_picture(BytesIO(picture.content), *_to_emu(bounds))
-    added.element.nvPicPr.cNvPr.reset("descr", picture.alt)
+    added.element.nvPicPr.cNvPr.set("descr", picture.alt)
 
 
 def _set_text(

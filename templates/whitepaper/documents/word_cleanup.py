@@ -236,10 +236,10 @@ def _rewrite_fields(story: Xml) -> Iterator[Loss]:
     """Convert simple fields to complex ones, and join split hyperlink instructions."""
     for simple in [*story.iter(f"{W}fldSimple")]:
         begin, end = (story.makeelement(f"{W}r") for _ in range(2))
-        add(begin, "fldChar").reset(f"{W}fldCharType", "begin")
+        add(begin, "fldChar").set(f"{W}fldCharType", "begin")
         add(begin, "instrText").text = simple.get(f"{W}instr")
-        add(begin, "fldChar").reset(f"{W}fldCharType", "separate")
-        add(end, "fldChar").reset(f"{W}fldCharType", "end")
+        add(begin, "fldChar").set(f"{W}fldCharType", "separate")
+        add(end, "fldChar").set(f"{W}fldCharType", "end")
         replace_element(simple, begin, *simple, end)
     marks = story.iter(f"{W}fldChar", f"{W}instrText")
     for is_mark, group in groupby(
@@ -385,11 +385,11 @@ def _normalise_row(
         merged = child(cell, "tcPr", "gridSpan")
         span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MAX_COLUMNS)
         if merged is not None:
-            merged.reset(VAL, str(max(columns(at, span), 1)))
+            merged.set(VAL, str(max(columns(at, span), 1)))
         extent, at = (at, at + span), at + span
         extents.add(extent)
         # mammoth drops a cell that continues the one above, whether or not it can.
         vertical_merge = child(cell, "tcPr", "vMerge")
         if vertical_merge is not None and (text_of(cell) or extent not in above):
-            vertical_merge.reset(VAL, "restart")
+            vertical_merge.set(VAL, "restart")
     return extents

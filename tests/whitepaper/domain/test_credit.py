@@ -46,7 +46,7 @@ def test_fourteen_roles_have_distinct_labels():
         ({"has_drafted": True}, [CreditRole.WRITING_DRAFT]),
         ({"has_edited": True}, [CreditRole.WRITING_EDITING]),
         ({"has_reviewed": True}, [CreditRole.VALIDATION]),
-        ({"has_kept_minutes": True}, [CreditRole.PROJECT_ADMINISTRATION]),
+        ({"has_taken_minutes": True}, [CreditRole.PROJECT_ADMINISTRATION]),
         ({"role": Role.CHAIR}, [CreditRole.SUPERVISION]),
         ({"role": Role.VICE_CHAIR}, [CreditRole.SUPERVISION]),
         ({"role": Role.SECRETARIAT}, [CreditRole.PROJECT_ADMINISTRATION]),
@@ -56,16 +56,16 @@ def test_fourteen_roles_have_distinct_labels():
     ],
 )
 def test_roles_are_derived_from_activity(activity, roles):
-    assert list(sort_roles(make_contributor(**activity).counted({3}))) == roles
+    assert list(sort_roles(make_contributor(**activity).derived_roles({3}))) == roles
 
 
 def test_override_replaces_derived_roles():
     contributor = make_contributor(
-        has_drafted=True, corrected=frozenset({CreditRole.SOFTWARE})
+        has_drafted=True, override=frozenset({CreditRole.SOFTWARE})
     )
 
     assert contributor.roles(()) == {CreditRole.SOFTWARE}
-    assert make_contributor(has_drafted=True, corrected=frozenset()).roles(()) == set()
+    assert make_contributor(has_drafted=True, override=frozenset()).roles(()) == set()
 
 
 def test_roles_are_grouped_by_organisation():

@@ -38,13 +38,13 @@ def chair_of(convenor):
 
 def use_long_outline(convenor):
     outline.apply_template(
-        *convenor.deps.given, chair_of(convenor), template=OutlineTemplate.LONG
+        *convenor.deps.db_and_clock, chair_of(convenor), template=OutlineTemplate.LONG
     )
 
 
 def seed_chart_data(convenor):
     """Add enough practices for charts, and switch to the outline that has them."""
-    args = (*convenor.deps.given, chair_of(convenor))
+    args = (*convenor.deps.db_and_clock, chair_of(convenor))
     pairs = product(("EE", "DK", "PT", "FR"), ("telehealth", "ai", "prevention"))
     for country, theme in pairs:
         content = make_content(

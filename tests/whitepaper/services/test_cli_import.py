@@ -27,7 +27,7 @@ def run(sqlite_url, tmp_path):
 
 
 def test_import_previews_and_confirms(paper, run):
-    result = run(paper.draft().replace("Our method.", "Our way."), typed="y\n")
+    result = run(paper.draft().replace("Our method.", "Our way."), stdin="y\n")
 
     assert "1 changed section" in result.output
     assert result.output.endswith("Imported.\n")
@@ -35,7 +35,7 @@ def test_import_previews_and_confirms(paper, run):
 
 
 def test_declining_changes_nothing(paper, run):
-    result = run(paper.draft().replace("Our method.", "Our way."), typed="n\n")
+    result = run(paper.draft().replace("Our method.", "Our way."), stdin="n\n")
 
     assert result.output.endswith("Nothing was imported.\n")
     assert paper.body("introduction") == INTRODUCTION

@@ -34,7 +34,7 @@ def open_modal(paper):
     """Return the section as loaded into the edit modal."""
     return paper.do(
         section_service.section_for_editing, paper.chair, name="introduction"
-    ).kept.section
+    ).stored.section
 
 
 def submit(paper, form, change, base_revision=None):
@@ -50,13 +50,13 @@ def submit(paper, form, change, base_revision=None):
 
 def confirm(paper, preview):
     """Apply the import, confirming again if the preview is stale."""
-    result = paper.take(preview)
-    return result if result.is_applied else paper.take(result)
+    result = paper.apply_import(preview)
+    return result if result.is_applied else paper.apply_import(result)
 
 
 def all_texts(paper):
     """Return the section's revisions, newest first, conflicts and unsaved text."""
-    stored = paper.kept("introduction")
+    stored = paper.stored("introduction")
     with paper.group.database.read() as session:
         texts = [revision.body for revision in sections.revisions(session, stored.id)]
         unsaved = sections.unsaved(session, stored.id, paper.chair.person.id)
@@ -68,21 +68,21 @@ def all_texts(paper):
 
 @pytest.mark.parametrize("change", [IN_SLACK, ELSEWHERE])
 def test_import_before_save_returns_both_texts(paper, change):
-    preview = paper.look(paper.draft().replace(*BY_FILE))
+    preview = paper.preview_import(paper.draft().replace(*BY_FILE))
     form = open_modal(paper)
     confirm(paper, preview)
 
     stale = submit(paper, form, change)
 
-    assert stale.refused.body == form.body.replace(*change)
-    assert stale.kept.body == paper.body("introduction")
+    assert stale.unsaved.body == form.body.replace(*change)
+    assert stale.stored.body == paper.body("introduction")
     assert paper.body("introduction") == INTRODUCTION.replace(*BY_FILE)
     reopened = paper.do(
         section_service.section_for_editing, paper.chair, name="introduction"
     )
     assert reopened.unsaved.body == form.body.replace(*change)
-    newest = stale.kept.section.revision
-    assert submit(paper, form, change, base_revision=newest).refused is None
+    newest = stale.stored.section.revision
+    assert submit(paper, form, change, base_revision=newest).unsaved is None
     assert all_texts(paper)[:2] == [
         form.body.replace(*change),
         INTRODUCTION.replace(*BY_FILE),
@@ -90,11 +90,11 @@ def test_import_before_save_returns_both_texts(paper, change):
 
 
 def test_save_before_import_creates_conflict(paper):
-    preview = paper.look(paper.draft().replace(*BY_FILE))
+    preview = paper.preview_import(paper.draft().replace(*BY_FILE))
     form = open_modal(paper)
-    assert submit(paper, form, IN_SLACK).refused is None
+    assert submit(paper, form, IN_SLACK).unsaved is None
 
-    refreshed = paper.take(preview)
+    refreshed = paper.apply_import(preview)
 
     assert not refreshed.is_applied
     assert [edit.fate for edit in refreshed.plan.bodies] == [MergeOutcome.CONFLICT]
@@ -106,7 +106,7 @@ def test_save_before_import_creates_conflict(paper):
 
 
 def test_save_before_import_merges_other_sentence(paper):
-    preview = paper.look(paper.draft().replace(*BY_FILE))
+    preview = paper.preview_import(paper.draft().replace(*BY_FILE))
     form = open_modal(paper)
     submit(paper, form, ELSEWHERE)
 
@@ -134,7 +134,7 @@ def test_stale_modal_text_survives_two_imports(paper):
 @pytest.mark.parametrize("attempt", range(4))
 @pytest.mark.parametrize("change", [IN_SLACK, ELSEWHERE])
 def test_simultaneous_import_and_save_keep_both(paper, change, attempt):
-    preview = paper.look(paper.draft().replace(*BY_FILE))
+    preview = paper.preview_import(paper.draft().replace(*BY_FILE))
     form = open_modal(paper)
 
     with ThreadPoolExecutor(2) as pool:
@@ -152,5 +152,5 @@ def test_simultaneous_import_and_save_keep_both(paper, change, attempt):
 
 def revisions(paper):
     with paper.group.database.read() as session:
-        rows = sections.revisions(session, paper.kept("introduction").id)
+        rows = sections.revisions(session, paper.stored("introduction").id)
     return [revision.number for revision in rows]

@@ -247,7 +247,7 @@ def test_draft_or_withdrawn_edition_cannot_be_withdrawn(paper):
 
 def test_status_reports_overdue_and_empty_sections(paper):
     day = paper.group.clock().date()
-    paper.change("outlook", due_on=day - timedelta(days=1))
+    paper.update_section("outlook", due_on=day - timedelta(days=1))
 
     readiness = paper.do(publishing.status)
     outlook = next(

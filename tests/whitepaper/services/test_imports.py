@@ -40,7 +40,7 @@ def make_conflict(paper):
 
 
 def resolve(paper, conflict, side, body="", *, base_revision=None):
-    revision = paper.kept(conflict.key).section.revision
+    revision = paper.stored(conflict.key).section.revision
     resolution = ConflictResolution(
         conflict_id=conflict.id,
         side=side,
@@ -56,9 +56,9 @@ def resolve(paper, conflict, side, body="", *, base_revision=None):
 def test_preview_changes_nothing(paper):
     before = paper.bodies()
 
-    preview = paper.look(paper.draft().replace("Our method.", "Our way."))
+    preview = paper.preview_import(paper.draft().replace("Our method.", "Our way."))
 
-    assert [edit.key for edit in preview.plan.taken] == ["introduction"]
+    assert [edit.key for edit in preview.plan.clean_edits] == ["introduction"]
     assert paper.bodies() == before
 
 
@@ -81,21 +81,21 @@ def test_edit_appears_verbatim_in_next_draft(paper):
 
 
 def test_apply_is_idempotent(paper):
-    preview = paper.look(paper.draft().replace("Our method.", "Our way."))
-    paper.take(preview)
-    revision = paper.kept("introduction").section.revision
+    preview = paper.preview_import(paper.draft().replace("Our method.", "Our way."))
+    paper.apply_import(preview)
+    revision = paper.stored("introduction").section.revision
 
-    repeated = paper.take(preview)
+    repeated = paper.apply_import(preview)
 
     assert repeated.is_applied
-    assert paper.kept("introduction").section.revision == revision
+    assert paper.stored("introduction").section.revision == revision
 
 
 def test_reimporting_same_file_changes_nothing(paper):
     edited = paper.draft().replace("Our method.", "Our way.")
     paper.import_draft(edited)
 
-    assert paper.look(edited).plan.changes_nothing
+    assert paper.preview_import(edited).plan.changes_nothing
 
 
 def test_two_imports_from_one_base_are_merged(paper):
@@ -107,13 +107,13 @@ def test_two_imports_from_one_base_are_merged(paper):
 
 
 def test_stale_preview_is_refreshed_before_applying(paper):
-    preview = paper.look(paper.draft().replace("Our method.", "Our way."))
+    preview = paper.preview_import(paper.draft().replace("Our method.", "Our way."))
     paper.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))
 
-    repeated = paper.take(preview)
+    repeated = paper.apply_import(preview)
     assert not repeated.is_applied
     assert [edit.fate for edit in repeated.plan.bodies] == [MergeOutcome.MERGED]
-    assert paper.take(preview).is_applied
+    assert paper.apply_import(preview).is_applied
 
     assert "Our way.\n\nOur cordial thanks." in paper.body("introduction")
 
@@ -130,7 +130,7 @@ def test_unplaced_text_gets_own_section(paper):
 def test_removed_unplaced_section_is_restored(paper):
     paper.import_draft(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
     base = paper.draft()
-    paper.change(UNPLACED, removed_at=paper.group.clock())
+    paper.update_section(UNPLACED, removed_at=paper.group.clock())
 
     paper.import_draft(base.replace("## Outlook", "Another.\n\n## Outlook"))
 
@@ -138,7 +138,7 @@ def test_removed_unplaced_section_is_restored(paper):
 
 
 def test_single_section_file_is_merged(paper):
-    file = file_of(paper.kept("introduction")).content.decode()
+    file = file_of(paper.stored("introduction")).content.decode()
     paper.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))
 
     applied = paper.import_draft(file.replace("Our method.", "Our way."))
@@ -148,7 +148,7 @@ def test_single_section_file_is_merged(paper):
 
 
 def test_empty_section_file_imports_first_text(paper):
-    file = file_of(paper.kept("analysis")).content.decode()
+    file = file_of(paper.stored("analysis")).content.decode()
 
     paper.import_draft(file.replace("-->\n\n<!--", "-->\nThe first words.\n<!--"))
 
@@ -156,12 +156,12 @@ def test_empty_section_file_imports_first_text(paper):
 
 
 def test_section_file_of_other_group_is_rejected(paper):
-    file = file_of(paper.kept("introduction")).content.decode()
+    file = file_of(paper.stored("introduction")).content.decode()
 
     with pytest.raises(ImportRejectedError):
-        paper.look(file.replace("rev=2", "rev=9"))
+        paper.preview_import(file.replace("rev=2", "rev=9"))
     with pytest.raises(ImportRejectedError):
-        paper.look(re.sub("sha=........", "sha=00000000", file))
+        paper.preview_import(re.sub("sha=........", "sha=00000000", file))
 
 
 # --- Conflicts ---
@@ -200,11 +200,11 @@ def test_own_text_resolves_conflict(paper):
 
 def test_keeping_stored_text_adds_no_revision(paper):
     conflict = make_conflict(paper)
-    revision = paper.kept("introduction").section.revision
+    revision = paper.stored("introduction").section.revision
 
     resolve(paper, conflict, ConflictSide.STORED)
 
-    assert paper.kept("introduction").section.revision == revision
+    assert paper.stored("introduction").section.revision == revision
     assert conflicts(paper) == ()
 
 
@@ -217,7 +217,7 @@ def test_own_text_with_other_choice_is_rejected(paper, side):
 
     assert "My own text" in error.value.fields["choice"]
     assert conflicts(paper) == (conflict,)
-    assert resolve(paper, conflict, side, conflict.edited + "\n").is_settled
+    assert resolve(paper, conflict, side, conflict.edited + "\n").is_resolved
 
 
 def test_resolved_conflict_cannot_be_resolved_again(paper):
@@ -235,19 +235,19 @@ def test_resolved_conflict_cannot_be_resolved_again(paper):
 
 def test_stale_resolution_leaves_conflict_open(paper):
     conflict = make_conflict(paper)
-    old = paper.kept("introduction").section.revision
+    old = paper.stored("introduction").section.revision
     paper.write("introduction", "Something newer.")
 
     view = resolve(paper, conflict, ConflictSide.FROM_FILE, base_revision=old)
 
-    assert not view.is_settled
+    assert not view.is_resolved
     assert view.current == paper.body("introduction") == "Something newer."
     assert conflicts(paper) == (conflict,)
 
 
 def test_locked_section_accepts_text_after_unlock(paper):
     edited = paper.draft().replace("Our method.", "Our way.")
-    paper.change("introduction", locked=True)
+    paper.update_section("introduction", locked=True)
     paper.import_draft(edited)
     (conflict,) = conflicts(paper)
 
@@ -257,7 +257,7 @@ def test_locked_section_accepts_text_after_unlock(paper):
     )
     with pytest.raises(InvalidTransitionError, match="locked"):
         resolve(paper, conflict, ConflictSide.FROM_FILE)
-    paper.change("introduction", locked=False)
+    paper.update_section("introduction", locked=False)
     resolve(paper, conflict, ConflictSide.FROM_FILE)
 
     assert "Our way." in paper.body("introduction")
@@ -265,7 +265,7 @@ def test_locked_section_accepts_text_after_unlock(paper):
 
 def test_edit_to_removed_section_becomes_conflict(paper):
     edited = paper.draft().replace("The next edition follows.", "It never follows.")
-    paper.change("outlook", removed_at=paper.group.clock())
+    paper.update_section("outlook", removed_at=paper.group.clock())
 
     paper.import_draft(edited)
     (conflict,) = conflicts(paper)
@@ -273,7 +273,7 @@ def test_edit_to_removed_section_becomes_conflict(paper):
 
     assert conflict.fate is MergeOutcome.GONE
     assert conflict.edited == "It never follows.\n"
-    assert view.kept is None
+    assert view.stored is None
 
 
 # --- Rejected imports ---
@@ -283,7 +283,7 @@ def test_draft_of_other_group_is_rejected(paper):
     other = paper.draft().replace('snapshot: "', 'snapshot: "0')
 
     with pytest.raises(ImportRejectedError) as error:
-        paper.look(other)
+        paper.preview_import(other)
 
     assert "another group" in error.value.problems[0]
 
@@ -294,15 +294,15 @@ def test_draft_without_snapshot_id_is_rejected(paper):
     other = markdown[:start] + markdown[markdown.index("\n", start) + 1 :]
 
     with pytest.raises(ImportRejectedError):
-        paper.look(other)
+        paper.preview_import(other)
 
 
 def test_discarded_import_cannot_be_applied(paper):
-    preview = paper.look(paper.draft().replace("Our method.", "Our way."))
+    preview = paper.preview_import(paper.draft().replace("Our method.", "Our way."))
     paper.do(whitepaper_imports.discard, import_id=preview.import_id)
 
     with pytest.raises(InvalidTransitionError, match="discarded"):
-        paper.take(preview)
+        paper.apply_import(preview)
 
     assert paper.body("introduction") == INTRODUCTION
 
@@ -317,7 +317,7 @@ def test_applied_import_cannot_be_discarded(paper):
 
 
 def test_unconfirmed_imports_expire(paper):
-    preview = paper.look(paper.draft().replace("Our method.", "Our way."))
+    preview = paper.preview_import(paper.draft().replace("Our method.", "Our way."))
     applied = paper.import_draft(paper.draft().replace("Our method.", "Our way."))
 
     # Row timestamps come from the system clock.
@@ -325,8 +325,8 @@ def test_unconfirmed_imports_expire(paper):
     whitepaper_imports.purge_expired_imports(paper.group.database, paper.group.clock)
 
     with pytest.raises(NotFoundError, match="This upload has expired"):
-        paper.take(preview)
-    assert paper.take(applied).is_applied
+        paper.apply_import(preview)
+    assert paper.apply_import(applied).is_applied
 
 
 def test_second_resolution_fails(paper):
@@ -342,19 +342,19 @@ def test_second_resolution_fails(paper):
 
 def comments_on(paper, key):
     view = paper.do(comments.section_comments, name=key)
-    return [(entry.comment.text, entry.comment.proposal) for entry in view.said]
+    return [(entry.comment.text, entry.comment.proposal) for entry in view.entries]
 
 
 def test_generated_edits_become_comments_once(paper):
     edited = paper.draft().replace("brings together", "unites", 1)
-    preview = paper.look(edited)
-    repeated = paper.look(edited)
+    preview = paper.preview_import(edited)
+    repeated = paper.preview_import(edited)
 
     for item in (preview, preview, repeated):
         result = paper.do(whitepaper_imports.save_as_comments, import_id=item.import_id)
 
     ((text, proposal),) = comments_on(paper, "about")
-    assert result.titles == (paper.kept("about").section.title,)
+    assert result.titles == (paper.stored("about").section.title,)
     assert "Edited in draft.md, line" in text
     assert "brings together" in text
     assert "unites" in proposal
@@ -362,12 +362,12 @@ def test_generated_edits_become_comments_once(paper):
 
 def test_comment_on_removed_section_goes_to_title_page(paper):
     edited = paper.draft().replace("brings together", "unites", 1)
-    preview = paper.look(edited)
-    paper.change("about", removed_at=paper.group.clock())
+    preview = paper.preview_import(edited)
+    paper.update_section("about", removed_at=paper.group.clock())
 
     result = paper.do(whitepaper_imports.save_as_comments, import_id=preview.import_id)
 
-    assert result.titles == (paper.kept("title_page").section.title,)
+    assert result.titles == (paper.stored("title_page").section.title,)
     assert len(comments_on(paper, "title_page")) == 1
 
 
@@ -375,18 +375,18 @@ def test_comments_over_limit_are_counted(paper):
     edited = (
         paper.draft().replace("brings together", "unites").replace("## ", "## The ")
     )
-    preview = paper.look(edited)
+    preview = paper.preview_import(edited)
 
     result = paper.do(
         whitepaper_imports.save_as_comments, import_id=preview.import_id, limit=2
     )
 
     assert len(result.titles) <= 2
-    assert result.left == len(preview.plan.generated) - 2 > 0
+    assert result.skipped == len(preview.plan.generated) - 2 > 0
 
 
 def test_discarded_import_adds_no_comments(paper):
-    preview = paper.look(paper.draft().replace("brings together", "unites"))
+    preview = paper.preview_import(paper.draft().replace("brings together", "unites"))
     paper.do(whitepaper_imports.discard, import_id=preview.import_id)
 
     with pytest.raises(InvalidTransitionError):

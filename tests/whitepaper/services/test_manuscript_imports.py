@@ -80,7 +80,7 @@ def preview_upload(paper, content, name="ours.docx"):
 
 
 def import_upload(paper, content, name="ours.docx"):
-    result = paper.take(preview_upload(paper, content, name))
+    result = paper.apply_import(preview_upload(paper, content, name))
     assert result.is_applied
     return result.plan
 
@@ -143,7 +143,7 @@ def test_preview_is_read_only_and_import_is_idempotent(paper):
 
     preview = preview_upload(paper, MANUSCRIPT)
     assert load_paper(paper) == before
-    paper.take(preview)
+    paper.apply_import(preview)
 
     assert preview_upload(paper, MANUSCRIPT).plan.changes_nothing
 
@@ -170,7 +170,7 @@ def test_revised_chapter_creates_one_conflict(paper):
 
 
 def test_chapter_for_locked_section_gets_new_section(paper):
-    paper.change("introduction", locked=True)
+    paper.update_section("introduction", locked=True)
 
     import_upload(paper, "# Introduction\n\nIt began in 2024.\n\n# Aims\n\nTo learn.")
 
@@ -271,20 +271,20 @@ def test_applied_import_matches_preview(paper, seed):
                 lambda: None,
                 lambda: import_upload(paper, random_file()),
                 lambda: paper.write("executive_summary", f"Ours {rng.random()}"),
-                lambda: paper.change("outlook", locked=rng.random() < 0.5),
+                lambda: paper.update_section("outlook", locked=rng.random() < 0.5),
             ]
         )()
         before = load_paper(paper)
-        result = paper.take(preview)
+        result = paper.apply_import(preview)
         if not result.is_applied:  # nothing was applied; this is the new preview
             assert load_paper(paper) == before
-            preview, result = result, paper.take(result)
+            preview, result = result, paper.apply_import(result)
 
         plan, after = preview.plan, load_paper(paper).sections
         expected = {
             section.key: section.body for section in before.sections if section.body
         }
-        expected |= {edit.key: edit.result for edit in plan.taken}
+        expected |= {edit.key: edit.result for edit in plan.clean_edits}
         assert paper.bodies() == expected
         keys = tuple(section.key for section in before.sections)
         assert tuple(section.key for section in after) == (plan.order or keys)
@@ -353,7 +353,7 @@ def test_text_replacing_prompt_fills_section(new_paper, text, transform):
     ("edit", "expected"),
     [
         (lambda word: word.replace("written: why", "It matters."), "It matters."),
-        (lambda word: word.write("written: why", " It matters."), "It matters."),
+        (lambda word: word.append("written: why", " It matters."), "It matters."),
         (lambda word: word.delete("written: why"), ""),
     ],
     ids=["typed over", "typed behind", "deleted"],

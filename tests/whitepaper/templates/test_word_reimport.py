@@ -88,7 +88,7 @@ def test_unedited_file_changes_nothing(exported, markdown):
     ],
 )
 def test_edit_keeps_surrounding_markup(word, markdown, words, expected):
-    word.write(words, " More.")
+    word.append(words, " More.")
 
     result = apply_word_edits(word.save(), markdown)
 
@@ -199,7 +199,7 @@ def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
         for paragraph in word.document.paragraphs
         if paragraph.style.name == "Heading 1"
     )
-    word.write("The end.", " Moved.")
+    word.append("The end.", " Moved.")
     first._p.addnext(
         next(
             paragraph

@@ -40,7 +40,7 @@ class Group:
 
     def order(self):
         cards = self.do(outline.outline, "chair").cards
-        return [card.kept.section.key for card in cards]
+        return [card.stored.section.key for card in cards]
 
     def texts(self, key):
         with self.database.read() as session:

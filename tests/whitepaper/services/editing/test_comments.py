@@ -49,7 +49,7 @@ def comments_for(group, user, key="analysis"):
 
 
 def texts(view):
-    return [entry.comment.text for entry in view.said]
+    return [entry.comment.text for entry in view.entries]
 
 
 def test_period_is_announced_once_with_reminder(group):
@@ -111,7 +111,7 @@ def test_next_period_reopens_unanswered_late_comments(group):
 
     states = {
         entry.comment.id: entry.comment.state
-        for entry in comments_for(group, "editor").said
+        for entry in comments_for(group, "editor").entries
     }
     assert states == {late.id: CommentState.OPEN, answered.id: CommentState.KEPT}
 
@@ -137,7 +137,7 @@ def test_comment_needs_text_or_proposal(group):
     add_comment(group, "member", "", proposal="Better words.")
 
     assert set(error.value.fields) == {"text"}
-    assert comments_for(group, "editor").said[0].comment.proposal == "Better words."
+    assert comments_for(group, "editor").entries[0].comment.proposal == "Better words."
 
 
 def test_members_see_own_clusters_comments_and_all_positions(group):
@@ -147,7 +147,7 @@ def test_members_see_own_clusters_comments_and_all_positions(group):
 
     assert texts(comments_for(group, "colleague")) == ["Mine.", "Our position."]
     assert texts(comments_for(group, "editor")) == ["Mine.", "Theirs.", "Our position."]
-    assert [entry.by for entry in comments_for(group, "editor").said] == [
+    assert [entry.author for entry in comments_for(group, "editor").entries] == [
         "Cluster EE (member)",
         "Cluster PT (member)",
         "Cluster PT",
@@ -169,7 +169,7 @@ def test_cluster_has_one_position_with_consolidated_comments(group):
 
     assert [entry.comment.id for entry in form.colleagues] == [first.id, second.id]
     assert saved.comment.consolidates == (first.id,)
-    assert (stale.refused.text, stale.comment.text) == ("Other words.", "Both.")
+    assert (stale.unsaved.text, stale.comment.text) == ("Other words.", "Both.")
     save_position(group, "colleague", "Other words.", version=stale.comment.version)
     assert texts(comments_for(group, "other")) == ["Other words."]
 
@@ -236,4 +236,4 @@ def test_overview_counts_only_visible_comments(group):
         view = group.do(comments.overview, user)
         counts = {stored.section.key: count for stored, count, _ in view.sections}
         assert counts["analysis"] == expected
-    assert view.windows[0].is_open(group.clock())
+    assert view.periods[0].is_open(group.clock())

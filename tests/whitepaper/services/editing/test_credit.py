@@ -65,7 +65,7 @@ def test_override_equal_to_derived_roles_is_cleared(group):
 
     result = override(group, "editor", "editor", "software", "resources", "no role")
     assert set(result.roles) == {CreditRole.SOFTWARE, CreditRole.RESOURCES}
-    assert result.counted == (CreditRole.WRITING_DRAFT,)
+    assert result.derived == (CreditRole.WRITING_DRAFT,)
 
     retried = override(group, "editor", "editor", "writing_draft")
     assert retried.roles == (CreditRole.WRITING_DRAFT,)
@@ -127,10 +127,10 @@ def test_stale_override_returns_both_selections(group, before):
 
     stale = override(group, "member", "member", "validation", version=version)
 
-    assert stale.refused == (CreditRole.VALIDATION,)
+    assert stale.unsaved == (CreditRole.VALIDATION,)
     assert stale.roles == member_roles(group).roles == (CreditRole.RESOURCES,)
     retried = override(group, "member", "member", "validation", version=stale.version)
-    assert retried.refused is None
+    assert retried.unsaved is None
     assert member_roles(group).roles == (CreditRole.VALIDATION,)
 
 
@@ -140,7 +140,7 @@ def test_duplicate_submission_is_idempotent(group):
 
     retried = override(group, "member", "member", "software", version=version)
 
-    assert (retried.refused, retried.roles) == (None, (CreditRole.SOFTWARE,))
+    assert (retried.unsaved, retried.roles) == (None, (CreditRole.SOFTWARE,))
 
 
 def test_stale_reset_does_not_undo_newer_override(group):
@@ -149,19 +149,19 @@ def test_stale_reset_does_not_undo_newer_override(group):
     override(group, "editor", "member", "resources", version=version)
 
     stale = override(group, "member", "member", version=version)
-    assert stale.refused == ()
+    assert stale.unsaved == ()
     assert member_roles(group).roles == (CreditRole.RESOURCES,)
     override(group, "member", "member", version=stale.version)
 
     late = override(group, "editor", "member", "software", version=stale.version)
-    assert late.refused == (CreditRole.SOFTWARE,)
+    assert late.unsaved == (CreditRole.SOFTWARE,)
     assert member_roles(group).roles == ()
 
 
 def test_stale_default_selection_keeps_override(group):
     override(group, "editor", "member", "software", version=0)
 
-    assert override(group, "member", "member", version=0).refused == ()
+    assert override(group, "member", "member", version=0).unsaved == ()
     assert member_roles(group).roles == (CreditRole.SOFTWARE,)
 
 
@@ -175,7 +175,7 @@ def test_one_of_concurrent_overrides_wins(group, attempt):
         ]
     results = [future.result() for future in futures]
 
-    (winner,) = [result for result in results if result.refused is None]
+    (winner,) = [result for result in results if result.unsaved is None]
     assert member_roles(group).roles == winner.roles, attempt
-    rejected = {role for result in results for role in result.refused or ()}
+    rejected = {role for result in results for role in result.unsaved or ()}
     assert rejected == set(map(CreditRole, chosen)) - set(winner.roles)

@@ -35,7 +35,7 @@ def paper(database):
 
 
 def keys(paper):
-    return [card.kept.section.key for card in paper.do(outline.outline).cards]
+    return [card.stored.section.key for card in paper.do(outline.outline).cards]
 
 
 def test_unmodified_former_outline_becomes_standard(paper):
@@ -55,14 +55,14 @@ def test_migration_keeps_text_without_generated_tables(paper):
     assert paper.bodies() == texts
     assert all(text in markdown for text in texts.values())
     assert "## Annex A: glossary" in markdown
-    assert paper.kept("state_of_play").section.mode is SectionMode.HANDWRITTEN
+    assert paper.stored("state_of_play").section.mode is SectionMode.HANDWRITTEN
 
 
 @pytest.mark.parametrize(
     "change", [{"title": "Our method"}, {"locked": True}, {"due_on": date(2030, 1, 1)}]
 )
 def test_modified_outline_stays_and_gets_finding(paper, change):
-    paper.change("methodology", **change)
+    paper.update_section("methodology", **change)
 
     findings = paper.do(publishing.status).findings
 

@@ -59,7 +59,7 @@ def test_saved_text_appears_verbatim_in_paper(group):
                 body=text,
                 reason=text[:100],
             )
-            saved_texts[saved.kept.section.key] = text
+            saved_texts[saved.stored.section.key] = text
             history = group.do(sections.history, "member", name=section_id)
             payload = json.dumps(text_views.history(history).arguments())
             assert not any(ping in payload for ping in PINGS)

@@ -81,7 +81,7 @@ def test_switching_templates_keeps_text_and_is_reversible(group):
     before = group.order()
 
     view = group.do(outline.apply_template, "chair", template=OutlineTemplate.SHORT)
-    assert [card.kept.section.key for card in view.cards] == [
+    assert [card.stored.section.key for card in view.cards] == [
         "title_page",
         "colophon",
         "key_issues",

@@ -47,7 +47,7 @@ def test_text_is_stored_verbatim_with_author_and_reason(group):
 
     history = group.do(sections.history, "member", name="analysis")
 
-    assert saved.kept.body == BODY
+    assert saved.stored.body == BODY
     newest = history.revisions[0]
     assert (newest.body, newest.reason) == (BODY, "First attempt")
     assert newest.written_at == group.clock()
@@ -68,11 +68,11 @@ def test_stale_save_keeps_both_texts(group):
     stale = save(group, "chair", "Mine.", base=base)
     form = group.do(sections.section_for_editing, "chair", name="analysis")
 
-    assert stale.refused.body == form.unsaved.body == "Mine."
-    assert stale.kept.body == "Theirs."
+    assert stale.unsaved.body == form.unsaved.body == "Mine."
+    assert stale.stored.body == "Theirs."
     assert group.texts("analysis") == ["Theirs."]
     merged = save(group, "chair", "Theirs. Mine.")
-    assert merged.refused is None
+    assert merged.unsaved is None
     assert group.texts("analysis") == ["Theirs.", "Theirs. Mine."]
     assert (
         group.do(sections.section_for_editing, "chair", name="analysis").unsaved is None
@@ -203,19 +203,19 @@ def test_revision_diff_contains_new_text(group):
     diff = group.do(
         sections.revision_diff,
         "member",
-        section_id=saved.kept.id,
-        number=saved.kept.section.revision,
+        section_id=saved.stored.id,
+        number=saved.stored.section.revision,
     )
 
     assert "".join(
-        segment.text for segment in diff.pieces if segment.change != "removed"
+        segment.text for segment in diff.segments if segment.change != "removed"
     ) == ("Two clusters pay.")
 
 
 def test_top_level_heading_gives_warning(group):
     saved = save(group, "editor", "# Too high\n\nText.")
 
-    assert [gap.kind for gap in saved.remarks] == ["heading_too_high"]
+    assert [gap.kind for gap in saved.warnings] == ["heading_too_high"]
 
 
 TEXTS = st.text(
@@ -268,7 +268,7 @@ def _apply_step(group, name, key, body, expected):
         group.do(sections.restore, "editor", **target, **number)
     elif name in {"up", "down"} and not stored.section.is_removed:
         position = group.order().index(key) + 1
-        move = {"place": position, "step": -1 if name == "up" else 1}
+        move = {"position": position, "step": -1 if name == "up" else 1}
         group.do(outline.move, "chair", **target, **move)
     elif name == "out":
         group.do(outline.remove, "chair", **target)
@@ -280,7 +280,7 @@ def _apply_step(group, name, key, body, expected):
 
 def test_section_file_round_trips(group):
     saved = save(group, "editor", "Too long for a form.", key="outlook")
-    file = section_views.file_of(saved.kept)
+    file = section_views.file_of(saved.stored)
     edited = file.content.replace(b"Too long", b"Now short enough")
 
     preview = group.do(
@@ -302,8 +302,8 @@ def test_one_concurrent_save_wins_and_all_texts_are_kept(group):
     with ThreadPoolExecutor(3) as pool:
         results = list(pool.map(write, ("chair", "editor", "member")))
 
-    rejected = [result for result in results if result.refused]
+    rejected = [result for result in results if result.unsaved]
     assert len(group.texts("analysis")) == 1
     assert len(rejected) == 2
-    bodies = {result.refused.body for result in rejected} | set(group.texts("analysis"))
+    bodies = {result.unsaved.body for result in rejected} | set(group.texts("analysis"))
     assert bodies == {"By chair.", "By editor.", "By member."}
