@@ -37,6 +37,11 @@ def _old_modules() -> frozenset[str]:
     return frozenset(old.partition(":")[0] for old in moves())
 
 
+@cache
+def _old_packages() -> frozenset[str]:
+    return frozenset(name.rpartition(".")[0] for name in _old_modules())
+
+
 def install() -> None:
     if _Finder not in sys.meta_path:
         sys.meta_path.insert(0, _Finder)
@@ -80,6 +85,9 @@ class _AliasLoader(Loader):
 
 def _serve_old_names(module: ModuleType) -> None:
     vars(module)["__getattr__"] = partial(_look_up, module)
+    # A package that has become one file must still lead to its former modules.
+    if module.__name__ in _old_packages():
+        vars(module).setdefault("__path__", [])
 
 
 def _look_up(module: ModuleType, name: str) -> object:

@@ -22,9 +22,8 @@ for line in sys.stdin:
         old = f"{old_module}:{name}"
         new = moves.get(old, f"{moves.get(old_module, old_module)}:{name}")
         try:
-            if (value := getattr(module, name)) is not (target := compat.resolve(new)) and (
-                not inspect.ismethod(value) or value != target
-            ):
+            value, target = getattr(module, name), compat.resolve(new)
+            if not (value is target or inspect.ismethod(value) and value == target):
                 print(old, "is not", new)
         except (AttributeError, ImportError) as error:
             print(old, error)
