@@ -77,7 +77,7 @@ def kill_at_each_step(deployment, kill, progress, start):
 
 
 def jobs(deployment):
-    return deployment.ask("SELECT attempts FROM job")
+    return deployment.query("SELECT attempts FROM job")
 
 
 def contents(messages):
@@ -104,12 +104,14 @@ def test_draft_is_posted_once(deployment, restart_bots, chair, rounds):
         assert not [text for text in texts if "Creating a draft" in text]
         assert {"pdf", "docx", "md"} <= {name.rpartition(".")[2] for name in files}
         assert set(files.values()) == {done + 1}
-    assert len(deployment.ask("SELECT id FROM edition")) == 1
+    assert len(deployment.query("SELECT id FROM edition")) == 1
 
 
 def test_export_is_sent_once(deployment, restart_bots, chair, rounds):
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    wait_for(lambda: deployment.ask("SELECT id FROM edition") and not jobs(deployment))
+    wait_for(
+        lambda: deployment.query("SELECT id FROM edition") and not jobs(deployment)
+    )
     deployment.slack.faults.latency(0.2)
 
     def progress():
@@ -147,7 +149,7 @@ def preview_table(deployment, chair, name):
 
 
 def saved_rows(deployment, name):
-    titles = deployment.ask("SELECT title FROM practice_revision")
+    titles = deployment.query("SELECT title FROM practice_revision")
     return Counter(title for title in titles if title.startswith(f"{name} row"))
 
 
@@ -175,12 +177,12 @@ def test_job_resumes_immediately_after_clean_shutdown(deployment, chair):
     bot = deployment.start()
     deployment.slack.faults.latency(9, method="files.getUploadURLExternal")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    wait_for(lambda: deployment.ask("SELECT key FROM job WHERE is_uploading"))
+    wait_for(lambda: deployment.query("SELECT key FROM job WHERE is_uploading"))
 
     bot.terminate()
 
     assert bot.wait() == 0
-    assert deployment.ask("SELECT claimed_by FROM job") == [None]
+    assert deployment.query("SELECT claimed_by FROM job") == [None]
     deployment.slack.faults.clear()
     deployment.start()
     wait_for(lambda: not jobs(deployment))

@@ -96,7 +96,7 @@ def test_shutdown_during_upload_posts_file_once(deployment):
     deployment.start()
 
     wait_for(
-        lambda: deployment.ask("SELECT ts FROM outbox WHERE kind = 'meeting_file'")[0]
+        lambda: deployment.query("SELECT ts FROM outbox WHERE kind = 'meeting_file'")[0]
     )
     assert (
         sum(len(message.files) for message in slack.person("UCHAIR").messages(CHANNEL))

@@ -56,11 +56,11 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
     handlers = []
 
     def connect_app(*, ping_interval: float = 0.1) -> SocketModeHandler:
-        before = len(slack.sockets.lines)
+        before = len(slack.sockets.connections)
         handler = SocketModeHandler(app, slack.app_token, ping_interval=ping_interval)
         handler.connect()
         handlers.append(handler)
-        slack.wait_until(lambda: len(slack.sockets.lines) > before)
+        slack.wait_until(lambda: len(slack.sockets.connections) > before)
         return handler
 
     yield connect_app

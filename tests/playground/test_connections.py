@@ -14,7 +14,7 @@ def test_ticket_is_single_use(slack, connect):
     used_url = handler.client.wss_uri
     handler.client.auto_reconnect_enabled = False
     slack.sockets.drop()
-    slack.wait_until(lambda: not slack.sockets.lines)
+    slack.wait_until(lambda: not slack.sockets.connections)
     slack.wait_until(lambda: not handler.client.is_connected())
     handler.client.wss_uri = used_url
     handler.client.connect()
@@ -30,7 +30,7 @@ def test_bot_requests_new_ticket_after_rejection(slack, app, connect, chair):
     slack.sockets.drop()
 
     slack.wait_until(lambda: len(open_calls(slack)) >= 4)
-    slack.wait_until(lambda: slack.sockets.lines)
+    slack.wait_until(lambda: slack.sockets.connections)
     assert chair.command("/practice").ok
 
 
@@ -40,7 +40,7 @@ def test_bot_reconnects_after_dropped_connection(slack, app, connect, chair, res
     connect(ping_interval=0.05)
     slack.sockets.drop(reset=reset)
 
-    slack.wait_until(lambda: len(open_calls(slack)) == 2 and slack.sockets.lines)
+    slack.wait_until(lambda: len(open_calls(slack)) == 2 and slack.sockets.connections)
     assert chair.command("/practice").ok
 
 
@@ -49,7 +49,7 @@ def test_bot_reconnects_after_refresh_request(slack, app, connect, chair):
     connect()
     slack.sockets.refresh()
 
-    slack.wait_until(lambda: slack.sockets.lines)
+    slack.wait_until(lambda: slack.sockets.connections)
     assert chair.command("/practice").ok
 
 
@@ -80,7 +80,7 @@ def test_commands_work_with_several_connections(slack, app, connect, chair):
     for _ in range(4):
         assert chair.command("/practice").ok
 
-    assert len(slack.sockets.lines) == 2
+    assert len(slack.sockets.connections) == 2
 
 
 def open_calls(slack) -> list:

@@ -136,13 +136,13 @@ def test_eleventh_connection_is_rejected(slack):
     with ExitStack() as stack:
         for _ in range(10):
             stack.enter_context(connect(ticket(slack)))
-        slack.wait_until(lambda: len(slack.sockets.lines) == 10)
+        slack.wait_until(lambda: len(slack.sockets.connections) == 10)
         extra = stack.enter_context(connect(ticket(slack)))
 
         assert json.loads(extra.recv())["reason"] == "too_many_websockets"
         with pytest.raises(ConnectionClosed):
             extra.recv()
-    slack.wait_until(lambda: not slack.sockets.lines)
+    slack.wait_until(lambda: not slack.sockets.connections)
 
 
 def test_refresh_closes_old_connection_after_new_one_opens(slack):
@@ -154,7 +154,7 @@ def test_refresh_closes_old_connection_after_new_one_opens(slack):
             new.recv()
             with pytest.raises(ConnectionClosed):
                 old.recv()
-            assert len(slack.sockets.lines) == 1
+            assert len(slack.sockets.connections) == 1
 
 
 def test_user_action_on_server_thread_raises(slack):

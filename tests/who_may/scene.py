@@ -67,7 +67,7 @@ def make_content(scene, title="A practice", **changes) -> PracticeContent:
         "stakeholders": "Pharmacies.",
         "submitter_role": "Project lead.",
     }
-    marked = {field: scene.say(text) for field, text in values.items()}
+    marked = {field: scene.mark(text) for field, text in values.items()}
     return PracticeContent(
         **(marked | {"themes": ("first",), "country": "EE"} | changes)
     )

@@ -61,31 +61,31 @@ def _seed_registers(scene, session):
     for key in ("home", "other", "ends", "ends_too", "stays"):
         cluster = Cluster(
             key=key,
-            name=scene.say(f"Cluster {key}"),
-            name_original=scene.say(f"Klaster {key}"),
+            name=scene.mark(f"Cluster {key}"),
+            name_original=scene.mark(f"Klaster {key}"),
             acronym=f"{key.upper()}",
             country="EE",
-            city=scene.say("Tartu"),
-            hubs=(Hub(city=scene.say("Narva")),),
-            s3_priorities=(scene.say("Health data"),),
+            city=scene.mark("Tartu"),
+            hubs=(Hub(city=scene.mark("Narva")),),
+            s3_priorities=(scene.mark("Health data"),),
         )
         setattr(ids, key, cluster_rows.add_cluster(session, sig_id, cluster).id)
     network = Network(
         slug="spare",
-        name=scene.say("Spare network"),
+        name=scene.mark("Spare network"),
         kind="network",
         relation="liaison",
-        next_step=scene.say("Call them"),
+        next_step=scene.mark("Call them"),
     )
     ids.network = network_rows.ROWS.add(session, sig_id, network).id
-    scheme = FundingScheme(slug="spare", name=scene.say("Spare scheme"))
+    scheme = FundingScheme(slug="spare", name=scene.mark("Spare scheme"))
     ids.scheme = funding.ROWS.add(session, sig_id, scheme).id
     for position, slug in enumerate(("spare", "first", "second"), start=90):
         theme = Theme(
             slug=slug,
-            label=scene.say(f"Theme {slug}"),
+            label=scene.mark(f"Theme {slug}"),
             position=position,
-            description=scene.say("What it is about"),
+            description=scene.mark("What it is about"),
         )
         setattr(ids, f"theme_{slug}", theme_rows.add_theme(session, sig_id, theme).id)
 
@@ -116,7 +116,7 @@ def _seed_members(scene, session):
     guest = _add_member(scene, session, "guest", Role.EXTERNAL, **_guest_terms(scene))
     ids.guest = guest.person.id
     for person_id in (guest.person.id, scene.callers["external"].person.id):
-        organisation = scene.say(f"Hospital {person_id}")
+        organisation = scene.mark(f"Hospital {person_id}")
         external_rows.set_organisation(
             session, scene.sig.id, person_id, name=organisation
         )
@@ -133,7 +133,7 @@ def _seed_members(scene, session):
 
 def _add_cluster_proposal(scene, session, name) -> int:
     newcomer = _add_member(scene, session, name, Role.MEMBER)
-    proposed = ProposedCluster(name=scene.say(f"Cluster of a {name}"), country="LV")
+    proposed = ProposedCluster(name=scene.mark(f"Cluster of a {name}"), country="LV")
     return proposal_rows.store(
         session, scene.sig.id, newcomer.person.id, proposed=proposed
     ).id
@@ -142,7 +142,7 @@ def _add_cluster_proposal(scene, session, name) -> int:
 def _guest_terms(scene) -> dict:
     return {
         "sponsor_cluster_id": scene.ids.home,
-        "purpose": scene.say("Advice"),
+        "purpose": scene.mark("Advice"),
         "expires_on": TODAY + timedelta(days=90),
     }
 
@@ -153,7 +153,7 @@ def _add_member(scene, session, name, role, **membership) -> Caller:
         Person(
             team_id=scene.team,
             user_id=scene.account(name),
-            display_name=scene.say(f"Name of {name}"),
+            display_name=scene.mark(f"Name of {name}"),
             notice_version=NOTICE_VERSION,
             notice_seen_at=NOW,
         ),
@@ -222,10 +222,10 @@ def _seed_practices(scene):
         practices.reject,
         "chair",
         practice_id=ids.rejected,
-        reason=scene.say("Too early"),
+        reason=scene.mark("Too early"),
     )
     _seed_other_states(scene)
-    idea = ShortFormAnswers(what=scene.say("We call every patient"))
+    idea = ShortFormAnswers(what=scene.mark("We call every patient"))
     ids.idea = scene.do(practices.share, "author", nonce="idea", idea=idea).id
     ids.practice_of, ids.draft_of, ids.idea_of = {}, {}, {}
     with scene.database.begin() as session:
@@ -287,14 +287,14 @@ def _edit_practice(scene, practice_id):
         "author",
         practice_id=practice_id,
         revision=1,
-        change=lambda before: replace(before, summary=scene.say("Another summary")),
+        change=lambda before: replace(before, summary=scene.mark("Another summary")),
     )
     scene.do(
         practices.save_edit,
         "editor",
         practice_id=practice_id,
         revision=2,
-        change=lambda before: replace(before, title=scene.say("Not sent yet")),
+        change=lambda before: replace(before, title=scene.mark("Not sent yet")),
     )
 
 
@@ -321,7 +321,7 @@ def _seed_reviews(scene, session):
                 revision=1,
                 reviewer_id=caller.person.id,
                 cluster_id=caller.actor.cluster_id,
-                opinion=replace(CHANGES, comment=scene.say("So far")),
+                opinion=replace(CHANGES, comment=scene.mark("So far")),
                 asked_at=NOW,
             ),
         )
@@ -362,7 +362,7 @@ def _add_offer(scene, session, kind, cluster_id, person_id, *, nonce) -> int:
         cluster_id=cluster_id,
         person_id=person_id,
         theme="first",
-        text=scene.say("Test beds for remote monitoring in two hospitals"),
+        text=scene.mark("Test beds for remote monitoring in two hospitals"),
         until=TODAY + timedelta(days=90),
         stated_on=TODAY,
         practice_id=scene.ids.accepted,

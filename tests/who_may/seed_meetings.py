@@ -344,13 +344,13 @@ def _assign_actions(scene):
 def meeting_values(scene, name, *, days, repeats="once", **changes):
     """Return the form values for a meeting that many days from now."""
     values = {
-        "title": scene.say(f"Meeting {name}"),
+        "title": scene.mark(f"Meeting {name}"),
         "day": f"{NOW.date() + timedelta(days=days)}",
         "time": "14:00",
         "zone": "Europe/Brussels",
         "duration": "90",
         "mode": "hybrid",
-        "place": scene.say("Room"),
+        "place": scene.mark("Room"),
         "repeats": repeats,
         "on_holiday": "skip",
         "ahead": "2",
