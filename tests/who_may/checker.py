@@ -86,7 +86,7 @@ def coverage_problems(names: Collection[str], table: Table) -> list[str]:
 
 
 def _is_unexplained(case: Case) -> bool:
-    reason = getattr(case.rule, "words", "")
+    reason = getattr(case.rule, "reason", "")
     return not (case.rule.permissions or reason.strip())
 
 

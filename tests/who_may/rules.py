@@ -51,7 +51,7 @@ class Unrestricted(AccessRule):
     reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - overrides
         return True
 
 
@@ -82,7 +82,7 @@ class Filtered(AccessRule):
 class Predicate(AccessRule):
     """The use case is a permission check that returns a boolean."""
 
-    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - overrides
         return True
 
     def problem(self, caller: Caller, result: object) -> str | None:
@@ -99,7 +99,7 @@ class PureHelper(AccessRule):
     reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - overrides
         return True
 
 
@@ -113,7 +113,7 @@ class InnerStep(AccessRule):
     reason: str = ""
     permissions: tuple[Permission, ...] = ()
 
-    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - the others look
+    def allows(self, caller: Caller) -> bool:  # noqa: ARG002 - overrides
         return True
 
 

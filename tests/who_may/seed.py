@@ -126,9 +126,9 @@ def _seed_members(scene, session):
     ids.proposal = _add_cluster_proposal(scene, session, "newcomer")
     ids.declined = _add_cluster_proposal(scene, session, "latecomer")
     former = _add_member(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
-    ids.obsolete = former.person.id
+    ids.gone = former.person.id
     chair = scene.callers["chair"].person.id
-    member_rows.end(session, scene.sig.id, ids.obsolete, by=chair, now=NOW)
+    member_rows.end(session, scene.sig.id, ids.gone, by=chair, now=NOW)
 
 
 def _add_cluster_proposal(scene, session, name) -> int:
@@ -169,13 +169,13 @@ def _add_member(scene, session, name, role, **membership) -> Caller:
 def seed_surveys(scene) -> None:
     """Create two surveys, one of them closed."""
     for name in ("over", "open"):
-        values = {"text": scene.say(f"What is {name}?"), "until": SURVEY_DEADLINE}
-        survey = scene.do(
+        values = {"text": scene.mark(f"What is {name}?"), "until": SURVEY_DEADLINE}
+        view = scene.do(
             surveys.send_survey, "chair", nonce=f"call-{name}", values=values
         )
-        setattr(scene.ids, f"call_{name}", survey.call.id)
-        answer = {"text": scene.say("Money"), "name": ["named"]}
-        scene.do(surveys.answer, "author", survey_id=survey.call.id, values=answer)
+        setattr(scene.ids, f"call_{name}", view.survey.id)
+        answer = {"text": scene.mark("Money"), "name": ["named"]}
+        scene.do(surveys.answer, "author", survey_id=view.survey.id, values=answer)
     scene.do(surveys.end, "chair", survey_id=scene.ids.call_over)
 
 
@@ -249,8 +249,8 @@ def _seed_practices(scene):
 def _seed_other_states(scene):
     """Create practices in states that need no action but can be commented on."""
     ids = scene.ids
-    ids.is_consolidated = _submit_practice(scene, "taken up")
-    scene.do(reviews.start_review, "reviewer", practice_id=ids.is_consolidated)
+    ids.taken_up = _submit_practice(scene, "taken up")
+    scene.do(reviews.start_review, "reviewer", practice_id=ids.taken_up)
     ids.withdrawn = _submit_practice(scene, "withdrawn")
     task = scene.do(reviews.start_review, "reviewer", practice_id=ids.withdrawn)
     ids.review_over = task.review.id
@@ -375,17 +375,17 @@ def _seed_history(scene):
     """Create history that can be undone: one merger of each kind."""
     ids = scene.ids
     merger = SuccessionPlan(
-        predecessors=(ids.expires, ids.ends_too),
-        new=(scene.say("Cluster merged"),),
+        predecessors=(ids.ends, ids.ends_too),
+        new=(scene.mark("Cluster merged"),),
         country="EE",
         effective_on=TODAY,
-        note=scene.say("As decided"),
+        note=scene.mark("As decided"),
     )
     ids.plan = replace(
         merger,
         kind=SuccessionKind.RENAME,
         predecessors=(ids.stays,),
-        new=(scene.say("Cluster renamed"),),
+        new=(scene.mark("Cluster renamed"),),
     )
     preview = scene.do(mergers.preview, "chair", plan=merger)
     record = scene.do(

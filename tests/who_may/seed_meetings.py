@@ -82,10 +82,10 @@ def seed_minutes(scene):
 
 def make_notes_draft(scene):
     """Return notes with one action, as held in a preview."""
-    item = NotesItem(kind=NotesItemKind.ACTION, text=scene.say("Drafted action"))
+    item = NotesItem(kind=NotesItemKind.ACTION, text=scene.mark("Drafted action"))
     return NotesDraft(
         token=f"draft{scene.sig.id}",
-        text=scene.say("Drafted notes"),
+        text=scene.mark("Drafted notes"),
         meeting=scene.ids.circulated_meeting,
         held_on=NOW.date(),
         items=(item,),
@@ -104,7 +104,7 @@ def _add_meeting(scene, name, *, days):
     starts = NOW + timedelta(days=days)
     meeting = Meeting(
         number=0,
-        title=scene.say(f"Meeting {name}"),
+        title=scene.mark(f"Meeting {name}"),
         starts_local=starts.replace(tzinfo=None),
         zone="UTC",
         starts_at=starts,
@@ -112,13 +112,13 @@ def _add_meeting(scene, name, *, days):
         mode="online",
         status=MeetingStatus.SCHEDULED,
         minutes_status=MinutesStatus.NONE,
-        place=scene.say("Room"),
-        guests=(scene.say("A guest"),),
+        place=scene.mark("Room"),
+        guests=(scene.mark("A guest"),),
     )
     with scene.database.begin() as session:
         stored = meetings.add(session, scene.sig.id, meeting)
         item = AgendaItem(
-            position=1, kind="discussion", title=scene.say("Figures"), minutes=20
+            position=1, kind="discussion", title=scene.mark("Figures"), minutes=20
         )
         meetings.save(session, scene.sig.id, [replace(stored, agenda=(item,))])
     return stored.number
@@ -135,7 +135,7 @@ def _circulate(scene):
     _update_meeting(
         scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=20)
     )
-    body = scene.say("# Minutes\n\nSomething was said.")
+    body = scene.mark("# Minutes\n\nSomething was said.")
     for revision, text in enumerate((body, f"{body} Again.")):
         scene.do(
             minutes.edit,
@@ -144,7 +144,7 @@ def _circulate(scene):
             revision=revision,
             body=text,
             takes_in=MinutesCoverage(),
-            reason=scene.say("Because"),
+            reason=scene.mark("Because"),
         )
     scene.do(
         minutes.circulate,
@@ -159,9 +159,9 @@ def _circulate(scene):
         "member",
         number=number,
         nonce="correction",
-        text=scene.say("It was different"),
+        text=scene.mark("It was different"),
     )
-    ids.correction = correction.answer.id
+    ids.correction = correction.feedback.id
 
 
 def _circulate_unopposed(scene):
@@ -175,7 +175,7 @@ def _circulate_unopposed(scene):
         "chair",
         number=number,
         revision=0,
-        body=scene.say("# Minutes"),
+        body=scene.mark("# Minutes"),
         takes_in=MinutesCoverage(),
     )
 
@@ -191,13 +191,13 @@ def _start_meeting(scene):
         saved = scene.do(
             live.add_note,
             role,
-            text=scene.say(f"Note of {role}"),
-            source=f"{scene.word}:{role}",
+            text=scene.mark(f"Note of {role}"),
+            source=f"{scene.marker}:{role}",
         )
         ids.minutes_note_of[scene.account(role)] = saved.note.id
-    draft = ActionDraft(title=scene.say("Send the list"))
+    draft = ActionDraft(title=scene.mark("Send the list"))
     recorded = scene.do(actions.record, "member", draft=draft, source="once")
-    ids.action = recorded.shown.action_id
+    ids.action = recorded.view.action_id
 
 
 def _add_decisions(scene):
@@ -211,12 +211,12 @@ def _add_decisions(scene):
         stored = scene.do(
             decisions.record,
             "chair",
-            nonce=f"{scene.word}:{name}",
+            nonce=f"{scene.marker}:{name}",
             proposal=DecisionProposal(
-                text=scene.say(f"Decision {name}"),
+                text=scene.mark(f"Decision {name}"),
                 kind=kind,
                 ends_on=NOW.date() + timedelta(days=7),
-                dissent=scene.say("Others said"),
+                dissent=scene.mark("Others said"),
             ),
         )
         setattr(ids, f"decision_{name}", stored.decision.number)
@@ -234,10 +234,10 @@ def _add_decisions(scene):
 def guest_values(scene, email=EMAIL):
     return {
         "email": email,
-        "name": scene.say("Guest by e-mail"),
-        "organisation": scene.say("Hospital by e-mail"),
+        "name": scene.mark("Guest by e-mail"),
+        "organisation": scene.mark("Hospital by e-mail"),
         "sponsor": str(scene.ids.home),
-        "purpose": scene.say("Advice"),
+        "purpose": scene.mark("Advice"),
         "expires_on": (TODAY + timedelta(days=30)).isoformat(),
         "meetings": f"M-{scene.ids.upcoming}",
     }
@@ -254,7 +254,7 @@ def seed_agenda(scene):
     starts = NOW + timedelta(days=10)
     upcoming = Meeting(
         number=0,
-        title=scene.say("Meeting to come"),
+        title=scene.mark("Meeting to come"),
         starts_local=starts.replace(tzinfo=None),
         zone="UTC",
         starts_at=starts,
@@ -294,10 +294,10 @@ def _add_rsvps(scene, session, meeting):
         person_id=member.person.id,
         cluster_id=member.actor.cluster_id,
         answer=Rsvp.REPRESENTED,
-        represented_by=scene.say("Our manager"),
+        represented_by=scene.mark("Our manager"),
     )
     rsvps.answer(session, meeting.id, reply)
-    updated = replace(meeting, guests=(scene.say("Ministry"),))
+    updated = replace(meeting, guests=(scene.mark("Ministry"),))
     meetings.change(session, scene.sig.id, updated)
 
 
@@ -305,7 +305,7 @@ def _add_agenda_item(scene, session, meeting, title, state, **extra) -> int:
     item = AgendaItem(
         position=1,
         kind="discussion",
-        title=scene.say(title),
+        title=scene.mark(title),
         minutes=10,
         state=state,
         **extra,
@@ -316,7 +316,7 @@ def _add_agenda_item(scene, session, meeting, title, state, **extra) -> int:
 def seed_actions(scene):
     """Store an action item in each state; changing these needs `MANAGE_ACTIONS`."""
     for name, values in ACTION_STATES.items():
-        action = ActionItem(number=0, title=scene.say(f"Action {name}"), **values)
+        action = ActionItem(number=0, title=scene.mark(f"Action {name}"), **values)
         with scene.database.begin() as session:
             stored = action_rows.add(session, scene.sig.id, action)
         setattr(scene.ids, name, stored.number)
@@ -336,7 +336,7 @@ def _assign_actions(scene):
         owners = directory(session, scene.sig.id)
         for caller in scene.callers.values():
             owner = owners.people.get(caller.person.id)
-            action = ActionItem(number=0, title=scene.say("Their own"), owner=owner)
+            action = ActionItem(number=0, title=scene.mark("Their own"), owner=owner)
             stored = action_rows.add(session, scene.sig.id, action)
             scene.ids.action_of[caller.person.user_id] = stored.number
 
@@ -365,7 +365,7 @@ def seed_series(scene):
     ids.moved, ids.moved_id, _ = _schedule(scene, "moved", days=301)
     _reschedule(scene, ids.moved, time="15:00")
     ids.changed, ids.changed_id, _ = _schedule(scene, "changed", days=302)
-    _reschedule(scene, ids.changed, title=scene.say("Another title"))
+    _reschedule(scene, ids.changed, title=scene.mark("Another title"))
     ids.off, ids.off_id, _ = _schedule(scene, "off", days=303)
     _cancel(scene, ids.off)
     ids.reopened, ids.reopened_id, _ = _schedule(scene, "reopened", days=304)
@@ -382,7 +382,7 @@ def seed_series(scene):
         "chair",
         number=last,
         version=1,
-        values={"reason": scene.say("It is over")},
+        values={"reason": scene.mark("It is over")},
     )
     christmas = {"day": "2027-12-25", "holiday_countries": ["BE"], "on_holiday": "ask"}
     ids.on_holiday, ids.on_holiday_id, _ = _schedule(
@@ -394,7 +394,7 @@ def _schedule(scene, name, *, days, repeats="once", **changes):
     scheduled = scene.do(
         creation.schedule,
         "chair",
-        nonce=scene.say(name),
+        nonce=scene.mark(name),
         values=meeting_values(scene, name, days=days, repeats=repeats, **changes),
     )
     first = scheduled.meetings[0]
@@ -410,7 +410,7 @@ def _reschedule(scene, number, **changes):
         "chair",
         number=number,
         version=meeting.version,
-        values=meeting_form_values(meeting) | {"reason": scene.say("Why")} | changes,
+        values=meeting_form_values(meeting) | {"reason": scene.mark("Why")} | changes,
     )
 
 
@@ -420,7 +420,7 @@ def _cancel(scene, number):
         "chair",
         number=number,
         version=1,
-        values={"reason": scene.say("Why")},
+        values={"reason": scene.mark("Why")},
     )
 
 
@@ -444,7 +444,7 @@ def seed_polls(scene) -> None:
 
 
 def _open_poll(scene, name):
-    values = {"title": scene.say(f"Poll {name}"), "place": scene.say("Room 1")}
+    values = {"title": scene.mark(f"Poll {name}"), "place": scene.mark("Room 1")}
     return scene.do(
         polls.open_poll,
         "chair",

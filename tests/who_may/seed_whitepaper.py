@@ -45,7 +45,7 @@ def _add_section(scene, session, name, owner) -> int:
     key = f"own_{name.lower()}"
     section = Section(
         key=key,
-        title=scene.say(f"Section {name}"),
+        title=scene.mark(f"Section {name}"),
         position=90,
         mode=SectionMode.HANDWRITTEN,
     )
@@ -56,9 +56,9 @@ def _add_section(scene, session, name, owner) -> int:
         section_rows.write(
             session,
             section_id,
-            scene.say(text),
+            scene.mark(text),
             author_id=owner,
-            reason=scene.say("Because"),
+            reason=scene.mark("Because"),
             base_revision=base,
             now=NOW,
         )
@@ -69,7 +69,7 @@ def _add_unsaved_text(scene, name, section_id):
     """Store a pending text that could not be saved."""
     caller = scene.callers[name]
     with scene.database.begin() as session:
-        unsaved = UnsavedText(body=scene.say("Mine"), base_revision=1)
+        unsaved = UnsavedText(body=scene.mark("Mine"), base_revision=1)
         section_rows.save_unsaved(
             session, section_id, caller.person.id, unsaved=unsaved
         )
@@ -81,7 +81,7 @@ def _add_comments(scene):
         comments.open_period,
         "chair",
         nonce=f"{scene.prefix}window",
-        values={"until": "2030-01-01", "note": scene.say("Please")},
+        values={"until": "2030-01-01", "note": scene.mark("Please")},
     )
     ids.comment_period = window.id
     comment = scene.do(
@@ -89,7 +89,7 @@ def _add_comments(scene):
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}comment",
-        values={"text": scene.say("A comment")},
+        values={"text": scene.mark("A comment")},
     )
     ids.comment = comment.id
     answered = scene.do(
@@ -97,25 +97,25 @@ def _add_comments(scene):
         "author",
         section_id=ids.section_free,
         nonce=f"{scene.prefix}answered",
-        values={"text": scene.say("Another comment")},
+        values={"text": scene.mark("Another comment")},
     )
     scene.do(
         comments.save_reply,
         "chair",
         comment_id=answered.id,
         version=1,
-        values={"state": "accepted", "answer": scene.say("Yes")},
+        values={"state": "accepted", "answer": scene.mark("Yes")},
     )
     ids.comment_answered = answered.id
-    record = scene.do(outline.settings, "chair", section_id=ids.section_stale).kept
+    record = scene.do(outline.settings, "chair", section_id=ids.section_stale).stored
     ids.section_version = record.version
 
 
 def recommendation_values(scene):
     return {
-        "title": scene.say("Let vouchers cross borders"),
-        "statement": scene.say("Regions should let them."),
-        "rationale": scene.say("Companies find partners."),
+        "title": scene.mark("Let vouchers cross borders"),
+        "statement": scene.mark("Regions should let them."),
+        "rationale": scene.mark("Companies find partners."),
         "addressees": ["regional"],
         "evidence": f"P-{scene.ids.number_of[scene.ids.accepted]}",
     }
@@ -133,7 +133,7 @@ def seed_recommendations(scene):
             "chair",
             nonce=f"advice{index}",
             values=recommendation_values(scene),
-        ).proposed
+        ).record
         for index in range(2)
     ]
     ids = scene.ids
@@ -141,7 +141,7 @@ def seed_recommendations(scene):
         proposal.recommendation.number for proposal in proposals
     )
     ids.recommendation_id, ids.consulted_id = (proposal.id for proposal in proposals)
-    arguments = {"number": ids.consulted, "version": 1, "typed": round_values()}
+    arguments = {"number": ids.consulted, "version": 1, "values": round_values()}
     scene.do(rounds.open_round, "chair", **arguments)
 
 
@@ -150,11 +150,11 @@ def seed_paper_imports(scene):
     ids = scene.ids
     with scene.database.begin() as session:
         ensure_paper(session, scene.sig)
-    _write_section(scene, scene.say(BODY))
+    _write_section(scene, scene.mark(BODY))
     snapshot, as_of = scene.do(whitepaper.load_snapshot, "chair")
     edition = documents.build_draft(snapshot, as_of=as_of).edition
     markdown = scene.do(whitepaper.save_edition, "chair", edition=edition).markdown
-    _write_section(scene, scene.say("It follows soon."))
+    _write_section(scene, scene.mark("It follows soon."))
     edited = markdown.replace(BODY, "It follows late.").encode()
     preview = scene.do(
         whitepaper_imports.preview_import, "chair", file_name="draft.md", data=edited
@@ -179,8 +179,8 @@ def _add_import_comment(scene, import_id):
         after="",
         anchor="",
         section="",
-        by=scene.say("Editor"),
-        said=scene.say("Is this so?"),
+        by=scene.mark("Editor"),
+        said=scene.mark("Is this so?"),
     )
     with scene.database.begin() as session:
         session.get_one(PaperImportRow, import_id).notes = [asdict(edit)]

@@ -20,7 +20,7 @@ STATEMENT = OfferInput(
 
 
 def own(kind, **extra):
-    return lambda scene, caller: {f"{kind}_id": scene.mine(kind, caller)} | extra
+    return lambda scene, caller: {f"{kind}_id": scene.own_id(kind, caller)} | extra
 
 
 def pair_args(scene, _):

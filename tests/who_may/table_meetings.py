@@ -124,11 +124,13 @@ def accepted_item(**extra):
 
 
 def own_item(**extra):
-    return lambda scene, caller: {"item_id": scene.mine("agenda_item", caller)} | extra
+    return lambda scene, caller: (
+        {"item_id": scene.own_id("agenda_item", caller)} | extra
+    )
 
 
 def proposed_item(scene, caller):
-    return {"item_id": scene.mine("agenda_item", caller), "version": 1}
+    return {"item_id": scene.own_id("agenda_item", caller), "version": 1}
 
 
 def choices_args(scene, _):

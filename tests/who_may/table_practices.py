@@ -40,11 +40,13 @@ def by_id(key, **extra):
 
 
 def own(**extra):
-    return lambda scene, caller: {"practice_id": scene.mine("practice", caller)} | extra
+    return lambda scene, caller: (
+        {"practice_id": scene.own_id("practice", caller)} | extra
+    )
 
 
 def own_idea(**extra):
-    return lambda scene, caller: {"practice_id": scene.mine("idea", caller)} | extra
+    return lambda scene, caller: {"practice_id": scene.own_id("idea", caller)} | extra
 
 
 def loaded(key, **extra):
@@ -79,12 +81,12 @@ def submit_args(scene, caller):
 
 
 def idea(scene, _):
-    return {"idea": ShortFormAnswers(what=scene.say("We call every patient"))}
+    return {"idea": ShortFormAnswers(what=scene.mark("We call every patient"))}
 
 
 def draft(scene, caller, practice_id):
     """Return arguments that save the caller's draft as a practice's new text."""
-    nonce = scene.mine("draft", caller)
+    nonce = scene.own_id("draft", caller)
     return {"nonce": nonce, "practice_id": practice_id} | DECLARATION_ARGS
 
 
@@ -96,7 +98,7 @@ def supersession(scene, _):
 def review_args(**extra):
     return lambda scene, caller: (
         {
-            "review_id": scene.mine("review", caller),
+            "review_id": scene.own_id("review", caller),
             "change": lambda _: CHANGES,
         }
         | extra

@@ -38,7 +38,7 @@ def section(key, **extra):
 
 def own_section(**extra):
     """Return arguments that identify the caller's own section."""
-    return lambda scene, caller: {"section_id": scene.mine("section", caller)} | extra
+    return lambda scene, caller: {"section_id": scene.own_id("section", caller)} | extra
 
 
 def by_name(key):
@@ -46,17 +46,17 @@ def by_name(key):
 
 
 def own_name(scene, caller):
-    return {"name": scene.mine("section", caller)}
+    return {"name": scene.own_id("section", caller)}
 
 
 def save_args(scene, caller):
-    ids = {"section_id": scene.mine("section", caller), "base_revision": 3}
+    ids = {"section_id": scene.own_id("section", caller), "base_revision": 3}
     return ids | {"body": "Another text.", "reason": "Because"}
 
 
 def settings(scene, _):
     ids = {"section_id": scene.ids.section_stale, "version": scene.ids.section_version}
-    return ids | {"typed": {"title": scene.say("Renamed"), "mode": "handwritten"}}
+    return ids | {"typed": {"title": scene.mark("Renamed"), "mode": "handwritten"}}
 
 
 def position(scene, _):
