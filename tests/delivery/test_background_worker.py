@@ -102,7 +102,7 @@ def test_groups_are_processed_in_batches(sqlite_database, clock):
     jobs, planned = PeriodicJobs(sqlite_database, clock), []
 
     for _ in range(2):
-        clock.later(minutes=1)
+        clock.advance(minutes=1)
         for task in jobs.due_tasks():
             task()
         with sqlite_database.read() as session:

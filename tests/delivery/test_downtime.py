@@ -24,7 +24,7 @@ def test_chair_gets_outage_summary(slack, database, worker, practice, clock):
         not_after=clock() + timedelta(minutes=5),
     )
     for is_ready in (False, False, True, True, True):
-        clock.later(minutes=8)
+        clock.advance(minutes=8)
         for _process in range(2):
             heartbeat.beat(database, clock(), is_ready=is_ready)
 
@@ -37,7 +37,7 @@ def test_chair_gets_outage_summary(slack, database, worker, practice, clock):
 @pytest.mark.usefixtures("practice")
 def test_brief_or_partial_outage_is_not_reported(slack, database, worker, clock):
     for _ in range(5):
-        clock.later(minutes=9)
+        clock.advance(minutes=9)
         heartbeat.beat(database, clock(), is_ready=False)
         heartbeat.beat(database, clock(), is_ready=True)
 

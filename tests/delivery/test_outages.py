@@ -76,7 +76,7 @@ def test_archived_channel_is_detected_and_messages_wait(
     assert "has been archived, so I can't post there" in notice
 
     unarchive(slack)
-    clock.later(hours=1)
+    clock.advance(hours=1)
     record_channel_status(database, clock, ChannelStatus.OPEN)
     worker.deliver_due()
 
@@ -94,7 +94,7 @@ def test_message_expiring_during_archive_is_missed(
     archive(slack)
     worker.deliver_due()
 
-    clock.later(hours=1)
+    clock.advance(hours=1)
     PeriodicJobs(database, clock).run()
 
     assert get_message(database).state is MessageState.MISSED
@@ -123,7 +123,7 @@ def test_rate_limited_message_is_late_from_due_time(
     slack.faults.rate_limit(retry_after=700, method="chat.postMessage")
 
     worker.deliver_due()
-    clock.later(seconds=701)
+    clock.advance(seconds=701)
     worker.deliver_due()
 
     assert channel_texts(slack)[0].endswith("(posted late)")
@@ -160,7 +160,7 @@ def test_lookup_tolerates_clock_running_ahead(slack, database, worker, practice,
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert len(channel_texts(slack)) == 1
@@ -176,9 +176,9 @@ def test_clock_going_back_causes_no_duplicate_or_loss(
     )
     worker.deliver_due()
 
-    clock.later(hours=-1)
+    clock.advance(hours=-1)
     assert worker.deliver_due() == 0
-    clock.later(hours=2)
+    clock.advance(hours=2)
     worker.deliver_due()
 
     assert len(channel_texts(slack)) == 2
@@ -192,7 +192,7 @@ def test_late_lookup_records_original_send_time(
     slack.faults.lose_answer(method="chat.postMessage")
     worker.deliver_due()
 
-    clock.later(days=3)
+    clock.advance(days=3)
     worker.deliver_due()
 
     with database.read() as session:
@@ -242,7 +242,7 @@ def test_carrier_connection_error_is_retried_as_uncertain(
     seen = []
     carriers["mailto"] = lambda retried: seen.append(retried.is_uncertain) or "sent"
 
-    worker.clock.later(seconds=61)
+    worker.clock.advance(seconds=61)
     worker.deliver_due()
 
     assert seen == [True]

@@ -36,7 +36,7 @@ def test_lost_response_is_looked_up_not_reposted(
 
     worker.deliver_due()
     assert message_state(database) is MessageState.CLAIMED
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     make_worker(slack, database, clock, "second").deliver_due()
 
     assert len(channel_texts(slack)) == 1
@@ -49,7 +49,7 @@ def test_failed_post_is_retried_after_lookup(slack, database, worker, practice, 
 
     worker.deliver_due()
     assert channel_texts(slack) == []
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert len(channel_texts(slack)) == 1
@@ -61,7 +61,7 @@ def test_direct_message_is_looked_up(slack, database, worker, practice, clock):
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert len(slack.person("UMEMBER").direct_messages()) == 1
@@ -76,7 +76,7 @@ def test_uncertain_message_fails_without_history_scope(
     slack.faults.lose_answer(method="chat.postMessage")
 
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert len(channel_texts(slack)) == 1
@@ -97,9 +97,9 @@ def test_rate_limit_blocks_only_one_channel(slack, database, worker, practice, c
     assert len(channel_texts(slack, "COTHER")) == 1
     calls = [call for call in slack.calls if call.method == "chat.postMessage"]
     assert len(calls) == 2
-    clock.later(seconds=29)
+    clock.advance(seconds=29)
     assert worker.deliver_due() == 0
-    clock.later(seconds=2)
+    clock.advance(seconds=2)
     worker.deliver_due()
     assert len(channel_texts(slack)) == 2
 
@@ -110,10 +110,10 @@ def test_message_stays_uncertain_while_lookup_is_rate_limited(
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.lose_answer(method="chat.postMessage")
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     slack.faults.rate_limit(retry_after=30, method="conversations.history")
     worker.deliver_due()
-    clock.later(seconds=122)
+    clock.advance(seconds=122)
 
     worker.deliver_due()
 
@@ -145,7 +145,7 @@ def test_failed_notice_causes_no_further_notice(slack, database, worker, practic
 
 def test_expired_message_is_missed(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL, not_after=NOW + timedelta(hours=1))
-    clock.later(hours=2)
+    clock.advance(hours=2)
 
     worker.deliver_due()
 
@@ -174,7 +174,7 @@ def test_expired_uncertain_message_is_found_or_missed(
     )
     slack.faults.server_error(method="chat.postMessage")
     worker.deliver_due()
-    clock.later(hours=1)
+    clock.advance(hours=1)
 
     worker.deliver_due()
 
@@ -185,7 +185,7 @@ def test_expired_uncertain_message_is_found_or_missed(
 
 def test_late_message_is_marked(slack, database, worker, practice, clock):
     enqueue(database, practice, recipient=CHANNEL)
-    clock.later(minutes=11)
+    clock.advance(minutes=11)
 
     worker.deliver_due()
 
@@ -247,9 +247,9 @@ def test_refresh_waits_for_uncertain_original(slack, database, worker, practice,
 
     worker.deliver_due()
     assert message_state(database, "refresh") is MessageState.PENDING
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert message_state(database, "refresh") is MessageState.SENT
@@ -275,7 +275,7 @@ def test_refresh_is_cancelled_only_if_original_is_deleted(
     slack.faults.refuse(error, method="chat.update")
 
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert message_state(database, "refresh") is expected
@@ -287,7 +287,7 @@ def test_failure_after_lost_lease_sends_no_notice(
     enqueue(database, practice, recipient=CHANNEL)
     with database.begin() as session:
         stale = outbox.claim(session, clock(), timedelta(seconds=1), "slow")
-    clock.later(seconds=2)
+    clock.advance(seconds=2)
     worker.deliver_due()
 
     delivery.fail(database, stale, worker="slow", reason="x", now=clock())

@@ -225,7 +225,7 @@ def test_no_documented_error_loses_or_duplicates_message(slack, sqlite_database,
         enqueue(database, practice, error, recipient="COTHER", due_at=clock())
         slack.faults.refuse(error, method=POST, channel="COTHER")
         worker.deliver_due()
-        clock.later(minutes=2)
+        clock.advance(minutes=2)
         worker.deliver_due()
 
     states = [message_state(database, error) for error in errors]

@@ -71,7 +71,7 @@ def test_reply_waits_for_parent(slack, database, worker, clock, queue):
 
     worker.deliver_due()
     assert threads(slack) == {}
-    clock.later(seconds=31)
+    clock.advance(seconds=31)
     worker.deliver_due()
 
     assert threads(slack)[ts_of(database, "answer")] == ts_of(database, "parent")
@@ -85,7 +85,7 @@ def test_uncertain_reply_is_looked_up_in_thread(slack, database, worker, clock, 
 
     worker.deliver_due()
     assert message_state(database, "answer") is MessageState.CLAIMED
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert message_state(database, "answer") is MessageState.SENT
@@ -99,7 +99,7 @@ def test_failed_reply_is_retried_after_lookup(slack, database, worker, clock, qu
     slack.faults.server_error(method="chat.postMessage")
 
     worker.deliver_due()
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     worker.deliver_due()
 
     assert message_state(database, "answer") is MessageState.SENT

@@ -11,7 +11,7 @@ REQUEST_MARKER = "Slack asks."
 class ReportingInFlight(metrics.InFlight):
     @contextmanager
     def track(self):
-        with super().one():
+        with super().track():
             print(REQUEST_MARKER, flush=True)  # noqa: T201 - the test waits for it
             yield
 

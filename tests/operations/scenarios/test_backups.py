@@ -88,7 +88,7 @@ def test_failure_is_shown_until_fixed_and_reported_once(
     folder.rename("moved")
     folder.write_text("in the way")
     for _ in range(3):
-        clock.later(days=1)
+        clock.advance(days=1)
         convenor.tick()
 
     slack.wait_until(lambda: direct_messages_with(slack.person("UCHAIR"), FAILED))
@@ -99,7 +99,7 @@ def test_failure_is_shown_until_fixed_and_reported_once(
     folder.unlink()
     assert "The last one failed" in doctor(slack, database_url).output
 
-    clock.later(hours=1)
+    clock.advance(hours=1)
     convenor.tick()
 
     assert metrics(convenor)["convenor_backup_failed"] == 0

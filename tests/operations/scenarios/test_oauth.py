@@ -187,7 +187,7 @@ def test_imported_group_is_not_movable_with_several_workspaces(host):
 
 
 def test_failed_install_changes_nothing_and_explains(host):
-    redirect, cookie = host.allowed("A")
+    redirect, cookie = host.authorise("A")
 
     assert "a different browser" in host.open(redirect)[1]
     assert "a different browser" in host.open(f"{redirect}%C3%A4", cookie)[1]
@@ -200,7 +200,7 @@ def test_failed_install_changes_nothing_and_explains(host):
         in host.open(redirect.replace("code=", "code=x"), cookie)[1]
     )
     assert "allow TEAMC" in host.install("C")
-    assert not host.bot.deps.workspaces.listed()
+    assert not host.bot.deps.workspaces.installations()
     host.slacks["C"].person("UCADMIN").command("/practice", channel="CC")
     assert host.slacks["C"].said("/slack/install")
 
@@ -213,12 +213,12 @@ def test_token_is_refreshed_by_one_process_even_after_expiry(host, clock):
     barrier = threading.Barrier(2)
 
     def renew(process):
-        (task,) = process.works()
+        (task,) = process.due_tasks()
         barrier.wait()
         task()
 
     for hours in (7, 7, 100):
-        clock.later(hours=hours)
+        clock.advance(hours=hours)
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(renew, [host.second_process(), host.second_process()]))
         assert host.second_process().of("TEAMA").client.auth_test()["ok"]
@@ -234,7 +234,7 @@ def test_failed_refresh_is_retried(host, clock):
     slack.faults.refuse("service_unavailable", method="oauth.v2.access")
 
     for minutes in (13 * 60, 2):
-        clock.later(minutes=minutes)
+        clock.advance(minutes=minutes)
         host.bot.tick()
 
     assert host.second_process().of("TEAMA").client.auth_test()["ok"]

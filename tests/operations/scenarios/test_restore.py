@@ -26,7 +26,7 @@ def test_reminder_sent_after_backup_is_not_repeated(
 ):
     first, chair, file = start(), slack.person("UCHAIR"), tmp_path / "backup.zip"
     origin = members.Origin(team_id=TEAM, user_id=chair.id, channel_id=CHANNEL)
-    context = (*first.deps.given, members.find(first.deps.db, origin))
+    context = (*first.deps.db_and_clock, members.find(first.deps.db, origin))
     day = str(clock().date() + timedelta(days=16))
     values = creation.form_defaults(*context) | {
         "day": day,
@@ -35,9 +35,9 @@ def test_reminder_sent_after_backup_is_not_repeated(
     }
     creation.schedule(*context, nonce="one", values=values)
     wait_for(lambda: tick(first) or any(m.files for m in chair.messages(CHANNEL)))
-    backups.write(*first.deps.given, file)
+    backups.write(*first.deps.db_and_clock, file)
     announced = len(chair.messages(CHANNEL))
-    clock.later(days=3)
+    clock.advance(days=3)
     tick(first)
     first.close()
     assert len(chair.messages(CHANNEL)) == announced + 1
@@ -46,6 +46,6 @@ def test_reminder_sent_after_backup_is_not_repeated(
     tick(second := start())
 
     assert len(chair.messages(CHANNEL)) == announced + 1
-    clock.later(days=9)
+    clock.advance(days=9)
     tick(second)
     assert len(chair.messages(CHANNEL)) == announced + 2

@@ -58,7 +58,7 @@ def stored_jobs(convenor):
 
 
 def resume(convenor, clock):
-    clock.later(seconds=61)
+    clock.advance(seconds=61)
     convenor.tick()
     wait_for(lambda: not convenor.deps.jobs.held)
 
@@ -71,7 +71,7 @@ def post_progress(convenor, dead_leases, job, *, is_recorded=True):
         metadata={"event_type": "convenor_message", "event_payload": {"key": job.key}},
     )
     if is_recorded:
-        dead_leases.note(job.key, channel_id=sent["channel"], ts=sent["ts"])
+        dead_leases.save_progress(job.key, channel_id=sent["channel"], ts=sent["ts"])
     return sent["channel"]
 
 
@@ -190,9 +190,9 @@ def test_unresumable_job_reports_interruption(
     job = dead_leases.add(TEAM, ORIGIN if cause == "was a form" else export_request)
     post_progress(convenor, dead_leases, job)
     if cause == "keeps crashing":
-        dead_leases.note(job.key, attempts=MAX_ATTEMPTS)
+        dead_leases.save_progress(job.key, attempts=MAX_ATTEMPTS)
     if cause == "is too old":
-        clock.later(days=2)
+        clock.advance(days=2)
 
     resume(convenor, clock)
 
@@ -218,9 +218,9 @@ def test_permissions_are_checked_on_resume(convenor, dead_leases, clock, member)
 def test_only_one_process_takes_over_job(database, clock):
     first, second, third = (JobLeases(database, clock, LEASE) for _ in range(3))
     job = first.add(TEAM, ORIGIN)
-    clock.later(seconds=50)
+    clock.advance(seconds=50)
     first.renew()
-    clock.later(seconds=50)
+    clock.advance(seconds=50)
     assert second.claim() is None
 
     first.release()
