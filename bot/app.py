@@ -2,7 +2,7 @@
 
 import logging
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import timedelta
@@ -70,14 +70,10 @@ class Convenor:
     ) -> None:
         listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
         self.slack = bolt.create_app(settings, deps.workspaces, listeners)
-        oauth_workspaces = (
-            deps.workspaces if isinstance(deps.workspaces, OAuthWorkspaces) else None
-        )
-        self.routes = oauth.routes(oauth_workspaces) if oauth_workspaces else []
-        self._oauth = oauth_workspaces
-        self._token_worker = BackgroundWorker(
-            tuple, oauth_workspaces.due_tasks if oauth_workspaces else tuple
-        )
+        workspaces = deps.workspaces
+        self._oauth = workspaces if isinstance(workspaces, OAuthWorkspaces) else None
+        self.routes = oauth.routes(self._oauth) if self._oauth else []
+        self._token_worker = BackgroundWorker(tuple, self._token_tasks)
         self.deps = deps
         self._settings = settings
         self._slack_outbox = delivery
@@ -141,10 +137,8 @@ class Convenor:
         if isinstance(single := self.deps.workspaces, SingleWorkspace):
             identity = single.client.auth_test()
             single.team_id = str(identity["team_id"])
-            single.bot_id, single.bot_user_id = (
-                identity.get("bot_id"),
-                identity["user_id"],
-            )
+            single.bot_id = identity.get("bot_id")
+            single.bot_user_id = identity["user_id"]
             if self._check_channel(single.client):
                 self.set_up_in(single.team_id)
         else:
@@ -216,6 +210,9 @@ class Convenor:
             )
         self._is_set_up = True
 
+    def _token_tasks(self) -> Iterable[Callable[[], None]]:
+        return self._oauth.due_tasks() if self._oauth else ()
+
     def _on_tick(self) -> None:
         self._outbox_worker.tick()
         self._mail_worker.wake()
@@ -258,8 +255,8 @@ class Convenor:
 
     def tick(self) -> None:
         """Run the periodic jobs and deliver due messages, in this thread."""
-        for work in self._oauth.due_tasks() if self._oauth else ():
-            work()
+        for task in self._token_tasks():
+            task()
         self._periodic_jobs.run()
         self._slack_outbox.deliver_due()
         self._email_outbox.deliver_due()
@@ -364,9 +361,11 @@ def build(
     periodic_jobs = PeriodicJobs(db, clock)
     homes = HomeRefresher(db=db, clock=clock, workspaces=workspaces)
     metrics = Metrics()
-    first, then = metrics.in_flight.yield_to_requests, homes.worker.wake
     outbox_worker = BackgroundWorker(
-        slack_outbox.deliver_due, periodic_jobs.due_tasks, before=first, after=then
+        slack_outbox.deliver_due,
+        periodic_jobs.due_tasks,
+        before=metrics.in_flight.yield_to_requests,
+        after=homes.worker.wake,
     )
     deps = Deps(
         workspaces=workspaces,

@@ -342,9 +342,7 @@ def token_problem(token: str, prefix: str) -> str | None:
 
 
 def _one_line(error: ValidationError) -> str:
-    first = error.errors(include_url=False, include_input=False, include_context=False)[
-        0
-    ]
+    first = error.errors(include_input=False)[0]
     name = "_".join(str(part) for part in first["loc"]).upper()
     message = first["msg"].removeprefix("Value error, ")
     reason = (

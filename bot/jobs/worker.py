@@ -28,7 +28,7 @@ class BackgroundWorker:
         self._deliver = deliver
         self._prepare = prepare
         self._before, self._after = before, after
-        self._pool = ThreadPoolExecutor(1, thread_name_prefix="courier")
+        self._pool = ThreadPoolExecutor(1, thread_name_prefix="worker")
         self._queued = threading.Event()
         self._ticked = threading.Event()
 

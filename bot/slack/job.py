@@ -26,11 +26,6 @@ def button_request(action_id: str, value: str = "") -> dict[str, Any]:
     return {"actions": [{"action_id": action_id, "value": value}]}
 
 
-def command_request(name: str, text: str = "") -> dict[str, Any]:
-    """Return a slash command, as the request that resumes a job."""
-    return {"command": name, "text": text}
-
-
 def is_temporary(error: Exception) -> bool:
     """Whether a failed call to Slack may succeed later."""
     return not isinstance(error, SlackApiError) or errors.classify(error).is_temporary

@@ -142,35 +142,22 @@ class Listeners:
 
     def __post_init__(self) -> None:
         """Register one dispatching Bolt listener for each type of request."""
-        app, command = (
-            self.app,
-            self._with_onboarding(self._timed(_dispatcher(self.commands))),
-        )
-        app.command(ANYTHING, _matcher(self.commands))(
-            ack=_acknowledge, lazy=[guarded(command)]
-        )
-        press = guarded(
-            guard_button_value(
-                self._with_onboarding(self._timed(_dispatcher(self.actions)))
-            )
-        )
-        app.action(ANYTHING, _matcher(self.actions))(
-            ack=_acknowledge, lazy=[self._with_home_refresh(press)]
-        )
-        shortcut = guarded(
-            self._with_onboarding(self._timed(_dispatcher(self.shortcuts)))
-        )
-        app.shortcut(ANYTHING, _matcher(self.shortcuts))(
-            ack=_acknowledge, lazy=[shortcut]
-        )
-        submit = _with_origin_on_ack(self._timed(_dispatcher(self.views)))
-        app.view(ANYTHING, _matcher(self.views))(
-            ack=self._with_follow_up(submit), lazy=[]
-        )
-        app.options(ANYTHING, _matcher(self.option_loaders))(
-            ack=_with_origin_on_ack(self._timed(_dispatcher(self.option_loaders))),
-            lazy=[],
-        )
+        app = self.app
+
+        def dispatch(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
+            return self._timed(_dispatcher(handlers))
+
+        command = guarded(self._with_onboarding(dispatch(self.commands)))
+        app.command(ANYTHING, _matcher(self.commands))(ack=_acknowledge, lazy=[command])
+        press = guard_button_value(self._with_onboarding(dispatch(self.actions)))
+        press = self._with_home_refresh(guarded(press))
+        app.action(ANYTHING, _matcher(self.actions))(ack=_acknowledge, lazy=[press])
+        start = guarded(self._with_onboarding(dispatch(self.shortcuts)))
+        app.shortcut(ANYTHING, _matcher(self.shortcuts))(ack=_acknowledge, lazy=[start])
+        submit = self._with_follow_up(_with_origin_on_ack(dispatch(self.views)))
+        app.view(ANYTHING, _matcher(self.views))(ack=submit, lazy=[])
+        load = _with_origin_on_ack(dispatch(self.option_loaders))
+        app.options(ANYTHING, _matcher(self.option_loaders))(ack=load, lazy=[])
 
     def replay(
         self, args: Args, request: Mapping[str, Any], *, channel: str | None = None
@@ -252,9 +239,7 @@ class Listeners:
             try:
                 handler(args)
             finally:
-                with suppress(
-                    RuntimeError
-                ):  # shutting down: the input is already saved
+                with suppress(RuntimeError):  # shutting down; the input is saved
                     pool.submit(_log_errors(follow), args)
 
         return run

@@ -1,4 +1,4 @@
-"""Looks up permalinks, accounts and the names of people and channels."""
+"""Looks up accounts, names, messages, permalinks and channel members in Slack."""
 
 import copy
 import logging
@@ -18,8 +18,6 @@ _DELETED = {"message_not_found", "message_deleted"}
 # A submission must be acknowledged in three seconds, so lookups are few and short.
 _TIMEOUT_SECONDS = 1
 _MAX_LOOKUPS = 3
-
-
 _MESSAGE_DELETED = "I can't find that message any more. Please send it again."
 _NO_ANSWER = "Slack isn't responding. Please try again in a minute."
 _PAGE_SIZE = 1000
@@ -39,8 +37,7 @@ class MentionResolver:
         return self.cache.get(mentioned)
 
     def _look_up(self, mentioned: str) -> str | None:
-        quick_client = copy.copy(self.client)
-        quick_client.timeout = _TIMEOUT_SECONDS
+        quick_client = _impatient(self.client)
         if mentioned.startswith(("U", "W")):
             return display_names(quick_client, [mentioned]).get(mentioned)
         try:
@@ -55,10 +52,18 @@ class MentionResolver:
 
 def account(client: WebClient, user_id: str) -> dict[str, Any]:
     """Return an account, or nothing if Slack does not answer within a second."""
-    quick_client = copy.copy(client)
-    quick_client.timeout = _TIMEOUT_SECONDS
+    return _user(_impatient(client), user_id)
+
+
+def _impatient(client: WebClient) -> WebClient:
+    client = copy.copy(client)
+    client.timeout = _TIMEOUT_SECONDS
+    return client
+
+
+def _user(client: WebClient, user_id: str) -> dict[str, Any]:
     try:
-        return dict(quick_client.users_info(user=user_id)["user"])
+        return dict(client.users_info(user=user_id)["user"])
     except (SlackClientError, OSError) as error:
         logger.info("An account could not be looked up: %s", type(error).__name__)
         return {}
@@ -89,11 +94,7 @@ def display_names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
     """Return users' display names by id, leaving out failed lookups."""
     by_id: dict[str, str] = {}
     for user_id in user_ids:
-        try:
-            user = client.users_info(user=user_id)["user"]
-        except (SlackClientError, OSError) as error:
-            logger.info("A name could not be looked up: %s", type(error).__name__)
-            continue
+        user = _user(client, user_id)
         profile = user.get("profile") or {}
         name = profile.get("display_name") or user.get("real_name")
         if name:
@@ -103,11 +104,7 @@ def display_names(client: WebClient, user_ids: Iterable[str]) -> dict[str, str]:
 
 def profile_names(client: WebClient, user_id: str | None) -> list[str]:
     """Return all the names in a user's profile; empty if the lookup fails."""
-    try:
-        user = client.users_info(user=user_id)["user"] if user_id else {}
-    except (SlackClientError, OSError) as error:
-        logger.info("A name could not be looked up: %s", type(error).__name__)
-        return []
+    user = _user(client, user_id) if user_id else {}
     profile = user.get("profile") or {}
     fields = ("real_name", "real_name_normalized", "display_name")
     return [profile[name] for name in fields if profile.get(name)]

@@ -269,8 +269,7 @@ def _try_response_url(args: Args, post: messages.Post, *, instead: bool) -> bool
 def is_private(args: Args) -> bool:
     """Whether only the user can see the message they interacted with."""
     is_direct = (channel_of(args.body) or "").startswith("D")
-    is_ephemeral = (args.body.get("container") or {}).get("is_ephemeral")
-    return is_direct or is_on_home(args.body) or bool(is_ephemeral)
+    return is_direct or is_on_home(args.body) or payloads.is_ephemeral(args.body)
 
 
 def with_origin(body: Mapping[str, Any], view: AnyView) -> AnyView:
@@ -352,10 +351,8 @@ def _try_modal(args: Args, post: messages.Post) -> bool:
 def _reply_in_conversation(args: Args, post: messages.Post) -> None:
     """Reply where the user wrote to the bot; ephemerally if that is a channel."""
     conversation = args.body["answer_in"]
-    channel, thread = (
-        str(conversation.get("channel") or ""),
-        conversation.get("thread_ts"),
-    )
+    channel = str(conversation.get("channel") or "")
+    thread = conversation.get("thread_ts")
     if channel.startswith("D"):
         _post(args, post, channel=channel, thread_ts=thread)
     elif not _try_ephemeral(args, channel, post, thread=thread):

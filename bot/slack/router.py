@@ -372,13 +372,12 @@ class Router:
                 if callable(outcome)
                 else partial(_finish_submission, self.request(args), outcome)
             )
-            args.context["then"] = after_ack
+            args.context["after_ack"] = after_ack
             args.ack(response_action="clear" if closes_all else None)
 
         def follow(args: Args) -> None:
-            if after_ack := args.context.get(
-                "then"
-            ):  # unset if the submission was rejected
+            # Unset if the submission was rejected.
+            if after_ack := args.context.get("after_ack"):
                 after_ack()
 
         for callback_id in callback_ids:

@@ -128,9 +128,8 @@ def _open_archive(path: Path) -> Iterator[ZipFile]:
     except sa.exc.StatementError as error:
         if isinstance(error, sa.exc.DBAPIError):
             raise
-        raise ConvenorError(
-            _NOT_AN_ARCHIVE.format(path)
-        ) from None  # a value of a wrong type
+        # A value has the wrong type.
+        raise ConvenorError(_NOT_AN_ARCHIVE.format(path)) from None
 
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:

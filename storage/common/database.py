@@ -89,7 +89,7 @@ _ERROR_MESSAGES = {
     "disk i/o": f"the disk is full or faulty. {_CONTACT}",
     "readonly": f"the database is read-only. {_CONTACT}",
     "read-only": f"the database is read-only. {_CONTACT}",
-    "unable to open": (f"the database file can't be opened. {_CONTACT}"),
+    "unable to open": f"the database file can't be opened. {_CONTACT}",
     "no such table": "the database hasn't been set up. Run: convenor migrate.",
     "no such column": "the database is out of date. Run: convenor migrate.",
     "malformed": f"the database file is damaged. {_CONTACT}",
@@ -196,9 +196,7 @@ class Database:
 
     @contextmanager
     def _write_lock(self) -> Iterator[None]:
-        if (
-            not self._is_sqlite
-        ):  # PostgreSQL allows concurrent writers and locks per row
+        if not self._is_sqlite:  # PostgreSQL locks per row
             yield
             return
         if self._writer == get_ident():

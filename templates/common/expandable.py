@@ -237,11 +237,8 @@ def _summaries(
 ) -> Iterator[str]:
     """Yield summaries of hidden values; ``reused`` selects the prefilled ones."""
     for block in hidden:
-        options, element, value = (
-            form_opts[block["block_id"]],
-            block["element"],
-            _initial_value(block),
-        )
+        options = form_opts[block["block_id"]]
+        element, value = block["element"], _initial_value(block)
         if not (options.says and value and options.again is reused):
             continue
         selected = element.get("initial_options") or [element.get("initial_option")]

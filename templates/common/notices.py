@@ -1,4 +1,4 @@
-"""Operational notices: delivery failures, outages and backups."""
+"""Operational notices: delivery failures, outages, backups and interrupted jobs."""
 
 from collections import Counter
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Adjustable clocks for tests."""
+"""Adjustable clocks, and helpers that let a running bot catch up with them."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -115,10 +115,8 @@ class Deployment:
         )
         posted = Counter(re.findall("[a-p]{64}", " ".join(seen)))
         counts = [(stored[title], posted[title]) for title in self.accepted]
-        lost, duplicated = (
-            sum(0 in pair for pair in counts),
-            sum(max(pair) > 1 for pair in counts),
-        )
+        lost = sum(0 in pair for pair in counts)
+        duplicated = sum(max(pair) > 1 for pair in counts)
         retries = f"{len(self.refusals)} presses in vain"
         print(f"{len(counts)} accepted, {retries}, {lost} lost, {duplicated} doubled")  # noqa: T201
         return lost, duplicated

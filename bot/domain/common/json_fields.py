@@ -309,9 +309,8 @@ def _timestamp(raw: str, kind: Timestamp | WallTime) -> datetime:
     if moment is None or (moment.tzinfo is None) != is_wall:
         example = "a local time such as 2021-03-15T14:00" if is_wall else None
         raise ValueError(f"Enter {example or 'a time such as 2021-03-15T13:00Z'}.")
-    if (
-        not _FIRST_YEAR <= moment.year <= _LAST_YEAR
-    ):  # so that it converts to any time zone
+    # Within these years it converts to any time zone.
+    if not _FIRST_YEAR <= moment.year <= _LAST_YEAR:
         raise ValueError(f"Enter a year from {_FIRST_YEAR} to {_LAST_YEAR}.")
     return moment
 

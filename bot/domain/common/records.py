@@ -3,9 +3,9 @@
 A record is a frozen dataclass. Each field visible to users or files is ``Annotated``
 with its kind and, where they differ from the attribute, its JSON key or column::
 
-    title: Annotated[str, Line(150)]
-    due_on: Annotated[date | None, Day(), Named("due")] = None
-    said_at: Annotated[datetime, Moment(), Column("created_at")]
+    title: Annotated[str, ShortText(150)]
+    due_on: Annotated[date | None, Day(), JsonKey("due")] = None
+    sent_at: Annotated[datetime, Timestamp(), DbColumn("created_at")]
 
 A field with a default is optional, and one without a kind is internal. ``FieldLabel``
 holds its display text, and ``FormOptions`` controls its place in forms. Kinds are plain
@@ -272,11 +272,9 @@ class FormOptions:
 
 
 # References by key rather than by number. A party is a person or a cluster.
-PERSON, CLUSTER, PARTY = (
-    ReferenceField("person"),
-    ReferenceField("cluster"),
-    ReferenceField("party"),
-)
+PERSON = ReferenceField("person")
+CLUSTER = ReferenceField("cluster")
+PARTY = ReferenceField("party")
 PARTIES = ReferenceList("party")
 KEY = PatternText(
     r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}",

@@ -194,9 +194,9 @@ def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
         )
         day = changed_at.astimezone(zone_of(zone))
         yield (
-            f"The clocks in {place_of(zone)} went {direction} {_format_duration(change)} on "
-            f"{day:%A %-d %B}. The meeting is still at {starts_local:%H:%M} local "
-            "time."
+            f"The clocks in {place_of(zone)} went {direction} "
+            f"{_format_duration(change)} on {day:%A %-d %B}. The meeting is still at "
+            f"{starts_local:%H:%M} local time."
         )
 
 
@@ -213,8 +213,8 @@ def _other_changes(
         if change:
             direction = "later" if change > timedelta() else "earlier"
             yield (
-                f"In {place_of(other)} it starts at {local:%H:%M}, {_format_duration(change)} "
-                f"{direction} than four weeks before."
+                f"In {place_of(other)} it starts at {local:%H:%M}, "
+                f"{_format_duration(change)} {direction} than four weeks before."
             )
 
 

@@ -71,9 +71,7 @@ def test_form_decodes_alike_in_every_encoding(country, write):
     for encoding in (*pages.split(), *UNICODE):
         data = form.encode(encoding, "replace")
         result = read(name, data, QUESTIONS)
-        if (
-            result.encodings and encoding in RARE
-        ):  # ambiguous, but the right one is offered
+        if result.encodings and encoding in RARE:  # the right one is offered
             assert encoding in {candidate.page for candidate in result.encodings}
             result = read(name, data, QUESTIONS, page=encoding)
 

@@ -203,9 +203,7 @@ def test_unresumable_job_reports_interruption(
 
 
 def test_permissions_are_checked_on_resume(convenor, dead_leases, clock, member):
-    job = dead_leases.add(
-        TEAM, ORIGIN | requests.command_request("/whitepaper", "draft")
-    )
+    job = dead_leases.add(TEAM, ORIGIN | {"command": "/whitepaper", "text": "draft"})
     post_progress(convenor, dead_leases, job)
 
     resume(convenor, clock)

@@ -121,10 +121,8 @@ def _weekday(v: TokenValues, today: date) -> DateMeaning:
 
     "Next Friday" may mean the coming one or the one in the following week.
     """
-    day, qualifier = (
-        days.weekday_on_or_after(today, v["weekday"]),
-        v.get("this_or_next"),
-    )
+    day = days.weekday_on_or_after(today, v["weekday"])
+    qualifier = v.get("this_or_next")
     if qualifier == _NEXT:
         first = days.weekday_on_or_after(today + DAY, v["weekday"])
         of_next_week = days.week_of(today).first + WEEK + DAY * v["weekday"]
@@ -138,29 +136,19 @@ def _weekday(v: TokenValues, today: date) -> DateMeaning:
 
 def _in_week(v: TokenValues, today: date) -> DateMeaning | None:
     """Read "Friday next week", "Monday in two weeks"."""
-    day = (
-        days.week_of(today).first
-        + WEEK * v.get("number", v.get("this_or_next", 0))
-        + DAY * v["weekday"]
-    )
-    return (
-        None
-        if v["unit"] != tokeniser.WEEK
-        else day
-        if day >= today
-        else PastDate(day=day)
-    )
+    if v["unit"] != tokeniser.WEEK:
+        return None
+    weeks = v.get("number", v.get("this_or_next", 0))
+    day = days.week_of(today).first + WEEK * weeks + DAY * v["weekday"]
+    return day if day >= today else PastDate(day=day)
 
 
 def _week_later(v: TokenValues, today: date) -> DateMeaning | None:
     """Read "Friday week", "the Friday after next": a week after the coming one."""
-    is_week = v.get("unit", tokeniser.WEEK) == tokeniser.WEEK
-    return (
-        days.weekday_on_or_after(today + DAY * ("this_or_next" in v), v["weekday"])
-        + WEEK
-        if is_week
-        else None
-    )
+    if v.get("unit", tokeniser.WEEK) != tokeniser.WEEK:
+        return None
+    start = today + DAY if "this_or_next" in v else today
+    return days.weekday_on_or_after(start, v["weekday"]) + WEEK
 
 
 def _unit(v: TokenValues, today: date) -> DateSpan | None:
@@ -172,13 +160,8 @@ def _unit(v: TokenValues, today: date) -> DateSpan | None:
 def _months(v: TokenValues, today: date) -> DateMeaning | None:
     """Read a month, quarter or half-year: this year's, or next year's if it is over."""
     length = 1 if "month" in v else 6 if {"half_number", "half"} & {*v} else 3
-    nth = v.get(
-        "month",
-        v.get(
-            "quarter_number",
-            v.get("half_number", v.get("ordinal_word", v.get("number", 0))),
-        ),
-    )
+    kinds = ("month", "quarter_number", "half_number", "ordinal_word", "number")
+    nth = next((v[kind] for kind in kinds if kind in v), 0)
     year = (
         today.year + min(v["this_or_next"], 1) if "this_or_next" in v else v.get("year")
     )

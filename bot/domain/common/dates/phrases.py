@@ -237,9 +237,8 @@ def _offset_from(
         return days.any_of(_offset_from(v, relation, day) for day in anchor.days)
     if not isinstance(anchor, date):
         return None
-    is_same = not relation or (
-        relation is TokenKind.OF and "number" not in v
-    )  # "the week of 3 March"
+    # "the week of 3 March"
+    is_same = not relation or (relation is TokenKind.OF and "number" not in v)
     step = 0 if is_same else -1 if relation is TokenKind.BEFORE else 1
     if "weekday" in v:
         first = anchor + days.DAY if step > 0 else anchor - days.WEEK
