@@ -36,6 +36,7 @@ _BATCH_SIZE = 500
 _NOT_ARCHIVED = {"practice_search", "pulse", "job"}
 _MAX_MANIFEST_BYTES = 100_000
 _MAX_ROW_BYTES = 200_000_000
+_REFLECTED: dict[tuple[str, str | None], Sequence[sa.Table]] = {}
 # RuntimeError is what zipfile raises for a password or an unknown compression.
 _DAMAGED = (
     *(BadZipFile, zlib.error, EOFError, RuntimeError),
@@ -133,10 +134,21 @@ def _open_archive(path: Path) -> Iterator[ZipFile]:
 
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
-    """Reflect our tables, except those that are not archived."""
-    reflected, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
-    reflected.reflect(connection, only=lambda name, _: name in ours)
-    return reflected.sorted_tables
+    """Reflect our tables, except those that are not archived.
+
+    Reflection takes longer than writing a small archive, so it is done once for each
+    dialect and schema revision.
+    """
+    key = connection.dialect.name, migrate.revision_of(connection)
+    if key not in _REFLECTED:
+        reflected, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
+        reflected.reflect(connection, only=lambda name, _: name in ours)
+        for table in reflected.tables.values():
+            for column in table.c:
+                if isinstance(column.type, sa.JSON):
+                    column.type = sa.JSON(none_as_null=bool(column.nullable))
+        _REFLECTED[key] = reflected.sorted_tables
+    return _REFLECTED[key]
 
 
 def _rows(
@@ -190,9 +202,6 @@ def _from_json(column: personal_data.Column, row: Mapping[str, Any]) -> Any:
 def _fill(
     connection: sa.Connection, table: sa.Table, rows: Iterator[Mapping[str, Any]]
 ) -> None:
-    for column in table.c:
-        if isinstance(column.type, sa.JSON):
-            column.type = sa.JSON(none_as_null=bool(column.nullable))
     # A row may refer to a later row of the same table, so set those links last.
     self_references = [
         key.parent.name for key in table.foreign_keys if key.column.table is table

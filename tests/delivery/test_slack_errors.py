@@ -27,6 +27,15 @@ PERMANENT = (
 )
 APP_DISABLED = ("account_inactive", "token_revoked", "invalid_auth", "missing_scope")
 TEMPORARY = ("internal_error", "fatal_error", "service_unavailable", "request_timeout")
+on_both_databases = pytest.mark.parametrize(
+    "database_url", ["sqlite", "postgresql"], indirect=True
+)
+
+
+@pytest.fixture
+def database_url(request):
+    """SQLite, unless a test asks for both databases because its SQL matters."""
+    return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
 
 
 def notices_for(slack, user="UCHAIR"):
@@ -111,6 +120,7 @@ def test_message_is_posted_once_after_temporary_error(
     assert message_state(database) is MessageState.SENT
 
 
+@on_both_databases
 def test_connection_failures_do_not_count_as_attempts(
     slack, database, worker, practice
 ):
@@ -157,6 +167,7 @@ def test_missing_optional_scope_is_reported(slack, worker, practice):
     assert "a permission is missing" in notices_for(slack)[0]
 
 
+@on_both_databases
 def test_failures_with_same_cause_share_one_notice(slack, database, worker, practice):
     for number in range(7):
         enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
@@ -177,6 +188,7 @@ def test_failures_with_same_cause_share_one_notice(slack, database, worker, prac
     assert notices_for(slack)[1].startswith("A message about a practice to the channel")
 
 
+@on_both_databases
 def test_different_cause_gets_own_notice(slack, database, worker, practice):
     enqueue(database, practice, "one", recipient=CHANNEL)
     enqueue(database, practice, "two", recipient=CHANNEL)
@@ -188,6 +200,7 @@ def test_different_cause_gets_own_notice(slack, database, worker, practice):
     assert len(notices_for(slack)) == 2
 
 
+@on_both_databases
 def test_rejected_notice_is_retried_for_week(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)
     slack.faults.refuse("ekm_access_denied", times=3, method=POST)
@@ -204,6 +217,7 @@ def test_rejected_notice_is_retried_for_week(slack, database, worker, practice):
     assert overdue(database) is None
 
 
+@on_both_databases
 def test_all_leaders_are_notified(slack, database, worker, practice):
     with database.read() as session:
         sig = sigs.get(session, practice.sig_id)
@@ -262,6 +276,7 @@ def test_rejected_update_is_reported(slack, database, worker, error):
 
 
 @pytest.mark.usefixtures("announced")
+@on_both_databases
 def test_update_in_archived_channel_waits(slack, database, worker, practice):
     with slack.workspace.change():
         slack.workspace.channels[CHANNEL].archived = True
@@ -298,6 +313,7 @@ def test_notice_distinguishes_deactivated_from_missing_user(
     assert words in notices_for(slack)[0]
 
 
+@on_both_databases
 def test_second_worker_sends_no_duplicate_notice(
     slack, database, worker, practice, clock
 ):

@@ -21,6 +21,9 @@ from support.processes import wait_for
 
 ORIGIN = {"user": {"id": "UMEMBER"}, "channel": {"id": "CSIG"}}
 LEASE = timedelta(seconds=60)
+on_both_databases = pytest.mark.parametrize(
+    "database_url", ["sqlite", "postgresql"], indirect=True
+)
 
 
 @pytest.fixture
@@ -28,9 +31,10 @@ def clock():
     return Clock()
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+@pytest.fixture
 def database_url(request):
-    return request.getfixturevalue(f"{request.param}_url")
+    """SQLite, unless a test asks for both databases because its SQL matters."""
+    return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
 
 
 @pytest.fixture
@@ -83,6 +87,7 @@ def files(person):
     return [file for message in person.direct_messages() for file in message.files]
 
 
+@on_both_databases
 def test_queued_job_is_recorded_before_it_starts(slack, convenor, member):
     member.command("/sig", "privacy", channel="CSIG")
     slack.wait_until(lambda: member.messages("CSIG"))
@@ -136,6 +141,7 @@ def test_queued_table_import_gets_preview_after_restart(
     )
 
 
+@on_both_databases
 def test_job_resumes_after_lease_expires(
     convenor, dead_leases, export_request, clock, member
 ):
@@ -166,6 +172,7 @@ def test_progress_message_is_reused(
     assert texts(member) == [SENDING.done]
 
 
+@on_both_databases
 def test_failed_final_update_does_not_upload_twice(
     slack, convenor, dead_leases, export_request, clock, *, member
 ):
@@ -213,6 +220,7 @@ def test_permissions_are_checked_on_resume(convenor, dead_leases, clock, member)
     assert not [message for message in member.messages("CSIG") if message.files]
 
 
+@on_both_databases
 def test_only_one_process_takes_over_job(database, clock):
     first, second, third = (JobLeases(database, clock, LEASE) for _ in range(3))
     job = first.add(TEAM, ORIGIN)
