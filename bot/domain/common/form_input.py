@@ -99,10 +99,11 @@ class FormReader:
         text = normalise_line(self.raw(name))
         if not text:
             return None
-        if not (text.isascii() and text.isdecimal()) or int(text[:9]) > _MAX_COUNT:
+        match = re.fullmatch(r"0*(\d{1,7})", text, re.ASCII)
+        if not match or int(match[1]) > _MAX_COUNT:
             self.add_error(name, "Please enter a whole number, for example 82.")
             return None
-        return int(text)
+        return int(match[1])
 
     def number(self, name: str, highest: float) -> float | None:
         """Read a decimal number written with a point or a comma."""
