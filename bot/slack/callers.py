@@ -79,6 +79,7 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
         team = member.person.team_id
         raise NewcomerError(replace(origin, user_team_id=team), member.person.zone)
     members.require_access(deps.clock, member)
+    args.context["actor"] = member.actor  # decides which buttons an error offers
     return member
 
 

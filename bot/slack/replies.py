@@ -20,7 +20,7 @@ from bot.domain.common.errors import (
 )
 from bot.slack import modals, payloads
 from bot.slack.payloads import channel_of, group_of, is_from_home, is_on_home, user_of
-from templates.common import messages
+from templates.common import buttons, messages
 from templates.common.text import mrkdwn, truncate
 
 logger = logging.getLogger(__name__)
@@ -29,6 +29,7 @@ BoltHandler = Callable[[Args], None]
 ErrorReporter = Callable[[Args, str], None]
 AnyView = View | dict[str, Any]
 _MAX_ERROR_LENGTH = 300
+_BULLET = "\n• "
 _CLOSED = (
     "You closed the window, but nothing you saved has been lost. Repeat the last step "
     "to see it again."
@@ -77,7 +78,7 @@ def guarded(
         try:
             handler(args)
         except ImportRejectedError as error:
-            report(args, "\n• ".join([str(error), *error.problems]))
+            report(args, _BULLET.join([str(error), *error.problems]))
         except ConvenorError as error:
             report(args, str(error))
         except Exception as error:  # noqa: BLE001 - the boundary for every listener
@@ -251,7 +252,21 @@ def _show_error(args: Args, message: str) -> None:
     view = args.body.get("view") or {}
     is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
     if not (is_modal and update_view(args, messages.with_error(view, message))):
-        reply(args, messages.sentence(message))
+        reply(args, _error_post(args, message))
+
+
+def _error_post(args: Args, message: str) -> messages.Post:
+    """Return an error with buttons for the commands that it recommends.
+
+    Home shows errors as a line of text at the top, so it gets no buttons.
+    """
+    actor = args.context.get("actor")
+    if actor is None or is_from_home(args.body):
+        return messages.sentence(message)
+    # The bullets of a rejected import quote the file.
+    summary = message.partition(_BULLET)[0]
+    steps = buttons.next_steps(summary, sig_id=actor.sig_id, role=actor.role)
+    return messages.paragraph(mrkdwn(message), *steps)
 
 
 def _try_response_url(args: Args, post: messages.Post, *, instead: bool) -> bool:
