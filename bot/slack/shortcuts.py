@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import InvalidInputError, SetupNeededError
+from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from bot.services import practices
 from bot.services.group import callers, members
@@ -83,7 +84,6 @@ def in_loading_view(
         request.run_guarded(work, show_error)
 
 
-_NO_GROUP = "You're not in a group yet. Type /sig in your group's channel to join."
 _COMMANDS = {
     ACTION_SHORTCUT: {"command": "/action", "text": ""},
     MEETING_SHORTCUT: {"command": "/meeting", "text": "next"},
@@ -100,7 +100,7 @@ def _on_shortcut(request: Request) -> None:
     callback_id = str(request.args.body["callback_id"])
     groups = callers.groups_for(request.deps.db, request.origin)
     if not groups:
-        raise SetupNeededError(_NO_GROUP)
+        raise SetupNeededError(NOT_IN_A_GROUP)
     if len(groups) > 1:
         request.open_modal(conversation.which_group(groups, callback_id=callback_id))
     else:
