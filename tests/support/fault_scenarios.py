@@ -29,7 +29,7 @@ class InProcessTransport:
     def __init__(self, app):
         self.app = app
 
-    async def carry(self, delivery, timeout):  # noqa: ARG002, ASYNC109 - as all carriers
+    async def send(self, delivery, timeout):  # noqa: ARG002, ASYNC109 - the interface
         request = BoltRequest(body=delivery.payload, mode="socket_mode")
         response = await asyncio.to_thread(self.app.dispatch, request)
         body = response.body or "{}"
