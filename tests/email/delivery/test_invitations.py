@@ -44,10 +44,10 @@ def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
     group.guest()
     meeting = group.schedule()
     worker.deliver_due()
-    clock.later(hours=1)
+    clock.advance(hours=1)
     group.move(meeting, in_days(12))
     worker.deliver_due()
-    clock.later(hours=1)
+    clock.advance(hours=1)
     group.cancel(meeting)
     worker.deliver_due()
 
@@ -89,7 +89,7 @@ def test_meeting_cancelled_before_delivery_sends_nothing(group, worker, smtp):
 )
 def test_guest_without_access_gets_no_email(group, worker, smtp, clock, terms):
     group.guest(**terms)
-    clock.later(days=1)
+    clock.advance(days=1)
 
     group.schedule()
     worker.deliver_due()

@@ -30,7 +30,7 @@ def test_unreachable_server_is_retried(group, make_worker, server, smtp, clock):
     group.schedule()
     make_worker(UNREACHABLE).deliver_due()
     assert outbox_states(group.database) == [(MessageState.PENDING, None)]
-    clock.later(minutes=6)
+    clock.advance(minutes=6)
 
     make_worker(server).deliver_due()
 
@@ -65,7 +65,7 @@ def test_temporary_failure_is_retried(group, worker, smtp, clock, stage):
     getattr(smtp, stage).append("451 try later")
     worker.deliver_due()
     assert outbox_states(group.database) == [(MessageState.PENDING, None)]
-    clock.later(minutes=6)
+    clock.advance(minutes=6)
 
     worker.deliver_due()
 
@@ -158,7 +158,7 @@ def test_email_is_not_resent_after_lost_reply(group, worker, smtp, clock):
     smtp.hangs_up = True
     worker.deliver_due()
     smtp.hangs_up = False
-    clock.later(minutes=10)
+    clock.advance(minutes=10)
 
     worker.deliver_due()
 
@@ -177,7 +177,7 @@ def test_email_is_not_resent_after_worker_crash(
     while (message := worker._claim()) is not None:  # the worker crashes after claiming
         last = message
     assert last is not None
-    clock.later(minutes=2)
+    clock.advance(minutes=2)
 
     make_worker(server).deliver_due()
 

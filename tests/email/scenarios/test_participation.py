@@ -70,7 +70,7 @@ class EmailGroup:
         (self.cluster,) = self.do(members.role_form, user_id="").clusters
 
     def do(self, use_case, **arguments):
-        return use_case(*self.deps.given, self.chair, **arguments)
+        return use_case(*self.deps.db_and_clock, self.chair, **arguments)
 
     def mails(self):
         tick(self.bot)
@@ -102,7 +102,7 @@ class EmailGroup:
 
     def ask(self, text, kind="question"):
         values = {"text": text, "until": self.day(8), "kind": kind}
-        return self.do(surveys.send_survey, nonce=text, values=values).call
+        return self.do(surveys.send_survey, nonce=text, values=values).survey
 
 
 @pytest.fixture
@@ -147,7 +147,7 @@ def test_one_click_unsubscribe_deletes_address(subscribed, kind, body):
 def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
     group = subscribed
     caplog.set_level(logging.DEBUG, "bot")
-    exchange.import_file(*group.deps.given, CORPUS)
+    exchange.import_file(*group.deps.db_and_clock, CORPUS)
     for _ in range(12):
         poll = group.poll()
         link, slot = group.link("poll"), poll.slots[1].id
@@ -162,10 +162,10 @@ def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
         assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
         with group.deps.db.begin() as session:
             session.connection().exec_driver_sql("DELETE FROM rsvp")
-        clock.later(days=16)  # a Monday
+        clock.advance(days=16)  # a Monday
         assert visit(group.link("meeting"), do="yes").status == 200
         assert len(group.do(rsvps.get_replies, text=meeting).forecast.coming) == 1
-        clock.later(days=12)
+        clock.advance(days=12)
 
     subjects = Counter(re.split("[:?]", mail["Subject"])[0] for mail in group.mails())
     assert subjects == {
@@ -187,9 +187,11 @@ def test_practice_is_submitted_from_survey_link(subscribed, clock):
     assert (refused.status, "Fewer visits.</textarea>" in refused.text) == (422, True)
     assert "contact details" in visit(link, **idea | {"what": f"Ask {ADDRESS}"}).text
     assert ["P-1" in visit(link, **idea).text for _ in range(2)] == [True, True]
-    assert len(subscribed.do(surveys.get_survey, survey_id=call.id).call.practices) == 1
+    assert (
+        len(subscribed.do(surveys.get_survey, survey_id=call.id).survey.practices) == 1
+    )
 
-    clock.later(days=4)
+    clock.advance(days=4)
     page = visit(link := subscribed.link("practice"))
     for _ in range(10):
         if "name" in page.hidden:
@@ -222,7 +224,7 @@ def test_only_unanswered_request_gets_one_reminder(subscribed, clock):
     subscribed.ask("Second?")
     for _ in range(10):
         subjects = [mail["Subject"].split()[-1] for mail in subscribed.mails()]
-        clock.later(days=1)
+        clock.advance(days=1)
 
     assert (subjects.count("First?"), subjects.count("Second?")) == (1, 2)
 
@@ -240,10 +242,10 @@ def test_link_is_single_purpose_expiring_and_revocable(subscribed, clock):
     assert visit(link)[:2] == expired[:2]
     link = subscribed.link("call")
     assert visit(link).status == 200
-    clock.later(days=10)
+    clock.advance(days=10)
     late = visit(link, do="send", text="Too late, and still mine")
     assert (late.status, "still mine" in late.text) == (410, True)
-    clock.later(days=14)
+    clock.advance(days=14)
     assert visit(link)[:2] == expired[:2]
 
 
@@ -335,7 +337,7 @@ def test_web_server_sets_headers_limits_and_hides_routes(group, settings, clock)
 
     assert statuses[-2:] == [410, 429]
     assert visit(f"{url}/healthz").status == 200
-    clock.later(minutes=1)
+    clock.advance(minutes=1)
     assert visit(f"{url}/answer/x").status == 410
 
 

@@ -84,7 +84,7 @@ def test_excel_formulas_merged_cells_hidden_rows_and_dates():
     first, second = practices_in(data)
     assert (first.start, first.funding.total) == ("2021-03", 9000)
     assert (second.country, second.funding) == ("MT", None)
-    assert tables_of(data)[0].left == ["row 4 is hidden"]
+    assert tables_of(data)[0].skipped == ["row 4 is hidden"]
     assert workbooks.sheets(data)[0].notes == [
         "Formulas without a result were skipped: D3."
     ]
@@ -142,7 +142,7 @@ def test_any_row_is_parsed_or_reported_as_skipped(row):
     usual = [["Ward", "Malta", "2021", "9000 €", "Pilot", "example.org"]] * 3
     data = to_file([head, *usual, [f"a {row[0]}", *row[1:]]], "pasted")
 
-    assert len(practices_in(data)) + len(tables_of(data)[0].left) == 4
+    assert len(practices_in(data)) + len(tables_of(data)[0].skipped) == 4
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ def clock():
 
 def run_import(convenor, data, meanwhile=lambda: None):
     """Preview a file, store the plan as Slack does, save it, and return the preview."""
-    db, clock = convenor.deps.given
+    db, clock = convenor.deps.db_and_clock
     chair = operator_caller(db, setup.get_or_only(db, None), None)
     plan = spreadsheets.plan(db, clock, chair, data)
     stored = spreadsheets.to_json(plan)
@@ -96,7 +96,7 @@ def test_meetings_are_saved_as_previewed(convenor, clock, seed):
         plan_meeting(
             db, setup.get_or_only(db, None).id, title="Other", place="Elsewhere"
         )
-        clock.later(days=1)
+        clock.advance(days=1)
 
     preview = run_import(convenor, to_file(rows, random.choice(FORMATS)), meanwhile)
 
@@ -112,7 +112,7 @@ def test_actions_are_saved_as_previewed(convenor, clock, seed):
     rows += [random_action(random, at) for at in range(12)]
 
     data = to_file(rows, random.choice(FORMATS))
-    preview = run_import(convenor, data, lambda: clock.later(days=1))
+    preview = run_import(convenor, data, lambda: clock.advance(days=1))
 
     lines = section_lines(preview, "Will be saved")
     stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda row: row.number)

@@ -47,13 +47,13 @@ def plan(convenor, chair):
     def make_plan(data):
         data = data if isinstance(data, bytes) else data.encode()
         assert workbooks.is_table(data)
-        return spreadsheets.plan(*convenor.deps.given, chair, data)
+        return spreadsheets.plan(*convenor.deps.db_and_clock, chair, data)
 
     return make_plan
 
 
 @pytest.mark.parametrize(
-    ("text", "start", "minutes"),
+    ("text", "starts_at", "minutes"),
     [
         ("Date;Time (UTC)\n16.6.2027;14:00", "2027-06-16 16:00", 90),
         ("Date;Time;Time zone\n16.6.2027;14:00;EET", "2027-06-16 13:00", 90),
@@ -81,11 +81,11 @@ def plan(convenor, chair):
         (OUTLOOK, "2027-03-15 14:00", 90),
     ],
 )
-def test_meeting_start_and_duration_are_parsed(plan, text, start, minutes):
+def test_meeting_start_and_duration_are_parsed(plan, text, starts_at, minutes):
     (row,) = plan(text).rows()
 
     assert row.refusal == ""
-    assert f"{row.values['day']} {row.values['time']}" == start
+    assert f"{row.values['day']} {row.values['time']}" == starts_at
     assert row.values["duration"] == str(minutes)
 
 
@@ -186,22 +186,25 @@ def test_unconfirmed_table_kind_is_flagged_as_guess(plan):
 
 def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
     result, started = plan("Task;Due\nWrite;15.3.2027"), clock()
-    apply_plan(*convenor.deps.given, chair, plan=result)
-    clock.later(minutes=5)
+    apply_plan(*convenor.deps.db_and_clock, chair, plan=result)
+    clock.advance(minutes=5)
 
     assert (
         apply_plan(
-            *convenor.deps.given, chair, plan=result, since=started
+            *convenor.deps.db_and_clock, chair, plan=result, since=started
         ).importable_count
         == 1
     )
     assert (
         apply_plan(
-            *convenor.deps.given, chair, plan=result, since=clock()
+            *convenor.deps.db_and_clock, chair, plan=result, since=clock()
         ).importable_count
         == 0
     )
-    assert apply_plan(*convenor.deps.given, chair, plan=result).importable_count == 0
+    assert (
+        apply_plan(*convenor.deps.db_and_clock, chair, plan=result).importable_count
+        == 0
+    )
 
 
 @pytest.mark.parametrize(

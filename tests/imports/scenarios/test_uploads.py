@@ -263,7 +263,7 @@ def test_canvas_is_created_once_and_kept_current(slack, convenor, chair, clock):
     tick(convenor)
     assert "Tuesday 1 December 2026" in canvas["markdown"]
     assert "![](" not in canvas["markdown"]
-    clock.later(days=11)
+    clock.advance(days=11)
     wait_for(lambda: tick(convenor) or "December" not in canvas["markdown"])
 
     canvases.clear()

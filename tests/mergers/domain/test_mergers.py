@@ -129,10 +129,10 @@ def test_each_cluster_has_at_most_one_vote(steps):
     keys = set(lineage.names)
 
     assert is_acyclic(lineage)
-    assert lineage.voices(keys) == group.active
+    assert lineage.vote_holders(keys) == group.active
     assert {key for key in keys if not lineage.has_ended(key)} == group.active
     for key in keys:
-        voter = lineage.voice(key)
+        voter = lineage.vote_holder(key)
         assert voter is None or voter in group.active
         # A split cluster has no voter; an active cluster votes for itself.
         assert (voter == key) is (key in group.active)

@@ -40,10 +40,10 @@ def make_preview(**changes):
         "effective_on": date(2021, 1, 1),
         "old_names": ("One", "Two"),
         "new_names": ("New",),
-        "voices_before": 2,
-        "voices_after": 1,
+        "votes_before": 2,
+        "votes_after": 1,
         "sample": "One (since 2021 part of New)",
-        "stock": ClusterAssets(),
+        "assets": ClusterAssets(),
     }
     return SuccessionPreview(**values | changes)
 
@@ -122,7 +122,7 @@ def test_step_2_fits_modal_limits(count, kind):
         networks=(HOSTILE,) * 30,
     )
     preview = make_preview(
-        kind=kind, stock=assets, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
+        kind=kind, assets=assets, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
     )
     state = merger_modals.MergerModalState(
         nonce="n", sig_id=1, plan=SuccessionPlan(kind=kind)
@@ -162,7 +162,7 @@ def test_unticked_actions_survive_going_back():
     assets = ClusterAssets(actions=make_actions(12))
     plan = SuccessionPlan(left=frozenset({3, 12}))
     modal_state = merger_modals.MergerModalState(nonce="n", sig_id=1, plan=plan)
-    view = merger_modals.step_2(modal_state, make_preview(stock=assets)).to_dict()
+    view = merger_modals.step_2(modal_state, make_preview(assets=assets)).to_dict()
     state = {
         block["block_id"]: {
             "value": {"selected_options": block["element"]["initial_options"]}

@@ -131,8 +131,8 @@ def empty_group(slack, start, clock):
 def group(empty_group):
     """A group whose first meeting is just over, without being started or ended."""
     empty_group.schedule(FIRST, SECOND, join_url="https://meet.example.org/sig")
-    empty_group.at(FIRST - timedelta(minutes=14))
-    empty_group.at(FIRST + timedelta(hours=2))
+    empty_group.advance_to(FIRST - timedelta(minutes=14))
+    empty_group.advance_to(FIRST + timedelta(hours=2))
     return empty_group
 
 
@@ -159,7 +159,7 @@ def test_paste_and_save_create_minutes_decisions_and_actions(group, slack):
     assert "- open ones\n    - with credit" in body
     assert "<b>" not in body
     assert "(member" not in body
-    group.wait(slack.person("UNEW"), "Minutes of M-1")
+    group.wait_for(slack.person("UNEW"), "Minutes of M-1")
     (notice,) = messages_with(slack.person("UOTHER"), "new action")
     assert "2 new actions from M-1" in notice.text
     slack.person("UOTHER").press(notice, "Done", value=f"{group.sig.id}:1")
@@ -204,7 +204,7 @@ def test_corrected_notes_update_saved_items(group):
 
 def test_earlier_actions_are_offered_as_done(group):
     group.save(group.paste(NOTES))
-    group.at(SECOND + timedelta(hours=2))
+    group.advance_to(SECOND + timedelta(hours=2))
 
     preview = group.paste(
         "Review of actions\n- Piet to send the slides: done\n"
@@ -226,16 +226,16 @@ def test_items_can_be_unticked_edited_added_and_assigned(group, slack):
     )
     chair.choose(preview, block_of(preview, "Sing")["block_id"], [])
     chair.choose(preview, "notes_owner", f"{TEAM}.UNEW")
-    preview = group.wait(chair, "<@UNEW>")
+    preview = group.wait_for(chair, "<@UNEW>")
     chair.choose(preview, "notes_correct", "2")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"text": "Write the invitation", "owners": [f"{TEAM}.UOTHER"]})
     assert chair.submit().errors == {}
-    group.open(chair, group.wait(chair, "Write the invitation"), "Add an item")
+    group.open(chair, group.wait_for(chair, "Write the invitation"), "Add an item")
     chair.fill({"kind": "decision", "text": "We meet in Porto."})
     assert chair.submit().errors == {}
 
-    preview = group.wait(chair, "We meet in Porto.")
+    preview = group.wait_for(chair, "We meet in Porto.")
     assert len(messages_with(chair, "Check the")) == 1
     group.save(preview)
 
@@ -250,19 +250,19 @@ def test_minutes_request_accepts_file(group):
     chair = group.chair
     assert group.meeting().status is MeetingStatus.HELD
 
-    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    group.open(chair, group.wait_for(chair, "Do you have notes"), "Add notes")
     chair.fill({"file": [chair.new_file("notes.md", NOTES.encode())]})
     assert chair.submit().errors == {}
-    group.save(group.wait(chair, "Check the minutes"))
+    group.save(group.wait_for(chair, "Check the minutes"))
 
     assert group.minutes()[-1].reason == "From notes.md"
-    group.at(FIRST + timedelta(days=9))
+    group.advance_to(FIRST + timedelta(days=9))
     assert not messages_with(chair, "no minutes yet")
 
 
 def test_minutes_request_has_two_reminders(group):
     for days in range(1, 30):
-        group.at(FIRST + timedelta(days=days))
+        group.advance_to(FIRST + timedelta(days=days))
 
     requests = messages_with(group.chair, "No minutes needed")
     assert ["last reminder" in m.text for m in requests] == [False, False, True]
@@ -276,10 +276,10 @@ def test_minutes_request_has_two_reminders(group):
     ],
 )
 def test_waiving_or_cancelling_stops_reminders(group, button, answer, status):
-    group.chair.press(group.wait(group.chair, "Do you have notes"), button)
-    group.wait(group.chair, answer)
+    group.chair.press(group.wait_for(group.chair, "Do you have notes"), button)
+    group.wait_for(group.chair, answer)
 
-    group.at(FIRST + timedelta(days=4))
+    group.advance_to(FIRST + timedelta(days=4))
 
     assert group.meeting().status is status
     assert not messages_with(group.chair, "no minutes yet")
@@ -287,11 +287,11 @@ def test_waiving_or_cancelling_stops_reminders(group, button, answer, status):
 
 def test_not_held_can_be_undone(group):
     chair = group.chair
-    chair.press(group.wait(chair, "Do you have notes"), "It didn't take place")
-    chair.press(group.wait(chair, "marked as cancelled"), "Undo")
-    group.wait(chair, "has been marked as held again")
+    chair.press(group.wait_for(chair, "Do you have notes"), "It didn't take place")
+    chair.press(group.wait_for(chair, "marked as cancelled"), "Undo")
+    group.wait_for(chair, "has been marked as held again")
 
-    group.at(FIRST + timedelta(hours=3))
+    group.advance_to(FIRST + timedelta(hours=3))
 
     assert group.meeting().status is MeetingStatus.HELD
 
@@ -299,14 +299,14 @@ def test_not_held_can_be_undone(group):
 def test_thread_replies_are_previewed(empty_group, slack):
     chair, piet = empty_group.chair, slack.person("UOTHER")
     empty_group.schedule(FIRST)
-    empty_group.at(FIRST)
+    empty_group.advance_to(FIRST)
     chair.command("/meeting", "start", channel=CHANNEL)
-    head = empty_group.wait(piet, "reply in this thread")
+    head = empty_group.wait_for(piet, "reply in this thread")
     piet.say(CHANNEL, "Action: @member to send the survey", thread_ts=head.ts)
     piet.say(CHANNEL, "The hospital liked the pilot.", thread_ts=head.ts)
 
     chair.command("/meeting", "end", channel=CHANNEL)
-    empty_group.save(empty_group.wait(chair, "Check the minutes"))
+    empty_group.save(empty_group.wait_for(chair, "Check the minutes"))
 
     assert [(a.title, a.owner) for a in empty_group.actions()] == [
         ("Send the survey", f"{TEAM}.UMEMBER")
@@ -321,10 +321,10 @@ def test_transcript_adds_attendance_and_is_not_stored(group):
     )
     group.save(group.paste(NOTES))
     chair = group.chair
-    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    group.open(chair, group.wait_for(chair, "Do you have notes"), "Add notes")
     chair.fill({"file": [chair.new_file("call.vtt", transcript.encode())]})
     chair.submit()
-    preview = group.wait(chair, "Check the attendance")
+    preview = group.wait_for(chair, "Check the attendance")
     assert "recap" in text_of(preview)
 
     group.save(preview, "Save attendance")
@@ -356,7 +356,7 @@ def test_notes_can_be_moved_to_another_meeting(group):
     group.open(chair, preview, "Change")
     chair.fill({"meeting": "1"})
     assert chair.submit().errors == {}
-    group.save(group.wait(chair, "but M-1 was on 8 December 2026"))
+    group.save(group.wait_for(chair, "but M-1 was on 8 December 2026"))
 
     assert len(group.stored(meetings.all_meetings)) == 2
     assert group.meeting().decisions
@@ -377,8 +377,8 @@ def test_member_forwards_notes_to_chair(group, slack):
     piet = slack.person("UOTHER")
 
     piet.press(group.paste(NOTES, piet, "Shall I forward your notes"), "Forward notes")
-    group.chair.press(group.wait(group.chair, "has sent you notes"), "Review notes")
-    group.save(group.wait(group.chair, "Check the minutes"))
+    group.chair.press(group.wait_for(group.chair, "has sent you notes"), "Review notes")
+    group.save(group.wait_for(group.chair, "Check the minutes"))
 
     assert len(group.actions()) == 5
 
@@ -390,7 +390,7 @@ def test_empty_notes_are_reported(group):
 
     chair.submit()
 
-    group.wait(chair, "no text to read")
+    group.wait_for(chair, "no text to read")
 
 
 def test_long_notes_are_paged_and_saved_in_full(group):
@@ -399,17 +399,17 @@ def test_long_notes_are_paged_and_saved_in_full(group):
     pages = [
         f"# Topic {n}\n{prose}\nAction: Piet to check pilot {n}\n" for n in range(100)
     ]
-    group.open(chair, group.wait(chair, "Do you have notes"), "Add notes")
+    group.open(chair, group.wait_for(chair, "Do you have notes"), "Add notes")
     chair.fill({"file": [chair.new_file("long.txt", "\n".join(pages).encode())]})
     chair.submit()
 
-    chair.press(group.wait(chair, "items 1 to 12 of 100"), "Next")
-    group.save(group.wait(chair, "items 13 to 24 of 100"))
+    chair.press(group.wait_for(chair, "items 1 to 12 of 100"), "Next")
+    group.save(group.wait_for(chair, "items 13 to 24 of 100"))
 
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100
-    group.wait(group.slack.person("UOTHER"), "100 new actions")
-    group.wait(chair, "Select Read minutes to see the rest")
+    group.wait_for(group.slack.person("UOTHER"), "100 new actions")
+    group.wait_for(chair, "Select Read minutes to see the rest")
 
 
 @pytest.mark.parametrize(
@@ -425,41 +425,44 @@ def test_long_notes_are_paged_and_saved_in_full(group):
 def test_action_command_resolves_owner_names(group, slack, line, button, owners):
     group.chair.command("/action", line, channel=CHANNEL)
 
-    group.chair.press(group.wait(group.chair, "Is this right?"), button)
+    group.chair.press(group.wait_for(group.chair, "Is this right?"), button)
 
     for user in owners:
-        assert "action_done" in text_of(group.wait(slack.person(user), "a new action"))
+        assert "action_done" in text_of(
+            group.wait_for(slack.person(user), "a new action")
+        )
     assert [a.title for a in group.actions()] == ["send the slides"] * len(owners)
 
 
 def test_action_for_all_clusters_is_one_line_with_count(group, slack):
     group.chair.command("/action", "All: send the figures", channel=CHANNEL)
-    group.chair.press(group.wait(group.chair, "Is this right?"), "Save")
+    group.chair.press(group.wait_for(group.chair, "Is this right?"), "Save")
     piet = slack.person("UOTHER")
 
-    piet.press(group.wait(piet, "a new action"), "Done")
+    piet.press(group.wait_for(piet, "a new action"), "Done")
 
-    group.wait(piet, "3 clusters, 1 done")
+    group.wait_for(piet, "3 clusters, 1 done")
     group.chair.command("/action", "list", channel=CHANNEL)
-    listing = group.wait(group.chair, "still open:")
+    listing = group.wait_for(group.chair, "still open:")
     assert json.dumps(listing.blocks).count("send the figures") == 1
 
 
 def test_missing_join_link_is_reported_and_set(empty_group):
     chair = empty_group.chair
     empty_group.schedule(SECOND)
-    empty_group.at(SECOND - timedelta(days=3))
+    empty_group.advance_to(SECOND - timedelta(days=3))
 
     empty_group.open(
-        chair, empty_group.wait(chair, "has no join link"), "Add join link"
+        chair, empty_group.wait_for(chair, "has no join link"), "Add join link"
     )
     assert len(chair.view["blocks"]) == 1
     chair.fill({"join_url": "https://meet.example.org/late"})
     assert chair.submit().errors == {}
-    empty_group.at(SECOND - timedelta(minutes=14))
+    empty_group.advance_to(SECOND - timedelta(minutes=14))
 
     assert (
-        "https://meet.example.org/late" in empty_group.wait(chair, "Starting soon").text
+        "https://meet.example.org/late"
+        in empty_group.wait_for(chair, "Starting soon").text
     )
 
 
@@ -471,7 +474,7 @@ def test_meeting_assumed_held_can_be_moved(group):
     chair.fill({"day": "2026-12-15"})
 
     assert chair.submit().errors == {}
-    group.at(FIRST + timedelta(days=4))
+    group.advance_to(FIRST + timedelta(days=4))
     assert group.meeting().status is MeetingStatus.SCHEDULED
     assert not messages_with(chair, "no minutes yet")
 
@@ -485,13 +488,13 @@ def test_link_command_updates_whole_series(empty_group):
     chair.submit()
     assert "no join link" in json.dumps(chair.view["blocks"])
     chair.submit()
-    empty_group.wait(chair, "Add join link")
+    empty_group.wait_for(chair, "Add join link")
 
     chair.command(
         "/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL
     )
-    empty_group.wait(chair, "rest of the series")
-    empty_group.at(SECOND)
+    empty_group.wait_for(chair, "rest of the series")
+    empty_group.advance_to(SECOND)
 
     links = [m.join_url for m in empty_group.stored(meetings.all_meetings)]
     assert links == ["https://meet.example.org/a?b=1&c=2"] * 4
@@ -502,7 +505,7 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
     absent = slack.person("UNEW")
 
     for days in (2, 6, 9, 13):
-        group.at(FIRST + timedelta(days=days))
+        group.advance_to(FIRST + timedelta(days=days))
 
     (summary,) = messages_with(absent, "Your cluster missed")
     assert "published under CC BY" in text_of(summary)
@@ -513,27 +516,27 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
     piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=8)
     empty_group.schedule(SECOND)
-    empty_group.at(monday - timedelta(days=1))
-    empty_group.at(monday)
+    empty_group.advance_to(monday - timedelta(days=1))
+    empty_group.advance_to(monday)
 
     empty_group.chair.command("/meeting", "remind", channel=CHANNEL)
-    empty_group.wait(empty_group.chair, "I'll remind 3 clusters")
-    empty_group.at(monday + timedelta(days=1))
+    empty_group.wait_for(empty_group.chair, "I'll remind 3 clusters")
+    empty_group.advance_to(monday + timedelta(days=1))
 
     (summary,) = piet.direct_messages()
     piet.press(summary, "Attending")
-    empty_group.wait(piet, "Attending: 1 of 3")
+    empty_group.wait_for(piet, "Attending: 1 of 3")
     assert messages_with(piet, "This week in")
 
 
 def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
     piet, tuesday = slack.person("UOTHER"), FIRST + timedelta(days=7)
-    empty_group.at(tuesday)
+    empty_group.advance_to(tuesday)
     empty_group.schedule(SECOND)
     sent = []
 
     for days in (0, 1, 2):
-        empty_group.at(tuesday + timedelta(days=days))
+        empty_group.advance_to(tuesday + timedelta(days=days))
         empty_group.chair.command("/meeting", "remind", channel=CHANNEL)
         slack.wait_until(
             lambda n=days: len(messages_with(empty_group.chair, "I'll remind")) > n
@@ -547,13 +550,13 @@ def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
 def test_assign_by_name_asks_if_ambiguous(group):
     chair = group.chair
     group.save(group.paste("Decision: we go on\nAction: book a room"))
-    assert "action_assign" in text_of(group.wait(chair, "has no owner yet"))
+    assert "action_assign" in text_of(group.wait_for(chair, "has no owner yet"))
 
     chair.command("/action", "assign A-1 Anna", channel=CHANNEL)
-    assert "Anna Tamm" in group.wait(chair, "Do you mean").text
+    assert "Anna Tamm" in group.wait_for(chair, "Do you mean").text
     chair.command("/action", "assign A-1 Anna Kairys", channel=CHANNEL)
 
-    group.wait(chair, "is now assigned to <@UNEW>")
+    group.wait_for(chair, "is now assigned to <@UNEW>")
 
 
 def test_short_text_requests_minutes_instead_of_importing(group):
@@ -561,14 +564,14 @@ def test_short_text_requests_minutes_instead_of_importing(group):
 
     group.chair.command("/meeting", "minutes of M-1", channel=CHANNEL)
 
-    assert "Add notes" in text_of(group.wait(group.chair, "minutes_approve"))
+    assert "Add notes" in text_of(group.wait_for(group.chair, "minutes_approve"))
 
 
 def test_notes_in_direct_message_are_recognised(group):
-    channel = group.wait(group.chair, "Do you have notes").channel
+    channel = group.wait_for(group.chair, "Do you have notes").channel
 
     group.chair.say(channel, NOTES.replace("Piet to", "@other to"))
-    group.save(group.wait(group.chair, "Check the minutes"))
+    group.save(group.wait_for(group.chair, "Check the minutes"))
 
     assert group.actions()[0].owner == f"{TEAM}.UOTHER"
 
@@ -576,8 +579,8 @@ def test_notes_in_direct_message_are_recognised(group):
 def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=15)
     empty_group.schedule(SECOND)
-    empty_group.at(monday - timedelta(days=1))
-    empty_group.at(monday)
+    empty_group.advance_to(monday - timedelta(days=1))
+    empty_group.advance_to(monday)
     empty_group.clock.moment += timedelta(days=1)
     piet.command("/practice", "", channel=CHANNEL)
     slack.wait_until(lambda: piet.view is not None)
@@ -585,7 +588,7 @@ def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     assert piet.submit().errors == {}
 
     for hours in range(48, 24 * 15, 12):
-        empty_group.at(monday + timedelta(hours=hours))
+        empty_group.advance_to(monday + timedelta(hours=hours))
 
     unsolicited = [m for m in piet.direct_messages() if not m.ephemeral]
     assert all("This week in" in m.text for m in unsolicited)

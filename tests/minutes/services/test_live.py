@@ -196,5 +196,5 @@ def test_conflicting_note_edit_returns_both_texts(group):
 
     edited = edit_note(group, note, "Mine")
 
-    assert (edited.stored.text, edited.typed.text) == ("Theirs", "Mine")
+    assert (edited.stored.text, edited.unsaved.text) == ("Theirs", "Mine")
     assert group.record().notes[0].text == "Theirs"

@@ -52,10 +52,10 @@ def test_conflicting_edit_returns_both_texts(group):
     group.edit("# Theirs", revision=1, name="editor")
 
     edited = group.edit("# Mine", revision=1)
-    assert (edited.stored.body, edited.typed.body) == ("# Theirs", "# Mine")
+    assert (edited.stored.body, edited.unsaved.body) == ("# Theirs", "# Mine")
     second = group.edit("# Mine", revision=edited.stored.revision)
 
-    assert second.typed is None
+    assert second.unsaved is None
     bodies = [v.body for v in group.record().versions]
     assert bodies == ["# First", "# Theirs", "# Mine"]
 

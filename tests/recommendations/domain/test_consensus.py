@@ -121,7 +121,7 @@ def test_successor_reply_replaces_predecessors():
     tally = count_replies(replies, ["baltic"], lineage_of(MERGER))
 
     assert tally.endorsed_by == ("baltic",)
-    assert len(tally.said) == 1
+    assert len(tally.replies) == 1
 
 
 @pytest.mark.parametrize(("minutes", "overrides"), [(3, False), (6, True)])
@@ -144,7 +144,7 @@ def test_latest_reply_counts_across_two_mergers():
         reply("fi", Stance.SUPPORT, 7),
     ]
 
-    (position,) = count_replies(replies, ["north"], lineage_of(MERGER, later)).said
+    (position,) = count_replies(replies, ["north"], lineage_of(MERGER, later)).replies
 
     assert (position.cluster, position.stance) == ("north", Stance.LIVE_WITH)
 
@@ -210,7 +210,7 @@ def test_each_voter_counts_once_in_any_order(replies, lineage, random):
     tally = count_replies(replies, voters, lineage)
     random.shuffle(replies)
 
-    replied = [r.cluster for r in tally.said]
+    replied = [r.cluster for r in tally.replies]
     assert sorted([*replied, *tally.silent]) == voters
     assert count_replies(replies, voters, lineage).is_consensus == tally.is_consensus
 

@@ -56,7 +56,7 @@ def consult(convenor):
         db, clock, nonce="n", values=VALUES, **caller
     ).record
     day = (clock().date() + timedelta(days=14)).isoformat()
-    args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
+    args = {"number": 1, "version": record.version, "values": {"closes_on": day}}
     rounds.open_round(db, clock, **args, **caller)
 
 

@@ -29,7 +29,7 @@ def consult(group, nonce="n", days=14):
     ).record
     day = (group.moment.date() + timedelta(days=days)).isoformat()
     number = record.recommendation.number
-    args = {"number": number, "version": record.version, "typed": {"closes_on": day}}
+    args = {"number": number, "version": record.version, "values": {"closes_on": day}}
     rounds.open_round(group.database, group.clock, **args, **caller)
     return number
 

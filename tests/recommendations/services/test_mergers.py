@@ -47,7 +47,7 @@ class Consultation:
     def reply(self, member, stance, reason=""):
         self.group.clock.moment += timedelta(minutes=1)
         answer = RoundReply(stance=stance, reason=reason)
-        return self.do(rounds.record_reply, member, number=1, reply=answer).standing
+        return self.do(rounds.record_reply, member, number=1, reply=answer).view
 
     def view(self):
         return self.do(recommendations.get_recommendation, None, text=1)
@@ -90,90 +90,90 @@ def vote(database):
     vote = Consultation(group, chair)
     vote.one = group.add(Role.MEMBER, ONE, group.estonia)
     vote.other = group.add(Role.MEMBER, OTHER, group.latvia)
-    record = vote.do(recommendations.propose, None, nonce="n", values=VALUES).proposed
+    record = vote.do(recommendations.propose, None, nonce="n", values=VALUES).record
     day = (group.clock.moment.date() + timedelta(days=7)).isoformat()
-    args = {"number": 1, "version": record.version, "typed": {"closes_on": day}}
+    args = {"number": 1, "version": record.version, "values": {"closes_on": day}}
     vote.do(rounds.open_round, None, **args)
     return vote
 
 
 def stances(view):
     """Return each voter's stance by cluster name."""
-    return {view.names[r.cluster]: r.stance for r in view.tally.said}
+    return {view.names[r.cluster]: r.stance for r in view.tally.replies}
 
 
 def test_objection_stands_until_merged_cluster_replies(vote):
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    vote.say(vote.other, Stance.SUPPORT)
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    vote.reply(vote.other, Stance.SUPPORT)
 
     vote.merge()
 
-    assert stances(vote.shown()) == {"Baltic cluster": Stance.OBJECT}
-    assert vote.shown().tally.silent == ()
-    view = vote.say(vote.other, Stance.LIVE_WITH)
+    assert stances(vote.view()) == {"Baltic cluster": Stance.OBJECT}
+    assert vote.view().tally.silent == ()
+    view = vote.reply(vote.other, Stance.LIVE_WITH)
     assert stances(view) == {"Baltic cluster": Stance.LIVE_WITH}
-    assert view.mine.stance is Stance.LIVE_WITH
-    assert stances(vote.say(vote.one, Stance.SUPPORT)) == {
+    assert view.own_stance.stance is Stance.LIVE_WITH
+    assert stances(vote.reply(vote.one, Stance.SUPPORT)) == {
         "Baltic cluster": Stance.SUPPORT
     }
-    assert vote.end().proposed.status is Status.ADOPTED
+    assert vote.end().record.status is Status.ADOPTED
 
 
 def test_round_closed_after_merger_counts_objection(vote):
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    vote.say(vote.other, Stance.SUPPORT)
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    vote.reply(vote.other, Stance.SUPPORT)
     vote.merge()
 
     ended = vote.end()
 
-    assert ended.proposed.status is Status.DISCUSSED
+    assert ended.record.status is Status.DISCUSSED
     assert [r.reason for r in ended.tally.against] == ["Too dear."]
 
 
 def test_replacement_inherits_objection(vote):
     group = vote.group
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    vote.say(vote.other, Stance.SUPPORT)
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    vote.reply(vote.other, Stance.SUPPORT)
 
     old, successors = (group.estonia,), (group.latvia,)
     vote.change(SuccessionKind.REPLACEMENT, old, successors=successors)
 
-    assert stances(vote.shown()) == {"Latvia": Stance.OBJECT}
-    assert stances(vote.say(vote.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
+    assert stances(vote.view()) == {"Latvia": Stance.OBJECT}
+    assert stances(vote.reply(vote.other, Stance.SUPPORT)) == {"Latvia": Stance.SUPPORT}
 
 
 def test_undo_restores_separate_replies(vote):
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    vote.say(vote.other, Stance.SUPPORT)
-    before = stances(vote.shown())
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    vote.reply(vote.other, Stance.SUPPORT)
+    before = stances(vote.view())
     merger = vote.merge()
 
     vote.do(mergers.undo, None, succession_id=merger.id)
 
-    assert stances(vote.shown()) == before
-    assert len(vote.shown().tally.said) == 2
+    assert stances(vote.view()) == before
+    assert len(vote.view().tally.replies) == 2
 
 
 def test_reply_by_merged_cluster_blocks_undo(vote):
     merger = vote.merge()
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    before = stances(vote.shown())
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    before = stances(vote.view())
 
     with pytest.raises(
         InvalidTransitionError, match=r"1 response to a recommendation \(R-1\)"
     ):
         vote.do(mergers.undo, None, succession_id=merger.id)
 
-    assert stances(vote.shown()) == before
+    assert stances(vote.view()) == before
 
 
 def test_reply_stands_for_both_successors_after_split(vote):
-    vote.say(vote.one, Stance.OBJECT, "Too dear.")
-    vote.say(vote.other, Stance.SUPPORT)
+    vote.reply(vote.one, Stance.OBJECT, "Too dear.")
+    vote.reply(vote.other, Stance.SUPPORT)
 
     vote.change(SuccessionKind.SPLIT, (vote.group.estonia,), new=("North", "South"))
 
-    assert stances(vote.shown()) == {
+    assert stances(vote.view()) == {
         "North": Stance.OBJECT,
         "South": Stance.OBJECT,
         "Latvia": Stance.SUPPORT,
@@ -182,22 +182,22 @@ def test_reply_stands_for_both_successors_after_split(vote):
     with pytest.raises(
         NotAllowedError, match="You don't represent a cluster, so you can't vote"
     ):
-        vote.say(vote.one, Stance.SUPPORT)
+        vote.reply(vote.one, Stance.SUPPORT)
 
 
 def test_merger_after_round_does_not_change_tally(vote):
-    vote.say(vote.one, Stance.SUPPORT)
-    vote.say(vote.other, Stance.LIVE_WITH)
+    vote.reply(vote.one, Stance.SUPPORT)
+    vote.reply(vote.other, Stance.LIVE_WITH)
     before = vote.end()
 
     vote.merge()
 
-    assert stances(vote.shown()) == stances(before)
-    assert vote.shown().tally.endorsed_by == ("ee",)
+    assert stances(vote.view()) == stances(before)
+    assert vote.view().tally.endorsed_by == ("ee",)
 
 
 def test_predecessor_reply_counts_as_replied(vote):
-    vote.say(vote.one, Stance.SUPPORT)
+    vote.reply(vote.one, Stance.SUPPORT)
     assert vote.awaiting(vote.one) == []
     assert vote.awaiting(vote.other) == ["R-1"]
 
@@ -223,6 +223,6 @@ def test_reply_racing_close_is_counted_or_rejected(vote, attempt):
         ended = pool.submit(vote.end)
     accepted = sum(future.result() for future in futures)
 
-    assert len(vote.shown().tally.against) == accepted
+    assert len(vote.view().tally.against) == accepted
     expected = Status.DISCUSSED if accepted else Status.ADOPTED
-    assert ended.result().proposed.status is expected, attempt
+    assert ended.result().record.status is expected, attempt

@@ -54,7 +54,7 @@ def propose(ctx, nonce="form", caller=None, **changes):
     caller = caller or ctx.estonian
     return ctx.do(
         recommendations.propose, caller, nonce=nonce, values=VALUES | changes
-    ).proposed
+    ).record
 
 
 def accepted_practice(ctx):
@@ -67,7 +67,7 @@ def accepted_practice(ctx):
 
 def consult(ctx, number=1, days=7):
     day = ctx.group.clock().date() + timedelta(days=days)
-    record = get_view(ctx, number).proposed
+    record = get_view(ctx, number).record
     return ctx.do(
         rounds.open_round,
         ctx.chair,
@@ -79,17 +79,17 @@ def consult(ctx, number=1, days=7):
 
 def reply(ctx, caller, stance, **changes):
     answer = RoundReply(stance=stance, **changes)
-    return ctx.do(rounds.record_reply, caller, number=1, reply=answer).standing
+    return ctx.do(rounds.record_reply, caller, number=1, reply=answer).view
 
 
 def decide(ctx, status, number=1, **changes):
-    version = get_view(ctx, number).proposed.version
+    version = get_view(ctx, number).record.version
     ruling = ChairDecision(
         status=status, version=version, **{"reason": "So."} | changes
     )
     result = ctx.do(rounds.decide_as_chair, ctx.chair, number=number, ruling=ruling)
-    assert result.is_done
-    return result.standing.proposed
+    assert result.is_saved
+    return result.view.record
 
 
 def get_view(ctx, number=1, caller=None):
@@ -140,17 +140,17 @@ def test_invalid_field_is_reported_and_nothing_is_saved(ctx, changes, field):
 def test_only_author_and_editors_can_edit(ctx):
     propose(ctx)
     values = VALUES | {"title": "Other words"}
-    args = {"number": 1, "version": get_view(ctx).proposed.version, "typed": values}
+    args = {"number": 1, "version": get_view(ctx).record.version, "values": values}
 
     with pytest.raises(
         NotAllowedError,
         match="Only the author and the editors can edit this recommendation",
     ):
         ctx.do(recommendations.edit, ctx.latvian, **args)
-    saved = ctx.do(recommendations.edit, ctx.editor, **args).standing.proposed
+    saved = ctx.do(recommendations.edit, ctx.editor, **args).view.record
 
     assert saved.recommendation.title == "Other words"
-    assert get_view(ctx).proposed == saved
+    assert get_view(ctx).record == saved
 
 
 def edit(ctx, caller, record, **changes):
@@ -171,13 +171,13 @@ def test_conflicting_edit_is_not_saved(ctx):
 
     refused = edit(ctx, ctx.estonian, before, title="Mine")
 
-    assert (refused.is_done, refused.changed) == (False, (Facet.TITLE,))
-    assert get_view(ctx).proposed.recommendation.title == "Theirs"
-    current = refused.standing.proposed
-    assert edit(ctx, ctx.estonian, current, title="Mine").is_done
+    assert (refused.is_saved, refused.changed) == (False, (Facet.TITLE,))
+    assert get_view(ctx).record.recommendation.title == "Theirs"
+    current = refused.view.record
+    assert edit(ctx, ctx.estonian, current, title="Mine").is_saved
     assert edit(
         ctx, ctx.estonian, before, title="Mine"
-    ).is_done  # a repeated submission
+    ).is_saved  # a repeated submission
 
 
 # --- changes while a modal is open --------------------------------------------------
@@ -191,9 +191,9 @@ def test_decision_on_stale_wording_is_not_saved(ctx):
 
     refused = ctx.do(rounds.decide_as_chair, ctx.chair, number=1, ruling=ruling)
 
-    assert not refused.is_done
+    assert not refused.is_saved
     assert refused.changed == (Facet.STATEMENT, Facet.RATIONALE)
-    assert get_view(ctx).proposed.status is Status.PROPOSED
+    assert get_view(ctx).record.status is Status.PROPOSED
     assert ctx.group.messages("recommendation_ruled") == []
     assert decide(ctx, Status.ADOPTED).status is Status.ADOPTED
 
@@ -211,7 +211,7 @@ def test_stale_decision_does_not_close_new_round(ctx):
     refused = ctx.do(rounds.decide_as_chair, ctx.chair, number=1, ruling=ruling)
 
     assert refused.changed == (Facet.STATUS, Facet.ROUND)
-    assert get_view(ctx).proposed.has_open_round
+    assert get_view(ctx).record.has_open_round
 
 
 def test_round_is_not_opened_on_stale_wording(ctx):
@@ -228,7 +228,7 @@ def test_round_is_not_opened_on_stale_wording(ctx):
         seen=fingerprint(before),
     )
 
-    assert (refused.is_done, refused.changed) == (False, (Facet.TITLE,))
+    assert (refused.is_saved, refused.changed) == (False, (Facet.TITLE,))
     assert ctx.group.messages("round_opened") == []
 
 
@@ -236,11 +236,11 @@ def second_round(ctx, **changes):
     """Open a second round after these edits; return the first round's record."""
     propose(ctx)
     consult(ctx)
-    first = get_view(ctx).proposed
+    first = get_view(ctx).record
     reply(ctx, ctx.latvian, Stance.OBJECT, reason="Too dear.")
     ctx.do(rounds.close_round, ctx.chair, number=1)
     if changes:
-        edit(ctx, ctx.estonian, get_view(ctx).proposed, **changes)
+        edit(ctx, ctx.estonian, get_view(ctx).record, **changes)
     consult(ctx)
     return first
 
@@ -253,9 +253,9 @@ def test_reply_to_earlier_wording_is_not_saved(ctx):
 
     refused = ctx.do(rounds.record_reply, ctx.latvian, number=1, reply=answer)
 
-    assert not refused.is_done
+    assert not refused.is_saved
     assert Facet.STATEMENT in refused.changed
-    assert refused.standing.proposed.positions == ()
+    assert refused.view.record.positions == ()
     assert reply(ctx, ctx.latvian, Stance.SUPPORT).tally.endorsed_by == ("lv",)
 
 
@@ -280,8 +280,8 @@ def test_silence_is_consent_and_decision_is_recorded(ctx):
     assert close_overdue(ctx) == 1
     view = get_view(ctx)
 
-    assert view.proposed.status is Status.ADOPTED
-    assert view.proposed.recommendation.decision == 1
+    assert view.record.status is Status.ADOPTED
+    assert view.record.recommendation.decision == 1
     assert view.tally.endorsed_by == ("ee",)
     assert view.tally.silent == ("lv",)
     assert [row.kind for row in ctx.group.messages()] == [
@@ -308,7 +308,7 @@ def test_objection_needs_reason_and_defers_to_chair(ctx):
 
     ended = ctx.do(rounds.close_round, ctx.chair, number=1)
 
-    assert ended.proposed.status is Status.DISCUSSED
+    assert ended.record.status is Status.DISCUSSED
     assert len(ctx.group.messages("round_disputed")) == 1
     adopted = decide(ctx, Status.ADOPTED, reason="The others agree.")
     assert adopted.recommendation.dissent == "Too dear."
@@ -323,7 +323,7 @@ def test_latest_reply_counts_from_any_cluster_member(ctx):
     view = reply(ctx, colleague, Stance.LIVE_WITH)
 
     assert view.tally.is_consensus
-    assert view.mine.stance is Stance.LIVE_WITH
+    assert view.own_stance.stance is Stance.LIVE_WITH
 
 
 def test_reply_needs_cluster_and_open_round(ctx):
@@ -407,7 +407,7 @@ def test_second_decision_with_other_reason_is_rejected(ctx):
     with pytest.raises(InvalidTransitionError, match="R-1 has already been rejected"):
         decide(ctx, Status.REJECTED, reason="Too late.")
 
-    assert get_view(ctx).proposed.reason == "Too dear."
+    assert get_view(ctx).record.reason == "Too dear."
 
 
 # --- in the paper -------------------------------------------------------------------
@@ -466,12 +466,12 @@ def test_statement_as_default_title_is_printed_once(ctx):
 def test_editor_rewording_adopted_one_is_announced(ctx):
     propose(ctx, caller=ctx.chair)
     decide(ctx, Status.ADOPTED)
-    change = {"number": 1, "version": get_view(ctx).proposed.version, "amends": True}
-    change["typed"] = VALUES | {"statement": "Regions should open their vouchers."}
+    change = {"number": 1, "version": get_view(ctx).record.version, "amends": True}
+    change["values"] = VALUES | {"statement": "Regions should open their vouchers."}
 
     with pytest.raises(NotAllowedError):
         ctx.do(recommendations.edit, ctx.latvian, **change)
-    assert ctx.do(recommendations.edit, ctx.editor, **change).is_done
+    assert ctx.do(recommendations.edit, ctx.editor, **change).is_saved
 
     assert ctx.group.messages()[-1].key.endswith(":amended")
 

@@ -96,16 +96,16 @@ def test_recommendation_messages_escape_input(text):
                 RecommendationOptions(
                     [Theme(slug="a", label=text or "x", position=1)], {"P-1": text}
                 ),
-                view.proposed,
+                view.record,
                 sig_id=1,
             ),
             *(
-                recommendation_modals.step_modal(name, STATE, view.proposed)
+                recommendation_modals.step_modal(name, STATE, view.record)
                 for name in steps
             ),
             *(
                 recommendation_modals.step_modal(
-                    name, STATE, view.proposed, values=values, outdated=outdated
+                    name, STATE, view.record, values=values, outdated=outdated
                 )
                 for name in steps
             ),
