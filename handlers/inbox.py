@@ -20,10 +20,8 @@ def register(on: Router) -> None:
 
 def _accept_all(request: Request) -> None:
     sig_id, revisions = inbox_views.read_revisions(request.value)
-    request, with_draft = (
-        request.for_group(sig_id),
-        request.action_id == inbox_views.ACCEPT_AND_DRAFT,
-    )
+    request = request.for_group(sig_id)
+    with_draft = request.action_id == inbox_views.ACCEPT_AND_DRAFT
     refused = request.save(practices.accept_all, revisions=revisions)
     post = inbox_views.accepted(
         len(revisions), refused, draft_of=None if with_draft else sig_id

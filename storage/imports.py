@@ -1,4 +1,4 @@
-"""Database access for uploaded files and spreadsheets."""
+"""Idempotency keys for imported spreadsheet rows."""
 
 from datetime import datetime
 

@@ -140,12 +140,10 @@ _NOT_FOUND = (
     "There's no recommendation R-{}. See /whitepaper recommendations for the full list."
 )
 _RECORDS = Repository(RecommendationRow, _load_records, _NOT_FOUND, key="number")
-list_records, first, find, lock = (
-    _RECORDS.all,
-    _RECORDS.first,
-    _RECORDS.get,
-    _RECORDS.lock,
-)
+list_records = _RECORDS.all
+first = _RECORDS.first
+find = _RECORDS.get
+lock = _RECORDS.lock
 
 
 def by_source(

@@ -67,10 +67,8 @@ def read_html(html: str) -> str:
     try:
         reader.feed(html)
         reader.close()
-    except (
-        AssertionError,
-        ValueError,
-    ):  # html.parser raises these for a malformed declaration
+    # html.parser raises these for a malformed declaration.
+    except (AssertionError, ValueError):
         raise unreadable_file(f"This file is damaged. {_PASTE_HINT}") from None
     reader.end_row()
     return as_text(reader.blocks)

@@ -56,12 +56,9 @@ class Grid:
         if len(self._horizontal) + len(self._vertical) > _MAX_RULES:
             return None
         borders: list[float] = []
-        for at in sorted(
-            rule.at for rule in self._vertical if rule.start <= y + 1 <= rule.end
-        ):
-            if (
-                not borders or at - borders[-1] > 2 * _MAX_THICKNESS
-            ):  # not a double line
+        for at in sorted(r.at for r in self._vertical if r.start <= y + 1 <= r.end):
+            # A double line is one border.
+            if not borders or at - borders[-1] > 2 * _MAX_THICKNESS:
                 borders.append(at)
         column = sum(at <= x + 1 for at in borders)
         if len(borders) < _MIN_BORDERS or not 0 < column < len(borders):

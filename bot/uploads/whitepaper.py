@@ -132,10 +132,8 @@ def rebuild_base(
         ImportRejectedError: The file is not a draft, or its markers are broken.
     """
     incoming = sandbox.run(parse_draft, data)
-    rebuild_data, text = (
-        import_bases.rebuild_data(db, sig_id, incoming),
-        decode_draft(data),
-    )
+    rebuild_data = import_bases.rebuild_data(db, sig_id, incoming)
+    text = decode_draft(data)
     facts, _ = read_front_matter(text)
     if rebuild_data is None or facts.as_of is None:
         return

@@ -148,11 +148,7 @@ def _classify(request: Request, file: SharedFile) -> None:
     if classification.kind is not None:
         _dispatch(request, classification.kind, file, classification.text)
     elif source_of(request).is_known:
-        request.reply(
-            upload_views.content_kind_prompt(
-                _allowed_kinds(request), request.caller.sig.id, source_of(request)
-            )
-        )
+        _ask_for_kind(request)
     else:  # pasted into the form that asks for a table
         _dispatch(request, ContentKind.TABLE, file, "")
 
@@ -161,14 +157,16 @@ def _dispatch(request: Request, kind: ContentKind, file: SharedFile, text: str) 
     request.listeners.contents[kind](request.args, request.caller, file, text)
 
 
-def _allowed_kinds(request: Request) -> list[ContentKind]:
-    """Return the kinds of content that the sender may upload."""
-    return [
+def _ask_for_kind(request: Request) -> None:
+    """Ask what the content is, offering the kinds that the sender may upload."""
+    kinds = [
         kind
         for kind in upload_views.KINDS.values()
         if kind not in _REQUIRED_PERMISSIONS
         or request.caller.may(request.deps.clock, _REQUIRED_PERMISSIONS[kind])
     ]
+    sig_id, source = request.caller.sig.id, source_of(request)
+    request.reply(upload_views.content_kind_prompt(kinds, sig_id, source))
 
 
 def _group_chosen(request: Request) -> None:
@@ -177,12 +175,7 @@ def _group_chosen(request: Request) -> None:
 
 
 def _reclassify(request: Request) -> None:
-    request = _scope_to_button(request)
-    request.reply(
-        upload_views.content_kind_prompt(
-            _allowed_kinds(request), request.caller.sig.id, source_of(request)
-        )
-    )
+    _ask_for_kind(_scope_to_button(request))
 
 
 def _kind_chosen(request: Request) -> None:
@@ -206,9 +199,8 @@ def _scope_to_button(request: Request) -> Request:
     """Return the request scoped to the button's group and source."""
     sig_id, source = upload_views.read_value(request.value)
     request = request.for_group(sig_id)
-    members.require_access(
-        request.deps.clock, request.caller
-    )  # a newcomer joins at this point
+    # A newcomer joins at this point.
+    members.require_access(request.deps.clock, request.caller)
     if source.file_id:
         request.args.body["file_id"] = source.file_id
     else:

@@ -207,12 +207,11 @@ def _save_upload(request: Request, file_id: str) -> None:
 
 
 def _circulate(request: Request) -> None:
-    if notes.read_thread(
-        request, request.numbers[0]
-    ):  # replies that no one has reviewed yet
-        notes.receive(request, "", held=request.numbers[0])
+    number, revision = _button_value(request)
+    if notes.read_thread(request, number):  # replies that no one has reviewed yet
+        notes.receive(request, "", held=number)
         return
-    (number, revision), (base, body) = _button_value(request), _load_for_edit(request)
+    base, body = _load_for_edit(request)
     record = request.save(
         minutes.circulate,
         number=number,

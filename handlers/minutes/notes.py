@@ -68,9 +68,8 @@ def receive(
     result = request.run(drafts.store, draft=_read(request, text, file_name, held))
     if not result.may_save:
         request.reply(notes.offer_forwarding(result))
-    elif is_from_home(
-        request.args.body
-    ):  # on Home, the preview would be a modal and easily lost
+    elif is_from_home(request.args.body):
+        # On Home, the preview would be a modal and easily lost.
         reply_directly(request.args, preview.preview(result))
         request.reply(notes.IN_MESSAGES)
     else:

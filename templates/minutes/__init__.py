@@ -112,9 +112,8 @@ def card(
         )
     ]
     for item in record.corrections[:5] if may_write else ():
-        content.append(
-            f":pencil: *Suggested correction:* {truncate(mrkdwn(item.text), _MAX_EXCERPT)}"
-        )
+        excerpt = truncate(mrkdwn(item.text), _MAX_EXCERPT)
+        content.append(f":pencil: *Suggested correction:* {excerpt}")
         content += row(button("Mark as resolved", RESOLVE, item.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:

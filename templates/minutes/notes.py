@@ -169,10 +169,10 @@ def saved(result: ImportedNotes) -> Post:
         text += " I'll let the owners know."
     rows = (
         section(
-            f"*{item.ref}* {truncate(mrkdwn(item.title), _MAX_TITLE)} has no owner yet.",
-            button("Assign", ASSIGN, result.sig_id, item.number),
+            f"*{a.ref}* {truncate(mrkdwn(a.title), _MAX_TITLE)} has no owner yet.",
+            button("Assign", ASSIGN, result.sig_id, a.number),
         )
-        for item in unowned[:_MAX_UNOWNED]
+        for a in unowned[:_MAX_UNOWNED]
     )
     return Post.of(text, rows, read)
 

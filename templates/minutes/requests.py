@@ -28,8 +28,8 @@ def minutes_request(missing: MissingMinutes) -> Post:
     name = f"{bold_title(meeting)} ({day}, {mrkdwn(sig.name)})"
     lead = "There are no minutes yet for" if missing.step else "Do you have notes from"
     text = (
-        f":memo: {lead} {name}{'.' if missing.step else '?'}\nPaste your notes here, or "
-        "send me the Word file, the PDF or the recap from Teams or Zoom. I'll turn "
+        f":memo: {lead} {name}{'.' if missing.step else '?'}\nPaste your notes here, "
+        "or send me the Word file, the PDF or the recap from Teams or Zoom. I'll turn "
         "them into minutes and actions for you to check."
     )
     if missing.is_last:
@@ -54,8 +54,8 @@ def waived(sig_id: int, meeting: Meeting) -> Post:
 def not_held(sig_id: int, meeting: Meeting) -> Post:
     """Confirm that a meeting no longer counts as held."""
     text = (
-        f"{bold_title(meeting)} has been marked as cancelled. Its agenda items will move "
-        "to the next meeting."
+        f"{bold_title(meeting)} has been marked as cancelled. Its agenda items will "
+        "move to the next meeting."
     )
     return paragraph(text, button("Undo", WAS_HELD, sig_id, meeting.number))
 

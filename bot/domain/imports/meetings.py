@@ -93,10 +93,8 @@ def _minutes(
     length = _duration(row)
     until = datetime.combine(last, end or start.time())
     total = int((until - start).total_seconds()) // 60
-    if (
-        end and last > start.date() and total < _MINUTES_PER_DAY
-    ):  # it ends after midnight
-        return length or total
+    if end and last > start.date() and total < _MINUTES_PER_DAY:
+        return length or total  # it ends after midnight
     if last > start.date():
         row.warnings.append(
             f"it runs until {last:%-d %B}, but only the first day will be saved"

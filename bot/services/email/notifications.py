@@ -189,8 +189,7 @@ def _message(
     work: UnitOfWork, mailbox: Mailbox, request: EmailRequest, stamp: str
 ) -> OutboxMessage:
     person_id = mailbox.member.person.id
-    key = f"letter:{request.purpose}:{request.record_id}:{work.sig.id}:{person_id}:{stamp}"
-    to, until = calendars.mailbox(person_id), request.until
-    return work.message(
-        MessageKind.LETTER, request.record_id, to=to, key=key, until=until
-    )
+    record_id, until = request.record_id, request.until
+    key = f"letter:{request.purpose}:{record_id}:{work.sig.id}:{person_id}:{stamp}"
+    to = calendars.mailbox(person_id)
+    return work.message(MessageKind.LETTER, record_id, to=to, key=key, until=until)

@@ -59,10 +59,8 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
     if form.raw("cluster") not in cluster_ids:
         form.add_error("cluster", "Please select one of the group's clusters.")
     form.raise_errors()
-    address, cluster_id = (
-        parse_email_address(form.raw("email")),
-        cluster_ids[form.raw("cluster")],
-    )
+    address = parse_email_address(form.raw("email"))
+    cluster_id = cluster_ids[form.raw("cluster")]
     by_address = {
         mailbox.address.lower(): mailbox.member
         for mailbox in mailbox_rows.of_group(session, sig_id).values()

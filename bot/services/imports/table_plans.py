@@ -108,10 +108,8 @@ class _ImportPlanner:
         self.seen: set[str] = set()
         self.new_clusters: set[str] = set()
         self._owners: dict[str, list[str | None]] = {}
-        self._roster, self._directory = (
-            named_members(work, slack_names),
-            work.directory(),
-        )
+        self._roster = named_members(work, slack_names)
+        self._directory = work.directory()
         self._all_clusters = work.clusters()
 
     def rows(self, table: DetectedTable) -> tuple[PlannedRow, ...]:

@@ -124,10 +124,8 @@ def circulate(
     ``body`` is the text as shown, based on version ``revision``.
     """
     tidied, meeting = rules.tidy_body(body), _lock_meeting(work, number)
-    status, latest = (
-        rules.status_after_circulation(meeting),
-        _latest_version(work, meeting),
-    )
+    status = rules.status_after_circulation(meeting)
+    latest = _latest_version(work, meeting)
     if latest is not None and latest.revision != revision:
         if latest.body == tidied:  # a double click
             return load_record(work, meeting)
@@ -326,10 +324,8 @@ def _save_feedback(
     work: UserUnitOfWork, number: int, *, text: str = "", nonce: str = ""
 ) -> SavedFeedback:
     """Save the caller's confirmation or correction of the latest version."""
-    (meeting, revision), person_id = (
-        _require_circulated(work, number),
-        work.caller.person.id,
-    )
+    meeting, revision = _require_circulated(work, number)
+    person_id = work.caller.person.id
     feedback = MinutesFeedback(
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
     )

@@ -207,10 +207,8 @@ def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:
     consultation, sig = record.round, work.sig
     if consultation is None:
         return
-    key, end = (
-        f"recommendation:{record.id}:round:{consultation.number}",
-        consultation.closes_at,
-    )
+    key = f"recommendation:{record.id}:round:{consultation.number}"
+    end = consultation.closes_at
     work.notify_channel(MessageKind.ROUND_OPENED, record.id, key=key, until=end)
     due = sig.after_quiet_hours(end - REMINDER, sig.zone)
     if work.now < due < end:

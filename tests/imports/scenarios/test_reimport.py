@@ -51,10 +51,8 @@ def to_csv(rows):
 
 def upload(slack, person, name, text, answer):
     """Upload a file in a direct message and return the bot's reply."""
-    channel, before = (
-        slack.workspace.direct_channel(person.id).id,
-        len(direct_messages(person, answer)),
-    )
+    channel = slack.workspace.direct_channel(person.id).id
+    before = len(direct_messages(person, answer))
     person.upload(channel, name, text.encode("utf-16"))
     slack.wait_until(lambda: len(direct_messages(person, answer)) > before)
     return direct_messages(person, answer)[-1]

@@ -178,10 +178,8 @@ def test_column_mapping_is_corrected_in_modal(slack, convenor, chair):
 def test_form_is_imported_from_word_and_excel(slack, convenor, chair, fmt):
     questions = offline_form.questions(())
     if fmt == "paragraphs":
-        document, text = (
-            docx.Document(),
-            offline_form.markdown(questions, group="Group"),
-        )
+        document = docx.Document()
+        text = offline_form.markdown(questions, group="Group")
         for line in text.replace("\n\n\n", "\nHome ward\n", 1).split("\n"):
             document.add_paragraph(line.removeprefix("## "))
         data = bytes_of(document)

@@ -175,9 +175,8 @@ def test_conflicting_edit_is_not_saved(ctx):
     assert get_view(ctx).record.recommendation.title == "Theirs"
     current = refused.view.record
     assert edit(ctx, ctx.estonian, current, title="Mine").is_saved
-    assert edit(
-        ctx, ctx.estonian, before, title="Mine"
-    ).is_saved  # a repeated submission
+    # A repeated submission succeeds too.
+    assert edit(ctx, ctx.estonian, before, title="Mine").is_saved
 
 
 # --- changes while a modal is open --------------------------------------------------

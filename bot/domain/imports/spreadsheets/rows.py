@@ -291,10 +291,8 @@ class RowReader:
 
     def _amount(self, name: str) -> str:
         """Return a rounded amount, using the heading's currency if it has none."""
-        text, heading = (
-            unicodedata.normalize("NFKC", self[name]),
-            self.table.heading(name),
-        )
+        text = unicodedata.normalize("NFKC", self[name])
+        heading = self.table.heading(name)
         if cents := _CENTS.search(text):
             rounded = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
             text = text.replace(cents[0], str(rounded))

@@ -95,9 +95,8 @@ class NameRecogniser:
         """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""
         if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
             return owners, strip_modal_verb(text[match.end() :])
-        start = fold(
-            text[:MAX_NAME].replace("Will", "Bill")
-        )  # the name Will is not a verb
+        # The name Will is not a verb.
+        start = fold(text[:MAX_NAME].replace("Will", "Bill"))
         for cut in pattern(_AFTER_OWNER).finditer(start):
             head, rest = text[: cut.start()], text[cut.end() :]
             if cut["will"] and rest.startswith("be ") and not self.is_person(head):

@@ -1,4 +1,4 @@
-"""Store a draft of notes while its preview is being checked and edited."""
+"""Drafts of imported notes: previewing, editing and forwarding them."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -229,22 +229,6 @@ def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
     return min(days, default=None)
 
 
-def _parse_held(work: UnitOfWork, form: FormReader) -> int | date:
-    """Read the meeting's number from the form, or else its day."""
-    number = form.raw("meeting")
-    if number in {str(m.number) for m in parser.past_meetings(work)}:
-        return int(number)
-    day = form.day("day", missing="Please select the date of the meeting.")
-    if day and day > work.today:
-        form.add_error("day", "That date is in the future. When did you meet?")
-    return day or work.today
-
-
-def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
-    draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
-    return preview_of(work, draft)
-
-
 @query(Permission.WRITE_MINUTES)
 def preview_file(
     work: UserUnitOfWork, *, text: str, names: SlackNames, name: str, held: int | None
@@ -293,3 +277,19 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
         is_truncated=notes.is_truncated,
     )
     return NotesPreview(sig_id=0, draft=draft, today=today)
+
+
+def _parse_held(work: UnitOfWork, form: FormReader) -> int | date:
+    """Read the meeting's number from the form, or else its day."""
+    number = form.raw("meeting")
+    if number in {str(m.number) for m in parser.past_meetings(work)}:
+        return int(number)
+    day = form.day("day", missing="Please select the date of the meeting.")
+    if day and day > work.today:
+        form.add_error("day", "That date is in the future. When did you meet?")
+    return day or work.today
+
+
+def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+    draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
+    return preview_of(work, draft)

@@ -173,10 +173,8 @@ def _attendance(
 
     present, externals, unknown = resolve(parsed.present)
     if parsed.kind is not TextKind.NOTES or not present:
-        present, externals = (
-            [*stored.present, *present],
-            [*stored.external_present, *externals],
-        )
+        present = [*stored.present, *present]
+        externals = [*stored.external_present, *externals]
     excused = resolve(parsed.absent)[0] or stored.apologies
     attendance = Attendance(
         present=tuple(dict.fromkeys(present)),
