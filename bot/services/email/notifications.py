@@ -16,7 +16,7 @@ from bot.domain.email.outlook import EmailContent, Outlook
 from bot.domain.group.guests import has_expired
 from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, Mailbox
 from bot.domain.polls import PollState
-from bot.domain.practices.follow_ups import is_question_age
+from bot.domain.practices.follow_ups import EARLIEST, MAX_UNANSWERED, is_question_age
 from bot.services import surveys
 from bot.services.email import outlook
 from bot.services.group.callers import Caller
@@ -26,6 +26,7 @@ from bot.services.practices.follow_ups import next_required_question
 from storage import polls
 from storage.common import outbox
 from storage.common.database import Database
+from storage.email import count_unanswered
 from storage.group import mailboxes, sigs
 from storage.meetings import rsvps
 from storage.meetings.calendars import EmailRecipient
@@ -98,11 +99,9 @@ def load_message(
     with db.read() as session:
         sig = sigs.get(session, message.sig_id)
         work = UserUnitOfWork.for_caller(Caller.of(sig, mailbox.member), session, now)
+        pending = _pending_requests(work, mailbox, is_requested=purpose in _ON_REQUEST)
         content = EmailContent(
-            sig=sig,
-            to=mailbox,
-            purpose=purpose,
-            requests=[*_pending_requests(work, mailbox)],
+            sig=sig, to=mailbox, purpose=purpose, requests=[*pending]
         )
         if purpose in {LinkPurpose.WEEK, LinkPurpose.SETTINGS}:
             return _digest(work, content)
@@ -129,8 +128,13 @@ def _due_messages(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[OutboxMess
         yield _message(work, mailbox, week, str(local.date()))
 
 
-def _pending_requests(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[EmailRequest]:
-    """Yield the polls, surveys and ideas awaiting a subscriber's response."""
+def _pending_requests(
+    work: UserUnitOfWork, mailbox: Mailbox, *, is_requested: bool = False
+) -> Iterator[EmailRequest]:
+    """Yield the polls, surveys and ideas awaiting a subscriber's response.
+
+    An email that they asked for (``is_requested``) also lists ignored questions.
+    """
     session, actor = work.session, work.caller.actor
     if not mailbox.agreed_at:
         return
@@ -148,11 +152,36 @@ def _pending_requests(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[EmailR
             yield EmailRequest(
                 LinkPurpose.CALL, view.survey.closes_at, view.survey.id, title
             )
-    for idea in follow_ups.of_author(session, work.sig.id, actor.person_id):
-        is_due = is_question_age(idea.submitted_at or work.now, work.now)
-        if is_due and next_required_question(work, idea):
-            until = work.now + GRACE_PERIOD
-            yield EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
+    yield from _follow_up_requests(work, is_requested=is_requested)
+
+
+def _follow_up_requests(
+    work: UserUnitOfWork, *, is_requested: bool
+) -> list[EmailRequest]:
+    """Return the questions about the caller's ideas, unless they keep ignoring them."""
+    session, sig_id, person_id = work.session, work.sig.id, work.caller.person.id
+    ideas = [
+        idea
+        for idea in follow_ups.of_author(session, sig_id, person_id)
+        if is_question_age(idea.submitted_at or work.now, work.now)
+        and next_required_question(work, idea)
+    ]
+    if ideas and not is_requested:
+        since = min(idea.submitted_at or work.now for idea in ideas) + EARLIEST
+        ignored = count_unanswered(
+            session,
+            sig_id,
+            person_id,
+            recipient=calendars.mailbox(person_id),
+            since=since,
+        )
+        if ignored >= MAX_UNANSWERED:
+            return []
+    until = work.now + GRACE_PERIOD
+    return [
+        EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
+        for idea in ideas
+    ]
 
 
 def _digest(work: UserUnitOfWork, content: EmailContent) -> EmailContent | None:

@@ -346,3 +346,23 @@ def test_doctor_checks_public_url(group, settings):
 
     assert [check.advice for check in doctor._check_public_url(settings)] == [None]
     assert "must forward" in next(doctor._check_public_url(wrong)).advice
+
+
+def test_follow_up_questions_stop_after_two_unanswered(subscribed, clock):
+    def questions_after(weeks):
+        for _ in range(weeks):
+            clock.advance(days=7)
+            mails = subscribed.mails()
+        return sum("practice" in links_in(mail) for mail in mails)
+
+    subscribed.ask("remote care", "practices")
+    visit(subscribed.link("call"), do="send", what="Nurses call patients")
+    clock.advance(days=-clock().weekday(), hours=12 - clock().hour)  # digest day
+
+    assert questions_after(weeks=4) == 2
+
+    visit(subscribed.link("settings"), do="renew")
+    page = visit(link := subscribed.link("practice"))
+    assert "name" in page.hidden
+    assert visit(link, do="send", text="Fewer visits", **page.hidden).status == 200
+    assert questions_after(weeks=4) == 2 + 1 + 2  # one email has the new links
