@@ -33,7 +33,7 @@ class InProcessTransport:
         request = BoltRequest(body=delivery.payload, mode="socket_mode")
         response = await asyncio.to_thread(self.app.dispatch, request)
         body = response.body or "{}"
-        delivery.settle(json.loads(body) if body[0] == "{" else {"text": body})
+        delivery.acknowledge(json.loads(body) if body[0] == "{" else {"text": body})
 
 
 class ScenarioUser:

@@ -1,5 +1,6 @@
 """Operator commands: backups, and a group's full export, deletion and site."""
 
+import gc
 import shutil
 from contextlib import closing
 from pathlib import Path
@@ -188,6 +189,15 @@ def test_site_drops_withdrawn_practices_and_keeps_other_files():
     assert "Convenor didn't create" in run("site .", exit_code=1)
 
 
+@pytest.fixture
+def without_gc():
+    """Scanning millions of live lists again and again would take most of the time."""
+    gc.disable()
+    yield
+    gc.enable()
+
+
+@pytest.mark.usefixtures("without_gc")
 @pytest.mark.parametrize("command", ["restore", "import"])
 def test_zip_bomb_is_rejected(command):
     run("backup backup.zip")
