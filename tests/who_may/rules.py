@@ -152,3 +152,23 @@ def requires(
 ) -> Case:
     """Return the usual case, in which any of these permissions grants access."""
     return Case(AccessRule(permissions), arguments, shared)
+
+
+def given(**arguments) -> Arguments:
+    """Return fixed arguments."""
+    return lambda _scene, _caller: arguments
+
+
+def by_id(name: str, key: str, **extra) -> Arguments:
+    """Return arguments that pass ``scene.ids.<key>`` as the parameter ``name``."""
+    return lambda scene, _: {name: getattr(scene.ids, key)} | extra
+
+
+def by_number(key: str, **extra) -> Arguments:
+    """Return arguments that identify a record by its number in the group."""
+    return by_id("number", key, **extra)
+
+
+def by_ref(key: str, **extra) -> Arguments:
+    """Return arguments that identify a meeting as a user would type it."""
+    return lambda scene, _: {"text": f"M-{getattr(scene.ids, key)}"} | extra

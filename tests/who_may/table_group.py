@@ -7,13 +7,12 @@ from bot.services import mergers
 from bot.services.funding import REGISTER
 from bot.services.group import networks, themes
 from bot.services.group.members import SlackAccount
-from storage.group import clusters as cluster_rows
 
-from who_may.rules import Case, OwnData, Table, Unrestricted, requires
+from who_may.rules import Case, OwnData, Table, Unrestricted, by_id, given, requires
 from who_may.scene import TODAY
 
 READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS
-READ_STATUS, CHANGE_GROUP = Permission.READ_STATUS, Permission.CHANGE_GROUP
+CHANGE_GROUP = Permission.CHANGE_GROUP
 MANAGE_MEMBERS, INVITE = Permission.MANAGE_MEMBERS, Permission.INVITE_EXTERNAL
 MANAGE_CLUSTERS, OWN_CLUSTER = Permission.MANAGE_CLUSTERS, Permission.EDIT_OWN_CLUSTER
 MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
@@ -25,11 +24,6 @@ REGISTER_BY_RECORD = {
     "network": networks.REGISTER,
     "theme_spare": themes.REGISTER,
 }
-
-
-def load_cluster(scene, key):
-    with scene.database.read() as session:
-        return cluster_rows.cluster(session, scene.sig.id, getattr(scene.ids, key))
 
 
 def basics(**values):
@@ -53,7 +47,7 @@ def invitation(scene, _):
     return {
         "account": SlackAccount(user_id="UELSEWHERE", team_id="TELSEWHERE"),
         "version": 0,
-        "typed": {
+        "values": {
             "sponsor": str(scene.ids.home),
             "organisation": "Hospital",
             "purpose": "Advice",
@@ -66,7 +60,7 @@ def invitation(scene, _):
 def settings(scene, _):
     return {
         "version": scene.sig.version,
-        "typed": {"objectives": "Share what works."},
+        "values": {"objectives": "Share what works."},
         "fields": ["objectives"],
     }
 
@@ -77,21 +71,14 @@ def merger_args(scene, _):
     return {"plan": scene.ids.plan, "nonce": "new", "digest": preview.digest}
 
 
-def by_id(name, key=None, **extra):
-    """Return arguments that identify one of the scene's records by id."""
-    return lambda scene, _: {name: getattr(scene.ids, key or name)} | extra
-
-
 def register_args(**extra):
     """Return arguments for a register, by default that of funding schemes."""
     return lambda _scene, _caller: {"register": REGISTER} | extra
 
 
-MEMBERS: Table = {
+RULES: Table = {
     "group.callers.require_permission": (
-        requires(
-            READ_GROUP, arguments=lambda _scene, _caller: {"permission": READ_GROUP}
-        ),
+        requires(READ_GROUP, arguments=given(permission=READ_GROUP)),
     ),
     "group.callers.require_access": (
         Case(OwnData(reason="whether their own access is over")),
@@ -100,14 +87,14 @@ MEMBERS: Table = {
         requires(
             MANAGE_MEMBERS,
             arguments=lambda scene, _: {"user_id": scene.account("someone")},
-            shared="any account of the workspace may be given a place",
+            shared="any account of the workspace may be made a member",
         ),
     ),
     "group.members.commands.get_removable": (
         requires(MANAGE_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
     "group.members.commands.require_can_leave": (
-        Case(Unrestricted(reason="nobody is kept in a group")),
+        Case(Unrestricted(reason="anyone may leave")),
     ),
     "group.members.commands.change": (
         requires(
@@ -123,9 +110,7 @@ MEMBERS: Table = {
     "group.members.commands.remove": (
         requires(MANAGE_MEMBERS, arguments=by_id("person_id", "someone")),
     ),
-    "group.members.commands.leave": (
-        Case(Unrestricted(reason="nobody is kept in a group")),
-    ),
+    "group.members.commands.leave": (Case(Unrestricted(reason="anyone may leave")),),
     "group.members.commands.restore": (
         requires(MANAGE_MEMBERS, arguments=by_id("person_id", "gone")),
     ),
@@ -163,13 +148,8 @@ MEMBERS: Table = {
             arguments=lambda scene, _: {"user_id": scene.account("someone")},
         ),
     ),
-}
-
-REGISTERS: Table = {
     "group.clusters.list_clusters": (requires(READ_GROUP),),
-    "group.clusters.find": (
-        requires(READ_GROUP, arguments=lambda _scene, _caller: {"name": "other"}),
-    ),
+    "group.clusters.find": (requires(READ_GROUP, arguments=given(name="other")),),
     "group.clusters.read": (
         requires(READ_GROUP, arguments=by_id("record_id", "other")),
     ),
@@ -180,10 +160,7 @@ REGISTERS: Table = {
         requires(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=by_id("record_id", "home")),
     ),
     "group.clusters.add": (
-        requires(
-            MANAGE_CLUSTERS,
-            arguments=lambda _scene, _caller: {"nonce": "new", "typed": basics()},
-        ),
+        requires(MANAGE_CLUSTERS, arguments=given(nonce="new", typed=basics())),
     ),
     "group.clusters.edit_basics": (
         requires(MANAGE_CLUSTERS, arguments=cluster_edit("other", **basics())),
@@ -226,11 +203,9 @@ REGISTERS: Table = {
         ),
         requires(
             MANAGE_NETWORKS,
-            arguments=lambda _scene, _caller: {
-                "register": networks.REGISTER,
-                "nonce": "new",
-                "typed": {"name": "New one"},
-            },
+            arguments=given(
+                register=networks.REGISTER, nonce="new", typed={"name": "New one"}
+            ),
         ),
     ),
     "group.registers.edit": (
@@ -253,11 +228,7 @@ REGISTERS: Table = {
     "group.themes.list_themes": (requires(READ_GROUP),),
     "group.themes.add": (
         requires(
-            MANAGE_THEMES,
-            arguments=lambda _scene, _caller: {
-                "nonce": "new",
-                "typed": {"label": "New one"},
-            },
+            MANAGE_THEMES, arguments=given(nonce="new", typed={"label": "New one"})
         ),
     ),
     "group.themes.edit": (
@@ -279,21 +250,20 @@ REGISTERS: Table = {
     "group.themes.remove": (
         requires(MANAGE_THEMES, arguments=by_id("record_id", "theme_spare")),
     ),
-}
-
-GROUP: Table = {
-    "overview.reports.read": (requires(READ_STATUS),),
     "group.setup.settings.read": (requires(CHANGE_GROUP),),
     "group.setup.settings.find_conflict": (requires(CHANGE_GROUP, arguments=settings),),
     "group.setup.settings.save": (requires(CHANGE_GROUP, arguments=settings),),
-    "overview.status.read": (requires(READ_STATUS),),
     "mergers.form_data": (requires(MERGE),),
-    "mergers.preview": (
-        requires(MERGE, arguments=lambda scene, _: {"plan": scene.ids.plan}),
-    ),
+    "mergers.preview": (requires(MERGE, arguments=by_id("plan", "plan")),),
     "mergers.commit": (requires(MERGE, arguments=merger_args),),
     "mergers.undo": (requires(MERGE, arguments=by_id("succession_id", "succession")),),
-    "mergers.list_successions": (
-        requires(READ_GROUP, arguments=lambda _scene, _caller: {"limit": 5}),
+    "mergers.list_successions": (requires(READ_GROUP, arguments=given(limit=5)),),
+    "group.owners.user_ids": (Case(OwnData(reason="who is in their group")),),
+    "group.setup.channels.free_channel": (
+        Case(OwnData(reason="the channel that they are in")),
+    ),
+    "group.checklist.read": (requires(Permission.MANAGE_MEMBERS),),
+    "group.checklist.invite": (
+        requires(Permission.MANAGE_MEMBERS, arguments=given(user_ids=["UNEW"])),
     ),
 }

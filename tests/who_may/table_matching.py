@@ -5,9 +5,8 @@ from datetime import timedelta
 from bot.domain.common.permissions import Permission
 from bot.domain.matching import OfferFilter, OfferInput, OfferKind
 
-from who_may.rules import Case, Filtered, Table, requires
+from who_may.rules import Case, Filtered, Table, by_id, given, requires
 from who_may.scene import TODAY
-from who_may.table_group import by_id
 
 STATE, MATCH = Permission.STATE_OFFER, Permission.MATCH_OFFERS
 READ_GROUP, LEAD = Permission.READ_GROUP, Permission.MANAGE_CLUSTERS
@@ -30,25 +29,20 @@ def pair_args(scene, _):
     }
 
 
-MATCHING: Table = {
+RULES: Table = {
     "matching.introductions.list_matches": (requires(MATCH),),
     "matching.introductions.propose": (requires(MATCH, arguments=pair_args),),
     "matching.introductions.answer": (
         requires(STATE, arguments=own("introduction", yes=True)),
     ),
     "matching.offers.form_options": (requires(STATE),),
-    "matching.offers.search_practices": (
-        requires(STATE, arguments=lambda _scene, _caller: {"typed": ""}),
-    ),
+    "matching.offers.search_practices": (requires(STATE, arguments=given(text="")),),
     "matching.offers.create_offer": (
-        requires(
-            STATE,
-            arguments=lambda _scene, _caller: {"nonce": "new", "statement": STATEMENT},
-        ),
+        requires(STATE, arguments=given(nonce="new", values=STATEMENT)),
     ),
     "matching.offers.get_editable": (requires(STATE, arguments=own("offer")),),
     "matching.offers.update_offer": (
-        requires(STATE, arguments=own("offer", version=1, statement=STATEMENT)),
+        requires(STATE, arguments=own("offer", version=1, values=STATEMENT)),
     ),
     "matching.offers.close": (
         requires(STATE, arguments=own("offer")),
@@ -56,9 +50,7 @@ MATCHING: Table = {
     ),
     "matching.offers.reopen": (requires(STATE, arguments=own("offer")),),
     "matching.offers.list_offers": (
-        requires(
-            READ_GROUP, arguments=lambda _scene, _caller: {"shown": OfferFilter.ALL}
-        ),
+        requires(READ_GROUP, arguments=given(offer_filter=OfferFilter.ALL)),
     ),
     "matching.offers.offers_for_practice": (
         Case(

@@ -9,7 +9,7 @@ from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
 from templates.minutes.document import compose
 
-from who_may.rules import Case, OwnData, Table, requires
+from who_may.rules import Table, by_id, by_number, by_ref, given, requires
 from who_may.scene import TODAY
 from who_may.seed_meetings import make_notes_draft
 
@@ -18,16 +18,6 @@ READ, WRITE = Permission.READ_MINUTES, Permission.WRITE_MINUTES
 APPROVE, RULE = Permission.APPROVE_MINUTES, Permission.RULE
 READ_DECISIONS, RECORD = Permission.READ_DECISIONS, Permission.RECORD_DECISION
 VOTE = Permission.VOTE
-
-
-def by_number(key, **extra):
-    """Return arguments that identify a record by its number in the group."""
-    return lambda scene, _: {"number": getattr(scene.ids, key)} | extra
-
-
-def by_ref(key, **extra):
-    """Return arguments that identify a meeting as a user would type it."""
-    return lambda scene, _: {"text": f"M-{getattr(scene.ids, key)}"} | extra
 
 
 def note_args(scene, caller):
@@ -50,16 +40,23 @@ def proposal_args(kind):
 def votes(scene, _):
     with scene.database.read() as session:
         keys = [cluster.key for cluster in clusters.active(session, scene.sig.id)]
-    return {"number": scene.ids.decision_open, "typed": {VoteChoice.FOR: keys}}
+    return {"number": scene.ids.decision_open, "choices": {VoteChoice.FOR: keys}}
 
 
 def body_args(revision):
     return {"revision": revision, "body": "# Minutes", "takes_in": MinutesCoverage()}
 
 
-STEP = "part of the steps of a meeting, which ask before"
+def draft_args(**extra):
+    """Return arguments that identify the caller's draft notes."""
+    return lambda scene, _: {"token": make_notes_draft(scene).token} | extra
 
-LIVE: Table = {
+
+def other_meeting(scene, _):
+    return {"token": make_notes_draft(scene).token, "values": {"day": "2020-01-01"}}
+
+
+RULES: Table = {
     "minutes.live.get_record": (
         requires(READ, arguments=by_ref("circulated_meeting")),
     ),
@@ -67,21 +64,17 @@ LIVE: Table = {
     "minutes.live.end": (requires(RUN, arguments=by_ref("running")),),
     "minutes.live.meeting_for_note": (requires(NOTE),),
     "minutes.live.add_note": (
-        requires(
-            NOTE, arguments=lambda _scene, _caller: {"text": "Said", "source": "new"}
-        ),
+        requires(NOTE, arguments=given(text="Said", source="new")),
     ),
     "minutes.live.get_note_for_edit": (requires(NOTE, arguments=note_args),),
     "minutes.live.edit_note": (
         requires(
             NOTE,
-            arguments=lambda scene, w: (
-                note_args(scene, w) | {"version": 1, "text": "No"}
+            arguments=lambda scene, caller: (
+                note_args(scene, caller) | {"version": 1, "text": "No"}
             ),
         ),
     ),
-}
-DECISIONS: Table = {
     "decisions.form_options": (requires(RECORD),),
     "decisions.record": (
         requires(RECORD, arguments=proposal_args(DecisionKind.CONSENSUS)),
@@ -94,7 +87,7 @@ DECISIONS: Table = {
         requires(
             RECORD,
             arguments=by_number(
-                "decision_first", version=1, typed={"text": "Better said"}
+                "decision_first", version=1, values={"text": "Better said"}
             ),
         ),
     ),
@@ -119,8 +112,6 @@ DECISIONS: Table = {
     "decisions.get_decision": (
         requires(READ_DECISIONS, arguments=by_number("decision_open")),
     ),
-}
-WRITING_MINUTES: Table = {
     "minutes.get_for_edit": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),
@@ -143,37 +134,17 @@ WRITING_MINUTES: Table = {
         ),
     ),
     "minutes.resolve_correction": (
-        requires(WRITE, arguments=lambda scene, _: {"answer_id": scene.ids.correction}),
+        requires(WRITE, arguments=by_id("answer_id", "correction")),
     ),
     "minutes.approve": (
         requires(APPROVE, arguments=by_number("approved_meeting", revision=1)),
     ),
-}
-
-
-def draft_args(**extra):
-    """Return arguments that identify the caller's draft notes."""
-    return lambda scene, _: {"token": make_notes_draft(scene).token} | extra
-
-
-def other_meeting(scene, _):
-    return {"token": make_notes_draft(scene).token, "typed": {"day": "2020-01-01"}}
-
-
-NOTES: Table = {
     "minutes.waive": (requires(WRITE, arguments=by_number("circulated_meeting")),),
     "minutes.notes.drafts.parse": (
-        requires(
-            READ, arguments=lambda _scene, _caller: {"text": "Notes", "names": {}}
-        ),
+        requires(READ, arguments=given(text="Notes", names={})),
     ),
     "minutes.notes.drafts.store": (
-        requires(
-            READ,
-            arguments=lambda _scene, _caller: {
-                "draft": NotesDraft(token="new", held_on=TODAY)
-            },
-        ),
+        requires(READ, arguments=given(draft=NotesDraft(token="new", held_on=TODAY))),
     ),
     "minutes.notes.drafts.tick": (
         requires(WRITE, arguments=draft_args(ticks={0: False})),
@@ -182,7 +153,7 @@ NOTES: Table = {
         requires(WRITE, arguments=draft_args(index=0, key="x")),
     ),
     "minutes.notes.drafts.edit_item": (
-        requires(WRITE, arguments=draft_args(index=0, typed={"text": "Other"})),
+        requires(WRITE, arguments=draft_args(index=0, values={"text": "Other"})),
     ),
     "minutes.notes.drafts.change_meeting": (requires(WRITE, arguments=other_meeting),),
     "minutes.notes.drafts.discard": (
@@ -193,18 +164,11 @@ NOTES: Table = {
         ),
     ),
     "minutes.notes.drafts.forward": (requires(READ, arguments=draft_args()),),
-    "minutes.notes.drafts.owner_choices": (
-        requires(WRITE, arguments=lambda _scene, _caller: {"names": {}}),
-    ),
+    "minutes.notes.drafts.owner_choices": (requires(WRITE, arguments=given(names={})),),
     "minutes.notes.drafts.preview_file": (
         requires(
             WRITE,
-            arguments=lambda _scene, _caller: {
-                "text": "Decision: yes",
-                "names": {},
-                "name": "minutes.notes.md",
-                "held": None,
-            },
+            arguments=given(text="Decision: yes", names={}, name="notes.md", held=None),
         ),
     ),
     "minutes.notes.commands.save": (
@@ -216,6 +180,4 @@ NOTES: Table = {
     "minutes.notes.threads.save_replies": (
         requires(WRITE, arguments=by_number("circulated_meeting", replies=())),
     ),
-    "group.owners.user_ids": (Case(OwnData(reason="who is in their group")),),
 }
-MINUTES: Table = LIVE | DECISIONS | WRITING_MINUTES | NOTES

@@ -3,21 +3,21 @@
 Those that take an outbox message only render that message and notify no one else.
 """
 
-OPERATOR = "the operator, on the command line of the machine the bot runs on"
-STARTUP = "the bot itself, when it starts"
-SLACK = "an event that Slack has signed, about an account or a channel"
-NEWCOMER = "somebody who is not in the group yet; whether they may come in is asked"
-FOUNDER = "an admin of the workspace, as Slack describes the account"
-PERIODIC_JOB = "the bot's own clock, for all groups"
+OPERATOR = "the operator, on the command line"
+STARTUP = "the bot, at startup"
+SLACK = "a signed Slack event about an account or a channel"
+NEWCOMER = "someone who is not a member yet; their eligibility is checked"
+FOUNDER = "a workspace admin, according to Slack"
+PERIODIC_JOB = "a periodic job, for all groups"
 WORKER = "the worker that delivers the outbox"
-HOME_PUBLISHER = "what publishes App Home, about what it has shown"
-OWN_HOME = "an account about its own Home; what is on it asks for the group"
-CHECKED = "a handler, about what a use case has shown to the caller"
+HOME_PUBLISHER = "the Home tab publisher, recording what it published"
+OWN_HOME = "a user, for their own Home tab; its content is checked per group"
+CHECKED = "a handler, with the result of an authorised use case"
 
 NO_CALLER = {
     "actions.jobs.plan_all": PERIODIC_JOB,
     "meetings.feeds.read": "a calendar program, with the secret address of a member",
-    "meetings.calendars.group_of": "the handler of a button; it tells a group's number",
+    "meetings.calendars.group_of": "the handler of a button; it returns only a group id",
     "exchange.export": OPERATOR,
     "exchange.import_changes": OPERATOR,
     "exchange.import_file": OPERATOR,
@@ -41,9 +41,7 @@ NO_CALLER = {
     "group.members.onboarding.search_clusters": NEWCOMER,
     "meetings.reminders.plan_all": PERIODIC_JOB,
     "overview.delivery.expire_held_messages": PERIODIC_JOB,
-    "overview.delivery.overdue_since": (
-        "whoever watches the machine; it is a time and no text"
-    ),
+    "overview.delivery.overdue_since": ("monitoring; it returns only a time"),
     "practices.imports.offline_form_themes": OPERATOR,
     "practices.imports.candidate_groups": NEWCOMER,
     "practices.imports.claim_file_event": SLACK,
@@ -85,7 +83,7 @@ NO_CALLER = {
     "overview.heartbeat.beat": PERIODIC_JOB,
     "practices.images.save_all": CHECKED,
     "practices.images.for_publication": CHECKED,
-    "overview.privacy.subject": "an account about its own data, also without a place",
+    "overview.privacy.subject": "an account about its own data, even without a membership",
     "overview.privacy.erase_group": OPERATOR,
     "overview.privacy.count_expired": OPERATOR,
     "overview.privacy.row_counts": OPERATOR,

@@ -2,54 +2,32 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.rules import Case, Filtered, OwnData, Table, requires
+from who_may.rules import Case, Filtered, OwnData, Table, given, requires
 from who_may.table_practices import READABLE
 
-_FORM_DRAFT = OwnData(reason="what one types oneself into a form of the group")
+READ = Permission.READ_ACTIONS
+_FORM_DRAFT = OwnData(reason="their own unsent form input")
 _INBOX = Filtered(
     (Permission.ACCEPT_PRACTICE,),
     restricted="About waiting",
-    reason="what one may decide",
+    reason="what the caller may decide",
 )
 
-HOME: Table = {
-    "group.form_drafts.find": (
-        Case(_FORM_DRAFT, lambda _scene, _caller: {"form": "form:"}),
-    ),
+
+RULES: Table = {
+    "overview.reports.read": (requires(Permission.READ_STATUS),),
+    "overview.status.read": (requires(Permission.READ_STATUS),),
+    "group.form_drafts.find": (Case(_FORM_DRAFT, given(form="form:")),),
     "group.form_drafts.save_draft": (
-        Case(
-            _FORM_DRAFT,
-            lambda _scene, _caller: {"form": "form:", "view": "V", "typed": {}},
-        ),
+        Case(_FORM_DRAFT, given(form="form:", view="V", values={})),
     ),
-    "group.form_drafts.discard": (
-        Case(_FORM_DRAFT, lambda _scene, _caller: {"view": "V"}),
-    ),
-    "group.checklist.read": (requires(Permission.MANAGE_MEMBERS),),
-    "group.checklist.invite": (
-        requires(
-            Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}
-        ),
-    ),
-    "overview.search.search": (
-        Case(READABLE, lambda _scene, _caller: {"words": "accepted about"}),
-    ),
+    "group.form_drafts.discard": (Case(_FORM_DRAFT, given(view="V")),),
+    "overview.search.search": (Case(READABLE, given(words="accepted about")),),
     "inbox.read": (Case(_INBOX),),
     "overview.home.read": (
-        Case(
-            OwnData(reason="one's own things of the group"),
-            lambda _scene, _caller: {"places": {}},
-        ),
+        Case(OwnData(reason="their own records"), given(offsets={})),
     ),
-}
-
-DELIVERY: Table = {
-    "overview.status.delivery_log": (requires(Permission.READ_DELIVERY),)
-}
-
-READ = Permission.READ_ACTIONS
-
-DIGESTS: Table = {
+    "overview.status.delivery_log": (requires(Permission.READ_DELIVERY),),
     "overview.digests.setting": (requires(READ),),
     "overview.digests.pause": (requires(READ),),
     "overview.digests.resume": (requires(READ),),

@@ -2,7 +2,7 @@
 
 from bot.domain.common.permissions import Permission
 
-from who_may.rules import Table, requires
+from who_may.rules import Table, given, requires
 from who_may.seed_meetings import POLL_VALUES
 
 ASK, ANSWER = Permission.POLL_DATES, Permission.ANSWER_POLL
@@ -15,7 +15,7 @@ def poll(name, **extra):
 
 
 def draft(_scene, _caller):
-    return {"values": POLL_VALUES, "shown": 4}
+    return {"values": POLL_VALUES, "slot_count": 4}
 
 
 def form(_scene, _caller):
@@ -35,7 +35,7 @@ def choice(scene, _):
     return {"poll_id": scene.ids.poll_closed, "slot_id": scene.ids.slot_closed}
 
 
-POLLS: Table = {
+RULES: Table = {
     "polls.form_defaults": (requires(ASK),),
     "polls.add_slots": (requires(ASK, arguments=draft),),
     "polls.suggest": (requires(ASK, arguments=draft),),
@@ -46,7 +46,7 @@ POLLS: Table = {
     "polls.get_by_number": (
         requires(
             READ,
-            arguments=lambda _scene, _caller: {"text": "1"},
+            arguments=given(text="1"),
             shared="each group has a poll of this number",
         ),
     ),

@@ -7,7 +7,6 @@ from bot.domain.practices import ShortFormAnswers
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.offline_form import ParsedForm
 from bot.domain.practices.offline_form.answers import ParsedPractice
-from bot.domain.whitepaper import Edition
 from storage import practices as practice_rows
 
 from support.review_group import CHANGES, DECLARED
@@ -18,9 +17,10 @@ from who_may.rules import (
     Predicate,
     PureHelper,
     Table,
+    given,
     requires,
 )
-from who_may.scene import TODAY, make_content
+from who_may.scene import make_content
 
 SUBMIT, READ = Permission.SUBMIT_PRACTICE, Permission.READ_PRACTICES
 ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
@@ -32,9 +32,10 @@ READABLE = Filtered(
 )
 OWN = "the caller's own practice"
 OWN_IDEA = OwnData((Permission.SUBMIT_PRACTICE,), reason="the caller's own idea")
+DECLARATION_ARGS = {"declaration": DECLARED}
 
 
-def by_id(key, **extra):
+def practice(key, **extra):
     """Return arguments that identify one of the author's practices."""
     return lambda scene, _: {"practice_id": getattr(scene.ids, key)} | extra
 
@@ -97,42 +98,39 @@ def supersession(scene, _):
 
 def review_args(**extra):
     return lambda scene, caller: (
-        {
-            "review_id": scene.own_id("review", caller),
-            "change": lambda _: CHANGES,
-        }
+        {"review_id": scene.own_id("review", caller), "change": lambda _: CHANGES}
         | extra
     )
 
 
-EDITION = Edition(
-    version="9.9",
-    as_of=TODAY,
-    sha256="0" * 64,
-    fingerprint="new",
-    summary="An edition",
-    markdown="# Paper",
-)
-DECLARATION_ARGS = {"declaration": DECLARED}
-EDIT_ARGS = {"revision": 2, "change": shorten}
+def image_cases(**extra):
+    return (
+        requires(DRAFT, arguments=given(number=0, **extra)),
+        requires(Permission.ACCEPT_PRACTICE, arguments=given(number=1, **extra)),
+    )
 
-READING: Table = {
+
+def for_cluster(scene, _):
+    return {
+        "cluster_id": scene.ids.other,
+        "nonce": "row",
+        "content": make_content(scene),
+    }
+
+
+RULES: Table = {
     "exchange.practices_in": (
-        requires(
-            READ, arguments=lambda _scene, _caller: {"data": b'{"practices": []}'}
-        ),
+        requires(READ, arguments=given(data=b'{"practices": []}')),
     ),
-    "practices.queries.compare": (requires(READ, arguments=by_id("edited")),),
+    "practices.queries.compare": (requires(READ, arguments=practice("edited")),),
     "practices.queries.get_revision": (
-        requires(READ, arguments=by_id("edited", number=1)),
+        requires(READ, arguments=practice("edited", number=1)),
     ),
     "practices.lists.export": (Case(READABLE),),
-    "practices.lists.filter_practices": (
-        Case(READABLE, lambda _scene, _caller: {"filters": ""}),
-    ),
+    "practices.lists.filter_practices": (Case(READABLE, given(filters="")),),
     "practices.lists.suggest": (requires(READ),),
     "practices.queries.read": (
-        requires(READ, arguments=by_id("accepted")),
+        requires(READ, arguments=practice("accepted")),
         Case(OwnData(reason=OWN), own()),
     ),
     "practices.queries.find": (
@@ -151,10 +149,10 @@ READING: Table = {
         Case(PureHelper(reason="tells which buttons to show")),
     ),
     "practices.queries.require_own": (
-        Case(PureHelper(reason="lets pass whose draft it is")),
+        Case(PureHelper(reason="checks the author of a draft")),
     ),
     "practices.queries.require_visible": (
-        Case(PureHelper(reason="lets pass what is of the group")),
+        Case(PureHelper(reason="checks the group of a practice")),
     ),
     "practices.queries.readable_states": (
         Case(PureHelper(reason="tells which states the caller reads")),
@@ -162,9 +160,6 @@ READING: Table = {
     "practices.notifications.refresh_announcement": (
         requires(READ, arguments=loaded("accepted")),
     ),
-}
-
-WRITING: Table = {
     "practices.short_form.draft_from_text": (
         requires(
             SUBMIT,
@@ -179,7 +174,9 @@ WRITING: Table = {
             ),
         ),
     ),
-    "practices.follow_ups.remind_author": (requires(ACCEPT, arguments=by_id("idea")),),
+    "practices.follow_ups.remind_author": (
+        requires(ACCEPT, arguments=practice("idea")),
+    ),
     "practices.decisions.accept_all": (
         requires(
             ACCEPT, arguments=lambda scene, _: {"revisions": {scene.ids.waiting: 1}}
@@ -189,17 +186,17 @@ WRITING: Table = {
         Case(OwnData(reason="a fact about one's own group")),
     ),
     "practices.imports.import_form": (
-        requires(SUBMIT, arguments=lambda scene, _: {"reading": parsed_form(scene)}),
+        requires(SUBMIT, arguments=lambda scene, _: {"form": parsed_form(scene)}),
     ),
     "practices.decisions.get_if_stale": (
-        requires(REVIEW, arguments=by_id("accepted", event=PracticeEvent.TAKE_UP)),
+        requires(REVIEW, arguments=practice("accepted", event=PracticeEvent.TAKE_UP)),
     ),
-    "practices.decisions.accept": (requires(ACCEPT, arguments=by_id("waiting")),),
+    "practices.decisions.accept": (requires(ACCEPT, arguments=practice("waiting")),),
     "practices.decisions.reject": (
-        requires(REJECT, arguments=by_id("waiting", reason="Too early.")),
+        requires(REJECT, arguments=practice("waiting", reason="Too early.")),
     ),
     "practices.decisions.withdraw": (
-        requires(WITHDRAW, arguments=by_id("accepted")),
+        requires(WITHDRAW, arguments=practice("accepted")),
         Case(OwnData(reason=OWN), own()),
     ),
     "practices.decisions.discard": (
@@ -210,15 +207,15 @@ WRITING: Table = {
     ),
     "practices.decisions.supersede": (requires(SUPERSEDE, arguments=supersession),),
     "practices.edits.resume_edit": (
-        requires(ACCEPT, arguments=by_id("edited")),
+        requires(ACCEPT, arguments=practice("edited")),
         Case(OwnData((SUBMIT,), reason=OWN), own()),
     ),
     "practices.edits.save_edit": (
-        requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
+        requires(ACCEPT, arguments=practice("edited", revision=2, change=shorten)),
         Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
     "practices.edits.edit": (
-        requires(ACCEPT, arguments=by_id("edited", **EDIT_ARGS)),
+        requires(ACCEPT, arguments=practice("edited", revision=2, change=shorten)),
         Case(OwnData((SUBMIT,), reason=OWN), own(revision=1, change=shorten)),
     ),
     "practices.drafts.merge_into_practice": (
@@ -242,7 +239,7 @@ WRITING: Table = {
         ),
     ),
     "practices.drafts.edit_warnings": (
-        requires(ACCEPT, arguments=by_id("waiting", change=shorten)),
+        requires(ACCEPT, arguments=practice("waiting", change=shorten)),
         Case(OwnData((SUBMIT,), reason=OWN), own(change=shorten)),
     ),
     "practices.drafts.idea_warnings": (requires(SUBMIT, arguments=idea),),
@@ -269,19 +266,20 @@ WRITING: Table = {
     "practices.drafts.form_options": (requires(SUBMIT),),
     "practices.drafts.save_draft": (requires(SUBMIT, arguments=draft_args),),
     "practices.drafts.submit": (requires(SUBMIT, arguments=submit_args),),
-}
-
-REVIEWING: Table = {
-    "practices.reviews.start_review": (requires(REVIEW, arguments=by_id("waiting")),),
+    "practices.reviews.start_review": (
+        requires(REVIEW, arguments=practice("waiting")),
+    ),
     "practices.reviews.save_first_page": (requires(REVIEW, arguments=review_args()),),
     "practices.reviews.submit_review": (
         requires(REVIEW, arguments=review_args(needed=1)),
     ),
     "practices.reviews.queue": (requires(REVIEW),),
-    "practices.reviews.get_summary": (requires(ACCEPT, arguments=by_id("waiting")),),
+    "practices.reviews.get_summary": (requires(ACCEPT, arguments=practice("waiting")),),
     "practices.reviews.remarks": (requires(ACCEPT, arguments=loaded("sent_back")),),
-    "whitepaper.load_snapshot": (requires(DRAFT),),
-    "whitepaper.save_edition": (
-        requires(DRAFT, arguments=lambda _scene, _caller: {"edition": EDITION}),
+    "practices.images.get_image": image_cases(),
+    "practices.images.save": image_cases(alt="A ward", content=b"picture"),
+    "practices.images.remove": image_cases(),
+    "practices.imports.save_draft_for_cluster": (
+        requires(Permission.ACCEPT_PRACTICE, arguments=for_cluster),
     ),
 }

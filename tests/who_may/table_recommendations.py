@@ -5,25 +5,20 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import ChairDecision, RoundReply, Stance
 
 from who_may import seed_whitepaper
-from who_may.rules import Case, Filtered, Table, requires
+from who_may.rules import Case, Filtered, Table, by_id, by_number, requires
 
 READ, PROPOSE = Permission.READ_WHITEPAPER, Permission.PROPOSE_RECOMMENDATION
 RULE, VOTE = Permission.RULE_RECOMMENDATIONS, Permission.VOTE
-STEP = "part of the steps of a recommendation, which ask before"
-
-
-def by_number(key, **extra):
-    return lambda scene, _: {"number": getattr(scene.ids, key)} | extra
 
 
 def proposal_args(scene, _):
-    return {"nonce": "new", "typed": seed_whitepaper.recommendation_values(scene)}
+    return {"nonce": "new", "values": seed_whitepaper.recommendation_values(scene)}
 
 
-RECOMMENDATIONS: Table = {
+RULES: Table = {
     "recommendations.list_recommendations": (requires(READ),),
     "recommendations.get_recommendation": (
-        requires(READ, arguments=lambda scene, _: {"text": scene.ids.recommendation}),
+        requires(READ, arguments=by_id("text", "recommendation")),
     ),
     "recommendations.citing_practice": (
         Case(
@@ -42,7 +37,7 @@ RECOMMENDATIONS: Table = {
             arguments=lambda scene, _: {
                 "number": scene.ids.recommendation,
                 "version": 1,
-                "typed": seed_whitepaper.recommendation_values(scene),
+                "values": seed_whitepaper.recommendation_values(scene),
             },
         ),
     ),
@@ -50,14 +45,14 @@ RECOMMENDATIONS: Table = {
         requires(
             RULE,
             arguments=by_number(
-                "recommendation", version=1, typed=seed_whitepaper.round_values()
+                "recommendation", version=1, values=seed_whitepaper.round_values()
             ),
         ),
     ),
     "recommendations.rounds.record_reply": (
         requires(
             VOTE,
-            arguments=by_number("consulted", answer=RoundReply(stance=Stance.SUPPORT)),
+            arguments=by_number("consulted", reply=RoundReply(stance=Stance.SUPPORT)),
         ),
     ),
     "recommendations.rounds.close_round": (

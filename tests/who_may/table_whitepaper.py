@@ -1,34 +1,30 @@
 """Access rules for the white paper: outline, text, comments, editions and imports."""
 
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper import Edition, SectionState
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.services.whitepaper.publishing import PublishRequest
 
-from who_may.rules import Case, OwnData, Table, requires
+from who_may.rules import Case, OwnData, Table, by_id, given, requires
+from who_may.scene import TODAY
 
 READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
 OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
-COUNT_ONLY = "the number of comments; of a section that is not there it is none"
-
-
 CREDIT = Permission.CREDIT_CONTRIBUTORS
-
-
 PUBLISH = Permission.PUBLISH_WHITEPAPER
-
 IMPORT = Permission.IMPORT_WHITEPAPER
-
-PAPER_EXPORTS: Table = {
-    "whitepaper.get_edition": (
-        requires(
-            Permission.READ_WHITEPAPER,
-            arguments=lambda _, __: {"version": ""},
-        ),
-    ),
-}
+COUNT_ONLY = "it returns only a count, which is zero for an unknown section"
+PERIOD_ARGS = {"nonce": "new", "values": {"until": "2030-01-01"}}
+EDITION = Edition(
+    version="9.9",
+    as_of=TODAY,
+    sha256="0" * 64,
+    fingerprint="new",
+    summary="An edition",
+    markdown="# Paper",
+)
 
 
 def section(key, **extra):
@@ -56,42 +52,87 @@ def save_args(scene, caller):
 
 def settings(scene, _):
     ids = {"section_id": scene.ids.section_stale, "version": scene.ids.section_version}
-    return ids | {"typed": {"title": scene.mark("Renamed"), "mode": "handwritten"}}
+    return ids | {"values": {"title": scene.mark("Renamed"), "mode": "handwritten"}}
 
 
 def position(scene, _):
     return {
         "section_id": scene.ids.section_free,
         "version": 1,
-        "typed": {"text": "Our position."},
+        "values": {"text": "Our position."},
     }
 
 
 def answer_args(scene, _):
     values = {"state": "declined", "answer": "No."}
-    return {"comment_id": scene.ids.comment, "version": 1, "typed": values}
+    return {"comment_id": scene.ids.comment, "version": 1, "values": values}
 
 
 def owner_case(arguments):
     return Case(OwnData(permissions=(WRITE,), reason="a section of theirs"), arguments)
 
 
-PERIOD_ARGS = {"nonce": "new", "typed": {"until": "2030-01-01"}}
+def own_roles(_, caller):
+    return {"person_id": caller.person.id, "version": 0, "chosen": ["software"]}
 
-PAPER_WRITING: Table = {
+
+def other_roles(scene, caller):
+    ids = sorted(member.person.id for member in scene.callers.values())
+    other = next(number for number in ids if number != caller.person.id)
+    return {"person_id": other, "version": 0, "chosen": ["software"]}
+
+
+def other_mention(scene, caller):
+    accounts = sorted(member.person.user_id for member in scene.callers.values())
+    other = next(member for member in accounts if member != caller.person.user_id)
+    return {"text": f"<@{other}>"}
+
+
+def publish_args(scene, _):
+    """Return a request for the published edition; publishing again changes nothing."""
+    return {"publication": PublishRequest(edition=scene.ids.edition, practices=())}
+
+
+def by_version(scene, _):
+    return {"version": scene.ids.edition.version}
+
+
+def previewed_import(scene, _):
+    return {"import_id": scene.ids.previewed_import}
+
+
+def conflict_args(scene, _):
+    return {"conflict_id": scene.ids.conflict}
+
+
+def resolution_args(scene, _):
+    pick = ConflictResolution(
+        conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
+    )
+    return {"resolution": pick}
+
+
+RULES: Table = {
+    "whitepaper.load_snapshot": (requires(Permission.DRAFT_WHITEPAPER),),
+    "whitepaper.save_edition": (
+        requires(Permission.DRAFT_WHITEPAPER, arguments=given(edition=EDITION)),
+    ),
+    "whitepaper.get_edition": (
+        requires(Permission.READ_WHITEPAPER, arguments=given(version="")),
+    ),
     "whitepaper.outline.outline": (requires(READ),),
     "whitepaper.outline.card": (requires(READ, arguments=section("section_free")),),
     "whitepaper.outline.apply_template": (
-        requires(OUTLINE, arguments=lambda *_: {"template": OutlineTemplate.SHORT}),
+        requires(OUTLINE, arguments=given(template=OutlineTemplate.SHORT)),
     ),
     "whitepaper.outline.update_title": (
         requires(
             OUTLINE,
-            arguments=lambda scene, _: {"typed": {"title": scene.mark("A title")}},
+            arguments=lambda scene, _: {"values": {"title": scene.mark("A title")}},
         ),
     ),
     "whitepaper.outline.move": (
-        requires(OUTLINE, arguments=section("section_free", place=3, step=1)),
+        requires(OUTLINE, arguments=section("section_free", position=3, step=1)),
     ),
     "whitepaper.outline.remove": (
         requires(OUTLINE, arguments=section("section_free")),
@@ -101,10 +142,7 @@ PAPER_WRITING: Table = {
     ),
     "whitepaper.outline.new_section_options": (requires(OUTLINE),),
     "whitepaper.outline.add": (
-        requires(
-            OUTLINE,
-            arguments=lambda *_: {"nonce": "new", "typed": {"title": "Ethics"}},
-        ),
+        requires(OUTLINE, arguments=given(nonce="new", values={"title": "Ethics"})),
     ),
     "whitepaper.outline.settings": (
         requires(OUTLINE, arguments=section("section_free")),
@@ -144,12 +182,12 @@ PAPER_WRITING: Table = {
         requires(READ, arguments=section("section_free"), shared=COUNT_ONLY),
     ),
     "whitepaper.comments.reply_form_data": (
-        requires(ANSWER, arguments=lambda scene, _: {"comment_id": scene.ids.comment}),
+        requires(ANSWER, arguments=by_id("comment_id", "comment")),
     ),
     "whitepaper.comments.add_comment": (
         requires(
             COMMENT,
-            arguments=section("section_free", nonce="new", typed={"text": "I agree."}),
+            arguments=section("section_free", nonce="new", values={"text": "I agree."}),
         ),
     ),
     "whitepaper.comments.position": (
@@ -162,30 +200,8 @@ PAPER_WRITING: Table = {
         requires(OUTLINE, arguments=lambda *_: PERIOD_ARGS),
     ),
     "whitepaper.comments.end_period": (
-        requires(
-            OUTLINE, arguments=lambda scene, _: {"window_id": scene.ids.comment_period}
-        ),
+        requires(OUTLINE, arguments=by_id("period_id", "comment_period")),
     ),
-}
-
-
-def own_roles(_, caller):
-    return {"person_id": caller.person.id, "version": 0, "chosen": ["software"]}
-
-
-def other_roles(scene, caller):
-    ids = sorted(member.person.id for member in scene.callers.values())
-    other = next(number for number in ids if number != caller.person.id)
-    return {"person_id": other, "version": 0, "chosen": ["software"]}
-
-
-def other_mention(scene, caller):
-    accounts = sorted(member.person.user_id for member in scene.callers.values())
-    other = next(member for member in accounts if member != caller.person.user_id)
-    return {"text": f"<@{other}>"}
-
-
-COVERAGE: Table = {
     "whitepaper.current_document": (requires(READ),),
     "whitepaper.credit.roles_form_data": (
         requires(READ),
@@ -195,23 +211,8 @@ COVERAGE: Table = {
         requires(READ, arguments=own_roles),
         requires(CREDIT, arguments=other_roles),
     ),
-}
-
-
-def publish_args(scene, _):
-    """Return a request for the published edition; publishing again changes nothing."""
-    return {"publication": PublishRequest(edition=scene.ids.edition, practices=())}
-
-
-def by_version(scene, _):
-    return {"version": scene.ids.edition.version}
-
-
-EDITIONS: Table = {
     "whitepaper.list_editions": (requires(READ),),
-    "whitepaper.compare": (
-        requires(READ, arguments=lambda _scene, _caller: {"text": ""}),
-    ),
+    "whitepaper.compare": (requires(READ, arguments=given(text="")),),
     "whitepaper.publishing.status": (requires(READ),),
     "whitepaper.publishing.prepare_publication": (requires(PUBLISH),),
     "whitepaper.publishing.publish": (requires(PUBLISH, arguments=publish_args),),
@@ -221,28 +222,11 @@ EDITIONS: Table = {
     "whitepaper.publishing.withdraw": (
         requires(
             PUBLISH,
-            arguments=lambda scene, w: by_version(scene, w) | {"reason": "Wrong."},
+            arguments=lambda scene, caller: (
+                by_version(scene, caller) | {"reason": "Wrong."}
+            ),
         ),
     ),
-}
-
-
-def previewed_import(scene, _):
-    return {"import_id": scene.ids.previewed_import}
-
-
-def conflict_args(scene, _):
-    return {"conflict_id": scene.ids.conflict}
-
-
-def resolution_args(scene, _):
-    pick = ConflictResolution(
-        conflict_id=scene.ids.conflict, side=ConflictSide.STORED, base_revision=0
-    )
-    return {"chosen": pick}
-
-
-PAPER_IMPORTS: Table = {
     "whitepaper.imports.preview_import": (
         requires(
             IMPORT,
