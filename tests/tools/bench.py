@@ -168,23 +168,6 @@ def bench_home_tab(folder: Path, rounds: int) -> None:
     print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{figures:>18}\n")
 
 
-PARTS = {
-    "acknowledging": bench_requests.bench_acks,
-    "starting": bench_requests.bench_startup,
-    "files": bench_requests.bench_file_parsing,
-    "paper": bench_papers.bench_formats,
-    "growth": bench_papers.bench_scaling,
-    "home": bench_home_tab,
-    "search": bench_search,
-    "publications": bench_records.bench_publications,
-    "erasing": bench_records.bench_erasure,
-}
-
-
-if __name__ == "__main__":
-    main()
-
-
 def home_times(folder: Path, rounds: int) -> list[float]:
     """Return the render times for a chair with 500 actions and 200 practices."""
     url = f"sqlite:///{folder}/home.db"
@@ -207,3 +190,20 @@ def home_times(folder: Path, rounds: int) -> list[float]:
     assert screen.home.actions.total == 500
     database.close()
     return durations
+
+
+PARTS = {
+    "acknowledging": bench_requests.bench_acks,
+    "starting": bench_requests.bench_startup,
+    "files": bench_requests.bench_file_parsing,
+    "paper": bench_papers.bench_formats,
+    "growth": bench_papers.bench_scaling,
+    "home": bench_home_tab,
+    "search": bench_search,
+    "publications": bench_records.bench_publications,
+    "erasing": bench_records.bench_erasure,
+}
+
+
+if __name__ == "__main__":
+    main()

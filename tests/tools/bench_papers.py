@@ -51,10 +51,8 @@ def bench_formats(folder, _rounds):
         1,
     )
     for export_format, command, aim in BASELINES:
-        ours, args = (
-            median(partial(_run_uncached, export, draft.edition, export_format), 3),
-            command.split(),
-        )
+        ours = median(partial(_run_uncached, export, draft.edition, export_format), 3)
+        args = command.split()
         if shutil.which(args[0]):
             run = partial(
                 subprocess.run, args, cwd=folder, check=True, capture_output=True

@@ -131,9 +131,8 @@ def form_times(slack, rounds, fill):
         person = slack.person(user)
         open_form(slack, person)
         fill(slack, person)
-        time.sleep(
-            0.1
-        )  # real users are too slow to overlap with their previous request
+        # Real users are too slow to overlap with their previous request.
+        time.sleep(0.1)
         return person
 
     alone = [time_submit(ready(PEOPLE[n % len(PEOPLE)])) for n in range(rounds)]
@@ -179,9 +178,8 @@ def bench_file_parsing(folder, rounds):
                 f"{name}, {len(data) // 1000} kB", idle, percentile(times, 99), aim
             )
             print(f"  after {elapsed:.1f} s: {bot_replies(sender)[-1].text[:150]!r}")
-        print(
-            f"memory of the bot: {before:.0f} MB, then {resident_megabytes(bot.pid):.0f} MB"
-        )
+        after = resident_megabytes(bot.pid)
+        print(f"memory of the bot: {before:.0f} MB, then {after:.0f} MB")
 
 
 def bot_replies(sender):

@@ -15,7 +15,7 @@ COUNTS_FILE = Path(__file__).with_name("queries.json")
 def count_statements(snapshot, use_case, case):
     scene = snapshot.reset()
     caller = next(
-        member for member in scene.callers.values() if case.asks.allows(member)
+        member for member in scene.callers.values() if case.rule.allows(member)
     )
     arguments = case.arguments(scene, caller)
     with queries.record_statements(scene.database) as statements:
