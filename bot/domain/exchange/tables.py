@@ -3,9 +3,11 @@
 import csv
 import io
 import json
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
+from bot.domain.common.errors import ImportRejectedError
 from bot.domain.common.schema import Json
 from bot.domain.common.tables import cell, remove_formula_guard
 from bot.domain.common.text import normalise_line
@@ -102,6 +104,9 @@ def read_table(name: str, text: str, stored: Json) -> Json:
 
     Unchanged cells keep their stored value, so the round trip is lossless. A changed
     cell is parsed as the same type as the rest of its column.
+
+    Raises:
+        ImportRejectedError: A row's parent is unknown, or its attendance incomplete.
     """
     header, *cells = _read_csv(text)
     if name == "attendance":
@@ -123,7 +128,12 @@ def _read_csv(text: str) -> list[list[str]]:
     rows = csv.reader(
         io.StringIO(text.removeprefix("\ufeff"), newline=""), delimiter=separator
     )
-    return [row for row in rows if any(text.strip() for text in row)]
+    # One cell holds a whole edition of the paper, which can exceed the default limit.
+    limit = csv.field_size_limit(max(len(text), csv.field_size_limit()))
+    try:
+        return [row for row in rows if any(value.strip() for value in row)]
+    finally:
+        csv.field_size_limit(limit)
 
 
 def _apply_row(
@@ -161,39 +171,58 @@ def _parse_cell(text: str, column: Sequence[Any]) -> Any:
 def _read_nested_table(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
     """Return the parents of a table's rows, each with its complete nested list."""
     (parent, part), owner = _NESTED_TABLES[table], _first_column(table)
-    parents = records_in(stored, parent)
-    others = [child for item in parents for child in _nested_records(item, part)]
-    changed = [
-        item
-        | {
-            part: list(
-                _apply_rows(own_rows, _nested_records(item, part), others, owner)
-            )
-        }
-        for item in parents
-        if (
-            own_rows := [row for row in rows if row[owner] == str(item.get("id") or "")]
-        )
-    ]
-    return {parent: as_part(parent, changed)} if changed else {}
+    parents = {str(item.get("id") or ""): item for item in records_in(stored, parent)}
+    others = [c for item in parents.values() for c in _nested_records(item, part)]
+    by_parent = defaultdict(list)
+    for row in rows:
+        by_parent[row[owner]].append(row)
+    file: Json = {}
+    if table == "decisions" and (outside := by_parent.pop("", None)):
+        # Written procedures belong to no meeting.
+        existing = records_in(stored, table)
+        file[table] = list(_apply_rows(outside, existing, others + existing, owner))
+    _reject(_unknown_parents(owner, by_parent.keys() - parents.keys()))
+    changed = []
+    for key, own_rows in by_parent.items():
+        existing = _nested_records(parents[key], part)
+        records = list(_apply_rows(own_rows, existing, others, owner))
+        changed.append(parents[key] | {part: records})
+    return file | ({parent: as_part(parent, changed)} if changed else {})
 
 
 def _read_attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
     """Return updated attendance; meetings without rows are unchanged."""
+    meetings = {meeting["id"]: meeting for meeting in records_in(stored, "meetings")}
+    by_meeting, problems = defaultdict(list), []
+    for row in rows:
+        meeting_id, key, state = (*row, "", "")[:3]
+        by_meeting[meeting_id].append((key, state))
+        if not state:
+            problems.append(f"{meeting_id}: The state of {key} is missing.")
+    _reject(_unknown_parents("meeting", by_meeting.keys() - meetings.keys()) + problems)
     changed = []
-    for meeting in stored.get("meetings") or ():
-        entries = [row[1:3] for row in rows if row[0] == meeting["id"]]
-        if entries:
-            before = meeting.get("attendance") or {}
-            states = dict.fromkeys((*before, *(state for _, state in entries)))
-            updated = {
-                state: [key for key, status in entries if status == state]
-                if isinstance(before.get(state, []), list)
-                else before[state]
-                for state in states
-            }
-            changed.append({"id": meeting["id"], "attendance": updated})
+    for meeting_id, entries in by_meeting.items():
+        before = meetings[meeting_id].get("attendance") or {}
+        states = dict.fromkeys((*before, *(state for _, state in entries)))
+        updated = {
+            state: [key for key, status in entries if status == state]
+            if isinstance(before.get(state, []), list)
+            else before[state]
+            for state in states
+        }
+        changed.append({"id": meeting_id, "attendance": updated})
     return {"meetings": changed}
+
+
+def _unknown_parents(column: str, keys: Collection[str]) -> list[str]:
+    noun = column.replace("_", " ")
+    return [f"I can't find the {noun} “{key}” in this group." for key in sorted(keys)]
+
+
+def _reject(problems: Sequence[str]) -> None:
+    if problems:
+        summary = "Nothing was imported: some rows in this table are invalid."
+        raise ImportRejectedError(summary, tuple(problems))
 
 
 def _apply_rows(
@@ -212,7 +241,7 @@ def _apply_rows(
         )
         if not name and index < len(stored):
             old = stored[index]
-        if old is not None:
+        if old is not None and old in remaining:  # validation reports a duplicate
             remaining.remove(old)
         yield _apply_row(cells, old, others)
     yield from remaining

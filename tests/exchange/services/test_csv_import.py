@@ -7,6 +7,7 @@ import pytest
 from typer.testing import CliRunner
 
 from bot.cli import app
+from bot.domain.common.errors import ImportRejectedError
 from bot.domain.exchange import tables as exchange_tables
 from bot.services import exchange, practices
 from bot.services.actions import common
@@ -179,3 +180,41 @@ def test_practice_export_brings_referenced_themes(
     assert len(exported["practices"]) == len(stored)
     assert {item["id"] for item in exported["themes"]} >= set(stored[0].content.themes)
     assert report.is_empty
+
+
+def import_with_row(database, file, row):
+    text = f"{file.read_text(encoding='utf-8')}{row}\n"
+    return exchange.import_table(database, clock, file.name, text)
+
+
+def test_long_edition_can_be_reimported(sqlite_database, tmp_path):
+    group = full_group()
+    group["white_paper"]["editions"][0]["markdown"] = "word " * 30_000
+    import_json(sqlite_database, group)
+    exchange.export(sqlite_database, None, tmp_path / "out")
+
+    assert import_with_row(sqlite_database, tmp_path / "out/editions.csv", "").is_empty
+
+
+def test_edited_written_procedure_is_imported(sqlite_database, folder):
+    change = ("Decided by written procedure.", "Decided by email.")
+
+    report = reimport_table(sqlite_database, folder / "decisions.csv", change)
+
+    assert report.changed == {"decisions": ("D-21",)}
+
+
+@pytest.mark.parametrize(
+    ("name", "row", "expected"),
+    [
+        ("decisions.csv", "M-2021-01,D-2021-01", "D-2021-01 appears twice"),
+        ("decisions.csv", "M-99,D-99", "I can't find the meeting “M-99”"),
+        ("attendance.csv", "M-99,cl-ee,present", "I can't find the meeting “M-99”"),
+        ("attendance.csv", "M-2021-01,cl-ee", "The state of cl-ee is missing"),
+    ],
+)
+def test_invalid_row_is_reported(sqlite_database, folder, name, row, expected):
+    with pytest.raises(ImportRejectedError) as caught:
+        import_with_row(sqlite_database, folder / name, row)
+
+    assert expected in " ".join(caught.value.problems)
