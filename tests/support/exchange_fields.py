@@ -19,27 +19,27 @@ from bot.domain.practices import LIMITS, REQUIRED, PracticeContent
 HEAD = """\
 # Fields of the exchange format
 
-Each field of a file with what it may hold; those in bold must be there in a new
-record. What they mean, and how a file is taken: [The exchange
+The fields of an exchange file and their types. Fields in bold are required in a new
+record. For their meaning and the import rules, see [The exchange
 format](exchange-format.md).
 
-This page is written from the program: `UPDATE_GOLDEN=1 make test ARGS="-k docs"`.
+This page is generated from the code: `UPDATE_GOLDEN=1 make test ARGS="-k docs"`.
 """
 _DESCRIPTIONS = {
     kinds.Verbatim: "text, byte for byte",
-    kinds.TextList: "list of texts",
+    kinds.TextList: "list of strings",
     kinds.UrlField: "web address",
     kinds.Country: "country, `GR`",
     kinds.Zone: "time zone, `Europe/Brussels`",
     kinds.Flag: "`true` or `false`",
-    kinds.Day: "day, `2021-03-15`",
-    kinds.Timestamp: "time, `2021-03-15T13:00Z`",
-    kinds.WallTime: "wall time, `2021-03-15T14:00`",
-    kinds.TimeOfDay: "time of the day, `14:00`",
-    kinds.IntegerList: "list of whole numbers",
+    kinds.Day: "date, `2021-03-15`",
+    kinds.Timestamp: "UTC time, `2021-03-15T13:00Z`",
+    kinds.WallTime: "local time, `2021-03-15T14:00`",
+    kinds.TimeOfDay: "time of day, `14:00`",
+    kinds.IntegerList: "list of integers",
     kinds.Amount: "number",
     kinds.PatternText: "code",
-    kinds.Numbered: "number of the record",
+    kinds.Numbered: "record number",
 }
 _NUMBERED = {
     RecordKind.PRACTICE: "practice",
@@ -59,7 +59,7 @@ def render_reference():
 def _table(path, record):
     fields = list(_fields(record))
     defaults = schema_of(record).defaults
-    yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
+    yield from (f"## `{path}`", "", "| Field | Type |", "| --- | --- |")
     for field in fields:
         is_required = defaults.get(field.attribute, field.default) is MISSING
         if isinstance(field.kind, kinds.Numbered):  # may be derived from the identifier
@@ -86,7 +86,7 @@ def _fields(record):
 
 def _describe(kind, path):
     if kind in (KEY, SLUG):
-        return "identifier" if kind == KEY else "word in lower case"
+        return "identifier" if kind == KEY else "lower-case word"
     text = _DESCRIPTIONS.get(type(kind), "")
     match kind:
         case kinds.ShortText(limit=limit) | kinds.LongText(limit=limit):
@@ -96,11 +96,11 @@ def _describe(kind, path):
                 else f"text, up to {limit:,} characters"
             )
         case kinds.EnumField(of=of) | kinds.MultiChoiceField(of=of):
-            prefix = "some of " if isinstance(kind, kinds.MultiChoiceField) else ""
+            prefix = "any of  " if isinstance(kind, kinds.MultiChoiceField) else ""
             text = prefix + ", ".join(f"`{value}`" for value in of)
         case kinds.IntegerField(low=low, high=high):
             end = "" if high == MAX_INTEGER else f" to {high:,}"
-            text = f"whole number, from {low}{end}"
+            text = f"integer, from {low}{end}"
         case kinds.ReferenceField(to=to) | kinds.ReferenceList(to=to):
             prefix = "list of: " if isinstance(kind, kinds.ReferenceList) else ""
             text = f"{prefix}`id` of a {_NUMBERED.get(to, to)}"
