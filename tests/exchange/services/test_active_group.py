@@ -48,7 +48,7 @@ def open_round(paper):
         rounds.open_round,
         paper.chair,
         number=1,
-        version=result.proposed.version,
+        version=result.record.version,
         values={"closes_on": days_from_now(paper, 20)},
     )
     objection = RoundReply(stance=Stance.OBJECT, reason="Who pays?", is_printed=True)
@@ -58,7 +58,7 @@ def open_round(paper):
 def comment_on_paper(paper):
     values = {"until": days_from_now(paper, 10), "note": "Before the meeting."}
     paper.do(comment_service.open_period, paper.chair, nonce="w", values=values)
-    section_id = paper.kept("introduction").id
+    section_id = paper.stored("introduction").id
     comment = paper.do(
         comment_service.add_comment,
         paper.estonian,
@@ -137,7 +137,7 @@ def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
     moved.clock, moved.sig = paper.group.clock, report.sig
     estonian, chair = reload(moved, paper.estonian), reload(moved, paper.chair)
     answer = RoundReply(stance=Stance.SUPPORT)
-    standing = moved.do(rounds.record_reply, estonian, number=1, reply=answer).standing
+    standing = moved.do(rounds.record_reply, estonian, number=1, reply=answer).view
     with second_database.read() as session:
         positions = [
             c

@@ -90,22 +90,22 @@ def group(practice_group):
     practice_group.review("portugal", in_review, DECLINE)
     ruled = practice_group.submit(title="Accepted alone")
     label = PracticeLabel.LESSONS_LEARNT
-    practice_group.decide(practices.accept, "chair", ruled, label=label)
+    practice_group.run(practices.accept, "chair", ruled, label=label)
     rejected = practice_group.submit(title="Rejected")
-    practice_group.decide(
+    practice_group.run(
         practices.reject, "chair", rejected, reason="It is\nadvertisement."
     )
     newer = practice_group.submit(title="The newer one")
-    practice_group.decide(practices.accept, "chair", newer)
-    practice_group.decide(practices.supersede, "chair", ruled, newer=newer.number)
+    practice_group.run(practices.accept, "chair", newer)
+    practice_group.run(practices.supersede, "chair", ruled, newer=newer.number)
     withdrawn = practice_group.submit(title="Withdrawn")
-    practice_group.decide(practices.withdraw, "author", withdrawn)
+    practice_group.run(practices.withdraw, "author", withdrawn)
     idea = practice_group.share(
         what="An idea", where="Latvia", result="Too early to say"
     )
-    practice_group.decide(practices.skip_question, "author", idea, field="transfer")
+    practice_group.run(practices.skip_question, "author", idea, field="transfer")
     published = practice_group.submit(title="Printed")
-    practice_group.decide(practices.accept, "chair", published)
+    practice_group.run(practices.accept, "chair", published)
     with practice_group.database.begin() as session:
         practices.publish(
             UnitOfWork(

@@ -58,12 +58,13 @@ def test_each_cluster_has_one_voter_from_its_members(people):
     voters = rules.representatives(members)
 
     eligible = [
-        m for m in members if m.is_active and m.place.role in REPRESENTATIVE_ROLES
+        m for m in members if m.is_active and m.membership.role in REPRESENTATIVE_ROLES
     ]
-    assert set(voters) == {m.place.cluster_id for m in eligible} - {None}
+    assert set(voters) == {m.membership.cluster_id for m in eligible} - {None}
     by_id = {m.person.id: m for m in eligible}
     assert all(
-        by_id[person].place.cluster_id == cluster for cluster, person in voters.items()
+        by_id[person].membership.cluster_id == cluster
+        for cluster, person in voters.items()
     )
 
 
@@ -82,7 +83,7 @@ def apply_change(members, person_id, role):
     member = next((m for m in members if m.person.id == person_id), None)
     if member is None:
         return members
-    if member.place.role is Role.CHAIR and role is not Role.CHAIR:
+    if member.membership.role is Role.CHAIR and role is not Role.CHAIR:
         try:
             rules.require_another_chair(members, person_id)
         except NotAllowedError:
@@ -90,8 +91,8 @@ def apply_change(members, person_id, role):
     others = [m for m in members if m.person.id != person_id]
     if role is None:
         return others
-    membership = replace(member.place, role=role)
-    return [*others, replace(member, place=membership)]
+    membership = replace(member.membership, role=role)
+    return [*others, replace(member, membership=membership)]
 
 
 @given(
@@ -106,7 +107,7 @@ def test_group_always_keeps_a_chair(steps):
     for person_id, role in steps:
         members = apply_change(members, person_id, role)
 
-        assert any(m.is_in_slack and m.place.role is Role.CHAIR for m in members)
+        assert any(m.is_in_slack and m.membership.role is Role.CHAIR for m in members)
 
 
 def test_chair_without_slack_account_does_not_count():
@@ -121,7 +122,7 @@ def test_chair_without_slack_account_does_not_count():
 
 def change_role(role, cluster_id=None, *, is_outside=False):
     return rules.with_role(
-        make_member(1, cluster_id=5).place, role, cluster_id, is_outside=is_outside
+        make_member(1, cluster_id=5).membership, role, cluster_id, is_outside=is_outside
     )
 
 
@@ -133,7 +134,9 @@ def test_non_voting_role_loses_cluster():
 
 def test_role_change_clears_guest_limits():
     membership = replace(
-        make_member(1, Role.EXTERNAL).place, may_submit=False, expires_on=NOW.date()
+        make_member(1, Role.EXTERNAL).membership,
+        may_submit=False,
+        expires_on=NOW.date(),
     )
 
     changed = rules.with_role(membership, Role.MEMBER, None, is_outside=False)

@@ -393,3 +393,19 @@ def forge(slack, person, field, state):
     view = slack.workspace.stack(person.id)[-1]
     (action,) = view.values[field]
     view.values[field][action] |= state
+
+
+def test_admin_without_group_is_offered_setup_in_channel(slack, admin):
+    member, mention = slack.person("UMEMBER"), f"<@{slack.bot_user_id}> hello"
+    for person in (admin, member):
+        person.say(OTHER_CHANNEL, mention)
+    (offer,), (explanation,) = (
+        slack.wait_until(lambda p=person: messages_with(p, OTHER_CHANNEL, "not in a"))
+        for person in (admin, member)
+    )
+
+    admin.press(offer, "Set up a group")
+
+    slack.wait_until(lambda: admin.view is not None)
+    assert admin.view["callback_id"] == "sig_setup_1"
+    assert "sig_setup_new" not in str(explanation.blocks)

@@ -83,7 +83,7 @@ def send(group):
 def test_member_invites_guest_for_own_cluster(group, estonia):
     entry = invite(group, estonia, meetings="M-4")
 
-    membership = entry.member.place
+    membership = entry.member.membership
     assert (entry.sponsor, entry.organisation) == (group.estonia, "Hospital")
     assert (membership.expires_on, membership.meetings) == (LAST_DAY, (4,))
     assert membership.invited_by == estonia.person.id
@@ -144,7 +144,7 @@ def test_only_leaders_can_reinvite_removed_guest(group, estonia, chair):
     ):
         invite(group, estonia)
     group.clock.moment += timedelta(seconds=1)
-    assert invite(group, chair).member.place.expires_on == LAST_DAY
+    assert invite(group, chair).member.membership.expires_on == LAST_DAY
 
 
 def test_other_cluster_cannot_change_invitation(group, estonia):
@@ -163,7 +163,7 @@ def test_other_cluster_cannot_change_invitation(group, estonia):
         group.do(members.let_expire, latvia, person_id=person_id)
 
     changed = invite(group, estonia, purpose="More advice", version=1)
-    assert changed.member.place.purpose == "More advice"
+    assert changed.member.membership.purpose == "More advice"
     with pytest.raises(StaleVersionError):
         invite(group, estonia, purpose="Other advice", version=1)
     assert len(group.messages("external_invited")) == 1
@@ -244,7 +244,7 @@ def test_extend_adds_six_months_once(group, estonia):
     first = group.do(members.extend, estonia, person_id=person_id, seen=LAST_DAY)
     second = group.do(members.extend, estonia, person_id=person_id, seen=LAST_DAY)
 
-    assert first.member.place.expires_on == date(2027, 9, 8)
+    assert first.member.membership.expires_on == date(2027, 9, 8)
     assert second == first
     assert warnings(group) == [("UEE", datetime(2027, 9, 1, 7, tzinfo=UTC))]
 
@@ -254,7 +254,7 @@ def test_let_expire_is_only_audited(group, estonia):
 
     entry = group.do(members.let_expire, estonia, person_id=person_id)
 
-    assert entry.member.place.expires_on == LAST_DAY
+    assert entry.member.membership.expires_on == LAST_DAY
     assert group.log()[-1] == "let_end"
 
 
@@ -330,6 +330,6 @@ def test_reimport_keeps_guest_limits(group, estonia, tmp_path):
     person_id = group.find("UEXT", "TOTHER").person.id
     membership = group.do(
         members.member_card, estonia, person_id=person_id
-    ).entry.member.place
+    ).entry.member.membership
     assert (membership.purpose, membership.meetings) == ("Other advice", (4,))
     assert membership.invited_by == estonia.person.id

@@ -109,9 +109,9 @@ def test_second_person_of_cluster_joins_as_alternate(group):
     first = group.join("UFIRST", cluster_id=group.estonia.id)
     second = group.join("USECOND", "other", cluster_id=group.estonia.id)
 
-    assert first.voice is None
+    assert first.voter is None
     assert second.caller.actor.role is Role.ALTERNATE
-    assert second.voice == first.caller.person
+    assert second.voter == first.caller.person
 
 
 def test_existing_member_keeps_role_and_cluster(group):
@@ -216,7 +216,7 @@ def test_role_change_is_idempotent(group, chair):
     repeated = group.change(chair, "UMEMBER", Role.REVIEWER, group.latvia)
 
     assert entry == repeated
-    assert entry.member.place.role is Role.REVIEWER
+    assert entry.member.membership.role is Role.REVIEWER
     assert entry.cluster == group.latvia
     assert entry.is_voting
     assert group.log() == ["changed_role"]
@@ -225,7 +225,7 @@ def test_role_change_is_idempotent(group, chair):
 def test_role_change_adds_new_member(group, chair):
     entry = group.change(chair, "UNEW", Role.CHAIR, version=0)
 
-    assert entry.member.place.role is Role.CHAIR
+    assert entry.member.membership.role is Role.CHAIR
     assert group.find("UNEW").actor.role is Role.CHAIR
     assert group.log() == ["added"]
 
@@ -324,7 +324,7 @@ def test_removed_member_returns_only_by_restore(group, chair):
     restored = group.do(members.restore, chair, person_id=member.person.id)
     group.do(members.restore, chair, person_id=member.person.id)
 
-    assert restored.member.place.role is Role.EDITOR
+    assert restored.member.membership.role is Role.EDITOR
     assert reload(group, member).actor == member.actor
     assert group.log() == ["removed", "put_back"]
 

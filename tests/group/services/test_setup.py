@@ -79,7 +79,7 @@ def all_groups(database):
 def test_create_group_sets_chair_themes_objectives_and_announcement(database):
     result = create(database)
 
-    assert result.is_theirs
+    assert result.is_created
     assert result.may_change
     assert (result.sig.team_id, result.sig.channel_id) == (TEAM, "CSIG")
     with database.read() as session:
@@ -121,9 +121,11 @@ def test_concurrent_admins_create_one_group(database, database_url):
         item.close()
 
     (group,) = all_groups(database)
-    assert [item.is_theirs for item in results].count(True) == 1
+    assert [item.is_created for item in results].count(True) == 1
     assert {item.sig.name for item in results} == {group.name}
-    assert [item.may_change for item in results] == [item.is_theirs for item in results]
+    assert [item.may_change for item in results] == [
+        item.is_created for item in results
+    ]
 
 
 def test_second_submitter_may_edit_if_leader(database):
@@ -131,7 +133,7 @@ def test_second_submitter_may_edit_if_leader(database):
 
     second = create(database, name="Another name")
 
-    assert (second.is_theirs, second.may_change) == (False, True)
+    assert (second.is_created, second.may_change) == (False, True)
     assert second.sig.name == "Digitalisation SIG"
 
 
@@ -141,7 +143,7 @@ def test_group_names_are_unique_per_workspace(database):
         create(database, channel="COTHER", name="DIGITÁLISATION  sig")
 
     assert "called Digitalisation SIG in this workspace" in caught.value.fields["name"]
-    assert create(database, channel="COTHER", name="Prevention SIG").is_theirs
+    assert create(database, channel="COTHER", name="Prevention SIG").is_created
     assert len(all_groups(database)) == 2
 
 

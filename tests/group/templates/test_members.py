@@ -36,7 +36,7 @@ def make_entry(number=1, role=Role.MEMBER, **changes):
     member = make_member(number, role, 7)
     limits = {"purpose": HOSTILE, "expires_on": date(2027, 3, 8), "meetings": (4,)}
     if role is Role.EXTERNAL:
-        member = replace(member, place=replace(member.place, **limits))
+        member = replace(member, membership=replace(member.membership, **limits))
     values = {"member": member, "organisation": HOSTILE * 4, "sponsor": CLUSTER}
     return MemberEntry(**(values | changes))
 
@@ -173,8 +173,8 @@ def test_guests_without_account_are_shown_by_affiliation_not_name():
     def guest(number, **changes):
         entry = make_entry(number, Role.EXTERNAL, **changes)
         person = Person(id=number, display_name="Somebody's name")
-        membership = replace(entry.member.place, expires_on=None)
-        member = replace(entry.member, person=person, place=membership)
+        membership = replace(entry.member.membership, expires_on=None)
+        member = replace(entry.member, person=person, membership=membership)
         return replace(entry, member=member)
 
     estonia = replace(CLUSTER, name="Estonia")
