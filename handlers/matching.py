@@ -79,10 +79,8 @@ def _edit(request: Request) -> None:
 
 
 def _expanded_form(request: Request) -> View:
-    state, form = (
-        OfferModalState.read(request.view),
-        offer_views.read_form_values(request.view),
-    )
+    state = OfferModalState.read(request.view)
+    form = offer_views.read_form_values(request.view)
     if state.offer_id is not None and not form.practice:
         offer = request.read(matching.get_editable, offer_id=state.offer_id)
         form = replace(form, practice=offer_views.form_values(offer).practice)
@@ -92,10 +90,8 @@ def _expanded_form(request: Request) -> View:
 
 
 def _submit(request: Request) -> Post | View:
-    state, form = (
-        OfferModalState.read(request.view),
-        offer_views.read_form_values(request.view),
-    )
+    state = OfferModalState.read(request.view)
+    form = offer_views.read_form_values(request.view)
     values, confirmed = form.values, state.confirmed
     if state.offer_id is None:
         saved = request.save(
@@ -162,10 +158,8 @@ def _matches(request: Request) -> None:
 def _introduce(request: Request) -> None:
     need_id, offer_id, offset = request.numbers
     match = request.save(matching.propose, need_id=need_id, offer_id=offer_id)
-    matches, confirmation = (
-        request.read(matching.list_matches),
-        offer_views.introduction_requested(match),
-    )
+    matches = request.read(matching.list_matches)
+    confirmation = offer_views.introduction_requested(match)
     request.reply(
         offer_views.matches(matches, offset=offset, notice=confirmation), instead=True
     )

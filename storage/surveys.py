@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.practices import PracticeStatus
+from bot.domain.practices.models import REMOVED
 from bot.domain.surveys import Survey, SurveyAnswer, SurveyPractice
 from storage.common.conditions import After
 from storage.common.mapping import values_of
@@ -30,8 +30,6 @@ from storage.tables import (
     PracticeRow,
 )
 
-# Practices in these statuses no longer count as answers.
-_GONE = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _STALE = "Someone else has just changed this survey. See /sig ask list."
 _NOT_FOUND = "I can't find that survey in this group. See /sig ask list."
 _SURVEYS = TableQuery(Survey, CallRow, "-id")
@@ -89,7 +87,7 @@ def save_answer(
 def _practices(
     session: Session, survey_ids: Collection[int]
 ) -> defaultdict[int, list[SurveyPractice]]:
-    """Return the practices shared for each survey, excluding drafts."""
+    """Return the practices shared for each survey, except drafts and removed ones."""
     is_newest = sa.and_(
         col(PracticeRevisionRow.practice_id) == PracticeRow.id,
         col(PracticeRevisionRow.revision) == PracticeRow.revision,
@@ -110,7 +108,7 @@ def _practices(
         .where(
             col(CallPracticeRow.call_id).in_(survey_ids),
             col(PracticeRow.number).is_not(None),
-            col(PracticeRow.status).not_in(_GONE),
+            col(PracticeRow.status).not_in(sorted(REMOVED)),
         )
         .order_by(col(PracticeRow.number))
     )

@@ -1,4 +1,4 @@
-"""Clusters' offers and requests, and the introductions between them.
+"""Clusters' offers and requests, how they are matched, and the introductions.
 
 The states of an introduction, for each side::
 
@@ -39,7 +39,6 @@ from bot.domain.group.successions import transitive_closure
 MAX_TEXT = 300
 DEFAULT_MONTHS = 6
 MAX_MONTHS = 24
-
 
 # Cluster id -> its current successors; an unlisted cluster represents itself.
 ClusterSuccessors = Mapping[int, frozenset[int]]

@@ -15,8 +15,7 @@ from handlers.practices import reviews as reviews_handlers
 from storage.common.database import Database
 from templates.common.help import HelpLine
 from templates.common.messages import Post
-from templates.practices import cards, follow_ups, imports
-from templates.practices import notifications as practice_notifications
+from templates.practices import cards, follow_ups, imports, notifications
 from templates.practices import reviews as review_messages
 
 
@@ -24,7 +23,7 @@ def _edited(db: Database, message: OutboxMessage) -> Post | None:
     """Tell an author about an editor's change; for an idea, also ask for consent."""
     if question := practices.load_completed_idea(db, message):
         return follow_ups.idea_completed(question)
-    return _practice(practice_notifications.edited)(db, message)
+    return _practice(notifications.edited)(db, message)
 
 
 def _review(view: Callable[[Practice, Review], Post]) -> MessageRenderer:
@@ -32,11 +31,7 @@ def _review(view: Callable[[Practice, Review], Post]) -> MessageRenderer:
 
 
 _practice = partial(renderer, practices.load_message)
-
-
 _reviewed = partial(renderer, reviews.load_summary)
-
-
 _announced = _reviewed(
     lambda summary: cards.announcement(
         summary.practice, summary.reviewer_clusters, has_reviewers=summary.has_reviewers
@@ -53,21 +48,19 @@ FEATURE = Feature(
     renderers={
         MessageKind.PRACTICE_SUBMITTED: _announced,
         MessageKind.PRACTICE_REFRESH: _announced,
-        MessageKind.PRACTICE_ACCEPTED: _practice(practice_notifications.accepted),
-        MessageKind.PRACTICE_TAKEN_UP: _practice(practice_notifications.review_started),
+        MessageKind.PRACTICE_ACCEPTED: _practice(notifications.accepted),
+        MessageKind.PRACTICE_TAKEN_UP: _practice(notifications.review_started),
         MessageKind.PRACTICE_CHANGES: _reviewed(
-            lambda summary: practice_notifications.changes_requested(
+            lambda summary: notifications.changes_requested(
                 summary.practice, remarks_of(summary.reviews)
             )
         ),
-        MessageKind.PRACTICE_NUDGE: _practice(practice_notifications.changes_reminder),
+        MessageKind.PRACTICE_NUDGE: _practice(notifications.changes_reminder),
         MessageKind.PRACTICE_EDITED: _edited,
-        MessageKind.PRACTICE_REJECTED: _practice(practice_notifications.rejected),
-        MessageKind.PRACTICE_WITHDRAWN: _practice(
-            practice_notifications.withdrawn_for_author
-        ),
-        MessageKind.PRACTICE_PUBLISHED: _practice(practice_notifications.published),
-        MessageKind.PRACTICE_SUPERSEDED: _practice(practice_notifications.superseded),
+        MessageKind.PRACTICE_REJECTED: _practice(notifications.rejected),
+        MessageKind.PRACTICE_WITHDRAWN: _practice(notifications.withdrawn_for_author),
+        MessageKind.PRACTICE_PUBLISHED: _practice(notifications.published),
+        MessageKind.PRACTICE_SUPERSEDED: _practice(notifications.superseded),
         MessageKind.PRACTICE_QUESTION: renderer(
             practices.load_question, follow_ups.weekly_question
         ),
@@ -97,9 +90,7 @@ FEATURE = Feature(
             )
         ),
     },
-    updates={
-        MessageKind.PRACTICE_REFRESH: practices.load_announcement,
-    },
+    updates={MessageKind.PRACTICE_REFRESH: practices.load_announcement},
     jobs=(practices.schedule_follow_ups,),
     help=(
         HelpLine(

@@ -1,26 +1,26 @@
 """Surveys of all clusters."""
 
+from functools import partial
+
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services import surveys
 from handlers import surveys as surveys_handlers
 from templates.common.help import HelpLine
-from templates.surveys import messages as call_cards
+from templates.surveys import messages
+
+_survey = partial(renderer, surveys.load_message)
 
 FEATURE = Feature(
     listeners=(surveys_handlers.register,),
     renderers={
-        MessageKind.CALL_OPENED: renderer(
-            surveys.load_message, call_cards.announcement
-        ),
-        MessageKind.CALL_REFRESH: renderer(
-            surveys.load_message, call_cards.announcement
-        ),
-        MessageKind.CALL_ASKED: renderer(surveys.load_message, call_cards.question),
-        MessageKind.CALL_REMINDER: renderer(surveys.load_message, call_cards.reminder),
-        MessageKind.CALL_OVER: renderer(surveys.load_message, call_cards.announcement),
-        MessageKind.CALL_RESULT: renderer(surveys.load_message, call_cards.result),
+        MessageKind.CALL_OPENED: _survey(messages.announcement),
+        MessageKind.CALL_REFRESH: _survey(messages.announcement),
+        MessageKind.CALL_ASKED: _survey(messages.question),
+        MessageKind.CALL_REMINDER: _survey(messages.reminder),
+        MessageKind.CALL_OVER: _survey(messages.announcement),
+        MessageKind.CALL_RESULT: _survey(messages.result),
     },
     updates={
         MessageKind.CALL_REFRESH: surveys.load_announcement,

@@ -226,10 +226,8 @@ def _channel_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessag
     channel = sigs.get(work.session, work.sig.id).channel_id
     if channel is None:
         return
-    (opened, _, result, files), stamp = (
-        _CHANNEL_KINDS,
-        int(survey.closes_at.timestamp()),
-    )
+    (opened, _, result, files) = _CHANNEL_KINDS
+    stamp = int(survey.closes_at.timestamp())
     keys = {kind: f"call:{survey.id}:{kind}:{stamp}" for kind in _CHANNEL_KINDS}
     keys[opened] = _channel_key(survey.id)
     due = dict.fromkeys(_CHANNEL_KINDS, survey.closes_at) | {opened: work.now}
@@ -274,10 +272,8 @@ def form_defaults(work: UserUnitOfWork, *, text: str) -> SurveyDefaults:
 def preview_survey(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
     """Return a preview of the survey and its recipients, without sending anything."""
     survey = _read_form(work, "", values)
-    representatives, active = (
-        reachable_representatives(work.roster()),
-        work.active_clusters(),
-    )
+    representatives = reachable_representatives(work.roster())
+    active = work.active_clusters()
     group_mailboxes = mailboxes.of_group(work.session, work.sig.id).values()
     mailed = {
         mailbox.member.membership.cluster_id

@@ -1,9 +1,14 @@
 """`/practice`: sharing, editing, listing, reading and deciding on practices."""
 
 from bot.slack.router import Router
-from handlers.practices import decisions, follow_ups, long_form, short_form
-from handlers.practices import imports as practice_imports
-from handlers.practices import queries as practice_queries
+from handlers.practices import (
+    decisions,
+    follow_ups,
+    imports,
+    long_form,
+    queries,
+    short_form,
+)
 
 
 def register(on: Router) -> None:
@@ -12,8 +17,8 @@ def register(on: Router) -> None:
         short_form,
         follow_ups,
         long_form,
-        practice_imports,
-        practice_queries,
+        imports,
+        queries,
         decisions,
     ):
         module.register(on)

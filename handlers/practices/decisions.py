@@ -14,9 +14,7 @@ from handlers.practices.lookup import (
     read_button,
 )
 from templates.common.messages import Post
-from templates.practices import buttons
-from templates.practices import modals as practice_modals
-from templates.practices import notifications as practice_notifications
+from templates.practices import buttons, modals, notifications
 
 
 def register(on: Router) -> None:
@@ -31,15 +29,15 @@ def register(on: Router) -> None:
     ):
         on.subcommand(COMMAND, word, handler=partial(_decision_command, event))
         on.action(button, handler=partial(_decision_button, event))
-    on.form(practice_modals.REJECT_FORM, on_submit=_submit_rejection)
-    on.form(practice_modals.SUPERSEDE_FORM, on_submit=_submit_successor)
+    on.form(modals.REJECT_FORM, on_submit=_submit_rejection)
+    on.form(modals.SUPERSEDE_FORM, on_submit=_submit_successor)
 
 
 def _accept_command(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
     practice_id, label = find_practice(request, name).id, parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
-    request.reply(practice_notifications.accepted_for_actor(practice, requested=label))
+    request.reply(notifications.accepted_for_actor(practice, requested=label))
 
 
 def _accept_button(request: Request) -> None:
@@ -49,7 +47,7 @@ def _accept_button(request: Request) -> None:
         practice = request.save(
             practices.accept, practice_id=practice_id, revision=revision
         )
-        request.reply(practice_notifications.accepted_for_actor(practice))
+        request.reply(notifications.accepted_for_actor(practice))
 
 
 def _decision_command(event: PracticeEvent, request: Request, text: str) -> None:
@@ -71,10 +69,10 @@ def _open_decision_modal(
     """Open the modal that asks for a rejection's reason, or for the successor."""
     practices.require_possible(request.deps.clock, request.caller, practice, event)
     if event is PracticeEvent.REJECT:
-        request.open_modal(practice_modals.reject_form(practice, reason=text))
+        request.open_modal(modals.reject_form(practice, reason=text))
     else:
         newer = text.removeprefix("by ").strip()
-        request.open_modal(practice_modals.supersede_form(practice, newer=newer))
+        request.open_modal(modals.supersede_form(practice, newer=newer))
 
 
 def _submit_rejection(request: Request) -> Post:
@@ -82,7 +80,7 @@ def _submit_rejection(request: Request) -> Post:
     practice = request.save(
         practices.reject, practice_id=request.modal_state.record_id, reason=reason
     )
-    return practice_notifications.rejected_for_actor(practice)
+    return notifications.rejected_for_actor(practice)
 
 
 def _confirm_withdrawal(request: Request, name: str) -> None:
@@ -90,13 +88,13 @@ def _confirm_withdrawal(request: Request, name: str) -> None:
     practices.require_event_permission(
         request.deps.clock, request.caller, practice, PracticeEvent.WITHDRAW
     )
-    request.reply(practice_notifications.withdrawal_prompt(practice))
+    request.reply(notifications.withdrawal_prompt(practice))
 
 
 def _withdraw(request: Request) -> None:
     request, target = read_button(request)
     practice = request.save(practices.withdraw, practice_id=target.practice_id)
-    request.reply(practice_notifications.withdrawn(practice), instead=True)
+    request.reply(notifications.withdrawn(practice), instead=True)
 
 
 def _submit_successor(request: Request) -> Post:
@@ -104,4 +102,4 @@ def _submit_successor(request: Request) -> Post:
     old = request.save(
         practices.supersede, practice_id=request.modal_state.record_id, newer=newer
     )
-    return practice_notifications.superseded_for_actor(old)
+    return notifications.superseded_for_actor(old)

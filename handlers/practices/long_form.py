@@ -19,9 +19,7 @@ from bot.slack.router import Request, Router
 from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common import forms
 from templates.common.messages import Post
-from templates.practices import buttons, form
-from templates.practices import modals as practice_modals
-from templates.practices import notifications as practice_notifications
+from templates.practices import buttons, form, modals, notifications
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
 
@@ -50,15 +48,15 @@ def register(on: Router) -> None:
             _save_current(request, validation.check_details)
         ),
     )
-    on.form(practice_modals.FROM_FILE, on_submit=_submit_file)
+    on.form(modals.FROM_FILE, on_submit=_submit_file)
     on.action(form.BACK, handler=_back)
     on.action(form.MORE, handler=_details)
     on.action(form.UPLOAD, handler=_open_upload)
-    on.action(practice_modals.TO_FIRST, handler=_back_to_step_1)
+    on.action(modals.TO_FIRST, handler=_back_to_step_1)
     on.action(form.DISCARD, handler=_discard)
     on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
     on.form(form.STEP_2, on_submit=_submit_step_2)
-    on.form(practice_modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
+    on.form(modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
 
 
 class SavedForm(NamedTuple):
@@ -218,7 +216,7 @@ def _back(request: Request) -> None:
 
 
 def _open_upload(request: Request) -> None:
-    request.update_modal(practice_modals.upload_modal(_save_current(request).state))
+    request.update_modal(modals.upload_modal(_save_current(request).state))
 
 
 def _details(request: Request) -> None:
@@ -241,7 +239,7 @@ def _submit_file(request: Request) -> View:
 
     This way, errors are shown next to the file input.
     """
-    upload = forms.read_file(request.view, practice_modals.FILE)
+    upload = forms.read_file(request.view, modals.FILE)
     if upload is None:
         raise InvalidInputError({"file": "Please select a file."})
     require_text_file(upload.name, upload.size)
@@ -251,18 +249,14 @@ def _submit_file(request: Request) -> View:
     document = sandbox.run(read_text_file, file.name, file.data)
     answers = PracticeFormValues(documents={"description": document})
     saved = save_step(request, form.read_state(request.view), answers)
-    return first_step(
-        request, saved, note=practice_modals.upload_note(file.name, document)
-    )
+    return first_step(request, saved, note=modals.upload_note(file.name, document))
 
 
 def _save_for_later(request: Request) -> None:
     saved = _save_current(request)
-    if not request.update_modal(
-        practice_modals.saved(saved.content.title, saved.state.number)
-    ):
+    if not request.update_modal(modals.saved(saved.content.title, saved.state.number)):
         request.reply(
-            practice_notifications.saved_for_author(
+            notifications.saved_for_author(
                 replace(saved.practice, content=saved.content)
             )
         )
@@ -270,7 +264,7 @@ def _save_for_later(request: Request) -> None:
 
 def _discard(request: Request) -> None:
     request.save(practices.discard, nonce=form.read_state(request.view).nonce)
-    request.update_modal(practice_modals.discarded())
+    request.update_modal(modals.discarded())
 
 
 def _check_step_1(content: PracticeContent) -> dict[str, str]:
@@ -305,19 +299,15 @@ def _submit_step_2(request: Request) -> Post | View:
     if warnings.contacts:
         context = replace(saved.context, contacts=warnings.contacts)
         return form.step_2(saved.state, saved.content, context)
-    return practice_modals.duplicate_modal(
-        saved.state, warnings.duplicates, warnings.editable
-    )
+    return modals.duplicate_modal(saved.state, warnings.duplicates, warnings.editable)
 
 
 def _submit_duplicate_choice(request: Request) -> Post | View:
-    state, choice = (
-        form.read_state(request.view),
-        practice_modals.read_choice(request.view),
-    )
+    state = form.read_state(request.view)
+    choice = modals.read_choice(request.view)
     if choice.is_discarded:
         request.save(practices.discard, nonce=state.nonce)
-        return practice_modals.discarded()
+        return modals.discarded()
     if choice.version_of is None:
         return _submit(request, state, PracticeFormValues())
     practice = request.save(
@@ -327,7 +317,7 @@ def _submit_duplicate_choice(request: Request) -> Post | View:
         declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
     )
-    return practice_notifications.edited_for_author(practice)
+    return notifications.edited_for_author(practice)
 
 
 def _submit(
@@ -346,7 +336,7 @@ def _submit(
 def submission_confirmation(request: Request, practice: Practice) -> Post:
     """Return the confirmation of a submission for its author."""
     reviewers = reviews.count_reviewers(request.deps.db, practice)
-    return practice_notifications.submitted_for_author(
+    return notifications.submitted_for_author(
         practice,
         is_reviewed=bool(reviewers),
         may_accept=request.caller.may(request.deps.clock, Permission.REJECT_PRACTICE),
@@ -367,5 +357,5 @@ def _edit(
     if result.is_submitted:
         return submission_confirmation(request, result.practice)
     if result.is_saved:
-        return practice_notifications.edited_for_author(result.practice)
+        return notifications.edited_for_author(result.practice)
     return _second_step(_edit_form(request, state, result))

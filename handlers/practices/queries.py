@@ -10,9 +10,8 @@ from bot.slack.router import Request, Router
 from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common.files import OutgoingFile
 from templates.common.messages import Post
-from templates.practices import buttons, cards, exports
+from templates.practices import buttons, cards, exports, lists
 from templates.practices import comparison as comparison_views
-from templates.practices import lists as practice_lists
 
 
 def register(on: Router) -> None:
@@ -25,7 +24,7 @@ def register(on: Router) -> None:
     )
     on.subcommand(COMMAND, "export", handler=_export)
     on.subcommand(COMMAND, "suggest", handler=_suggest)
-    on.action(practice_lists.BEFORE, practice_lists.AFTER, handler=_change_page)
+    on.action(lists.BEFORE, lists.AFTER, handler=_change_page)
     on.subcommand(COMMAND, "compare", handler=_compare)
     on.action(buttons.COMPARE, handler=_compare_button)
     on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_show_revision)
@@ -39,14 +38,12 @@ def _mine(request: Request, _: str) -> None:
 
 
 def _change_page(request: Request) -> None:
-    request.reply(
-        _list(request, *practice_lists.read_position(request.value)), instead=True
-    )
+    request.reply(_list(request, *lists.read_position(request.value)), instead=True)
 
 
 def _list(request: Request, filters: str, offset: int = 0) -> Post:
     selection = request.read(practices.filter_practices, filters=filters)
-    return practice_lists.listing(
+    return lists.listing(
         selection.practices,
         selection.filters,
         total=selection.total,
@@ -57,9 +54,7 @@ def _list(request: Request, filters: str, offset: int = 0) -> Post:
 
 def _suggest(request: Request, _: str) -> None:
     suggestion = request.read(practices.suggest)
-    request.reply(
-        practice_lists.suggestion(suggestion.practice, waiting=suggestion.waiting)
-    )
+    request.reply(lists.suggestion(suggestion.practice, waiting=suggestion.waiting))
 
 
 def _export(request: Request, text: str) -> None:

@@ -43,10 +43,8 @@ def _show_reviews(request: Request) -> None:
 
 
 def _submit_step_1(request: Request) -> Post | View:
-    review_id, answers = (
-        review_views.read_id(request.view),
-        review_views.read_answers(request.view),
-    )
+    review_id = review_views.read_id(request.view)
+    answers = review_views.read_answers(request.view)
     if answers.values["verdict"] is not Verdict.CHANGES:
         return _submit(request)
     task = request.save(

@@ -34,8 +34,7 @@ from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals as member_forms
-from templates.practices import buttons, form, short_form
-from templates.practices import lists as practice_lists
+from templates.practices import buttons, form, lists, short_form
 from templates.practices.form import PracticeModalState
 
 
@@ -45,7 +44,7 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "", "new", handler=_start, anybody=True)
     on.fallback(COMMAND, handler=_free_text, anybody=True)
     on.listeners.command(COMMAND).takes_pasted_text = True
-    on.action(practice_lists.BEGIN, handler=_start_with_title)
+    on.action(lists.BEGIN, handler=_start_with_title)
     on.action(buttons.CONTINUE, buttons.COMPLETE, handler=_continue)
     on.action(buttons.CONFIRM, handler=_allow_publication)
     on.action(short_form.MORE, handler=_switch_to_long_form)
@@ -60,7 +59,7 @@ def _free_text(request: Request, text: str) -> None:
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
         closest = request.listeners.help.nearest(COMMAND, text.partition(" ")[0])
-        request.reply(practice_lists.share_or_search(text, closest))
+        request.reply(lists.share_or_search(text, closest))
 
 
 def _start(request: Request, text: str) -> None:
@@ -76,7 +75,7 @@ def _start(request: Request, text: str) -> None:
 
 
 def _start_with_title(request: Request) -> None:
-    content = practice_lists.read_initial_content(request.value)
+    content = lists.read_initial_content(request.value)
     open_new(
         request, replace(content, description=content.description or content.title)
     )
@@ -221,10 +220,8 @@ def _share(request: Request) -> Practice | View:
         confirmed=state.confirmed,
     )
     if warnings:
-        state, licence = (
-            replace(state, confirmed=warnings.confirmed),
-            request.caller.sig.licence,
-        )
+        state = replace(state, confirmed=warnings.confirmed)
+        licence = request.caller.sig.licence
         return short_form.view(
             state, idea, licence=licence, contact_details=warnings.contacts
         )
@@ -275,7 +272,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
         return member_forms.not_listed(state)
     if not joined.has_changed:
         return post
-    voter = joined.voice.user_id if joined.voice else None
+    voter = joined.voice.user_id if joined.voter else None
     greeting = member_forms.greeting(joined.cluster, voter=voter, is_added=False)
     return Post.of(greeting, post.blocks, text=f"{greeting}\n{post.text}")
 

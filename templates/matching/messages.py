@@ -94,7 +94,8 @@ def practice_offers(offers: Sequence[Offer]) -> str:
     lines = [
         (
             f"• {cluster_name(offer)} {VERBS[offer.kind]}: "
-            f"{truncate(mrkdwn(offer.text), _LINE_LIMIT)} (until {long_date(offer.until)})"
+            f"{truncate(mrkdwn(offer.text), _LINE_LIMIT)} (until "
+            f"{long_date(offer.until)})"
         )
         for offer in offers
     ]

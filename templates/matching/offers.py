@@ -114,10 +114,8 @@ def offer_modal(
     """Return the prefilled form, with any warnings at the top."""
     values, labels = form.values, {theme.slug: theme.label for theme in themes}
     theme = values.theme if values.theme in labels else None
-    number, name = (
-        values.practice_id,
-        form.practice or f"Practice {values.practice_id}",
-    )
+    number = values.practice_id
+    name = form.practice or f"Practice {values.practice_id}"
     blocks: list[Content] = [*_warnings(contacts, newer)]
     if not state.offer_id:
         blocks.append(forms.radios("kind", "Type", _KINDS, values.kind, required=True))
@@ -279,8 +277,8 @@ def matches(
     """List one page of matches, best first."""
     if not offer_matches:
         text = (
-            f"{notice} There are no matches at the moment. Add what your cluster offers "
-            "or is looking for."
+            f"{notice} There are no matches at the moment. Add what your cluster "
+            "offers or is looking for."
         ).strip()
         return paragraph(text, button("New offer or request", NEW))
     page = pagination.ListPage(offer_matches, offset, MATCH_PAGE)
@@ -292,10 +290,8 @@ def matches(
 
 def introduction_requested(match: OfferMatch) -> str:
     """Confirm that an introduction has been requested."""
-    need, offer = (
-        messages.cluster_name(match.pair.need),
-        messages.cluster_name(match.pair.offer),
-    )
+    need = messages.cluster_name(match.pair.need)
+    offer = messages.cluster_name(match.pair.offer)
     return (
         f"I'll ask the contacts at *{need}* and *{offer}* privately, and introduce "
         "them if both agree. You don't need to do anything else."

@@ -199,11 +199,9 @@ def consent_inputs(
 
 def _funding_input(spec: FieldSpec, funding: Funding | None) -> InputBlock:
     value = getattr(funding or Funding(), spec.attribute)
-    name, label, hint = (
-        _FUNDING_PREFIX + spec.attribute,
-        spec.label.text,
-        spec.label.hint,
-    )
+    name = _FUNDING_PREFIX + spec.attribute
+    label = spec.label.text
+    hint = spec.label.hint
     if spec.attribute == "currency":
         return forms.menu(name, label, _CURRENCIES, value, hint=hint)
     if isinstance(spec.kind, ShortText):

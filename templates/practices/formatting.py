@@ -83,7 +83,10 @@ def field_hint(name: str) -> str:
     hint, limit = FIELDS[name].label.hint, max_length(name)
     if name not in RECOMMENDED_LENGTHS:
         return f"{hint} Up to {limit} characters."
-    return f"{hint} Aim for under {RECOMMENDED_LENGTHS[name]:,} characters (maximum {limit:,})."
+    return (
+        f"{hint} Aim for under {RECOMMENDED_LENGTHS[name]:,} characters (maximum "
+        f"{limit:,})."
+    )
 
 
 def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:

@@ -158,9 +158,9 @@ def for_sponsor(practice: Practice) -> Post:
     """Notify a sponsor of a practice that the administrator imported for them."""
     by = f" for {mrkdwn(practice.cluster_name)}" if practice.cluster_name else ""
     text = (
-        f"A practice has been imported{by}: {formatting.title(practice, _TITLE_LIMIT)}. "
-        "It's a draft that only you can see. Please check it and confirm that it may "
-        "be shared and published."
+        f"A practice has been imported{by}: "
+        f"{formatting.title(practice, _TITLE_LIMIT)}. It's a draft that only you can "
+        "see. Please check it and confirm that it may be shared and published."
     )
     continue_button = buttons.button(
         "Continue", buttons.CONTINUE, practice, style="primary"
@@ -194,10 +194,8 @@ def plain_text(name: str, form: ParsedForm) -> str:
 
 def summary(form: ParsedForm) -> str:
     """Return the number of practices and problems in a form, in words."""
-    practices, problems = (
-        formatting.practice_count(len(form.practices)),
-        len(form.problems),
-    )
+    practices = formatting.practice_count(len(form.practices))
+    problems = len(form.problems)
     errors = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
     return f"{practices}, {errors}"
 

@@ -49,10 +49,8 @@ def listing(
     offset: int = 0,
 ) -> Post:
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
-    criteria, count = (
-        truncate(mrkdwn("; ".join(filters.phrases)), _TITLE_LIMIT),
-        len(practices),
-    )
+    criteria = truncate(mrkdwn("; ".join(filters.phrases)), _TITLE_LIMIT)
+    count = len(practices)
     if not practices and not criteria:
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:

@@ -148,8 +148,8 @@ def _row(practice: Practice) -> SectionBlock:
 def reject_form(practice: Practice, *, reason: str = "") -> View:
     """Ask for the reason for rejecting a practice."""
     note = (
-        f"{title_line(practice)}\nThe author will see your reason. The practice will stay "
-        "on record but won't be published."
+        f"{title_line(practice)}\nThe author will see your reason. The practice will "
+        "stay on record but won't be published."
     )
     if practice.has_pending_revision:
         note += " The previously accepted version won't be affected."

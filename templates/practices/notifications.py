@@ -74,8 +74,8 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
     remarks_text = truncate("\n".join(lines), _REMARKS_LIMIT)
     text = (
         "The reviewers have requested changes to "
-        f"{quoted_title(practice)}:\n{remarks_text}\nSelect *Edit* to go straight to these "
-        "questions."
+        f"{quoted_title(practice)}:\n{remarks_text}\nSelect *Edit* to go straight to "
+        "these questions."
     )
     return paragraph(
         text,
@@ -87,9 +87,9 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
 def changes_reminder(practice: Practice) -> Post:
     """Remind the author of the requested changes."""
     text = (
-        f"Reminder: the reviewers requested changes to {quoted_title(practice)}. It should "
-        "only take about ten minutes. If you'd rather not continue, you can withdraw "
-        "it."
+        f"Reminder: the reviewers requested changes to {quoted_title(practice)}. It "
+        "should only take about ten minutes. If you'd rather not continue, you can "
+        "withdraw it."
     )
     return paragraph(
         text,
@@ -138,8 +138,8 @@ def rejected(practice: Practice) -> Post:
 def withdrawn_for_author(practice: Practice) -> Post:
     """Tell the author that the chair or secretariat withdrew the practice."""
     return paragraph(
-        f"The chair or secretariat has withdrawn {quoted_title(practice)}. Your text hasn't "
-        "been deleted. Please ask the chair if you'd like to know more."
+        f"The chair or secretariat has withdrawn {quoted_title(practice)}. Your text "
+        "hasn't been deleted. Please ask the chair if you'd like to know more."
     )
 
 
@@ -152,8 +152,8 @@ def superseded(practice: Practice) -> Post:
     """Tell the author which practice has superseded theirs."""
     newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
-        f"{quoted_title(practice)} has been replaced in the white paper by *{newer}*. You "
-        f"can read it with `/practice show {newer}`."
+        f"{quoted_title(practice)} has been replaced in the white paper by *{newer}*. "
+        f"You can read it with `/practice show {newer}`."
     )
 
 
@@ -198,8 +198,8 @@ def superseded_for_actor(practice: Practice) -> Post:
 def withdrawal_prompt(practice: Practice) -> Post:
     """Ask for confirmation before a practice is withdrawn."""
     text = (
-        f"Withdraw {quoted_title(practice)}? It will be left out of the next draft of the "
-        "white paper. Published editions won't change, and its number won't be "
+        f"Withdraw {quoted_title(practice)}? It will be left out of the next draft of "
+        "the white paper. Published editions won't change, and its number won't be "
         "reused."
     )
     return paragraph(

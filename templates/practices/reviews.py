@@ -85,18 +85,18 @@ def review_request(practice: Practice, review: Review) -> Post:
     """Ask someone to review a practice."""
     if review.kind is ReviewKind.REFEREE:
         text = (
-            f"The reviewers of {quoted_title(practice)} disagree. Could you give a third "
-            "opinion? Yours will be the deciding one."
+            f"The reviewers of {quoted_title(practice)} disagree. Could you give a "
+            "third opinion? Yours will be the deciding one."
         )
     elif review.revision > 1:
         text = (
-            f"{quoted_title(practice)} has been updated. Could you take another look? Your "
-            "previous answers are already filled in."
+            f"{quoted_title(practice)} has been updated. Could you take another look? "
+            "Your previous answers are already filled in."
         )
     else:
         text = (
-            f"Could you review {quoted_title(practice)}? There are ten short questions, "
-            "which take about ten minutes. The author won't see your name."
+            f"Could you review {quoted_title(practice)}? There are ten short "
+            "questions, which take about ten minutes. The author won't see your name."
         )
     return paragraph(text, *_buttons(practice))
 
@@ -106,8 +106,8 @@ def review_reminder(practice: Practice, review: Review) -> Post:
     since = review.asked_at
     day = f"<!date^{int(since.timestamp())}^{{date_short}}|{since:%Y-%m-%d}>"
     text = (
-        f"{quoted_title(practice)} has been waiting for your review since {day}. If you "
-        "don't have time, let the chair know so that they can ask someone else."
+        f"{quoted_title(practice)} has been waiting for your review since {day}. If "
+        "you don't have time, let the chair know so that they can ask someone else."
     )
     return paragraph(text, *_buttons(practice))
 
@@ -122,8 +122,8 @@ def too_few_reviewers(practice: Practice, count: int) -> Post:
     """Tell the chair and secretariat that there are too few reviewers."""
     amount = "no one" if not count else "only one person" if count == 1 else f"{count}"
     text = (
-        f"{quoted_title(practice)} needs more reviewers: I found {amount} to ask in other "
-        "clusters. Give someone the reviewer role with `/sig members`, or decide "
+        f"{quoted_title(practice)} needs more reviewers: I found {amount} to ask in "
+        "other clusters. Give someone the reviewer role with `/sig members`, or decide "
         "yourself."
     )
     return paragraph(text, *_buttons(practice), *_decision_buttons(practice))
@@ -131,7 +131,10 @@ def too_few_reviewers(practice: Practice, count: int) -> Post:
 
 def approval_request(practice: Practice) -> Post:
     """Tell the leaders of a group without reviewers that a practice can be accepted."""
-    text = f"{quoted_title(practice)} is ready for the white paper and needs your approval."
+    text = (
+        f"{quoted_title(practice)} is ready for the white paper and needs your "
+        "approval."
+    )
     return paragraph(text, buttons.read(practice), *_decision_buttons(practice))
 
 
@@ -247,10 +250,8 @@ class ReviewFormValues:
 
 def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
     """Return the first step: the questions and the verdict."""
-    opinion, elements = (
-        review.opinion,
-        [button("Read practice", buttons.READ, practice)],
-    )
+    opinion = review.opinion
+    elements = [button("Read practice", buttons.READ, practice)]
     if practice.revision > 1:
         elements.append(buttons.compare(practice))
     blocks = (

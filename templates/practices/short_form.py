@@ -104,8 +104,8 @@ def newcomer_view(
 def shared_as_idea(practice: Practice, licence: str) -> Post:
     """Confirm an idea to its author, with a button to allow publication."""
     text = (
-        f"{formatting.quoted_title(practice)} has been saved as an idea. Thank you! The "
-        f"group can read it. {permission_text(practice, licence)}"
+        f"{formatting.quoted_title(practice)} has been saved as an idea. Thank you! "
+        f"The group can read it. {permission_text(practice, licence)}"
     )
     return paragraph(
         text,

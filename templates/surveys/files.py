@@ -31,9 +31,7 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     )
     try:
         image = chart(view)
-    except (
-        UnavailableError
-    ):  # the typesetter is not installed; the message has the same figures
+    except UnavailableError:  # no typesetter; the message has the same figures
         return (table_file,)
     chart_file = OutgoingFile(
         name=f"{name}.png",

@@ -122,8 +122,8 @@ def sent(view: SurveyView) -> Post:
 def answer_saved(view: SurveyView) -> Post:
     """Confirm that an answer has been saved."""
     text = (
-        f"Thank you! Your cluster's answer has been saved: {_own_answer(view)}\nYou can "
-        f"change it until {closing_date(view)}."
+        f"Thank you! Your cluster's answer has been saved: {_own_answer(view)}\nYou "
+        f"can change it until {closing_date(view)}."
     )
     return paragraph(text, _answer_button(view))
 

@@ -195,7 +195,8 @@ def _find(
     if matches:
         candidates = [str(aliases[key][0]) for key in matches]
         raise _filter_error(
-            f"“{value[:_QUOTE_LIMIT]}” matches more than one {name}: {_join_options(candidates)}."
+            f"“{value[:_QUOTE_LIMIT]}” matches more than one {name}: "
+            f"{_join_options(candidates)}."
         )
     problem = (
         f"recognise the {name} “{value[:_QUOTE_LIMIT]}”"

@@ -323,10 +323,8 @@ class Practice:
 
     def submit(self, number: int, now: datetime) -> "Practice":
         """Return a submitted copy; an idea keeps the date on which it was shared."""
-        status, submitted_at = (
-            self._after(PracticeEvent.SUBMIT),
-            self.submitted_at or now,
-        )
+        status = self._after(PracticeEvent.SUBMIT)
+        submitted_at = self.submitted_at or now
         return replace(self, number=number, status=status, submitted_at=submitted_at)
 
     def take_up(self) -> "Practice":

@@ -19,7 +19,9 @@ from bot.domain.matching import (
     check_offer_input,
     default_until,
 )
-from bot.domain.practices import Practice, PracticeStatus, Visibility
+from bot.domain.practices import Practice, Visibility
+from bot.domain.practices.models import DECIDED
+from bot.domain.practices.search import RETIRED
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.matching.introductions import belongs_to, contact_of, refresh_requests
@@ -28,12 +30,6 @@ from storage import practices as practice_rows
 from storage.group import themes as theme_rows
 
 _MAX_OPTIONS = 100
-_ACCEPTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
-_GONE = {
-    PracticeStatus.WITHDRAWN,
-    PracticeStatus.REJECTED,
-    PracticeStatus.SUPERSEDED,
-}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -273,11 +269,11 @@ def _linkable_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
         practice
         for practice in practice_rows.list_numbered(work.session, work.sig.id)
         if (
-            practice.status in _ACCEPTED
+            practice.status in DECIDED
             and practice.content.visibility is Visibility.PUBLIC
         )
         or (
-            practice.status not in _GONE
+            practice.status not in RETIRED
             and cluster_id is not None
             and practice.cluster_id is not None
             and cluster_id in successors.get(practice.cluster_id, {practice.cluster_id})

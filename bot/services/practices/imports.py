@@ -19,7 +19,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Cluster, Theme
-from bot.domain.group.members import reachable_representatives
+from bot.domain.group.members import NOT_IN_A_GROUP, reachable_representatives
 from bot.domain.group.models import Person, Sig
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, tidy
@@ -42,11 +42,6 @@ from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
-
-_NO_GROUP = (
-    "You haven't joined a group yet. Type /practice in your group's channel to get "
-    "started."
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,7 +72,7 @@ def candidate_groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
     with db.read() as session:
         if channel_groups := groups_at(session, origin):
             return channel_groups
-    raise SetupNeededError(_NO_GROUP)
+    raise SetupNeededError(NOT_IN_A_GROUP)
 
 
 @command(Permission.SUBMIT_PRACTICE)

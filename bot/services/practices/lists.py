@@ -61,9 +61,8 @@ def _filter(work: UserUnitOfWork, filters: str) -> PracticeSelection:
     """
     readable, person_id = all_readable(work), work.caller.person.id
     clusters = work.clusters()
-    if not work.may(
-        Permission.READ_GROUP
-    ):  # filters must not reveal clusters to guests
+    if not work.may(Permission.READ_GROUP):
+        # Filters must not reveal clusters to guests.
         visible_ids = {practice.cluster_id for practice in readable}
         clusters = tuple(cluster for cluster in clusters if cluster.id in visible_ids)
     themes = theme_rows.all_themes(work.session, work.sig.id)

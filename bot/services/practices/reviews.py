@@ -236,13 +236,9 @@ def submit_review(
         else ReviewSubmission.OVER
     )
     if result is ReviewSubmission.GIVEN and review.revision != practice.revision:
-        result, review = (
-            ReviewSubmission.TEXT_CHANGED,
-            _get_or_add_review(work, practice),
-        )
-    if (
-        review.state is ReviewState.GIVEN
-    ):  # submitted from another device in the meantime
+        result = ReviewSubmission.TEXT_CHANGED
+        review = _get_or_add_review(work, practice)
+    if review.state is ReviewState.GIVEN:  # from another device in the meantime
         return ReviewTask(practice=practice, review=review)
     review = replace(review, opinion=opinion)
     if result is not ReviewSubmission.GIVEN:
@@ -320,9 +316,7 @@ def _apply_outcome(
 ) -> Practice:
     """Act on the outcome of the verdicts on this revision."""
     if practice.status is PracticeStatus.CHANGES_REQUESTED:
-        if (
-            review.verdict is Verdict.CHANGES
-        ):  # a second request for changes to this revision
+        if review.verdict is Verdict.CHANGES:  # a second request for this revision
             kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
             key = f"review:{review.id}:v{review.version}:changes:author"
             work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)

@@ -99,7 +99,7 @@ def make_introduction(**changes):
 
 def statuses(introduction, **changes):
     flags = {"is_open": True, "is_reachable": True} | changes
-    return tuple(introduction.standing(side, **flags) for side in (NEED, OFFER))
+    return tuple(introduction.status_for(side, **flags) for side in (NEED, OFFER))
 
 
 def test_two_yes_answers_make_introduction():
@@ -152,13 +152,13 @@ def test_status_reflects_closed_offer_and_unreachable_contact():
 def test_new_contact_resets_previous_answer():
     first = make_introduction().answer(NEED, NOW, yes=True)
 
-    other = first.ask(need_person_id=11, offer_person_id=20)
-    same = first.ask(need_person_id=10, offer_person_id=20)
+    other = first.with_contacts(need_person_id=11, offer_person_id=20)
+    same = first.with_contacts(need_person_id=10, offer_person_id=20)
 
     assert (other.need_answer, other.person_of(NEED)) == (None, 11)
     assert same == first
     settled = first.answer(OFFER, NOW, yes=False)
-    assert settled.ask(need_person_id=11, offer_person_id=21) == settled
+    assert settled.with_contacts(need_person_id=11, offer_person_id=21) == settled
 
 
 @given(st.lists(st.tuples(st.sampled_from(OfferKind), st.booleans()), max_size=8))
@@ -174,7 +174,7 @@ def test_introduction_is_agreed_only_if_both_last_answers_are_yes(answers):
     assert introduction.is_agreed is agreed
     assert (introduction.introduced_at is not None) is agreed
     for side in OfferKind:
-        status = introduction.standing(side, is_open=True, is_reachable=True)
+        status = introduction.status_for(side, is_open=True, is_reachable=True)
         assert (status is IntroductionStatus.INTRODUCED) is agreed
 
 

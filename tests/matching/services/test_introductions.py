@@ -102,40 +102,42 @@ def pair(database):
 
 def test_both_contacts_are_asked_once(pair):
     first = pair.propose()
-    second = pair.propose(pair.needs)
+    second = pair.propose(pair.requester)
 
     assert first.pair == second.pair
     assert not second.can_ask
     assert pair.recipients(MessageKind.INTRODUCTION_ASKED) == ["UNEED", "UHAS"]
-    (match,) = matching.list_matches(pair.db, clock, caller=pair.needs)
+    (match,) = matching.list_matches(pair.db, clock, caller=pair.requester)
     assert not match.can_ask
 
 
 def test_agreement_enqueues_one_introduction(pair):
     pair.propose()
 
-    waiting = pair.answer(pair.needs, yes=True)
-    done = pair.answer(pair.has, yes=True)
-    repeated = pair.answer(pair.has, yes=True)
+    waiting = pair.answer(pair.requester, yes=True)
+    done = pair.answer(pair.provider, yes=True)
+    repeated = pair.answer(pair.provider, yes=True)
 
-    assert waiting.standing is IntroductionStatus.WAITING
-    assert done.standing is repeated.standing is IntroductionStatus.INTRODUCED
+    assert waiting.status is IntroductionStatus.WAITING
+    assert done.status is repeated.status is IntroductionStatus.INTRODUCED
     assert done.introduction.introduced_at == NOW
     assert pair.recipients(MessageKind.INTRODUCTION) == ["UHAS,UNEED"]
-    assert pair.answer(pair.needs, yes=False).standing is IntroductionStatus.INTRODUCED
+    assert (
+        pair.answer(pair.requester, yes=False).status is IntroductionStatus.INTRODUCED
+    )
 
 
 def test_refusal_prevents_introduction_and_repeat_request(pair):
     pair.propose()
 
-    declined = pair.answer(pair.needs, yes=False)
-    assert declined.standing is IntroductionStatus.DECLINED
+    declined = pair.answer(pair.requester, yes=False)
+    assert declined.status is IntroductionStatus.DECLINED
     assert pair.recipients(MessageKind.INTRODUCTION_ANSWERED) == []
-    agreed = pair.answer(pair.has, yes=True)
+    agreed = pair.answer(pair.provider, yes=True)
 
-    assert agreed.standing is IntroductionStatus.NOT_NOW
+    assert agreed.status is IntroductionStatus.NOT_NOW
     assert pair.recipients(MessageKind.INTRODUCTION) == []
-    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.OVER
+    assert pair.answer(pair.requester, yes=True).status is IntroductionStatus.OVER
     assert not pair.propose().can_ask
     assert len(pair.recipients(MessageKind.INTRODUCTION_ASKED)) == 2
 
@@ -143,11 +145,11 @@ def test_refusal_prevents_introduction_and_repeat_request(pair):
 def test_changed_answer_counts(pair):
     pair.propose()
 
-    pair.answer(pair.needs, yes=False)
-    pair.answer(pair.needs, yes=True)
-    done = pair.answer(pair.has, yes=True)
+    pair.answer(pair.requester, yes=False)
+    pair.answer(pair.requester, yes=True)
+    done = pair.answer(pair.provider, yes=True)
 
-    assert done.standing is IntroductionStatus.INTRODUCED
+    assert done.status is IntroductionStatus.INTRODUCED
 
 
 def test_concurrent_answers_enqueue_one_introduction(pair):
@@ -156,11 +158,11 @@ def test_concurrent_answers_enqueue_one_introduction(pair):
 
     def press(caller):
         barrier.wait()
-        results.append(pair.answer(caller, yes=True).standing)
+        results.append(pair.answer(caller, yes=True).status)
 
     threads = [
         threading.Thread(target=press, args=(caller,))
-        for caller in (pair.needs, pair.has)
+        for caller in (pair.requester, pair.provider)
     ]
     for thread in threads:
         thread.start()
@@ -197,7 +199,7 @@ def test_only_contacts_can_answer(pair):
         pair.sig,
         Role.MEMBER,
         "UCOLLEAGUE",
-        cluster_id=pair.needs.actor.cluster_id,
+        cluster_id=pair.requester.actor.cluster_id,
     )
     guest = add_caller(pair.db, pair.sig, Role.EXTERNAL, "UGUEST")
 
@@ -209,7 +211,7 @@ def test_only_contacts_can_answer(pair):
 
 
 def test_non_matching_pair_cannot_be_proposed(pair):
-    own = pair.state(pair.needs, "own", OfferKind.OFFER)
+    own = pair.create(pair.requester, "own", OfferKind.OFFER)
 
     for need_id, offer_id in (
         (pair.need.id, own.id),
@@ -252,7 +254,7 @@ def test_pair_of_other_group_is_not_found(pair):
 
 
 def test_proposal_fails_if_contact_has_left(pair):
-    pair.remove(pair.has)
+    pair.remove(pair.provider)
 
     with pytest.raises(
         NotFoundError,
@@ -269,8 +271,8 @@ def test_proposal_fails_if_contact_has_left(pair):
 @pytest.mark.parametrize(
     "depart",
     [
-        pytest.param(lambda pair: pair.remove(pair.has), id="left"),
-        pytest.param(lambda pair: pair.erase(pair.has), id="erased"),
+        pytest.param(lambda pair: pair.remove(pair.provider), id="left"),
+        pytest.param(lambda pair: pair.erase(pair.provider), id="erased"),
         pytest.param(
             lambda pair: add_caller(pair.db, pair.sig, Role.OBSERVER, "UHAS"),
             id="no voice",
@@ -281,7 +283,7 @@ def test_proposal_fails_if_contact_has_left(pair):
                 pair.sig,
                 Role.MEMBER,
                 "UHAS",
-                cluster_id=pair.needs.actor.cluster_id,
+                cluster_id=pair.requester.actor.cluster_id,
             ),
             id="of another cluster",
         ),
@@ -291,7 +293,7 @@ def test_proposal_fails_if_contact_has_left(pair):
                 pair.sig,
                 Role.EXTERNAL,
                 "UHAS",
-                cluster_id=pair.has.actor.cluster_id,
+                cluster_id=pair.provider.actor.cluster_id,
                 expires_on=(NOW - timedelta(days=2)).date(),
             ),
             id="expired",
@@ -302,9 +304,9 @@ def test_departed_contact_is_not_introduced(pair, depart):
     pair.propose()
     depart(pair)
 
-    result = pair.answer(pair.needs, yes=True)
+    result = pair.answer(pair.requester, yes=True)
 
-    assert result.standing is IntroductionStatus.GONE
+    assert result.status is IntroductionStatus.GONE
     assert pair.recipients(MessageKind.INTRODUCTION) == []
 
 
@@ -315,7 +317,7 @@ def test_contact_who_changed_cluster_cannot_answer(pair):
         pair.sig,
         Role.MEMBER,
         "UHAS",
-        cluster_id=pair.needs.actor.cluster_id,
+        cluster_id=pair.requester.actor.cluster_id,
     )
 
     with pytest.raises(
@@ -330,14 +332,14 @@ def test_contact_who_changed_cluster_cannot_answer(pair):
 
 def test_new_contact_is_asked(pair):
     pair.propose()
-    pair.answer(pair.has, yes=True)
-    pair.remove(pair.has)
+    pair.answer(pair.provider, yes=True)
+    pair.remove(pair.provider)
     successor = add_caller(
         pair.db,
         pair.sig,
         Role.MEMBER,
         "UHEIR",
-        cluster_id=pair.has.actor.cluster_id,
+        cluster_id=pair.provider.actor.cluster_id,
     )
     matching.update_offer(
         pair.db,
@@ -357,8 +359,8 @@ def test_new_contact_is_asked(pair):
         "UHAS",
         "UHEIR",
     ]
-    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.WAITING
-    assert pair.answer(successor, yes=True).standing is IntroductionStatus.INTRODUCED
+    assert pair.answer(pair.requester, yes=True).status is IntroductionStatus.WAITING
+    assert pair.answer(successor, yes=True).status is IntroductionStatus.INTRODUCED
     assert pair.recipients(MessageKind.INTRODUCTION) == ["UHEIR,UNEED"]
 
 
@@ -369,21 +371,21 @@ def test_closed_or_expired_offer_cannot_be_answered(pair):
     def after_expiry():
         return NOW + (later - NOW.date())
 
-    matching.close(pair.db, clock, caller=pair.has, offer_id=pair.offer.id)
+    matching.close(pair.db, clock, caller=pair.provider, offer_id=pair.offer.id)
 
-    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.CLOSED
+    assert pair.answer(pair.requester, yes=True).status is IntroductionStatus.CLOSED
     assert pair.recipients(MessageKind.INTRODUCTION_ANSWERED) == ["UNEED", "UHAS"]
-    matching.reopen(pair.db, clock, caller=pair.has, offer_id=pair.offer.id)
-    result = pair.answer(pair.needs, yes=True, clock=after_expiry)
-    assert result.standing is IntroductionStatus.CLOSED
-    assert pair.answer(pair.needs, yes=True).standing is IntroductionStatus.WAITING
+    matching.reopen(pair.db, clock, caller=pair.provider, offer_id=pair.offer.id)
+    result = pair.answer(pair.requester, yes=True, clock=after_expiry)
+    assert result.status is IntroductionStatus.CLOSED
+    assert pair.answer(pair.requester, yes=True).status is IntroductionStatus.WAITING
 
 
 def test_dissolved_cluster_has_no_matches(pair):
     query = sa.update(OrganisationRow).where(OrganisationRow.key == "ee")
     pair.execute(query.values(status=OrganisationStatus.DISSOLVED))
 
-    assert matching.list_matches(pair.db, clock, caller=pair.has) == ()
+    assert matching.list_matches(pair.db, clock, caller=pair.provider) == ()
     with pytest.raises(InvalidTransitionError):
         pair.propose()
 
@@ -409,7 +411,7 @@ def test_request_is_loaded_for_recipients_side(pair):
             person.user_id: outbox.by_key(
                 session, f"introduction:{introduction.id}:asked:{person.id}"
             )
-            for person in (pair.needs.person, pair.has.person)
+            for person in (pair.requester.person, pair.provider.person)
         }
 
     requests = {
@@ -419,5 +421,5 @@ def test_request_is_loaded_for_recipients_side(pair):
 
     assert requests["UNEED"].own.id == requests["UHAS"].other.id == pair.need.id
     assert requests["UNEED"].status is IntroductionStatus.ASKED
-    pair.answer(pair.needs, yes=True)
+    pair.answer(pair.requester, yes=True)
     assert matching.load_request(pair.db, messages["UNEED"]) is None

@@ -254,7 +254,7 @@ def test_channel_group_takes_precedence_over_memberships(group, member):
     assert group_names(channel_id="CTWO") == ["Second"]
     assert group_names(channel_id="CUNKNOWN") == ["Digitalisation"]
     assert group_names(user_id="UBOTH") == ["Second"]
-    with pytest.raises(SetupNeededError, match="You haven't joined a group yet"):
+    with pytest.raises(SetupNeededError, match="You're not in a group yet"):
         group_names(user_id="UNOBODY")
     with pytest.raises(SetupNeededError):
         group_names(team_id="TOTHER")

@@ -79,8 +79,11 @@ def read(
         problems.append(FileProblem(FilePosition(), "", message))
     notes = [*parsed.notes]
     if decoded.code_page is not None and not decoded.candidates:
-        note = f"This file isn't UTF-8, so I read it as {CODE_PAGES[decoded.code_page.page]}."
-        notes.append(f"{note} Is “{decoded.code_page.word}” spelt correctly?")
+        encoding, word = CODE_PAGES[decoded.code_page.page], decoded.code_page.word
+        notes.append(
+            f"This file isn't UTF-8, so I read it as {encoding}. Is “{word}” spelt "
+            "correctly?"
+        )
     return ParsedForm(
         digest=hashlib.sha256(data).hexdigest(),
         practices=tuple(practice for practice, _ in results),

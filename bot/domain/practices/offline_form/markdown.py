@@ -226,9 +226,8 @@ class _MarkdownParser:
 
     def _start_question(self, number: int, heading: str) -> None:
         question, answer = find_question(heading, self.questions), ""
-        if (
-            question is None
-        ):  # the answer may follow on the same line: ## Title: Remote checks
+        if question is None:
+            # The answer may follow on the same line: ## Title: Remote checks
             label, _, answer = heading.partition(":")
             question = find_question(label, self.questions) if answer else None
         if question is None:

@@ -82,7 +82,10 @@ class _TableParser:
             if not self.positions:  # rows above the header are the table's title
                 self.problems.clear()
         elif question and question.name in self.positions:
-            message = f"This question appears twice. See also: {self.positions[question.name]}."
+            message = (
+                "This question appears twice. See also: "
+                f"{self.positions[question.name]}."
+            )
             self.problems.append(FileProblem(position, question.label, message))
             self.current = None
         elif question or not label.strip():
