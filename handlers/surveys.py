@@ -6,6 +6,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.practices import PracticeContent
 from bot.services import surveys
+from bot.services.group.callers import today
 from bot.slack.router import Request, Router
 from handlers.practices.short_form import open_new
 from templates.common.messages import Post
@@ -101,12 +102,11 @@ def _handle_chair_action(request: Request) -> None:
 
 def _open_deadline(request: Request) -> None:
     survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.get_survey, survey_id=survey_id)
-    request.open_modal(
-        survey_modals.extend_deadline(
-            SurveyModalState(sig_id=sig_id, call_id=survey_id), survey
-        )
-    )
+    request = request.for_group(sig_id)
+    survey = request.read(surveys.get_survey, survey_id=survey_id)
+    state = SurveyModalState(sig_id=sig_id, call_id=survey_id)
+    day = today(request.deps.clock, request.caller.sig)
+    request.open_modal(survey_modals.extend_deadline(state, survey, day))
 
 
 def _submit_deadline(request: Request) -> Post:

@@ -226,12 +226,17 @@ def latest_answers(
     return tuple(latest.values()), tuple(sorted(unanswered))
 
 
+def default_closing_date(today: date) -> date:
+    """Return the date two weeks ahead, avoiding weekends."""
+    return next_working_day(today + _DEFAULT_DURATION - timedelta(days=1), ())
+
+
 def parse_command(text: str, today: date) -> SurveyDefaults:
     """Parse command text such as ``practices about home care until 15 January``.
 
-    Without a future date, the survey closes in two weeks, avoiding weekends.
+    Without a future date, the survey gets the default closing date.
     """
-    day = next_working_day(today + _DEFAULT_DURATION - timedelta(days=1), ())
+    day = default_closing_date(today)
     match = _UNTIL.fullmatch(text)
     parsed = dates.read(match[2], DateContext(day=today)) if match else None
     if match and isinstance(parsed, ExactDate) and parsed.day > today:

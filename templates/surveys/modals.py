@@ -132,9 +132,10 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
     return forms.modal(ANSWER_FORM, state, blocks, title="Your answer", submit="Send")
 
 
-def extend_deadline(state: SurveyModalState, view: SurveyView) -> View:
-    """Return the modal for changing the closing date."""
-    blocks = messages.subject(view), _until(view.last_day)
+def extend_deadline(state: SurveyModalState, view: SurveyView, today: date) -> View:
+    """Return the modal for changing the closing date, prefilled with a valid one."""
+    day = view.last_day if view.last_day > today else rules.default_closing_date(today)
+    blocks = messages.subject(view), _until(day)
     return forms.modal(DEADLINE_FORM, state, blocks, title="Extend deadline")
 
 

@@ -114,7 +114,7 @@ def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     answer(slack, other, "money for pilots.")
     wait_for_post(slack, member, "2 of 3 clusters answered")
 
-    clock.later(days=40)
+    clock.advance(days=40)
     convenor.tick()
     slack.wait_until(lambda: files_of(member))
     (result,) = channel_posts(member, "Survey results")
@@ -157,6 +157,18 @@ def test_chair_can_close_extend_and_withdraw(slack, people):
 
     press(slack, chair, "Withdraw survey")
     wait_for_post(slack, member, "This survey has been withdrawn")
+
+
+def test_extending_closed_survey_proposes_valid_date(slack, people):
+    chair, member, _ = people
+    send_survey(slack, chair, member)
+    press(slack, chair, "Close survey")
+    slack.wait_until(lambda: channel_posts(member, "Survey results"))
+
+    press(slack, chair, "Extend deadline", form=True)
+
+    assert chair.submit().errors == {}
+    wait_for_post(slack, member, "until Monday, 7 December 2026")
 
 
 def press(slack, chair, button, *, form=False):
