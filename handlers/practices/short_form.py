@@ -27,6 +27,7 @@ from bot.domain.practices.validation import missing_fields
 from bot.services import practices
 from bot.services.group import members
 from bot.services.group.callers import Caller, require_permission
+from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.router import Request, Router
 from handlers.practices import long_form
@@ -260,7 +261,8 @@ def _submit(request: Request) -> Post | View:
 
 def _submit_as_newcomer(request: Request) -> Post | View:
     """Confirm a newcomer's practice, and ask for their cluster if it is not listed."""
-    outcome, joined = _share(request), request.args.context["joined"]
+    outcome = _share(request)
+    joined: JoinResult = request.args.context["joined"]
     if isinstance(outcome, View):
         return outcome
     post = _confirmation(request, outcome)
@@ -272,7 +274,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
         return member_forms.not_listed(state)
     if not joined.has_changed:
         return post
-    voter = joined.voice.user_id if joined.voter else None
+    voter = joined.voter.user_id if joined.voter else None
     greeting = member_forms.greeting(joined.cluster, voter=voter, is_added=False)
     return Post.of(greeting, post.blocks, text=f"{greeting}\n{post.text}")
 
