@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from enum import StrEnum
+from functools import lru_cache
 
 from bot.domain.common.rich_text import (
     BlockKind,
@@ -23,6 +24,9 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 
+# One submission reads each text several times: to tidy, count, scan and display it.
+_parse = lru_cache(maxsize=32)(from_markdown)
+
 
 def plain_document(text: str) -> RichDocument:
     """Return plain text as a document; blank lines separate paragraphs."""
@@ -32,7 +36,7 @@ def plain_document(text: str) -> RichDocument:
 def document_of(content: PracticeContent, name: str) -> RichDocument:
     """Return a text field as a document, whether it is formatted or not."""
     text = getattr(content, name)
-    return from_markdown(text) if name in content.formatted else plain_document(text)
+    return _parse(text) if name in content.formatted else plain_document(text)
 
 
 def with_document(
@@ -57,14 +61,14 @@ def tidy_formatted(content: PracticeContent) -> PracticeContent:
     names = [name for name in FORMATTABLE if name in content.formatted]
     content = replace(content, formatted=tuple(names))
     for name in names:
-        content = _with_text(content, name, from_markdown(getattr(content, name)))
+        content = _with_text(content, name, _parse(getattr(content, name)))
     return content
 
 
 def readable_text(content: PracticeContent, name: str) -> str:
     """Return a text field without Markdown syntax."""
     text: str = getattr(content, name) or ""
-    return to_plain_text(from_markdown(text)) if name in content.formatted else text
+    return to_plain_text(_parse(text)) if name in content.formatted else text
 
 
 def _with_text(
@@ -74,7 +78,7 @@ def _with_text(
     text, formatted = _text(document), {*content.formatted} - {name}
     if not (_is_plain(document) and document == plain_document(text)):
         markdown = to_markdown(document)
-        if not _is_plain(from_markdown(markdown)):
+        if not _is_plain(_parse(markdown)):
             text, formatted = markdown, formatted | {name}
     ordered = tuple(field_name for field_name in FORMATTABLE if field_name in formatted)
     return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]
