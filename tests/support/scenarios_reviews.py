@@ -50,7 +50,7 @@ def review(slack, person, answers, text="Could you", *, remarks=None):
         assert person.submit().errors == {}
 
 
-def load_practice(convenor, number):
+def load_practice(convenor, number=1):
     """Load a practice from the database."""
     with convenor.deps.db.read() as session:
         return practices.get(session, 1, number)

@@ -35,6 +35,10 @@ from templates.matching.offers import (
 
 from support.factories import make_practice
 from support.factories_matching import TODAY, make_offer, make_offer_input
+from support.slack_views import (
+    assert_valid_post,
+    assert_valid_view,
+)
 
 STATE = OfferModalState(nonce="n" * 32, sig_id=3, offer_id=4, version=5)
 HOSTILE_TEXT = st.text(
@@ -59,16 +63,6 @@ OFFERS = st.builds(
 INTRODUCTION = Introduction(
     id=7, sig_id=3, need_id=1, offer_id=2, need_person_id=1, offer_person_id=2
 )
-
-
-def assert_valid_view(view):
-    playground_validation.check_view(view.to_dict(), kind="modal")
-
-
-def assert_valid_post(post):
-    playground_validation.check_message(
-        {name: value for name, value in post.content().items() if value}
-    )
 
 
 def make_match(need=None, offer=None, **changes):

@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from functools import cache
 from itertools import combinations
 from random import Random
 
@@ -20,6 +21,7 @@ COMPARED = ("title", "title_original", "summary", "organisation", "country")
 OTHER = "Bees, honey and orchards: how a valley keeps its pollinators alive all year"
 
 
+@cache
 def sample():
     practices = json.loads(SAMPLE.read_text("utf-8"))["practices"]
     return [
@@ -28,6 +30,7 @@ def sample():
     ]
 
 
+@cache
 def sample_gists():
     return [gist_of(content, index) for index, content in enumerate(sample())]
 

@@ -190,7 +190,7 @@ def test_different_filters_are_anded_and_repeats_ored(filters):
 def test_filters_are_described_in_phrases():
     filters = parse_filters("mine theme:ai country:EE country:FR status:under_review")
 
-    assert filters.words == (
+    assert filters.phrases == (
         "yours",
         "theme: Artificial intelligence",
         "country: Estonia or France",

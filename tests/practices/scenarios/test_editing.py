@@ -2,16 +2,21 @@
 
 import pytest
 
-from storage import practices
-
 from support.forms import STEP_1, field_text, messages_with, open_form, share_practice
+from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+on_both_databases = pytest.mark.parametrize(
+    "database_url", ["sqlite", "postgresql"], indirect=True
+)
+
+
+@pytest.fixture
 def database_url(request):
-    return request.getfixturevalue(f"{request.param}_url")
+    """SQLite, unless the test also needs PostgreSQL's locking."""
+    return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
 
 
 def test_author_can_edit_before_acceptance(slack, convenor):
@@ -80,6 +85,7 @@ def test_members_only_edit_hides_title_in_announcement(slack, convenor):
     assert messages_with(guest, CHANNEL, "(members only)")
 
 
+@on_both_databases
 def test_duplicate_edit_delivery_is_not_conflict(slack, convenor):
     member = slack.person("UMEMBER")
     share_practice(slack, member, channel=CHANNEL)
@@ -128,6 +134,7 @@ def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
     )
 
 
+@on_both_databases
 def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
@@ -166,8 +173,3 @@ def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
     assert "'text': 'author '" in diff
     assert "'text': 'chair '" in diff
     assert slack.complaints == []
-
-
-def load_practice(convenor, number):
-    with convenor.deps.db.read() as session:
-        return practices.get(session, 1, number)

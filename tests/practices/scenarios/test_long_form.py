@@ -6,7 +6,6 @@ import pytest
 
 from bot.domain.common.rich_text import from_markdown, to_slack
 from bot.domain.practices import LIMITS
-from storage import practices
 from storage.group import clusters
 
 from support.forms import (
@@ -18,6 +17,7 @@ from support.forms import (
     share_practice,
 )
 from support.groups import assign_role
+from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 DETAILS = {
@@ -44,11 +44,6 @@ FORMATTED = "Three steps:\n\n1. **A nurse** comes\n\n    - with a tablet\n\n2. *
 @pytest.fixture
 def member(slack, convenor):
     return slack.person("UMEMBER")
-
-
-def load_practice(convenor, number=1):
-    with convenor.deps.db.read() as session:
-        return practices.get(session, 1, number)
 
 
 def go_to_step_2(slack, member, **values):

@@ -229,9 +229,7 @@ def test_user_without_group_gets_instructions(slack, convenor):
     newcomer.shortcut("propose_practice")
     slack.wait_until(newcomer.direct_messages)
 
-    assert (
-        "Type /practice in your group's channel" in newcomer.direct_messages()[0].text
-    )
+    assert "Type /sig in your group's channel" in newcomer.direct_messages()[0].text
     assert newcomer.view is None
 
 

@@ -8,13 +8,13 @@ import sqlalchemy as sa
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.practices import PracticeStatus
-from storage import practices
 from storage.common import outbox
 from storage.group import members
 from storage.tables import PracticeRow
 
 from support.forms import STEP_1, STEP_2, field_text, messages_with, open_short_form
 from support.groups import assign_role
+from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
@@ -24,11 +24,6 @@ ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
 def member(slack, convenor):
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
     return slack.person("UMEMBER")
-
-
-def load_practice(convenor, number=1):
-    with convenor.deps.db.read() as session:
-        return practices.get(session, 1, number)
 
 
 def share_idea(slack, person, **values):

@@ -1,4 +1,4 @@
-"""`/practice` over a real WebSocket, on both databases."""
+"""`/practice` over a real WebSocket; concurrent requests run on both databases."""
 
 import secrets
 from concurrent.futures import ThreadPoolExecutor
@@ -18,11 +18,18 @@ from support.groups import onboard
 CHANNEL = "CSIG"
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+on_both_databases = pytest.mark.parametrize(
+    "database_url", ["sqlite", "postgresql"], indirect=True
+)
+
+
+@pytest.fixture
 def database_url(request):
-    return request.getfixturevalue(f"{request.param}_url")
+    """SQLite, unless the test also needs PostgreSQL's locking."""
+    return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
 
 
+@on_both_databases
 def test_practice_goes_from_form_to_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
@@ -97,6 +104,7 @@ def test_missing_consent_is_reported_inline(slack, convenor):
     assert member.submit().errors == {}
 
 
+@on_both_databases
 def test_redelivered_submission_creates_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
     share_practice(slack, member, channel=CHANNEL)
@@ -111,6 +119,7 @@ def test_redelivered_submission_creates_one_practice(slack, convenor):
     assert len(messages_with(member, CHANNEL, "has been submitted")) == 1
 
 
+@on_both_databases
 def test_concurrent_deliveries_create_one_practice(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
@@ -189,6 +198,7 @@ def test_draft_is_private(slack, convenor):
     assert not any("Secret" in text for text in texts)
 
 
+@on_both_databases
 def test_draft_can_be_discarded(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
@@ -236,6 +246,7 @@ def test_withdrawal_removes_title_from_channel(slack, convenor):
     assert not any(STEP_1["title"] in text for text in texts)
 
 
+@on_both_databases
 def test_duplicate_button_presses_cause_no_messages(slack, convenor):
     member = slack.person("UMEMBER")
     open_form(slack, member, channel=CHANNEL)
@@ -255,6 +266,7 @@ def test_duplicate_button_presses_cause_no_messages(slack, convenor):
     ("text", "answer"),
     [
         ("lsit", "Did you mean `/practice list`"),
+        ("serach bees", "Did you mean `/practice search`"),
         ("acept P-1", "Did you mean `/practice accept`"),
         ("p-9", "There is no practice P-9"),
         ("R&D", "`/practice R&amp;D`"),
@@ -276,6 +288,7 @@ def test_any_subcommand_gets_ephemeral_reply(slack, convenor, text, answer):
     assert slack.said("<!channel") == []
 
 
+@on_both_databases
 def test_concurrent_submissions_get_consecutive_numbers(slack, convenor):
     people = [add_person(slack, number) for number in range(20)]
     onboard(convenor.deps.db, CHANNEL, *(person.id for person in people))

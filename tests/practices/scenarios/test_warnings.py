@@ -13,6 +13,7 @@ from support.forms import (
     share_practice,
 )
 from support.groups import assign_role
+from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 SIMILAR = {
@@ -46,11 +47,6 @@ def fill_both_steps(slack, person, step_1=None, step_2=STEP_2):
     person.fill(STEP_1 | (step_1 or {}))
     assert person.submit().errors == {}
     person.fill(step_2)
-
-
-def load_practice(convenor, number):
-    with convenor.deps.db.read() as session:
-        return practices.get(session, 1, number)
 
 
 def drafts(convenor, user_id):

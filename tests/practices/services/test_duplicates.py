@@ -46,7 +46,7 @@ def test_cache_respects_read_access(group):
     assert duplicate_refs(group, make_content(), "author") == ["P-1"]
 
     assert duplicate_refs(group, make_content(), "external") == []
-    group.decide(practices.accept, "chair", practice)
+    group.run(practices.accept, "chair", practice)
     assert duplicate_refs(group, make_content(), "external") == ["P-1"]
 
 
@@ -55,7 +55,7 @@ def test_withdrawn_practice_is_not_compared(group):
     assert duplicate_refs(group, make_content(), exclude=practice.id) == []
     assert duplicate_refs(group, make_content()) == ["P-1"]
 
-    group.decide(practices.withdraw, "author", practice)
+    group.run(practices.withdraw, "author", practice)
 
     assert duplicate_refs(group, make_content()) == []
 

@@ -30,7 +30,7 @@ def group(database):
 
 def submit_and_accept(group, **content):
     practice = group.submit(**content)
-    return group.decide(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
+    return group.run(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
 
 
 def printable(group):
@@ -60,14 +60,14 @@ def test_rejected_revision_keeps_accepted_one(group):
     practice = submit_and_accept(group, title="First")
     group.edit("author", practice, title="Second")
 
-    after = group.decide(practices.reject, "chair", practice, reason="Too short.")
+    after = group.run(practices.reject, "chair", practice, reason="Too short.")
 
     assert after.status is PracticeStatus.ACCEPTED
     assert after.content.title == "First"
     assert after.label is PracticeLabel.GOOD
     assert printable(group)[1].content.title == "First"
     assert group.messages("practice_rejected") == ["author"]
-    comparison = group.decide(practices.compare, "author", practice, version=2)
+    comparison = group.run(practices.compare, "author", practice, version=2)
     assert (comparison.before.title, comparison.after.title) == ("Second", "First")
 
 
@@ -78,20 +78,20 @@ def test_concurrent_edit_reports_conflict_and_keeps_both(group):
 
     assert first.is_saved
     assert not second.is_saved
-    assert second.others == ("title",)
-    assert group.now(practice).content.title == "Of the author"
-    resumed = group.decide(practices.resume_edit, "france", practice)
+    assert second.conflicts == ("title",)
+    assert group.reload(practice).content.title == "Of the author"
+    resumed = group.run(practices.resume_edit, "france", practice)
     assert resumed.content.title == "Of the editor"
     assert resumed.practice.revision == 2
     repeated = group.edit("france", practice, revision=2, title="Of the editor")
     assert repeated.is_saved
-    comparison = group.decide(practices.compare, "author", practice)
+    comparison = group.run(practices.compare, "author", practice)
     assert comparison.before.title == "Of the author"
 
 
 def test_working_copy_is_private(group):
     practice = group.submit()
-    group.decide(
+    group.run(
         practices.save_edit,
         "author",
         practice,
@@ -99,14 +99,12 @@ def test_working_copy_is_private(group):
         change=lambda before: replace(before, title="Half a ti"),
     )
 
-    assert group.now(practice).content.title == make_content().title
+    assert group.reload(practice).content.title == make_content().title
     for name, title in [("author", "Half a ti"), ("france", make_content().title)]:
-        assert (
-            group.decide(practices.resume_edit, name, practice).content.title == title
-        )
+        assert group.run(practices.resume_edit, name, practice).content.title == title
     edited = group.edit("author", practice, evidence="500.")
     assert edited.practice.content.title == "Half a ti"
-    resumed = group.decide(practices.resume_edit, "author", practice)
+    resumed = group.run(practices.resume_edit, "author", practice)
     assert resumed.content == edited.practice.content
 
 
@@ -147,10 +145,10 @@ def test_unrelated_user_cannot_edit_or_withdraw(group, name):
     with pytest.raises(NotAllowedError):
         group.edit(name, practice, title="Mine now")
     with pytest.raises(NotAllowedError):
-        group.decide(practices.resume_edit, name, practice)
+        group.run(practices.resume_edit, name, practice)
     with pytest.raises(NotAllowedError):
-        group.decide(practices.withdraw, name, practice)
-    assert group.now(practice) == practice
+        group.run(practices.withdraw, name, practice)
+    assert group.reload(practice) == practice
 
 
 @pytest.mark.parametrize("name", ["author", "denmark", "france", "member"])
@@ -158,13 +156,13 @@ def test_reject_needs_leader_and_reason(group, name):
     practice = group.submit()
 
     with pytest.raises(NotAllowedError):
-        group.decide(practices.reject, name, practice, reason="No.")
+        group.run(practices.reject, name, practice, reason="No.")
     for reason in (" \u200b", "x" * 501):
         with pytest.raises(InvalidInputError) as caught:
-            group.decide(practices.reject, "chair", practice, reason=reason)
+            group.run(practices.reject, "chair", practice, reason=reason)
         assert list(caught.value.fields) == ["reason"]
-    first = group.decide(practices.reject, "chair", practice, reason="An advert.")
-    repeated = group.decide(practices.reject, "chair", practice, reason="An advert.")
+    first = group.run(practices.reject, "chair", practice, reason="An advert.")
+    repeated = group.run(practices.reject, "chair", practice, reason="An advert.")
     assert first == repeated
     assert group.messages("practice_rejected") == ["author"]
 
@@ -174,7 +172,7 @@ def test_supersede_needs_other_accepted_practice(group):
     waiting = group.submit()
 
     def supersede(name, by):
-        return group.decide(practices.supersede, name, old, newer=by)
+        return group.run(practices.supersede, name, old, newer=by)
 
     with pytest.raises(NotAllowedError):
         supersede("author", new.number)
@@ -225,12 +223,12 @@ def test_publishing_edition_publishes_its_practices(group):
     by_chair = {"caller": group.people["chair"]}
 
     whitepaper.save_edition(group.database, group.clock, **by_chair, edition=draft)
-    assert group.now(practice).status == "accepted"
+    assert group.reload(practice).status == "accepted"
     publication = PublishRequest(edition=edition, practices={1})
     publishing.publish(group.database, group.clock, **by_chair, publication=publication)
 
-    assert group.now(practice).status == "published"
-    assert group.now(hidden).status is PracticeStatus.ACCEPTED
+    assert group.reload(practice).status == "published"
+    assert group.reload(hidden).status is PracticeStatus.ACCEPTED
     assert group.messages("practice_published") == ["author"]
     group.edit("author", practice, title="Newer")
     assert set(printable(group)) == {1}
@@ -242,12 +240,12 @@ def test_compare_needs_versions_and_read_access(group):
         InvalidInputError,
         match="P-1 only has one version, so there's nothing to compare",
     ):
-        group.decide(practices.compare, "member", practice)
+        group.run(practices.compare, "member", practice)
     group.edit("author", practice, title="Two")
     group.edit("author", practice, title="Three")
 
-    last = group.decide(practices.compare, "member", practice)
-    first = group.decide(practices.compare, "member", practice, version=1)
+    last = group.run(practices.compare, "member", practice)
+    first = group.run(practices.compare, "member", practice, version=1)
 
     assert (last.before.title, last.after.title, last.fields) == (
         "Two",
@@ -257,10 +255,10 @@ def test_compare_needs_versions_and_read_access(group):
     assert first.before.title == "One"
     for version in (3, 4, 99):
         with pytest.raises(ConvenorError, match=r"3 is the latest|latest is 3"):
-            group.decide(practices.compare, "member", practice, version=version)
-    group.decide(practices.accept, "chair", practice)
+            group.run(practices.compare, "member", practice, version=version)
+    group.run(practices.accept, "chair", practice)
     with pytest.raises(NotAllowedError):
-        group.decide(practices.compare, "external", practice)
+        group.run(practices.compare, "external", practice)
 
 
 def test_button_is_stale_after_status_or_revision_change(group):
@@ -282,9 +280,9 @@ def test_button_is_stale_after_status_or_revision_change(group):
     group.edit("author", practice, title="Other")
     assert is_stale(PracticeEvent.RULE, 1)
     assert not is_stale(PracticeEvent.RULE, 2)
-    group.decide(practices.accept, "chair", practice)
+    group.run(practices.accept, "chair", practice)
     assert not is_stale(PracticeEvent.RULE, 2)
     assert is_stale(PracticeEvent.REJECT)
-    group.decide(practices.withdraw, "chair", practice)
+    group.run(practices.withdraw, "chair", practice)
     assert is_stale(PracticeEvent.RULE, 2)
     assert not is_stale(PracticeEvent.WITHDRAW)

@@ -119,7 +119,7 @@ def test_permission_is_requested_once_for_old_idea(group, idea):
 
 def test_answer_keeps_accepted_revision(group):
     values = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
-    practice = group.decide(practices.accept, "chair", group.share(**values))
+    practice = group.run(practices.accept, "chair", group.share(**values))
     assert pass_weeks(group, 2)[0] == "resources"
 
     after = answer(group, practice, resources="Two people").practice
@@ -177,7 +177,7 @@ def test_answer_is_applied_to_working_copy(group, idea):
         "Begun in the form",
         "The list",
     )
-    assert resumed.others == ()
+    assert resumed.conflicts == ()
 
 
 def test_only_author_can_skip_and_confirm(group, idea):
@@ -223,5 +223,5 @@ def test_question_can_be_answered_after_submission(group, idea):
 
     answer(group, idea, transfer="Late")
 
-    assert group.now(idea).content.transfer == "Late"
-    assert group.now(idea).status is PracticeStatus.SUBMITTED
+    assert group.reload(idea).content.transfer == "Late"
+    assert group.reload(idea).status is PracticeStatus.SUBMITTED

@@ -126,7 +126,7 @@ def submit(group, number, content):
         change=lambda _: content,
         declaration=DECLARED,
     )
-    return group.decide(practices.accept, "chair", practice)
+    return group.run(practices.accept, "chair", practice)
 
 
 @pytest.fixture
@@ -135,7 +135,7 @@ def group(database):
 
 
 def test_hostile_text_in_every_field_stays_text(group):
-    group.decide(practices.accept, "chair", group.submit(description=SENTINEL))
+    group.run(practices.accept, "chair", group.submit(description=SENTINEL))
     bare = whitepaper.snapshot_for_operator(group.database, group.sig.id)
     printed = []
     for number, text in enumerate(TEXTS):
@@ -148,7 +148,7 @@ def test_hostile_text_in_every_field_stays_text(group):
             assert_slack_shows_text(
                 views=[cards.reading_view(practice)], posts=[cards.card(practice)]
             )
-    group.decide(practices.accept, "chair", group.submit(description=SENTINEL))
+    group.run(practices.accept, "chair", group.submit(description=SENTINEL))
 
     snapshot = whitepaper.snapshot_for_operator(group.database, group.sig.id)
     assert_paper_is_safe(snapshot, bare=bare, as_of=NOW.date(), printed=printed)

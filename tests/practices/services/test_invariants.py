@@ -73,14 +73,16 @@ class History:
         self.group = group
         self.numbers = {}
         self.accepted = {}
+        self.practices = self._all()
 
     def step(self, name, action, number):
         """Run a step; one that is refused must change nothing."""
-        before = self._all()
         try:
             self._do(name, action, number)
         except ConvenorError:
-            assert self._all() == before
+            assert self._all() == self.practices
+        else:
+            self.practices = self._all()
         self._check()
 
     def _do(self, name, action, number):
@@ -88,13 +90,13 @@ class History:
         if action == "submit":
             group.submit(name)
             return
-        practice = group.now(self._one(number))
+        practice = group.reload(self._one(number))
         if action == "edit":
             group.edit(name, practice, title=f"Version {practice.version}")
         elif action in VERDICTS:
             group.review(name, practice, VERDICTS[action])
         elif action == "supersede":
-            group.decide(practices.supersede, name, practice, newer=3 - number)
+            group.run(practices.supersede, name, practice, newer=3 - number)
         elif action == "publish":
             sig, now = group.sig, group.moment
             with group.database.begin() as session:
@@ -104,10 +106,10 @@ class History:
         else:
             use_case = getattr(practices, action)
             arguments = {"reason": "Because."} if action == "reject" else {}
-            group.decide(use_case, name, practice, **arguments)
+            group.run(use_case, name, practice, **arguments)
 
     def _one(self, number):
-        for practice in self._all():
+        for practice in self.practices:
             if practice.number == number:
                 return practice
         raise NotFoundError("There is none yet.")
@@ -121,7 +123,7 @@ class History:
 
     def _check(self):
         group = self.group
-        for practice in self._all():
+        for practice in self.practices:
             first_id = self.numbers.setdefault(practice.number, practice.id)
             assert first_id == practice.id
             if practice.status in DECIDED:
@@ -145,7 +147,7 @@ class History:
         self._check_reviewers()
 
     def _check_printed(self):
-        by_number = {practice.number: practice for practice in self._all()}
+        by_number = {practice.number: practice for practice in self.practices}
         for number, printed in printable(self.group).items():
             assert printed.content in self.accepted[printed.id]
             newest = by_number[number]

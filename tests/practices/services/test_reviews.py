@@ -91,12 +91,12 @@ def test_group_without_reviewers_gets_no_warning(database):
 def test_first_review_started_sets_under_review(group):
     practice = group.submit()
 
-    task = group.take_up("denmark", practice)
-    second = group.take_up("portugal", practice)
+    task = group.start_review("denmark", practice)
+    second = group.start_review("portugal", practice)
 
     assert task.practice.status is second.practice.status is PracticeStatus.UNDER_REVIEW
     assert task.review.id != second.review.id
-    assert group.take_up("denmark", practice).review == task.review
+    assert group.start_review("denmark", practice).review == task.review
     assert group.messages("practice_taken_up") == ["author"]
 
 
@@ -115,15 +115,15 @@ def test_ineligible_user_cannot_start_review(group, name, message):
     practice = group.submit()
 
     with pytest.raises(NotAllowedError, match=message):
-        group.take_up(name, practice)
-    assert group.now(practice).status is PracticeStatus.SUBMITTED
+        group.start_review(name, practice)
+    assert group.reload(practice).status is PracticeStatus.SUBMITTED
 
 
 def test_reviewer_cannot_review_own_practice(group):
     practice = group.submit("denmark")
 
     with pytest.raises(NotAllowedError, match="is your own"):
-        group.take_up("denmark", practice)
+        group.start_review("denmark", practice)
     assert "denmark" not in pending_reviewers(group, practice)
 
 
@@ -151,18 +151,18 @@ def test_volunteer_is_refused_if_cluster_already_reviews(group):
     with pytest.raises(
         NotAllowedError, match="Someone from your cluster is already reviewing P-1"
     ):
-        group.take_up("france", practice)
-    assert group.take_up("chair", practice).review.kind is ReviewKind.REVIEWER
+        group.start_review("france", practice)
+    assert group.start_review("chair", practice).review.kind is ReviewKind.REVIEWER
 
 
 def test_reviewer_who_joined_author_cluster_cannot_submit(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
     group.move("denmark", "EE")
 
     with pytest.raises(NotAllowedError, match="from your own cluster"):
         group.submit_review("denmark", task, ACCEPT)
-    assert group.now(practice).status is PracticeStatus.UNDER_REVIEW
+    assert group.reload(practice).status is PracticeStatus.UNDER_REVIEW
 
 
 def test_two_accepts_notify_author_before_channel(group):
@@ -197,7 +197,7 @@ def test_change_request_takes_effect_immediately(group):
     practice = group.submit()
     group.review("denmark", practice, CHANGES)
 
-    after = group.now(practice)
+    after = group.reload(practice)
     assert after.status is PracticeStatus.CHANGES_REQUESTED
     author = group.people["author"]
     remarks = reviews.remarks(
@@ -211,13 +211,13 @@ def test_change_request_takes_effect_immediately(group):
 
 def test_second_change_request_reaches_author(group):
     practice = group.submit()
-    late = group.take_up("portugal", practice)
+    late = group.start_review("portugal", practice)
     group.review("denmark", practice, CHANGES)
 
     shorter = replace(CHANGES, remarks={"title": "Shorter, please."})
     task = group.submit_review("portugal", late, shorter)
 
-    assert task.sent is ReviewSubmission.GIVEN
+    assert task.result is ReviewSubmission.GIVEN
     assert group.messages("practice_changes") == ["author", "author"]
     author = group.people["author"]
     remarks = reviews.remarks(
@@ -228,7 +228,7 @@ def test_second_change_request_reaches_author(group):
 
 def test_resubmission_asks_same_reviewers_and_keeps_answers(group):
     practice = group.submit()
-    unfinished = group.take_up("portugal", practice)
+    unfinished = group.start_review("portugal", practice)
     reviews.save_first_page(
         group.database,
         group.clock,
@@ -253,35 +253,37 @@ def test_resubmission_asks_same_reviewers_and_keeps_answers(group):
 
 def test_review_of_outdated_revision_is_carried_over(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
     group.edit("author", practice, title="Another title")
 
     result = group.submit_review("denmark", task, ACCEPT)
 
-    assert result.sent is ReviewSubmission.TEXT_CHANGED
+    assert result.result is ReviewSubmission.TEXT_CHANGED
     assert result.review.id != task.review.id
     assert result.review.revision == 2
     assert result.review.opinion == ACCEPT
     assert result.review.state is ReviewState.OPEN
-    assert group.submit_review("denmark", result, ACCEPT).sent is ReviewSubmission.GIVEN
+    assert (
+        group.submit_review("denmark", result, ACCEPT).result is ReviewSubmission.GIVEN
+    )
 
 
 def test_review_of_withdrawn_practice_is_saved_but_not_needed(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
-    group.decide(practices.withdraw, "author", practice)
+    task = group.start_review("denmark", practice)
+    group.run(practices.withdraw, "author", practice)
 
     result = group.submit_review("denmark", task, DECLINE)
 
-    assert result.sent is ReviewSubmission.OVER
+    assert result.result is ReviewSubmission.OVER
     assert result.review.opinion.comment == DECLINE.comment
     assert group.messages("review_over") == ["denmark", "portugal"]
-    assert group.now(practice).status is PracticeStatus.WITHDRAWN
+    assert group.reload(practice).status is PracticeStatus.WITHDRAWN
 
 
 def test_submitting_review_is_idempotent(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
     first = group.submit_review("denmark", task, ACCEPT)
 
     second = group.submit_review("denmark", task, ACCEPT)
@@ -291,7 +293,7 @@ def test_submitting_review_is_idempotent(group):
     events = group.rows("SELECT verb FROM audit_event WHERE verb = 'reviewed'")
     assert len(events) == 1
     with pytest.raises(InvalidTransitionError, match="You've already reviewed P-1"):
-        group.take_up("denmark", practice)
+        group.start_review("denmark", practice)
 
 
 def test_referee_is_asked_and_decides(group):
@@ -326,16 +328,16 @@ def test_declining_reviews_only_advise_leaders(group):
     group.review("denmark", practice, DECLINE)
     group.review("portugal", practice, DECLINE)
 
-    assert group.now(practice).status is PracticeStatus.UNDER_REVIEW
+    assert group.reload(practice).status is PracticeStatus.UNDER_REVIEW
     assert group.messages("review_advice") == ["chair", "secretariat"]
     assert group.messages("practice_rejected") == []
 
 
 def test_direct_acceptance_closes_reviews_and_is_audited(group):
     practice = group.submit()
-    group.take_up("denmark", practice)
+    group.start_review("denmark", practice)
 
-    ruled = group.decide(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
+    ruled = group.run(practices.accept, "chair", practice, label=PracticeLabel.GOOD)
 
     assert (ruled.is_ruling, ruled.label) == (True, PracticeLabel.GOOD)
     assert queue(group, "denmark") == ()
@@ -348,14 +350,14 @@ def test_editor_cannot_accept_practice_of_own_cluster(group):
     practice = group.submit()
 
     with pytest.raises(NotAllowedError, match="The chair can also accept it"):
-        group.decide(practices.accept, "near_editor", practice)
-    assert group.decide(practices.accept, "france", practice).is_ruling
+        group.run(practices.accept, "near_editor", practice)
+    assert group.run(practices.accept, "france", practice).is_ruling
 
 
 def test_review_of_other_group_is_not_found(group, database):
     other = ReviewGroup(database, "COTHER")
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
 
     with pytest.raises(NotFoundError):
         other.start_review("denmark", practice)
@@ -374,21 +376,21 @@ def test_only_decision_makers_read_reviews(group, name):
     group.review("denmark", practice, DECLINE)
 
     with pytest.raises(NotAllowedError):
-        group.decide(reviews.get_summary, name, practice)
-    summary = group.decide(reviews.get_summary, "chair", practice)
+        group.run(reviews.get_summary, name, practice)
+    summary = group.run(reviews.get_summary, "chair", practice)
     assert [review.opinion.comment for review in summary.reviews] == ["No.", ""]
-    assert [cluster.country for cluster in summary.asked] == ["DK", "PT"]
+    assert [cluster.country for cluster in summary.reviewer_clusters] == ["DK", "PT"]
 
 
 def test_incomplete_review_is_rejected_and_not_saved(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
 
     with pytest.raises(InvalidInputError) as caught:
         group.submit_review("denmark", task, Opinion())
 
     assert "verdict" in caught.value.fields
-    assert group.take_up("denmark", practice).review == task.review
+    assert group.start_review("denmark", practice).review == task.review
 
 
 def reminders(group, state="pending"):
@@ -422,7 +424,7 @@ def test_reminders_respect_quiet_hours(sqlite_database, asked_at, due):
 
 def test_reminder_is_obsolete_after_review(group):
     practice = group.submit()
-    task = group.take_up("denmark", practice)
+    task = group.start_review("denmark", practice)
     message = OutboxMessage(
         key="k",
         kind=MessageKind.REVIEW_NUDGE,

@@ -180,7 +180,7 @@ def test_draft_becomes_new_revision_and_is_deleted(group):
 
 def test_accepted_revision_stays_listed_after_merge(group):
     practice = group.submit()
-    group.decide(practices.accept, "chair", practice)
+    group.run(practices.accept, "chair", practice)
     save(group, title="Digital prescriptions everywhere")
 
     newer = merge(group, practice)
@@ -233,7 +233,7 @@ def test_others_cannot_merge_into_practice(group, name):
 
     with pytest.raises(NotAllowedError):
         merge(group, practice, name, nonce="theirs")
-    assert group.now(practice).revision == 1
+    assert group.reload(practice).revision == 1
 
 
 def test_draft_of_other_user_cannot_be_merged(group):
@@ -279,7 +279,7 @@ def test_merge_is_refused_while_working_copy_exists(group):
 def test_withdrawn_practice_cannot_be_merged_into(group):
     practice = group.submit()
     save(group)
-    group.decide(practices.withdraw, "author", practice)
+    group.run(practices.withdraw, "author", practice)
 
     with pytest.raises(NotAllowedError, match="withdrawn"):
         merge(group, practice)

@@ -49,7 +49,7 @@ def test_practice_without_theme_can_be_accepted(group):
     edited = group.edit("author", practice, title="Another title")
 
     assert edited.practice.content.title == "Another title"
-    group.decide(practices.accept, "chair", practice)
+    group.run(practices.accept, "chair", practice)
 
 
 def test_themes_are_optional(database):

@@ -18,7 +18,6 @@ from bot.domain.practices import Funding, PracticeStatus
 from bot.domain.practices.filters import FilterOptions, PracticeFilters, parse
 from bot.domain.practices.offline_form import read
 from bot.domain.practices.texts import plain_document
-from bot.playground import validation as playground_validation
 from templates.common.files import UploadOutcome
 from templates.common.messages import info_modal, paragraph, warning_modal
 from templates.imports import uploads
@@ -30,21 +29,16 @@ from templates.practices.imports import ImportTarget
 from support.factories import make_content, make_practice
 from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
 from support.paths import DATA
+from support.slack_views import (
+    assert_valid_post,
+    assert_valid_view,
+)
 
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
 THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
 WORST = make_content(
     title="&" * 100, organisation="<" * 150, themes=tuple(list(THEMES)[:5])
 )
-
-
-def assert_valid_post(post):
-    playground_validation.check_message(post.arguments())
-    assert post.text
-
-
-def assert_valid_view(view):
-    playground_validation.check_view(view.to_dict(), kind="modal")
 
 
 def render_list(practices, filters=None, *, offset=0):

@@ -24,7 +24,6 @@ from bot.domain.practices.reviews import (
     tidy_opinion,
 )
 from bot.domain.practices.validation import changed_fields
-from bot.playground import validation as playground_validation
 from templates.practices import cards, comparison, fields, form, formatting
 from templates.practices import modals as practice_modals
 from templates.practices import notifications as practice_notifications
@@ -33,6 +32,11 @@ from templates.practices.buttons import PracticeTarget, read_target, value_of
 from templates.practices.form import PracticeModalState
 
 from support.factories import NOW, make_content, make_practice
+from support.slack_views import (
+    assert_valid_post,
+    assert_valid_view,
+    untouched_submission,
+)
 
 HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
@@ -59,16 +63,6 @@ def make_review(**changes):
         "asked_at": NOW,
     }
     return Review(**(values | changes))
-
-
-def assert_valid_view(view):
-    playground_validation.check_view(view.to_dict(), kind="modal")
-
-
-def assert_valid_post(post):
-    playground_validation.check_message(
-        {k: v for k, v in post.arguments().items() if v is not None}
-    )
 
 
 @settings(max_examples=25)
@@ -228,24 +222,6 @@ def test_button_value_round_trips_and_old_formats_decode():
     assert read_target("12::4") == PracticeTarget(practice_id=12, sig_id=4)
 
 
-def state_of(view):
-    """Return what Slack submits for an untouched form."""
-    values = {}
-    for block in view["blocks"]:
-        element = block.get("element")
-        if element is None:
-            continue
-        state = {"type": element["type"]}
-        if "multi" in element["type"] or element["type"] == "checkboxes":
-            state["selected_options"] = element.get("initial_options", [])
-        elif "select" in element["type"] or element["type"] == "radio_buttons":
-            state["selected_option"] = element.get("initial_option")
-        else:
-            state["value"] = element.get("initial_value")
-        values[block["block_id"]] = {element["action_id"]: state}
-    return view | {"state": {"values": values}}
-
-
 @pytest.mark.parametrize(
     "opinion",
     [
@@ -262,14 +238,14 @@ def state_of(view):
 )
 def test_untouched_review_form_round_trips(opinion):
     practice = make_practice()
-    first = state_of(
+    first = untouched_submission(
         review_form.step_1(practice, make_review(id=3, opinion=opinion)).to_dict()
     )
     assert review_form.read_id(first) == 3
 
     parsed = review_form.read_answers(first).apply_to(opinion)
     if opinion.remarks:
-        second = state_of(
+        second = untouched_submission(
             review_form.step_2(practice, make_review(id=3, opinion=parsed)).to_dict()
         )
         parsed = review_form.read_answers(second).apply_to(parsed)

@@ -24,7 +24,6 @@ from bot.domain.practices import (
     tidy,
 )
 from bot.domain.practices.models import PracticeEvent
-from bot.playground import validation as playground_validation
 from templates.practices import cards, form
 from templates.practices import modals as practice_modals
 from templates.practices import notifications as practice_notifications
@@ -32,6 +31,11 @@ from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
 from support.factories import make_content, make_practice
+from support.slack_views import (
+    assert_valid_post,
+    assert_valid_view,
+    untouched_submission,
+)
 
 STATE = PracticeModalState(
     nonce="n" * 32, sig_id=1, practice_id=9, number=7, revision=3
@@ -84,15 +88,6 @@ CONTENTS = st.builds(
 )
 
 
-def assert_valid_view(view):
-    playground_validation.check_view(view.to_dict(), kind="modal")
-
-
-def assert_valid_post(post):
-    arguments = {k: v for k, v in post.arguments().items() if v is not None}
-    playground_validation.check_message(arguments)
-
-
 @settings(max_examples=30)
 @given(CONTENTS)
 def test_any_text_makes_valid_views_and_messages(content):
@@ -139,26 +134,6 @@ def test_own_list_of_any_length_is_valid(count):
     assert_valid_post(cards.own_practices(many))
 
 
-def state_of(view):
-    """Return what Slack submits for an untouched form."""
-    values = {}
-    for block in view["blocks"]:
-        element = block.get("element")
-        if element is None:
-            continue
-        state = {"type": element["type"]}
-        if "multi" in element["type"] or element["type"] == "checkboxes":
-            state["selected_options"] = element.get("initial_options", [])
-        elif "select" in element["type"] or element["type"] == "radio_buttons":
-            state["selected_option"] = element.get("initial_option")
-        elif element["type"] == "rich_text_input":
-            state["rich_text_value"] = element.get("initial_value")
-        else:
-            state["value"] = element.get("initial_value")
-        values[block["block_id"]] = {element["action_id"]: state}
-    return view | {"state": {"values": values}}
-
-
 @settings(max_examples=30)
 @given(CONTENTS)
 def test_untouched_form_round_trips(content):
@@ -170,7 +145,7 @@ def test_untouched_form_round_trips(content):
         form.details_view(STATE, content),
     )
     for view in views:
-        state = state_of(view.to_dict())
+        state = untouched_submission(view.to_dict())
         assert form.read_state(state) == STATE
         parsed = form.read_answers(state).apply_to(parsed)
 
@@ -194,7 +169,7 @@ def collapse(match):
 
 def test_editor_is_not_asked_for_consent():
     editor = replace(CONTEXT, declared=None)
-    view = state_of(form.step_2(STATE, make_content(), editor).to_dict())
+    view = untouched_submission(form.step_2(STATE, make_content(), editor).to_dict())
 
     answers = form.read_answers(view)
 

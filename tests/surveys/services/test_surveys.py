@@ -40,7 +40,7 @@ class SurveyGroup:
         return self.group.do(use_case, caller or self.chair, **arguments)
 
     def ask(self, nonce="n", **changes):
-        return self.do(surveys.send_survey, nonce=nonce, values=FORM | changes).call
+        return self.do(surveys.send_survey, nonce=nonce, values=FORM | changes).survey
 
     def answer(self, caller, survey, text="Money", **values):
         return self.do(
@@ -77,13 +77,13 @@ def survey_group(database):
 
 def test_representatives_are_asked_once_and_reminded_if_silent(survey_group):
     survey = survey_group.ask()
-    assert survey_group.waiting(ASKED).keys() == {"UONE", "UOTHER"}
+    assert survey_group.pending(ASKED).keys() == {"UONE", "UOTHER"}
 
-    survey_group.say(survey_group.one, survey)
+    survey_group.answer(survey_group.one, survey)
     survey_group.plan()
 
-    assert survey_group.waiting(ASKED).keys() == {"UOTHER"}
-    ((recipient, due),) = survey_group.waiting(REMINDER).items()
+    assert survey_group.pending(ASKED).keys() == {"UOTHER"}
+    ((recipient, due),) = survey_group.pending(REMINDER).items()
     assert recipient == "UOTHER"
     assert timedelta(days=1) < survey.closes_at - due <= timedelta(days=2)
     assert len(survey_group.group.messages(REMINDER.value)) == 2
@@ -126,20 +126,22 @@ def test_latest_answer_of_cluster_counts(survey_group):
         Role.ALTERNATE, "UTHIRD", survey_group.group.estonia
     )
 
-    survey_group.say(survey_group.one, survey, "Money")
+    survey_group.answer(survey_group.one, survey, "Money")
     survey_group.later(minutes=1)
-    view = survey_group.say(alternate, survey, "Time", name=["named"])
+    view = survey_group.answer(alternate, survey, "Time", name=["named"])
 
-    assert [(answer.text, answer.cluster) for answer in view.said] == [("Time", "ee")]
-    assert view.named == {alternate.person.id: "UTHIRD"}
-    assert view.silent == ("lv",)
-    assert survey_group.say(alternate, survey, "Time", name=["named"]) == view
+    assert [(answer.text, answer.cluster) for answer in view.answers] == [
+        ("Time", "ee")
+    ]
+    assert view.accounts == {alternate.person.id: "UTHIRD"}
+    assert view.unanswered == ("lv",)
+    assert survey_group.answer(alternate, survey, "Time", name=["named"]) == view
 
 
 def test_blank_text_is_valid_answer(survey_group):
-    view = survey_group.say(survey_group.one, survey_group.ask(), "  ")
+    view = survey_group.answer(survey_group.one, survey_group.ask(), "  ")
 
-    assert len(view.said) == 1
+    assert len(view.answers) == 1
     assert view.own.text == ""
 
 
@@ -147,20 +149,20 @@ def test_overlong_late_or_unauthorised_answer_is_rejected(survey_group):
     survey = survey_group.ask()
     observer = survey_group.group.add(Role.OBSERVER, "UNOBODY")
     with pytest.raises(InvalidInputError, match="3000 characters; the limit is 1000"):
-        survey_group.say(survey_group.one, survey, "x" * 3000)
+        survey_group.answer(survey_group.one, survey, "x" * 3000)
     with pytest.raises(
         NotAllowedError,
         match="Only cluster representatives can answer a survey for their cluster",
     ):
-        survey_group.say(observer, survey)
+        survey_group.answer(observer, survey)
     with pytest.raises(NotAllowedError, match="cluster"):
-        survey_group.say(survey_group.chair, survey)
+        survey_group.answer(survey_group.chair, survey)
 
     survey_group.later(days=14)
     with pytest.raises(InvalidTransitionError, match="This survey has closed"):
-        survey_group.say(survey_group.one, survey)
+        survey_group.answer(survey_group.one, survey)
 
-    assert survey_group.do(surveys.get_survey, survey_id=survey.id).said == ()
+    assert survey_group.do(surveys.get_survey, survey_id=survey.id).answers == ()
 
 
 def test_cluster_that_joins_later_is_asked(survey_group):
@@ -175,15 +177,15 @@ def test_cluster_that_joins_later_is_asked(survey_group):
     survey_group.plan()
     survey_group.plan()
 
-    assert survey_group.waiting(ASKED).keys() == {"UONE", "UOTHER", "UNEW"}
+    assert survey_group.pending(ASKED).keys() == {"UONE", "UOTHER", "UNEW"}
     assert len(group.messages(ASKED.value)) == 3
 
 
 def test_merged_clusters_share_one_answer(survey_group):
     survey = survey_group.ask()
-    survey_group.say(survey_group.one, survey, "Money")
+    survey_group.answer(survey_group.one, survey, "Money")
     survey_group.later(minutes=1)
-    survey_group.say(survey_group.other, survey, "Time")
+    survey_group.answer(survey_group.other, survey, "Time")
     group = survey_group.group
     plan = SuccessionPlan(
         kind=SuccessionKind.MERGER,
@@ -196,21 +198,21 @@ def test_merged_clusters_share_one_answer(survey_group):
     survey_group.do(mergers.commit, plan=plan, nonce="once", digest=preview.digest)
 
     view = survey_group.do(surveys.get_survey, survey_id=survey.id)
-    assert ([answer.text for answer in view.said], view.silent) == (["Time"], ())
+    assert ([answer.text for answer in view.answers], view.unanswered) == (["Time"], ())
 
     survey_group.later(minutes=1)
-    view = survey_group.say(reload(group, survey_group.one), survey, "Both")
-    assert [answer.text for answer in view.said] == ["Both"]
+    view = survey_group.answer(reload(group, survey_group.one), survey, "Both")
+    assert [answer.text for answer in view.answers] == ["Both"]
 
 
 def test_extension_moves_reminder_and_results(survey_group):
     survey = survey_group.ask()
-    before = survey_group.waiting(REMINDER)["UONE"]
+    before = survey_group.pending(REMINDER)["UONE"]
 
     survey_group.do(surveys.extend, survey_id=survey.id, values={"until": "2026-12-11"})
 
-    assert survey_group.waiting(REMINDER)["UONE"] - before == timedelta(days=7)
-    (end,) = survey_group.waiting(MessageKind.CALL_RESULT).values()
+    assert survey_group.pending(REMINDER)["UONE"] - before == timedelta(days=7)
+    (end,) = survey_group.pending(MessageKind.CALL_RESULT).values()
     assert end.date().isoformat() == "2026-12-12"
 
 
@@ -220,23 +222,23 @@ def test_withdrawal_cancels_messages_and_answers(survey_group):
     survey_group.do(surveys.withdraw, survey_id=survey.id)
     survey_group.do(surveys.withdraw, survey_id=survey.id)
 
-    assert survey_group.waiting(ASKED) == survey_group.waiting(REMINDER) == {}
-    assert survey_group.waiting(MessageKind.CALL_RESULT) == {}
-    assert survey_group.rendered(ASKED, "UONE") is None
+    assert survey_group.pending(ASKED) == survey_group.pending(REMINDER) == {}
+    assert survey_group.pending(MessageKind.CALL_RESULT) == {}
+    assert survey_group.load_message(ASKED, "UONE") is None
     with pytest.raises(
         InvalidTransitionError,
         match="This survey has been withdrawn, so there's no need to answer",
     ):
-        survey_group.say(survey_group.one, survey)
+        survey_group.answer(survey_group.one, survey)
 
 
 def test_shared_practice_counts_as_answer_until_withdrawn(survey_group):
     survey = survey_group.ask(kind="practices", text="remote monitoring")
-    arguments = {"nonce": "p", "call_id": survey.id}
+    arguments = {"nonce": "p", "survey_id": survey.id}
 
     def answered():
         view = survey_group.do(surveys.get_survey, survey_id=survey.id)
-        return [answer.cluster for answer in view.said]
+        return [answer.cluster for answer in view.answers]
 
     text = make_content(themes=())
     survey_group.do(
@@ -251,12 +253,12 @@ def test_shared_practice_counts_as_answer_until_withdrawn(survey_group):
     )
     assert answered() == ["ee"]
     survey_group.plan()
-    assert survey_group.waiting(REMINDER).keys() == {"UOTHER"}
+    assert survey_group.pending(REMINDER).keys() == {"UOTHER"}
 
     survey_group.do(practices.withdraw, survey_group.one, practice_id=shared.id)
     assert answered() == []
     survey_group.plan()
-    assert survey_group.waiting(REMINDER).keys() == {"UONE", "UOTHER"}
+    assert survey_group.pending(REMINDER).keys() == {"UONE", "UOTHER"}
 
 
 def test_practice_is_not_linked_to_survey_of_other_group(survey_group):
@@ -267,11 +269,11 @@ def test_practice_is_not_linked_to_survey_of_other_group(survey_group):
     arguments = {
         "nonce": "p",
         "idea": ShortFormAnswers(what="Calls"),
-        "call_id": survey.id,
+        "survey_id": survey.id,
     }
     assert other.do(practices.share, caller, **arguments).number == 1
 
-    assert survey_group.do(surveys.get_survey, survey_id=survey.id).said == ()
+    assert survey_group.do(surveys.get_survey, survey_id=survey.id).answers == ()
 
 
 def test_home_shows_unanswered_surveys_and_progress(survey_group):
@@ -279,10 +281,12 @@ def test_home_shows_unanswered_surveys_and_progress(survey_group):
 
     def seen(caller):
         home_view = survey_group.do(home.read, caller, offsets={})
-        return len(home_view.unanswered), [len(view.said) for view in home_view.calls]
+        return len(home_view.unanswered), [
+            len(view.answers) for view in home_view.surveys
+        ]
 
     assert seen(survey_group.one) == (1, [0])
-    survey_group.say(survey_group.one, survey)
+    survey_group.answer(survey_group.one, survey)
     assert seen(survey_group.one) == (0, [1])
     assert seen(survey_group.chair) == (0, [1])
     survey_group.do(surveys.end, survey_id=survey.id)
@@ -306,7 +310,7 @@ def test_digest_lists_survey_for_silent_representative(survey_group):
             return len(surveys.pending_surveys(work, reader, roster))
 
     assert (pending_count(survey_group.one), pending_count(alternate)) == (1, 0)
-    survey_group.say(survey_group.one, survey)
+    survey_group.answer(survey_group.one, survey)
     assert (pending_count(survey_group.one), pending_count(survey_group.other)) == (
         0,
         1,

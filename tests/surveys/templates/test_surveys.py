@@ -89,8 +89,8 @@ def test_interim_results_are_for_leaders_only():
 def test_practices_are_listed_without_percentages():
     view = make_view("", "")
     practice = SurveyPractice(number=7, title="A <b> test", cluster="c1", shared_at=NOW)
-    survey = replace(view.call, is_for_practices=True, practices=(practice,))
-    view = replace(view, call=survey)
+    survey = replace(view.survey, is_for_practices=True, practices=(practice,))
+    view = replace(view, survey=survey)
 
     text = text_of(survey_messages.result(view))
 
