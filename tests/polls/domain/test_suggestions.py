@@ -133,9 +133,9 @@ def test_suggestions_fill_only_empty_slots():
 
     assert after.values["day_2"] == "2026-12-01"
     assert after.values["time_2"] == "08:15"
-    assert len(list(after.times())) == after.shown
+    assert len(list(after.times())) == after.slot_count
     poll = read_poll(after.values, now=NOW)
-    assert len(poll.slots) == after.shown
+    assert len(poll.slots) == after.slot_count
     assert all(slot.starts_at > poll.deadline_at for slot in poll.slots)
 
 
@@ -157,7 +157,7 @@ def test_invalid_input_is_left_unchanged(broken):
     after = with_times(PollDraft(values=values))
 
     assert after.values["day_1"] == values["day_1"]
-    assert len(list(after.times())) >= after.shown - 1
+    assert len(list(after.times())) >= after.slot_count - 1
 
 
 def test_slot_count_is_capped():

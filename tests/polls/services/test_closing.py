@@ -36,7 +36,7 @@ def all_meetings(env):
 def closed_poll(env, **form):
     """Open a poll, let both clusters answer, and close it."""
     poll = env.open(**form)
-    env.answer(env.one, poll, "no", "yes")
+    env.answer(env.member, poll, "no", "yes")
     env.answer(env.other, poll, "if_need_be", "if_need_be")
     env.do(polls.close, env.chair, poll_id=poll.id)
     return poll
@@ -51,18 +51,18 @@ def mark_sent(env, kind):
 
 def test_result_message_closes_poll(env):
     poll = env.open()
-    env.answer(env.one, poll, "no", "yes")
+    env.answer(env.member, poll, "no", "yes")
     (due,) = env.rows(RESULT, PENDING)
     assert (due.recipient, due.due_at) == ("UCHAIR", poll.deadline_at)
 
-    view = env.rendered(RESULT)
+    view = env.load(RESULT)
 
     assert env.poll(poll).state is PollState.CLOSED
     assert view.tally.ranked[0].position == 2
     assert view.may_lead
     assert env.group.log().count("closed") == 1
-    assert env.rendered(OVER).poll.state is PollState.CLOSED
-    assert env.rendered(RESULT) is not None
+    assert env.load(OVER).poll.state is PollState.CLOSED
+    assert env.load(RESULT) is not None
     assert env.group.log().count("closed") == 1
 
 
@@ -70,7 +70,7 @@ def test_message_due_before_deadline_does_not_close_poll(env):
     poll = env.open()
 
     env.wait(days=30)
-    assert env.rendered(MessageKind.POLL_OPENED) is not None
+    assert env.load(MessageKind.POLL_OPENED) is not None
 
     assert env.poll(poll).state is PollState.OPEN
 
@@ -79,7 +79,7 @@ def test_new_secretariat_also_gets_result(env):
     env.open()
     env.group.add(Role.SECRETARIAT, "ULATER")
 
-    env.rendered(OVER)
+    env.load(OVER)
 
     assert {row.recipient for row in env.rows(RESULT)} == {"UCHAIR", "ULATER"}
 
@@ -89,7 +89,7 @@ def test_former_chair_does_not_get_result(env):
     env.group.add(Role.CHAIR, "UNEXT")
     env.group.add(Role.OBSERVER, "UCHAIR")
 
-    assert env.rendered(RESULT, "UCHAIR") is None
+    assert env.load(RESULT, "UCHAIR") is None
 
 
 def test_early_close_sends_result_immediately(env):
@@ -98,7 +98,7 @@ def test_early_close_sends_result_immediately(env):
     (row,) = env.rows(RESULT, PENDING)
     assert row.due_at == env.now
     assert env.rows(REMINDER, PENDING) == []
-    assert env.rendered(RESULT).tally.ranked[0].position == 2
+    assert env.load(RESULT).tally.ranked[0].position == 2
     repeat = env.do(polls.close, env.chair, poll_id=poll.id)
     assert repeat.poll.state is PollState.CLOSED
     assert env.group.log().count("closed") == 1
@@ -118,7 +118,7 @@ def test_decide_schedules_one_meeting(env):
     assert meeting.join_url == "https://example.org/room"
     assert env.rows(RESULT, PENDING) == []
     assert len(env.rows(MessageKind.MEETING_ANNOUNCED)) == 1
-    assert env.rendered(RESULT) is None
+    assert env.load(RESULT) is None
 
 
 @pytest.mark.parametrize(
@@ -156,7 +156,7 @@ def test_decide_refreshes_all_chairs_results(env):
     assert {row.recipient for row in refreshes} == {"UCHAIR", "UOFFICE"}
     message = env.message(MessageKind.POLL_RESULT_REFRESH, "UOFFICE")
     assert polls.load_result(env.database, message).recipient == "UOFFICE"
-    assert env.rendered(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
+    assert env.load(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
 
 
 def test_open_poll_cannot_be_decided(env):
@@ -195,7 +195,7 @@ def test_extend_reopens_closed_poll(env):
     view = env.change(polls.extend, poll, **LATER)
 
     assert view.poll.state is PollState.OPEN
-    assert env.answer(env.one, poll, "yes", "yes")
+    assert env.answer(env.member, poll, "yes", "yes")
     (pending,) = env.rows(RESULT, PENDING)
     assert pending.due_at == view.poll.deadline_at
     assert [row.state for row in env.rows(RESULT)].count(CANCELLED) == 2
@@ -226,7 +226,7 @@ def test_overdue_reminder_survives_other_clusters_vote(env):
     poll = env.open()
     env.group.clock.moment = poll.deadline_at - timedelta(hours=3)
 
-    env.answer(env.one, poll, "yes")
+    env.answer(env.member, poll, "yes")
 
     (pending,) = env.rows(REMINDER, PENDING)
     assert pending.recipient == "UOTHER"
@@ -244,7 +244,7 @@ def test_extend_with_same_deadline_is_noop(env):
 
 def test_zone_change_keeps_local_times_and_notifies_voters(env):
     poll = env.open()
-    env.answer(env.one, poll, "yes", "no")
+    env.answer(env.member, poll, "yes", "no")
 
     view = env.change(polls.correct_zone, poll, zone="Europe/Lisbon")
 
@@ -255,12 +255,12 @@ def test_zone_change_keeps_local_times_and_notifies_voters(env):
         assert after.starts_at.astimezone(lisbon).hour == before.starts_local.hour
     assert view.tally.counts[0].yes == {"ee"}
     assert [row.recipient for row in env.rows(ZONE)] == ["UONE"]
-    assert env.rendered(ZONE).poll.zone == "Europe/Lisbon"
+    assert env.load(ZONE).poll.zone == "Europe/Lisbon"
 
 
 def test_second_zone_change_replaces_pending_notice(env):
     poll = env.open()
-    env.answer(env.one, poll, "yes", "no")
+    env.answer(env.member, poll, "yes", "no")
 
     for zone in ("Europe/Lisbon", "Europe/Tallinn"):
         env.change(polls.correct_zone, poll, zone=zone)
@@ -304,7 +304,7 @@ def test_member_cannot_manage_poll(env, step):
     with pytest.raises(
         NotAllowedError, match="Only the chair or secretariat can start a date poll"
     ):
-        env.do(step, env.one, poll_id=poll.id)
+        env.do(step, env.member, poll_id=poll.id)
 
     assert env.poll(poll) == poll
 
@@ -318,7 +318,7 @@ def test_cancel_drops_pending_messages(env):
     assert view.poll.state is PollState.CANCELLED
     for kind in (REMINDER, RESULT, OVER):
         assert {row.state for row in env.rows(kind)} == {CANCELLED}
-    assert env.rendered(MessageKind.POLL_OPENED) is None
+    assert env.load(MessageKind.POLL_OPENED) is None
     assert env.group.log().count("cancelled") == 1
     with pytest.raises(InvalidTransitionError, match="Poll 1 has ended"):
         env.decide(env.chair, poll)
@@ -343,4 +343,4 @@ def test_result_goes_to_chairs_channel(env):
 
     (row,) = env.rows(RESULT, PENDING)
     assert row.recipient == "GCHAIRS"
-    assert env.rendered(RESULT).may_lead
+    assert env.load(RESULT).may_lead

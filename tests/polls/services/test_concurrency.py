@@ -54,10 +54,10 @@ def test_concurrent_vote_and_close_are_serialised(env, end):
 
     _, outcome = concurrently(
         lambda: env.do(end, env.chair, poll_id=poll.id),
-        lambda: env.answer(env.one, poll, "yes", "yes"),
+        lambda: env.answer(env.member, poll, "yes", "yes"),
     )
 
-    view = env.shown(poll)
+    view = env.view(poll)
     assert view.poll.state is not PollState.OPEN
     is_counted = view.tally.answered == {"ee"}
     assert is_counted is (outcome is True)
@@ -82,7 +82,7 @@ def test_concurrent_votes_are_all_counted(env):
     )
 
     assert results == [True] * 8
-    first, second = env.shown(poll).tally.counts
+    first, second = env.view(poll).tally.counts
     assert len(first.yes) == len(second.no) == 8
     assert len(env.rows(MessageKind.POLL_REFRESH)) == 8
     pending = env.rows(MessageKind.POLL_REMINDER, MessageState.PENDING)
@@ -108,8 +108,8 @@ def test_concurrent_deadline_and_close_log_once(env):
     env.group.clock.moment = poll.deadline_at
 
     concurrently(
-        lambda: env.rendered(MessageKind.POLL_OVER),
-        lambda: env.rendered(MessageKind.POLL_RESULT),
+        lambda: env.load(MessageKind.POLL_OVER),
+        lambda: env.load(MessageKind.POLL_RESULT),
         lambda: env.do(polls.close, env.chair, poll_id=poll.id),
     )
 

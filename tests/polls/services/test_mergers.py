@@ -34,7 +34,7 @@ def commit_change(env, kind, old, new):
 def merged(env):
     """A poll that both clusters answered before merging."""
     poll = env.open()
-    env.answer(env.one, poll, "yes", "no")
+    env.answer(env.member, poll, "yes", "no")
     env.answer(env.other, poll, "no", "no")
     group = env.group
     old = (group.estonia, group.latvia)
@@ -45,7 +45,7 @@ def merged(env):
 def test_merged_clusters_share_one_vote(merged):
     env, poll, _ = merged
 
-    view = env.shown(poll)
+    view = env.view(poll)
 
     first, second = view.tally.counts
     assert len(view.tally.seats) == len(view.tally.answered) == 1
@@ -59,7 +59,7 @@ def test_members_vote_for_successor(merged):
 
     assert env.answer(reload(env.group, env.other), poll, "no", "yes")
 
-    first, second = env.shown(poll).tally.counts
+    first, second = env.view(poll).tally.counts
     assert len(first.yes) == len(second.yes) == 1
 
 
@@ -68,18 +68,18 @@ def test_undoing_merger_restores_two_votes(merged):
 
     env.do(mergers.undo, env.chair, succession_id=merger.id)
 
-    first, _ = env.shown(poll).tally.counts
+    first, _ = env.view(poll).tally.counts
     assert (first.yes, first.no) == ({"ee"}, {"lv"})
 
 
 def test_split_drops_vote_until_cluster_is_reassigned(env):
     poll = env.open()
-    env.answer(env.one, poll, "yes", "yes")
+    env.answer(env.member, poll, "yes", "yes")
     new = ("North", "South")
 
     commit_change(env, SuccessionKind.SPLIT, (env.group.estonia,), new)
 
-    view = env.shown(poll)
+    view = env.view(poll)
     assert view.tally.answered == frozenset()
     assert len(view.tally.seats) == 3
     with pytest.raises(
@@ -89,7 +89,7 @@ def test_split_drops_vote_until_cluster_is_reassigned(env):
             "represent"
         ),
     ):
-        env.answer(reload(env.group, env.one), poll, "yes")
+        env.answer(reload(env.group, env.member), poll, "yes")
 
 
 def test_merged_clusters_get_one_reminder(env):
@@ -101,6 +101,6 @@ def test_merged_clusters_get_one_reminder(env):
     reminded = [
         user
         for user in ("UONE", "UOTHER")
-        if env.rendered(MessageKind.POLL_REMINDER, user) is not None
+        if env.load(MessageKind.POLL_REMINDER, user) is not None
     ]
     assert reminded == ["UONE"]

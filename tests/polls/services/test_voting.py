@@ -45,16 +45,16 @@ def test_invalid_form_stores_nothing(env):
 def test_answers_count_by_cluster_and_can_be_changed(env):
     poll = env.open()
 
-    assert env.answer(env.one, poll, "yes", "no")
+    assert env.answer(env.member, poll, "yes", "no")
     assert env.answer(env.other, poll, "if_need_be")
-    first, second = env.shown(poll).tally.counts
+    first, second = env.view(poll).tally.counts
     assert (first.yes, first.if_need_be) == ({"ee"}, {"lv"})
     assert second.no == {"ee"}
 
-    env.answer(env.one, poll, None, "yes")
-    first, second = env.shown(poll).tally.counts
+    env.answer(env.member, poll, None, "yes")
+    first, second = env.view(poll).tally.counts
     assert (first.yes, second.yes) == (frozenset(), {"ee"})
-    ballot = env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    ballot = env.do(polls.voter_answers, env.member, poll_id=poll.id)
     assert list(ballot.answers.values()) == [PollAnswer.YES]
 
 
@@ -62,7 +62,7 @@ def test_repeated_answer_causes_no_refresh(env):
     poll = env.open()
 
     for _ in range(2):
-        env.answer(env.one, poll, "yes", "no")
+        env.answer(env.member, poll, "yes", "no")
 
     assert len(env.rows(MessageKind.POLL_REFRESH)) == 1
     assert env.group.log().count("answered") == 1
@@ -72,21 +72,21 @@ def test_two_members_of_cluster_count_once(env):
     poll = env.open()
     second = env.group.add(Role.ALTERNATE, "USECOND", env.group.estonia)
 
-    env.answer(env.one, poll, "no", "yes")
+    env.answer(env.member, poll, "no", "yes")
     env.answer(second, poll, "yes", "no")
 
-    for count in env.shown(poll).tally.counts:
+    for count in env.view(poll).tally.counts:
         assert (count.yes, count.no) == ({"ee"}, frozenset())
 
 
 def test_answers_are_stored_per_person(env):
     poll = env.open()
     second = env.group.add(Role.ALTERNATE, "USECOND", env.group.estonia)
-    env.answer(env.one, poll, "yes", "no")
+    env.answer(env.member, poll, "yes", "no")
 
     env.answer(second, poll, "no", "no")
 
-    ballot = env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    ballot = env.do(polls.voter_answers, env.member, poll_id=poll.id)
     assert [a.value for a in ballot.answers.values()] == ["yes", "no"]
 
 
@@ -142,16 +142,16 @@ def test_poll_of_other_group_is_not_found(env):
 
 def test_vote_after_deadline_is_rejected_before_close(env):
     poll = env.open()
-    env.answer(env.one, poll, "yes", "yes")
+    env.answer(env.member, poll, "yes", "yes")
     env.group.clock.moment = poll.deadline_at
 
     with pytest.raises(
         InvalidTransitionError,
         match="Poll 1 has closed and the chair will now select a time",
     ):
-        env.answer(env.one, poll, "no", "no")
+        env.answer(env.member, poll, "no", "no")
 
-    assert env.shown(poll).tally.counts[0].yes == {"ee"}
+    assert env.view(poll).tally.counts[0].yes == {"ee"}
 
 
 @pytest.mark.parametrize(
@@ -163,22 +163,22 @@ def test_vote_after_deadline_is_rejected_before_close(env):
 )
 def test_vote_on_closed_or_cancelled_poll_is_rejected(env, end, message):
     poll = env.open()
-    env.do(polls.voter_answers, env.one, poll_id=poll.id)
+    env.do(polls.voter_answers, env.member, poll_id=poll.id)
     env.do(end, env.chair, poll_id=poll.id)
 
     with pytest.raises(InvalidTransitionError, match=message):
-        env.answer(env.one, poll, "yes")
+        env.answer(env.member, poll, "yes")
 
-    assert env.shown(poll).tally.answered == frozenset()
+    assert env.view(poll).tally.answered == frozenset()
 
 
 def test_vote_with_outdated_zone_is_not_saved(env):
     poll = env.open()
     env.change(polls.correct_zone, poll, zone="Europe/Lisbon")
 
-    assert not env.answer(env.one, poll, "yes", "no")
-    assert env.shown(poll).tally.answered == frozenset()
-    assert env.answer(env.one, poll, "yes", "no", zone="Europe/Lisbon")
+    assert not env.answer(env.member, poll, "yes", "no")
+    assert env.view(poll).tally.answered == frozenset()
+    assert env.answer(env.member, poll, "yes", "no", zone="Europe/Lisbon")
 
 
 @pytest.mark.parametrize("answers", [{}, {99_999: "yes"}, {None: "perhaps"}])
@@ -189,36 +189,38 @@ def test_invalid_answers_are_rejected(env, answers):
     }
 
     with pytest.raises(InvalidInputError):
-        env.do(polls.answer, env.one, poll_id=poll.id, zone=poll.zone, answers=by_slot)
+        env.do(
+            polls.answer, env.member, poll_id=poll.id, zone=poll.zone, answers=by_slot
+        )
 
 
 def test_former_members_vote_is_ignored(env):
     poll = env.open()
-    env.answer(env.one, poll, "yes", "yes")
+    env.answer(env.member, poll, "yes", "yes")
 
     with env.database.begin() as session:
-        remove_membership(session, env.group.sig.id, env.one.person.id)
+        remove_membership(session, env.group.sig.id, env.member.person.id)
 
-    assert env.shown(poll).tally.answered == frozenset()
+    assert env.view(poll).tally.answered == frozenset()
 
 
 def test_only_silent_clusters_are_reminded(env):
     poll = env.open()
     second = env.group.add(Role.ALTERNATE, "USECOND", env.group.latvia)
 
-    env.answer(env.one, poll, "yes")
+    env.answer(env.member, poll, "yes")
 
     pending = env.rows(REMINDER, MessageState.PENDING)
     assert [row.recipient for row in pending] == ["UOTHER"]
     assert pending[0].due_at == poll.deadline_at - timedelta(days=1)
-    assert env.rendered(REMINDER, "UOTHER").poll.number == 1
+    assert env.load(REMINDER, "UOTHER").poll.number == 1
     env.answer(second, poll, "no")
     assert env.rows(REMINDER, MessageState.PENDING) == []
-    assert env.rendered(REMINDER, "UOTHER") is None
+    assert env.load(REMINDER, "UOTHER") is None
 
 
 def test_reminder_waits_for_recipients_morning(env):
-    env.set_zone(env.one, "America/Los_Angeles")
+    env.set_zone(env.member, "America/Los_Angeles")
     with env.database.begin() as session:
         sig = sigs.get(session, env.group.sig.id)
         sigs.save(session, replace(sig, quiet_from=time(20), quiet_until=time(9)))
@@ -238,21 +240,21 @@ def test_poll_shorter_than_day_has_no_reminder(env):
 
 
 def test_form_defaults_use_member_zones(env):
-    env.set_zone(env.one, "Asia/Tokyo")
+    env.set_zone(env.member, "Asia/Tokyo")
 
     draft = env.do(polls.form_defaults, env.chair)
 
     assert draft.zones == {"Asia/Tokyo": 1, "Europe/Brussels": 1}
     assert len(list(draft.times())) == 4
     more = env.do(polls.add_slots, env.chair, values=draft.values, slot_count=4)
-    assert (more.shown, more.values) == (7, draft.values)
+    assert (more.slot_count, more.values) == (7, draft.values)
 
 
 @pytest.mark.parametrize("text", ["1", "#1", "poll 1", "001"])
 def test_poll_is_found_by_number(env, text):
     env.open()
 
-    assert env.do(polls.get_by_number, env.one, text=text).poll.number == 1
+    assert env.do(polls.get_by_number, env.member, text=text).poll.number == 1
 
 
 @pytest.mark.parametrize(
@@ -260,7 +262,7 @@ def test_poll_is_found_by_number(env, text):
 )
 def test_invalid_poll_number_error_has_hint(env, text, error):
     with pytest.raises(error, match="/meeting poll"):
-        env.do(polls.get_by_number, env.one, text=text)
+        env.do(polls.get_by_number, env.member, text=text)
 
 
 def test_guest_cannot_see_polls(env):

@@ -187,7 +187,7 @@ def test_deferred_item_keeps_proposer(database, sig, chair, member, meeting):
     saved = edit(database, chair, item, state="deferred", person="UMEMBER")
     repeat = edit(database, chair, saved.stored, state="deferred", person="UMEMBER")
 
-    assert repeat.typed is None
+    assert repeat.unsaved is None
     (carried,) = read(database, sig.id, later).agenda
     assert carried.proposed_by == member.person.id
     assert carried.presenter == "T0PLAYGROUND.UMEMBER"

@@ -143,7 +143,7 @@ def test_individually_changed_meetings_are_kept(database, chair, rule):
 
     result = change_series(database, chair, 1, SeriesScope.ALL, day="2021-01-13")
 
-    assert [m.number for m in result.kept] == [2, 3]
+    assert [m.number for m in result.unchanged] == [2, 3]
     assert days(database, chair)[:4] == [
         *("M-1 01-13", "M-2 02-20", "M-3 03-09", "M-4 04-14"),
     ]

@@ -72,7 +72,9 @@ def assert_safe(post):
 @pytest.mark.parametrize("offset", [0, 10, 50, 999])
 def test_full_agenda_fits_on_each_page(offset):
     assert_safe(agendas.listing(make_agenda(), offset=offset))
-    assert_safe(agendas.saved(make_agenda(may_order=False, own=frozenset({59}))))
+    assert_safe(
+        agendas.saved(make_agenda(may_order=False, own_item_ids=frozenset({59})))
+    )
 
 
 def test_full_agenda_fits_one_channel_post():
@@ -101,7 +103,7 @@ def test_buttons_depend_on_permissions_and_state():
 
 
 def test_empty_agenda_invites_proposals():
-    agenda = make_agenda(0, openings=(), suggestion=None)
+    agenda = make_agenda(0, standing=(), suggestion=None)
 
     assert "Be the first to propose one" in str(agendas.listing(agenda).content())
     assert "You can propose one below" in str(agendas.posted(agenda).content())
