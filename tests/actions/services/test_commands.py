@@ -126,7 +126,7 @@ def test_unowned_action_can_be_taken_once(group):
 def test_assign_notifies_new_and_previous_owner(group):
     group.add()
 
-    result = group.do(action_commands.assign, "chair", number=1, typed="<@UOTHER>")
+    result = group.do(action_commands.assign, "chair", number=1, text="<@UOTHER>")
     same = group.do(action_commands.assign, "chair", number=1, user_id="UOTHER")
 
     assert result.view.owner_user_id == "UOTHER"
@@ -148,7 +148,7 @@ def test_unknown_owner_is_rejected(group, text, error, message):
     group.add()
 
     with pytest.raises(error, match=message):
-        group.do(action_commands.assign, "chair", number=1, typed=text)
+        group.do(action_commands.assign, "chair", number=1, text=text)
 
     assert group.read().owner == group.key("member")
 
@@ -171,12 +171,12 @@ def test_stale_version_is_rejected(group):
 def test_due_and_snooze_accept_date_phrases(group):
     group.add(due_on=days(2))
 
-    group.do(action_commands.set_due_date, "member", number=1, words="in two weeks")
+    group.do(action_commands.set_due_date, "member", number=1, phrase="in two weeks")
     assert group.read().due_on == days(14)
-    group.do(action_commands.snooze, "member", number=1, words="tomorrow")
+    group.do(action_commands.snooze, "member", number=1, phrase="tomorrow")
     assert group.read().snoozed_until == days(1)
     with pytest.raises(InvalidInputError, match="mean Thursday 4 March 2027 or"):
-        group.do(action_commands.set_due_date, "member", number=1, words="03/04/2027")
+        group.do(action_commands.set_due_date, "member", number=1, phrase="03/04/2027")
     with pytest.raises(
         InvalidInputError,
         match=(
@@ -184,12 +184,12 @@ def test_due_and_snooze_accept_date_phrases(group):
             "December 2026"
         ),
     ):
-        group.do(action_commands.snooze, "member", number=1, words="in three weeks")
+        group.do(action_commands.snooze, "member", number=1, phrase="in three weeks")
     with pytest.raises(
         InvalidInputError, match="I don't recognise “whenever” as a date"
     ):
-        group.do(action_commands.set_due_date, "member", number=1, words="whenever")
-    group.do(action_commands.set_due_date, "member", number=1, words="none")
+        group.do(action_commands.set_due_date, "member", number=1, phrase="whenever")
+    group.do(action_commands.set_due_date, "member", number=1, phrase="none")
     assert group.read().due_on is None
 
 
@@ -286,11 +286,16 @@ def test_relink_reports_errors_per_field(group):
             action_commands.relink,
             "member",
             number=1,
-            typed={"meeting": "M-77", "decision": "D-8", "practice": "", "section": ""},
+            values={
+                "meeting": "M-77",
+                "decision": "D-8",
+                "practice": "",
+                "section": "",
+            },
         )
 
     assert sorted(caught.value.fields) == ["decision", "meeting"]
-    group.do(action_commands.relink, "member", number=1, typed={"meeting": "1"})
+    group.do(action_commands.relink, "member", number=1, values={"meeting": "1"})
     assert group.read().meeting == 1
 
 
@@ -344,13 +349,13 @@ def test_agenda_item_link_follows_meeting(group):
     (first, _) = group.do(action_queries.show, "member", reference=1).meeting.agenda
 
     values = {"meeting": "M-1", "point": str(first.id)}
-    group.do(action_commands.relink, "member", number=1, typed=values)
+    group.do(action_commands.relink, "member", number=1, values=values)
     with pytest.raises(InvalidInputError, match="This item is no longer on the agenda"):
         group.do(
             action_commands.relink,
             "member",
             number=1,
-            typed={"meeting": "1", "point": "99"},
+            values={"meeting": "1", "point": "99"},
         )
 
     assert group.do(action_queries.show, "member", reference=1).agenda_item == first

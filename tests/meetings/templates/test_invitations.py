@@ -78,7 +78,7 @@ def make_invitation(meeting, **changes):
         "meeting": meeting,
         "sig": SIG,
         "uid": uid_of(SIG, meeting),
-        "made_at": NOW,
+        "created_at": NOW,
         "changed_at": NOW,
     }
     return Invitation(**(values | changes))

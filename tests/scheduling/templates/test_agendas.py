@@ -49,7 +49,7 @@ def make_agenda(count=60, **changes):
     values = {
         "meeting": meeting,
         "timing": timing(meeting, standing),
-        "openings": standing,
+        "standing": standing,
         "suggestion": make_practice(
             content=replace(make_practice().content, title=TITLE)
         ),
