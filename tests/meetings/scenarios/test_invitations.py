@@ -180,7 +180,7 @@ def test_slow_smtp_server_does_not_block_slack(slack, start, settings, smtp):
 
     slack.wait_until(lambda: messages_with(member, CHANNEL, "Second"))
     assert smtp.handler.mails == []
-    smtp.handler.is_ready.reset()
+    smtp.handler.is_ready.clear()
     slack.wait_until(lambda: len(smtp.handler.mails) == 2)
 
 
