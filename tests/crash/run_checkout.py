@@ -8,7 +8,7 @@ from functools import partial
 sys.path.insert(0, sys.argv.pop())
 os.dup2(os.open("bots.log", os.O_CREAT | os.O_APPEND | os.O_WRONLY), 2)
 
-from bot import app, cli  # noqa: E402 - of that folder
+from bot import app, cli  # noqa: E402 - from that checkout
 
 app.build = partial(app.build, lease=timedelta(seconds=6))
 app.TICK_SECONDS = 1

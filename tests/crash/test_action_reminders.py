@@ -1,7 +1,5 @@
 """Each reminder is sent once when bots are killed between scheduling and sending."""
 
-import os
-import signal
 import time
 from collections import Counter
 from datetime import timedelta
@@ -16,7 +14,7 @@ from bot.playground.server import Playground
 from storage.group import sigs
 
 from support.groups import TEAM
-from support.processes import bot_spawner, environment_of, wait_for
+from support.processes import environment_of, wait_for
 from support.reminder_group import add_action, add_member, outbox_rows
 
 PEOPLE = [f"U{number:04}" for number in range(12)]
@@ -42,16 +40,16 @@ def slack():
 
 @pytest.mark.timeout(300)
 def test_each_owner_is_reminded_once_despite_kills(
-    slack, database, database_url, tmp_path
+    slack, database, database_url, fork_server, tmp_path
 ):
     now = system_clock().replace(microsecond=0)
     schedule_reminders(database, due=now + timedelta(seconds=2), now=now)
     environment = environment_of(slack, database_url)
-    with bot_spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+    with fork_server.spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
         for count in (1, 4, 7):
             bot = spawn_bot()
             wait_for(lambda: sum(count_reminders(slack).values()) >= count)  # noqa: B023 - used at once
-            os.kill(bot, signal.SIGKILL)
+            bot.kill()
         spawn_bot()
         slack.wait_until(lambda: set(count_reminders(slack)) == set(PEOPLE))
         wait_for(lambda: all_sent(database))

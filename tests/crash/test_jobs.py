@@ -1,7 +1,5 @@
 """Kills during long jobs: nothing is lost, duplicated or left unanswered."""
 
-import os
-import signal
 from collections import Counter
 
 import pytest
@@ -11,7 +9,6 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.jobs import MAX_ATTEMPTS
 from bot.services import exchange
 from bot.services.group import setup
-from storage import migrate
 from storage.common import archives
 from storage.common.statements import insert_all_new
 from storage.tables import InboundRow
@@ -19,7 +16,7 @@ from templates.imports.spreadsheets import SAVE
 
 from support.fault_injection import CHANNEL, WRITERS
 from support.groups import TEAM, onboard
-from support.processes import bot_spawner, environment_of, wait_for
+from support.processes import environment_of, wait_for
 
 pytestmark = [
     pytest.mark.timeout(900),
@@ -40,21 +37,22 @@ def rounds(kills):
 
 
 @pytest.fixture
-def restart_bots(deployment):
+def restart_bots(deployment, fork_server):
     """A function that kills and restarts the bots; on PostgreSQL two compete."""
-    migrate.upgrade(deployment.url)
     exchange.import_file(deployment.database, system_clock, SAMPLE)
     channel = {"team_id": TEAM, "channel_id": CHANNEL, "zone": "UTC"}
     setup.set_up(deployment.database, **channel, chairs=["UCHAIR"], name="Group")
     onboard(deployment.database, CHANNEL, *WRITERS)
     environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
-    with bot_spawner(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
-        pids = [spawn_bot() for _ in range(1 if deployment.database.is_sqlite else 2)]
+    with fork_server.spawner(
+        environment, deployment.folder, lease=LEASE_SECONDS
+    ) as spawn_bot:
+        bots = [spawn_bot() for _ in range(1 if deployment.database.is_sqlite else 2)]
 
         def kill():
-            for pid in pids:
-                os.kill(pid, signal.SIGKILL)
-            pids[:] = [spawn_bot() for _ in pids]
+            for bot in bots:
+                bot.kill()
+            bots[:] = [spawn_bot() for _ in bots]
 
         deployment.slack.wait_for_bot()
         yield kill
@@ -191,8 +189,7 @@ def test_job_resumes_immediately_after_clean_shutdown(deployment, chair):
     assert sum("*Edition 0.1* of the white" in text for text in texts) == 1
 
 
-def test_killed_backup_leaves_no_files_and_is_retried(deployment, rounds):
-    migrate.upgrade(deployment.url)
+def test_killed_backup_leaves_no_files_and_is_retried(deployment, fork_server, rounds):
     with deployment.database.begin() as session:
         now = system_clock()
         rows = [
@@ -201,11 +198,13 @@ def test_killed_backup_leaves_no_files_and_is_retried(deployment, rounds):
         insert_all_new(session, InboundRow, rows)
     folder, seen = deployment.folder / "backups", set()
     environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
-    with bot_spawner(environment, deployment.folder, lease=LEASE_SECONDS) as spawn_bot:
+    with fork_server.spawner(
+        environment, deployment.folder, lease=LEASE_SECONDS
+    ) as spawn_bot:
         for _ in [*rounds, *rounds]:
-            pid = spawn_bot()
+            bot = spawn_bot()
             wait_for(lambda: {*folder.glob(".*")} - seen)  # noqa: B023
-            os.kill(pid, signal.SIGKILL)
+            bot.kill()
             seen |= {*folder.glob(".*")}
             assert not [*folder.glob("*.zip")]
 

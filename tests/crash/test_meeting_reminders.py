@@ -1,9 +1,7 @@
 """Each meeting reminder is posted exactly once while two bots are killed repeatedly."""
 
-import os
 import random
 import re
-import signal
 import time
 from collections import Counter
 from datetime import timedelta
@@ -25,7 +23,7 @@ from storage.tables import OutboxRow
 
 from support.factories_meetings import make_meeting
 from support.groups import TEAM
-from support.processes import bot_spawner, environment_of, wait_for
+from support.processes import environment_of, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]
 LEASE_SECONDS = 5  # a post may take a third of this on a busy machine
@@ -46,12 +44,12 @@ def slack():
 
 @pytest.mark.timeout(1800)  # fifty kills are slow on a busy machine
 def test_each_reminder_is_posted_once_despite_kills(
-    slack, database, database_url, tmp_path, kills
+    *, slack, database, database_url, fork_server, tmp_path, kills
 ):
     total = REMINDERS_PER_KILL * kills
     expected = schedule_reminders(database, total, seconds=kills * 0.2)
     environment = environment_of(slack, database_url)
-    with bot_spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
+    with fork_server.spawner(environment, tmp_path, lease=LEASE_SECONDS) as spawn_bot:
         kill_at_random(slack, spawn_bot, kills)
         posted_during_kills = sum(count_posts(slack).values())
         slack.wait_until(lambda: set(count_posts(slack)) >= expected)
@@ -109,7 +107,7 @@ def kill_at_random(slack, spawn_bot, kills):
         target = sum(count_posts(slack).values()) + rng.randint(2, 5)
         wait_for(lambda: sum(count_posts(slack).values()) >= target)  # noqa: B023 - used at once
         time.sleep(rng.uniform(0, 0.05))
-        os.kill(bots.pop(rng.randrange(2)), signal.SIGKILL)
+        bots.pop(rng.randrange(2)).kill()
         bots.append(spawn_bot())
 
 

@@ -11,15 +11,14 @@ from bot.services.scheduling import creation
 
 from support.fault_injection import CHANNEL, is_ready
 from support.groups import TEAM
-from support.processes import ROOT, wait_for
+from support.processes import wait_for
 from who_may.scene import Scene
 from who_may.seed_meetings import meeting_values
 
 
+@pytest.mark.parametrize("deployment", ["unmigrated"], indirect=True)
 def test_rolling_update(deployment, request):
-    old = [
-        deployment.start(request.config.getoption("--before") or ROOT) for _ in range(2)
-    ]
+    old = [deployment.start(request.config.getoption("--before")) for _ in range(2)]
     with deployment.users_submitting():
         for bot in old:
             deployment.start()

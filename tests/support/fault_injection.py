@@ -34,23 +34,24 @@ TEMPORARY_ERRORS = ("internal_error", "service_unavailable", "request_timeout")
 class Deployment:
     """A local Slack and a database; ``accepted`` lists the confirmed titles."""
 
-    def __init__(self, slack, url, folder, stack):
+    def __init__(self, slack, url, folder, stack, fork_server):
         self.slack, self.url, self.folder, self.stack = slack, url, folder, stack
         self.database = stack.enter_context(closing(open_database(url)))
         self.accepted, self.refusals, self._numbers = [], [], itertools.count()
+        self._fork_server = fork_server
 
-    def start(self, version=ROOT):
-        """Start a bot and wait until it is ready."""
+    def start(self, checkout=None):
+        """Start a bot, optionally from another checkout, and wait until it is ready."""
         port = free_port()
-        settings = environment_of(self.slack, self.url, channel=CHANNEL) | {
-            "PORT": str(port)
-        }
-        script = [
-            str(ROOT / "tests" / "crash" / "run_checkout.py"),
-            "run",
-            str(version),
-        ]
-        bot = self.stack.enter_context(run_process(script, settings, self.folder))
+        settings = environment_of(self.slack, self.url, channel=CHANNEL)
+        settings["PORT"] = str(port)
+        if self._fork_server and not checkout:
+            process = self._fork_server.run_bot(settings, self.folder, lease=6)
+        else:
+            script = ROOT / "tests" / "crash" / "run_checkout.py"
+            arguments = [str(script), "run", str(checkout or ROOT)]
+            process = run_process(arguments, settings, self.folder)
+        bot = self.stack.enter_context(process)
         bot.address = f"http://127.0.0.1:{port}"
         wait_for(lambda: is_ready(bot))
         onboard(self.database, CHANNEL, *WRITERS, *READERS)
@@ -66,13 +67,13 @@ class Deployment:
                 self._share(self.slack.person(user))
 
         with ThreadPoolExecutor() as pool:
-            futures = [pool.submit(write, future) for future in WRITERS]
+            futures = [pool.submit(write, user) for user in WRITERS]
             try:
                 yield
             finally:
                 stop.set()
-            for user in futures:
-                user.result()
+            for future in futures:
+                future.result()
 
     def _share(self, person):
         """Resubmit until the form closes, as a user would."""
@@ -173,10 +174,10 @@ def is_ready(bot):
 
 
 @contextmanager
-def start_deployment(url, folder):
+def start_deployment(url, folder, fork_server=None):
     with Playground(deliver_timeout=3) as slack, ExitStack() as stack:
         slack.site.triggers.lifetime = 3
         for user in (*WRITERS, *READERS):
             slack.workspace.add_user(id=user)
         slack.workspace.add_channel(id=CHANNEL, members=[*WRITERS, *READERS])
-        yield Deployment(slack, url, folder, stack)
+        yield Deployment(slack, url, folder, stack, fork_server)

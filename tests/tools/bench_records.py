@@ -71,7 +71,9 @@ def bench_erasure(folder, _rounds):
             store_comment(
                 other, section, content=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}"
             )
-            own.send(MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}")
+            own.enqueue(
+                MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}"
+            )
     subject = {"person_id": own.actor_id}
     for label, operation in {
         "copy": lambda: scene.do(privacy.copy, "author"),

@@ -21,7 +21,7 @@ CORRUPTIONS_PER_SEED = 20
 
 def find_growth(sandbox, name, seed, worst):
     """Yield costs that grow faster than the input; record the highest in ``worst``."""
-    size, cost = target(name).usual, 0
+    size, cost = target(name).typical_size, 0
     (usual, change), (large, _) = (cases.enlarge(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
         if measure is cases.megabytes and cost > SLOW:

@@ -17,7 +17,7 @@ CHECKED = "a handler, with the result of an authorised use case"
 NO_CALLER = {
     "actions.jobs.plan_all": PERIODIC_JOB,
     "meetings.feeds.read": "a calendar program, with the secret address of a member",
-    "meetings.calendars.group_of": "the handler of a button; it returns only a group id",
+    "meetings.calendars.group_of": "a button handler; it returns only a group id",
     "exchange.export": OPERATOR,
     "exchange.import_changes": OPERATOR,
     "exchange.import_file": OPERATOR,
@@ -83,7 +83,7 @@ NO_CALLER = {
     "overview.heartbeat.beat": PERIODIC_JOB,
     "practices.images.save_all": CHECKED,
     "practices.images.for_publication": CHECKED,
-    "overview.privacy.subject": "an account about its own data, even without a membership",
+    "overview.privacy.subject": "any user, member or not, about their own data",
     "overview.privacy.erase_group": OPERATOR,
     "overview.privacy.count_expired": OPERATOR,
     "overview.privacy.row_counts": OPERATOR,

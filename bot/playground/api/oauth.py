@@ -42,14 +42,10 @@ def access(sim: SimulatorContext, credentials: str | None, args: Args) -> Json:
     app.bot_token, app.revoked = f"xoxb-{secrets.token_hex()}", False
     response: Json = {"team": {"id": workspace.team_id, "name": workspace.domain}}
     if app.rotates:
-        app.bot_token, refresh = (
-            f"xoxe.{app.bot_token}",
-            f"xoxe-1-{secrets.token_hex()}",
-        )
-        app.expiries[app.bot_token], app.grants[refresh] = (
-            workspace.now() + _TOKEN_LIFETIME,
-            "",
-        )
+        app.bot_token = f"xoxe.{app.bot_token}"
+        app.expiries[app.bot_token] = workspace.now() + _TOKEN_LIFETIME
+        refresh = f"xoxe-1-{secrets.token_hex()}"
+        app.grants[refresh] = ""
         response |= {"refresh_token": refresh, "expires_in": _TOKEN_LIFETIME}
     return response | {"access_token": app.bot_token, "bot_user_id": workspace.bot.id}
 

@@ -223,10 +223,8 @@ class _PageEndpoints:
         return screen | {"version": version, "digest": digest}
 
     def _perform(self, request: Request, body: Json) -> Json:
-        person, place = (
-            self._current_user(request),
-            request.query_params.get("place", ""),
-        )
+        person = self._current_user(request)
+        place = request.query_params.get("place", "")
         action = PageAction(self._slack, self._features, person, place, body)
         outcome = perform(action, request.path_params["verb"])
         return {"outcome": outcome, "state": self._render_state(request)}

@@ -35,9 +35,8 @@ class ControlOption(NamedTuple):
     description: Child = None
 
 
-ControlGroups = list[
-    tuple[str, list[ControlOption]]
-]  # options by heading, which may be empty
+# Options by heading, which may be empty.
+ControlGroups = list[tuple[str, list[ControlOption]]]
 
 
 def draw(widget: SurfaceElement) -> list[Tree]:
@@ -203,15 +202,10 @@ def _option_groups(widget: SurfaceElement) -> ControlGroups:
     if widget.kind not in _INDEXED_TYPES:
         by_type = {"users": ctx.people, "channels": ctx.channels}
         names = by_type.get(widget.kind.split("_")[-2], ctx.places)
-        return [
-            (
-                "",
-                [
-                    ControlOption(i, name, i in widget.selection)
-                    for i, name in names.items()
-                ],
-            )
+        options = [
+            ControlOption(i, name, i in widget.selection) for i, name in names.items()
         ]
+        return [("", options)]
     indices = itertools.count()
 
     def option(source: Json) -> ControlOption:
@@ -327,10 +321,8 @@ def confirmation(widget: SurfaceElement) -> str | None:
         return None
     title = plain(confirm.get("title")) or "Are you sure?"
     style = confirm.get("style", "primary")
-    yes, no = (
-        plain(confirm.get("confirm")) or "Yes",
-        plain(confirm.get("deny")) or "Cancel",
-    )
+    yes = plain(confirm.get("confirm")) or "Yes"
+    no = plain(confirm.get("deny")) or "Cancel"
     form = el(
         "form",
         el("header", el("h2", title, id="confirm-title", dir="auto")),

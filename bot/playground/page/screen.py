@@ -44,9 +44,8 @@ class UserScreen:
         return {
             "me": _user_summary(self.slack, person.user),
             "channels": [self._channel(channel) for channel in person.channels()],
-            "today": today
-            if self.slack.next_day
-            else None,  # if the clock can be advanced
+            # Shown only if the clock can be advanced.
+            "today": today if self.slack.next_day else None,
             "joinable": [{"id": c.id, "name": c.name} for c in self.joinable()],
             "direct": {"latest": latest} if has_direct else None,
             "home_tab": self._has_home(),
@@ -85,9 +84,8 @@ class UserScreen:
             channels=channels,
             places=places,
             zone=zone_named(self.person.user.tz),
-            now=workspace.now()
-            // 60
-            * 60,  # rounded, or the state would change every second
+            # Rounded, or the state would change every second.
+            now=workspace.now() // 60 * 60,
         )
 
     def _commands(self) -> list[Json]:

@@ -11,9 +11,8 @@ from bot.playground.people.outcome import ClientRefusalError
 from bot.playground.schema import SLOTS, TEXT_INPUTS, choices, elements
 from bot.playground.workspace import SimulatedWorkspace
 
-FieldSelector = (
-    str | tuple[str, str]
-)  # a label or id, or an exact (block id, action id)
+# A label or id, or an exact (block id, action id).
+FieldSelector = str | tuple[str, str]
 Suggest = Callable[[Any], list[Json]]  # fetches the bot's options for a query
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.[^@\s]+")
@@ -125,10 +124,8 @@ def _is_number(element: Json, text: str) -> bool:
         return False
     if not element["is_decimal_allowed"] and not number.is_integer():
         return False
-    minimum, maximum = (
-        element.get("min_value", number),
-        element.get("max_value", number),
-    )
+    minimum = element.get("min_value", number)
+    maximum = element.get("max_value", number)
     return float(minimum) <= number <= float(maximum)
 
 
