@@ -14,7 +14,6 @@ from support.exchange_files import (
     find_record,
     import_errors,
     import_json,
-    load_corpus,
     seed_database,
 )
 
@@ -27,11 +26,6 @@ LINKS = {
     "permalink": "https://example.org/archives/C1/p1",
     "snoozed_until": "2021-11-20",
 }
-
-
-@pytest.fixture
-def corpus():
-    return load_corpus()
 
 
 def load_action(database):

@@ -23,7 +23,6 @@ from support.exchange_files import (
     find_record,
     import_errors,
     import_json,
-    load_corpus,
 )
 from support.exchange_full import full_group
 from support.exchange_small import (
@@ -42,11 +41,6 @@ LISTS = {
     "action": "action_items",
 }
 MULTILINE_FIELDS = {"practice.description", "recommendation.statement"}
-
-
-@pytest.fixture
-def corpus():
-    return load_corpus()
 
 
 def insert_inputs(corpus, entry, without=()):

@@ -28,7 +28,6 @@ from support.exchange_files import (
     find_record,
     import_errors,
     import_json,
-    load_corpus,
     seed_database,
 )
 from support.exchange_full import (
@@ -50,11 +49,6 @@ UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
 ENDED = datetime(2026, 11, 20, 10, 31, tzinfo=UTC)
 MEETING = "M-2021-12"
-
-
-@pytest.fixture
-def corpus():
-    return load_corpus()
 
 
 def hold_in_slack(database):

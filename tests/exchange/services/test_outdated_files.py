@@ -29,11 +29,6 @@ from support.processes import wait_for
 
 
 @pytest.fixture
-def corpus():
-    return load_corpus()
-
-
-@pytest.fixture
 def postgresql_database(postgresql_url):
     database = open_database(postgresql_url)
     yield database

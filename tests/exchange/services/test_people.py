@@ -3,8 +3,6 @@
 import copy
 from dataclasses import replace
 
-import pytest
-
 from bot.domain.group.models import Membership, Person, PersonState, Sig
 from storage import actions, practices
 from storage.group import members, sigs
@@ -15,14 +13,8 @@ from support.exchange_files import (
     find_record,
     import_errors,
     import_json,
-    load_corpus,
     seed_database,
 )
-
-
-@pytest.fixture
-def corpus():
-    return load_corpus()
 
 
 def test_people_are_imported_with_slack_accounts(database, corpus, tmp_path):

@@ -19,14 +19,8 @@ from support.exchange_files import (
     find_record,
     import_errors,
     import_json,
-    load_corpus,
     seed_database,
 )
-
-
-@pytest.fixture
-def corpus():
-    return load_corpus()
 
 
 def test_corpus_round_trips_unchanged(database, corpus, tmp_path):

@@ -396,7 +396,7 @@ def forge(slack, person, field, state):
 
 
 def test_admin_without_group_is_offered_setup_in_channel(slack, admin):
-    member, mention = slack.person("UMEMBER"), f"<@{slack.bot_user_id}> hello"
+    member, mention = slack.person("UMEMBER"), f"@{slack.workspace.bot.name} hello"
     for person in (admin, member):
         person.say(OTHER_CHANNEL, mention)
     (offer,), (explanation,) = (

@@ -95,7 +95,7 @@ def test_editor_adds_network_with_liaison(database, sig, chair):
         position=1,
     )
     assert card.liaison == "UCHAIR"
-    assert card.is_silent
+    assert card.is_contact_due
     assert (card.may_manage, card.may_record) == (True, True)
 
 
@@ -178,7 +178,7 @@ def test_member_logs_contact_but_cannot_edit(database, sig, chair):
 
     assert (logged.last_contact_on, logged.next_step) == (TODAY, "Meet in May")
     assert repeated == logged
-    assert not card.is_silent
+    assert not card.is_contact_due
     with pytest.raises(NotAllowedError):
         edit(database, member, logged, name="Mine now")
 
@@ -203,7 +203,7 @@ def test_ended_project_is_listed_without_contact_due(database, chair):
         database, clock, register=networks.REGISTER, caller=chair
     ).cards
 
-    assert (card.is_ended, card.is_silent) == (True, False)
+    assert (card.is_ended, card.is_contact_due) == (True, False)
 
 
 def test_future_contact_date_is_rejected(database, chair):
