@@ -48,9 +48,16 @@ _BAD_APP_TOKEN = errors.WRONG_TOKEN | {"missing_scope"}
 _TOKEN_REJECTED = errors.UNINSTALLED | errors.WRONG_TOKEN
 _SLACK_ERRORS = (SlackApiError, *errors.CALL_ERRORS)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
-
 _TIMEOUT_SECONDS = 3
 _MAX_RESPONSE_BYTES = 10_000
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult:
+    """The result of one check; ``advice`` is set if it failed."""
+
+    name: str
+    advice: str | None = None
 
 
 def doctor() -> None:
@@ -70,14 +77,6 @@ def doctor() -> None:
     # If the virtual environment is not activated, the bare name is not on the PATH.
     program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"
     typer.echo(f"\nAll checks passed. Start the bot with: {program} run")
-
-
-@dataclass(frozen=True, slots=True)
-class CheckResult:
-    """The result of one check; ``advice`` is set if it failed."""
-
-    name: str
-    advice: str | None = None
 
 
 def run_checks() -> Iterator[CheckResult]:

@@ -49,7 +49,6 @@ commands = typer.Typer(
     help="Create minutes from a file of notes.", no_args_is_help=True
 )
 _LOOKUP_THREADS = 8
-
 _HEADINGS = {
     NotesItemKind.DECISION: "Decisions",
     NotesItemKind.ACTION: "Actions",

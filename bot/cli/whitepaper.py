@@ -148,10 +148,8 @@ def picture(
     sig: GroupOption = None,
 ) -> None:
     """Add an image to a practice, or a logo to the group."""
-    number, form = (
-        0 if of == "logo" else parse(of, RecordKind.PRACTICE),
-        FormReader({"alt": alt}),
-    )
+    number = 0 if of == "logo" else parse(of, RecordKind.PRACTICE)
+    form = FormReader({"alt": alt})
     alt_text = form.line("alt", ALT_LIMIT, missing="Please describe the image.") or ""
     form.raise_errors()
     content = shrink_image(read_up_to(file, PICTURE_BYTES))
@@ -213,9 +211,8 @@ def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
 
     folder, images = file.resolve().parent, dict[str, bytes]()
     for address in [] if is_office_file(data) else run(image_paths, decode_draft(data)):
-        with suppress(
-            OSError, ValueError, ConvenorError
-        ):  # the preview lists missing images
+        # The preview lists missing images.
+        with suppress(OSError, ValueError, ConvenorError):
             path = (folder / address).resolve()
             if path.is_relative_to(folder) and path.is_file():
                 images[address] = read_up_to(path, PICTURE_BYTES)

@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from functools import partial
 from typing import ParamSpec, TypeVar
 
@@ -17,6 +17,7 @@ from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.views import MeetingFilter
+from bot.domain.polls import Poll
 from bot.domain.whitepaper import SectionState
 from bot.intents import (
     Commands,
@@ -63,7 +64,6 @@ _WHICH_DAY = "I couldn't read that date. Try “15 April” or “2 weeks”."
 
 
 def register(on: Router) -> None:
-    """Bind the listeners of this feature."""
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
     for command in _BARE_COMMANDS:
@@ -108,9 +108,8 @@ def _on_message(request: Request) -> None:
     if is_ours or any(event.get(name) for name in _IGNORED_FIELDS):
         return
     channel = str(event["channel"])
-    if not home.claim_message(
-        *request.deps.db_and_clock, key=f"{team}:{channel}:{event['ts']}"
-    ):
+    key = f"{team}:{channel}:{event['ts']}"
+    if not home.claim_message(*request.deps.db_and_clock, key=key):
         return
     body = {
         "user_id": user,
@@ -216,6 +215,10 @@ def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
     return page.meetings if page else ()
 
 
+def _open_polls(request: Request) -> list[Poll]:
+    return [p for p in _read_if_allowed(request, polls.list_polls) or () if p.is_open]
+
+
 def _today(request: Request) -> date:
     return today(request.deps.clock, request.caller.sig)
 
@@ -260,19 +263,12 @@ def _parse_day(request: Request, text: str, *, is_past: bool) -> date:
 
 
 def _recap(request: Request, text: str) -> None:
-    since = (
-        _parse_day(request, text, is_past=True)
-        if text
-        else _today(request) - _RECAP_PERIOD
-    )
-    start = datetime.combine(
-        since, datetime.min.time(), request.caller.sig.zone_for(None)
-    )
-    meetings = [
-        meeting
-        for meeting in _meetings(request, MeetingFilter.PAST)
-        if meeting.starts_at >= start
-    ]
+    since = _today(request) - _RECAP_PERIOD
+    if text:
+        since = _parse_day(request, text, is_past=True)
+    start = datetime.combine(since, time.min, request.caller.sig.zone_for(None))
+    past = _meetings(request, MeetingFilter.PAST)
+    meetings = [meeting for meeting in past if meeting.starts_at >= start]
     records = [
         record
         for record in _read_if_allowed(request, decisions.list_decisions) or ()
@@ -288,27 +284,22 @@ def _recap(request: Request, text: str) -> None:
 
 
 def _deadlines(request: Request, _: str) -> None:
-    open_polls = [
-        poll
-        for poll in _read_if_allowed(request, polls.list_polls) or ()
-        if poll.is_open
-    ]
     outline = _read_if_allowed(request, outline_service.outline)
     sections = [
         card.stored.section
         for card in (outline.cards if outline else ())
         if card.stored.section.state is not SectionState.AGREED
     ]
-    comments, overview = (
-        _read_if_allowed(request, comment_service.overview),
-        request.read(home.read, offsets={}),
-    )
+    comments = _read_if_allowed(request, comment_service.overview)
+    overview = request.read(home.read, offsets={})
     periods = [
         period
         for period in (comments.periods if comments else ())
         if period.is_open(overview.as_of)
     ]
-    request.reply(briefings.deadlines(overview, open_polls, sections, periods))
+    request.reply(
+        briefings.deadlines(overview, _open_polls(request), sections, periods)
+    )
 
 
 def _pending(request: Request, text: str) -> None:
@@ -320,15 +311,10 @@ def _pending(request: Request, text: str) -> None:
             request.caller.sig, names, has_clusters=bool(contributions)
         )
     else:
-        surveys = [
-            survey
-            for survey in request.read(survey_service.list_surveys)
-            if survey.is_open
-        ]
+        surveys = [s for s in request.read(survey_service.list_surveys) if s.is_open]
         poll_views = [
             request.read(polls.get_poll, poll_id=poll.id)
-            for poll in _read_if_allowed(request, polls.list_polls) or ()
-            if poll.is_open
+            for poll in _open_polls(request)
         ]
         replies = _read_if_allowed(request, rsvps.get_replies, text="")
         post = briefings.pending(request.caller.sig, surveys, poll_views, replies)

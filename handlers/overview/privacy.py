@@ -56,17 +56,14 @@ def _subject(request: Request) -> Caller:
 
 def _notice(request: Request) -> None:
     origin = replace(request.origin, sig_id=request.sig_id)
-    arrival, caller = (
-        members.load_welcome(request.deps.db, origin),
-        members.find(request.deps.db, origin),
-    )
+    welcome = members.load_welcome(request.deps.db, origin)
+    caller = members.find(request.deps.db, origin)
     parts = privacy_texts.notice(
-        arrival.sig.name, privacy.uses(), request.deps.retention
+        welcome.sig.name, privacy.uses(), request.deps.retention
     )
-    if (
-        request.sig_id and request.action_id == privacy_notice.READ
-    ):  # pushed on top of the welcome modal
-        request.open_modal(as_view(privacy_views.notice(parts, arrival.chairs), ""))
+    if request.sig_id and request.action_id == privacy_notice.READ:
+        # Pushed on top of the welcome modal.
+        request.open_modal(as_view(privacy_views.notice(parts, welcome.chairs), ""))
         return
     may_manage = caller is not None and caller.may(
         request.deps.clock, Permission.MANAGE_MEMBERS
@@ -74,8 +71,8 @@ def _notice(request: Request) -> None:
     request.reply(
         privacy_views.notice(
             parts,
-            arrival.chairs,
-            *privacy_views.rights_buttons(arrival.sig.id, is_leader=may_manage),
+            welcome.chairs,
+            *privacy_views.rights_buttons(welcome.sig.id, is_leader=may_manage),
         )
     )
 

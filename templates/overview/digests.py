@@ -153,8 +153,8 @@ def _invitation(data: Digest) -> Iterator[Content]:
 def _polls(data: Digest) -> Iterator[Content]:
     for poll in data.polls[:DIGEST_OTHERS_LIMIT]:
         text = (
-            f"Your cluster hasn't voted in {poll_views.bold_title(poll)} yet. It closes "
-            f"{poll_views.deadline(poll)}."
+            f"Your cluster hasn't voted in {poll_views.bold_title(poll)} yet. It "
+            f"closes {poll_views.deadline(poll)}."
         )
         value = poll_views.value(poll, data.sig.id)
         yield section(text, button("Vote", poll_views.ANSWER, value))

@@ -135,11 +135,9 @@ def as_json(group: str, data: PersonalData) -> bytes:
     return json.dumps(document, ensure_ascii=False, indent=2, default=str).encode()
 
 
-def preview(
-    erasure_preview: ErasurePreview, retention: RetentionPeriods
-) -> TextByHeading:
+def preview(erasure: ErasurePreview, retention: RetentionPeriods) -> TextByHeading:
     """Describe what an erasure deletes, what it keeps, and why."""
-    names = "".join(f", “{name}”" for name in erasure_preview.names)
+    names = "".join(f", “{name}”" for name in erasure.names)
     schedule = "every night and " if retention.is_nightly else "only "
     backups = (
         f"My backups, made {schedule}before an update, are kept for "
@@ -147,24 +145,24 @@ def preview(
     )
     parts = {
         "What will be deleted": (
-            f"{_format_counts(erasure_preview.deleted)}. Membership will end."
+            f"{_format_counts(erasure.deleted)}. Membership will end."
         ),
         "Removed from all texts and my own messages": (
             f"Slack mentions{names}. This includes file names, but not misspellings "
             "or a first name on its own."
         ),
-        "Kept without the name": erasure_preview.retained
+        "Kept without the name": erasure.retained
         and (
-            f"{_format_counts(erasure_preview.retained)}. Shared practices belong to their "
+            f"{_format_counts(erasure.retained)}. Shared practices belong to their "
             "cluster, and the rest is part of the group's records. The audit log "
             "will use a pseudonym."
         ),
-        "Already published": erasure_preview.published
+        "Already published": erasure.published
         and (
-            f"the name will remain in edition {', '.join(erasure_preview.published)}, "
+            f"the name will remain in edition {', '.join(erasure.published)}, "
             "but won't appear in future editions."
         ),
-        "Other groups in this workspace": erasure_preview.is_elsewhere
+        "Other groups in this workspace": erasure.is_elsewhere
         and (
             "they will keep their own data, including the Slack ID and name. Please "
             "request deletion in each group."

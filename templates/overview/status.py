@@ -261,10 +261,8 @@ def _networks(status: GroupStatus) -> Iterator[str]:
         yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
         return
     names = _names(network.name for network in status.due_for_contact)
-    yield (
-        f"*Networks:* {status.networks}; {len(status.due_for_contact)} not contacted in the "
-        f"last 90 days: {names}."
-    )
+    overdue = f"{len(status.due_for_contact)} not contacted in the last 90 days"
+    yield f"*Networks:* {status.networks}; {overdue}: {names}."
     yield (
         f"{_ADVICE_PREFIX} Get in touch with one of them and log the contact: `/sig "
         "networks`"

@@ -62,9 +62,8 @@ def _remove_leftovers(folder: Path) -> None:
     # Earlier releases wrote into a hidden temporary folder.
     for partial in [*folder.glob(".????????/convenor-*.zip")]:
         with suppress(OSError):
-            if _BACKUP_NAME.fullmatch(partial.name) and [*partial.parent.iterdir()] == [
-                partial
-            ]:
+            is_alone = [*partial.parent.iterdir()] == [partial]
+            if is_alone and _BACKUP_NAME.fullmatch(partial.name):
                 shutil.rmtree(partial.parent)
 
 
@@ -109,13 +108,9 @@ def _report_failure(db: Database, now: datetime, reason: str) -> None:
         since = int(last_good.timestamp()) if last_good else 0
         for sig in sigs.all_sigs(session):
             if chair := members.first_with(session, sig.id, [Role.CHAIR], LEADERS):
-                work, key = (
-                    UnitOfWork(session=session, sig=sig, now=now),
-                    f"{sig.id}:{since}",
-                )
-                work.notify_user(
-                    chair, MessageKind.BACKUP_FAILED, sig.id, key=f"backup:{key}"
-                )
+                work = UnitOfWork(session=session, sig=sig, now=now)
+                key = f"backup:{sig.id}:{since}"
+                work.notify_user(chair, MessageKind.BACKUP_FAILED, sig.id, key=key)
 
 
 def status(db: Database) -> BackupStatus:

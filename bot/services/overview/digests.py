@@ -108,10 +108,8 @@ def resume(work: UserUnitOfWork) -> DigestSetting:
 
 
 def _setting(work: UserUnitOfWork) -> DigestSetting:
-    paused, person_id = (
-        action_reminders.pauses(work.session, work.sig.id),
-        work.caller.person.id,
-    )
+    paused = action_reminders.pauses(work.session, work.sig.id)
+    person_id = work.caller.person.id
     until = paused.get(person_id)
     is_over = until is not None and until <= work.today
     is_paused = person_id in paused and not is_over

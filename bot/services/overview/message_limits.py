@@ -56,10 +56,8 @@ def hold_back(
         )
         if sent and message.kind in rules.SUMMARISED:
             # Editing the digest adds the question without triggering a notification.
-            kind, refresh_key = (
-                MessageKind.ACTION_DIGEST_REFRESH,
-                f"{key}{REFRESH_SEPARATOR}m{message.id}",
-            )
+            kind = MessageKind.ACTION_DIGEST_REFRESH
+            refresh_key = f"{key}{REFRESH_SEPARATOR}m{message.id}"
             work.enqueue(kind, sent.object_id, to=sent.recipient, key=refresh_key)
         return True
 

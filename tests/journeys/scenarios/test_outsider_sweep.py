@@ -72,13 +72,13 @@ SLOW = (
     *("/practice accept", "/whitepaper"),
 )
 STRANGER, VISITOR = "USTRANGER", "UVISITOR"
-for_outsiders = pytest.mark.parametrize("who", [STRANGER, VISITOR])
+for_outsiders = pytest.mark.parametrize("user_id", [STRANGER, VISITOR])
 
 
 @pytest.fixture(scope="module")
 def group_file(migrated_sqlite, tmp_path_factory):
     """The database file and the group in it."""
-    path = tmp_path_factory.mktemp("floor") / "scene.db"
+    path = tmp_path_factory.mktemp("sweep") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
     scene = seed_scene(Scene(database), "Group")
@@ -405,10 +405,8 @@ def test_outsider_cannot_submit_forms(harness, who):
 
 
 def test_menus_have_no_options_for_outsider(harness):
-    person, view = (
-        harness.slack.person(STRANGER),
-        bare_view("any", g=harness.scene.sig.id),
-    )
+    person = harness.slack.person(STRANGER)
+    view = bare_view("any", g=harness.scene.sig.id)
     for action_id in harness.listeners.option_loaders:
         options = harness.forge_query(person, action_id, view)["options"]
         values = {option["value"] for option in options}

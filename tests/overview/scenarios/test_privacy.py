@@ -46,7 +46,7 @@ def click_privacy(slack, person, label, words=None):
 def run_as(convenor, user, use_case, **arguments):
     origin = members.Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
     caller = members.find(convenor.deps.db, origin)
-    return use_case(*convenor.deps.given, caller, **arguments)
+    return use_case(*convenor.deps.db_and_clock, caller, **arguments)
 
 
 def assign_action(convenor, owner, title="Write to the ministry"):
@@ -87,7 +87,7 @@ def test_reminders_stop_after_opting_out(slack, convenor, clock):
     wait_for_reply(slack, member, "Saved.", member.submit)
     for owner in ("UMEMBER", "UOTHER"):
         assign_action(convenor, owner)
-    clock.later(days=6)
+    clock.advance(days=6)
     tick(convenor)
 
     def reminders(person):

@@ -318,8 +318,7 @@ def test_digest_omits_meeting_after_rsvp(database, sig, owner):
     meeting = schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
     add_member(database, sig, "USILENT")
     caller = find_caller(database, sig, "UOWNER")
-    arguments = {"caller": caller, "meeting_id": meeting.id, "said": "yes"}
-    rsvps.answer(database, lambda: START, **arguments)
+    rsvps.answer(database, lambda: START, caller, meeting_id=meeting.id, rsvp="yes")
 
     assert [user for _, user, _ in run_week(database)] == ["USILENT"]
 

@@ -148,19 +148,16 @@ def test_home_includes_own_clusters_actions(database, sig):
 
 def open_round(database, sig, chair, nonce="n"):
     """Open a consultation on a new recommendation and return its number."""
-    as_chair = {"caller": chair}
     values = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
     record = recommendations.propose(
-        database, clock, nonce=nonce, values=values, **as_chair
+        database, clock, chair, nonce=nonce, values=values
     ).record
     day = (NOW + timedelta(days=7)).date().isoformat()
     number = record.recommendation.number
-    arguments = {
-        "number": number,
-        "version": record.version,
-        "typed": {"closes_on": day},
-    }
-    rounds.open_round(database, clock, **arguments, **as_chair)
+    version, values = record.version, {"closes_on": day}
+    rounds.open_round(
+        database, clock, chair, number=number, version=version, values=values
+    )
     return number
 
 
@@ -249,7 +246,7 @@ def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
 
     upcoming = screen(database).home.next
 
-    assert upcoming.own is Rsvp.MAYBE
+    assert upcoming.reply is Rsvp.MAYBE
     assert len(upcoming.forecast.maybe) == 1
 
 
@@ -270,7 +267,7 @@ def test_page_offset_is_kept_and_clamped_when_list_shrinks(database, sig):
         )
 
     page = screen(database).home.actions
-    assert (page.offset, len(page.items), page.after) == (0, 5, None)
+    assert (page.offset, len(page.items), page.next_offset) == (0, 5, None)
 
 
 def test_selected_group_is_remembered_and_requires_membership(database, sig):
@@ -350,9 +347,7 @@ def test_tab_is_stale_after_event_in_its_group(database, sig):
     record_event(database, other)
     assert stale_users(database, soon) == []
     record_event(database, sig)
-    assert (
-        stale_users(database, NOW + timedelta(seconds=1)) == []
-    )  # changes are batched
+    assert stale_users(database, NOW + timedelta(seconds=1)) == []  # still batching
     assert stale_users(database, soon) == ["UCALLER"]
 
     home.record_unchanged(database, lambda: soon, screens=[screen(database, now=soon)])

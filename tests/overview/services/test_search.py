@@ -30,7 +30,7 @@ OPENERS = {
         decisions.get_decision,
         {"number": int(hit.ref[2:])},
     ),
-    RecordKind.ACTION: lambda hit: (action_queries.show, {"named": hit.ref}),
+    RecordKind.ACTION: lambda hit: (action_queries.show, {"reference": hit.ref}),
     RecordKind.RECOMMENDATION: lambda hit: (
         recommendations.get_recommendation,
         {"text": hit.ref},

@@ -111,7 +111,7 @@ def test_counts_match_sample(database):
     )
     assert result.meeting.key == "M-2021-12"
     assert len(result.clusters) == EXPECTED["clusters_total"]
-    assert result.silent == ()
+    assert result.without_contributions == ()
 
 
 def test_gaps_match_those_of_full_paper(database):

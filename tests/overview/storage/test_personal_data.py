@@ -358,11 +358,8 @@ def test_other_names_and_words_are_not_redacted(text):
 
 @on_both
 def test_texts_written_during_erasure_are_redacted(scene, url):
-    database, caller, other = (
-        scene.database,
-        scene.callers["author"],
-        open_database(url),
-    )
+    database, caller = scene.database, scene.callers["author"]
+    other = open_database(url)
     scene.do(privacy.choose, "author", name="Zoë Müller", consents={Consent.NAME: True})
     old, edition = normalize("NFD", "Ask Zoë Müller."), build_paper(scene).edition
     with database.begin() as session:

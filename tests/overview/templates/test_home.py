@@ -62,7 +62,7 @@ def make_home(**changes):
         "rounds": page_of(HomeList.ROUNDS),
         "sections": page_of(HomeList.SECTIONS),
         "edition": None,
-        "is_unfolded": True,
+        "is_expanded": True,
     }
     return Home(**(values | changes))
 
@@ -152,7 +152,7 @@ def test_home_starts_with_summary_and_expands():
         meeting=make_meeting(),
         forecast=AttendanceForecast(needed=1, silent=frozenset("a")),
     )
-    home = make_home(next=upcoming, may_submit=True, is_unfolded=False)
+    home = make_home(next=upcoming, may_submit=True, is_expanded=False)
     message = summary.screen(home).content()["blocks"]
 
     collapsed, expanded = (
@@ -214,7 +214,7 @@ def test_full_home_fits_slack_limits():
         rounds=many(HomeList.ROUNDS, record),
         sections=many(HomeList.SECTIONS, section),
         edition=LastEdition(version=EVIL, as_of=TODAY),
-        holes=ChairAlerts(
+        alerts=ChairAlerts(
             without_owner=tuple(range(1, 500)),
             without_minutes=tuple(range(1, 500)),
             failed=3,

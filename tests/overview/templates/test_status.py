@@ -39,9 +39,9 @@ def make_status(**changes):
         "edition": None,
         "missing": (),
         "clusters": (),
-        "silent": (),
+        "without_contributions": (),
         "networks": 0,
-        "quiet": (),
+        "due_for_contact": (),
     }
     return GroupStatus(**(values | changes))
 
@@ -95,9 +95,9 @@ def test_worst_case_fits_one_message():
             actions=ActionCounts(open=9, overdue=3, blocked=2, without_owner=1),
             missing=gaps,
             clusters=tuple(make_cluster(n, HOSTILE) for n in range(30)),
-            silent=tuple(make_cluster(n, HOSTILE) for n in range(30)),
+            without_contributions=tuple(make_cluster(n, HOSTILE) for n in range(30)),
             networks=60,
-            quiet=tuple(make_network(n, HOSTILE) for n in range(60)),
+            due_for_contact=tuple(make_network(n, HOSTILE) for n in range(60)),
             leaders=LeaderStatus(
                 delivery=DeliveryStats(
                     late=1,

@@ -219,9 +219,8 @@ def hit_for(
         present = [word for word in targets if word in folded]
         if present and count(present) > best_score:
             score = count(matched(words_of(passage.text)))
-            best, best_score = (
-                (passage, score) if score > best_score else (best, best_score)
-            )
+            if score > best_score:
+                best, best_score = passage, score
         if best_score == len(terms):
             break
     highlights = matched(words_of(f"{record.title} {best.text}"))

@@ -156,7 +156,7 @@ def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, mee
     member = open_home(slack, "UMEMBER")
     other, watcher = open_expanded(slack, "UOTHER"), open_expanded(slack, "UWATCH")
     before = publish_count(slack, "UWATCH")
-    clock.later(seconds=10)
+    clock.advance(seconds=10)
     member.press(member.home, "Attending")
     slack.wait_until(lambda: notice(member.home))
 
@@ -173,7 +173,7 @@ def test_unchanged_home_is_not_republished(slack, convenor, clock, sig, meeting)
     assert other.open_messages_tab().ok
     open_home(slack, "UMEMBER")
     before = publish_count(slack, "UMEMBER")
-    clock.later(hours=2)
+    clock.advance(hours=2)
 
     convenor.tick()
 
@@ -193,7 +193,7 @@ def test_change_before_crash_is_shown_after_restart(slack, start, clock):
         second.deps.db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.NO
     )
     second.close()
-    clock.later(seconds=10)
+    clock.advance(seconds=10)
 
     start()
 
@@ -223,10 +223,9 @@ def test_unrecorded_published_view_is_replaced(slack, convenor, clock, sig, meet
     member = open_home(slack, "UMEMBER")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     lost = {"type": "home", "blocks": [{"type": "divider"}]}
-    client.views_publish(
-        user_id="UMEMBER", view=lost
-    )  # as if killed before recording it
-    clock.later(seconds=10)
+    # As if the bot had been killed before it recorded this view.
+    client.views_publish(user_id="UMEMBER", view=lost)
+    clock.advance(seconds=10)
     member_caller = find_caller(convenor, "UMEMBER")
     db = convenor.deps.db
     rsvps.answer(db, clock, caller=member_caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
@@ -241,7 +240,7 @@ def test_rate_limited_publish_falls_back_to_direct_message(
 ):
     member = open_home(slack, "UMEMBER")
     slack.faults.rate_limit(99, method="views.publish")
-    clock.later(seconds=10)
+    clock.advance(seconds=10)
     member.press(member.home, "Maybe")
     slack.wait_until(member.direct_messages)
     assert "You might attend" in member.direct_messages()[-1].text
