@@ -20,8 +20,8 @@ NOW = datetime(2026, 3, 26, 9, tzinfo=UTC)
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory):
-    return tmp_path_factory.mktemp("kept")
+def folder(new_demo_folder):
+    return new_demo_folder()
 
 
 @pytest.fixture(scope="module")

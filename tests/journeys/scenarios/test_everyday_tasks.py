@@ -131,9 +131,8 @@ TASKS = {
 
 
 @pytest.fixture(scope="module")
-def stage(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("demo")
-    with demo.running(folder, clock=SimulatedClock(system_clock)) as stage:
+def stage(new_demo_folder):
+    with demo.running(new_demo_folder(), clock=SimulatedClock(system_clock)) as stage:
         yield stage
 
 

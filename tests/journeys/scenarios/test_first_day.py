@@ -130,8 +130,9 @@ class FirstDay:
 
 
 @pytest.fixture
-def empty(tmp_path):
-    with demo.running_empty(tmp_path, clock=SimulatedClock(system_clock)) as stage:
+def empty(new_demo_folder):
+    folder = new_demo_folder()
+    with demo.running_empty(folder, clock=SimulatedClock(system_clock)) as stage:
         yield FirstDay(stage)
         assert stage.slack.complaints == []
 

@@ -122,9 +122,9 @@ class Months:
 
 
 @pytest.fixture
-def months(tmp_path):
+def months(new_demo_folder):
     clock = Clock(START)
-    with demo.running_empty(tmp_path, clock=SimulatedClock(clock)) as stage:
+    with demo.running_empty(new_demo_folder(), clock=SimulatedClock(clock)) as stage:
         yield Months(stage, clock)
         assert stage.slack.complaints == []
 

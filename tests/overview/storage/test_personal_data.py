@@ -3,6 +3,7 @@
 import logging
 import shutil
 import zipfile
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -26,7 +27,7 @@ from bot.jobs.periodic import PeriodicJobs
 from bot.services import exchange, practices, whitepaper
 from bot.services.email import subscriptions
 from bot.services.overview import backups, privacy
-from bot.services.overview.search import search
+from bot.services.overview.search import refresh_index, search
 from bot.services.practices import images
 from storage.common import archives, personal_data
 from storage.common.database import open_database
@@ -58,24 +59,37 @@ def built(migrated_sqlite, tmp_path_factory):
     scene = seed_scene(Scene(open_database(url, clock=clock)), "Group")
     scene.do(subscriptions.subscribe, "author", address=ADDRESS)
     scene.do(images.save, "chair", number=0, alt="Logo", content=bytes(range(256)))
+    refresh_index(scene.database)
     backups.write(scene.database, clock, folder / "backup.zip")
     scene.database.close()
     return scene, folder
 
 
+@pytest.fixture(scope="module")
+def restored(built, postgresql_server):
+    """The URL of the same group on PostgreSQL, to be copied."""
+    with postgres.new_database(postgresql_server) as url:
+        archives.load(url, built[1] / "backup.zip")
+        with closing(open_database(url)) as database:
+            refresh_index(database)
+        yield url
+
+
 @pytest.fixture
-def url(request, built, tmp_path):
+def url(request, built, sqlite_url, sqlite_path):
     if getattr(request, "param", "sqlite") == "sqlite":
-        yield f"sqlite:///{shutil.copy(built[1] / 'group.db', tmp_path)}"
+        shutil.copy(built[1] / "group.db", sqlite_path)
+        yield sqlite_url
         return
-    with postgres.new_database(request.getfixturevalue("postgresql_server")) as new_url:
-        archives.load(new_url, built[1] / "backup.zip")
-        yield new_url
+    server = request.getfixturevalue("postgresql_server")
+    template = request.getfixturevalue("restored")
+    with postgres.new_database(server, template=template) as copy:
+        yield copy
 
 
 @pytest.fixture
-def scene(built, url):
-    database = open_database(url, clock=clock)
+def scene(built, url, engines):
+    database = engines.open(url, clock=clock)
     yield replace(built[0], database=database)
     database.close()
 

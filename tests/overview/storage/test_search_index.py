@@ -1,5 +1,6 @@
 """The search index follows every change, whatever code made it."""
 
+import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -10,6 +11,7 @@ from storage import migrate
 from storage.common.database import open_database
 from storage.tables import search as tables
 
+from support import postgres
 from support.exchange_files import import_json, load_corpus
 from support.factories import NOW
 from support.groups import add_caller, import_sample_group
@@ -139,15 +141,14 @@ def test_concurrent_searches_index_each_change_once(database, sig, chair):
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-def older_url(request, tmp_path):
-    """The URL of an empty database, to migrate from a release without search."""
+def older_url(request, migrated_sqlite, shared_databases, tmp_path):
+    """The URL of an empty database whose schema the test may change."""
     if request.param == "sqlite":
-        yield f"sqlite:///{tmp_path / 'older.db'}"
+        yield f"sqlite:///{shutil.copy(migrated_sqlite, tmp_path)}"
         return
-    from support import postgres  # noqa: PLC0415 - beside the tests
-
     server = request.getfixturevalue("postgresql_server")
-    with postgres.new_database(server) as url:
+    template = shared_databases.get("postgresql")
+    with postgres.new_database(server, template=template) as url:
         yield url
 
 
