@@ -38,6 +38,7 @@ from templates.practices import labels
 from templates.recommendations import modals as recommendation_modals
 from templates.surveys import messages as survey_messages
 
+_ATTENTION = "*Needs your attention*"
 _NOTHING = "Nothing needs your attention."
 _LINE_LENGTH = 600
 _MAX_REFS = 8
@@ -66,10 +67,14 @@ def screen(home: Home) -> Post:
 def lines(home: Home, more: ButtonElement) -> list[Block]:
     """Return the summary's blocks; the chair and secretariat also get the top alert."""
     blocks = [*checklist(home.first_steps, home.sig.id), *inbox.blocks(home.inbox)]
-    blocks += _waiting(home) or ([] if blocks else [section(_NOTHING)])
+    blocks += _waiting(home)
+    alert = [*islice(chair_alerts(home, home.alerts), 1)] if home.alerts else []
+    if not blocks and _awaits_reply(home):
+        blocks.append(section(f"{_ATTENTION}:"))
+    elif not (blocks or alert):
+        blocks.append(section(_NOTHING))
     blocks += _meeting(home) if home.first_steps.has_meeting else []
-    if home.alerts is not None:
-        blocks += islice(chair_alerts(home, home.alerts), 1)
+    blocks += alert
     elements = [more]
     if home.may_submit:
         share = buttons.button(
@@ -77,6 +82,13 @@ def lines(home: Home, more: ButtonElement) -> list[Block]:
         )
         elements.insert(0, share)
     return [*blocks, *row(*elements)]
+
+
+def _awaits_reply(home: Home) -> bool:
+    """Whether the user has yet to reply to the next meeting's invitation."""
+    if home.next is None or home.next.reply is not None:
+        return False
+    return is_open(home.next.meeting, now=home.as_of)
 
 
 def _waiting(home: Home) -> list[Block]:
@@ -89,7 +101,7 @@ def _waiting(home: Home) -> list[Block]:
     others = len(tasks) + unseen - 1
     where = " below" if home.is_expanded else " under *More*"
     more = f" (plus {count(others, 'other item')}{where})" if others else ""
-    return [section(f"*Needs your attention*{more}:"), tasks[0]]
+    return [section(f"{_ATTENTION}{more}:"), tasks[0]]
 
 
 def _tasks(home: Home) -> Iterator[Block]:

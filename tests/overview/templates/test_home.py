@@ -147,6 +147,23 @@ def test_next_meeting_renders_with_every_rsvp(answer):
     assert "rsvp_yes" in text
 
 
+@pytest.mark.parametrize("reply", [None, Rsvp.YES])
+def test_unanswered_invitation_needs_attention(reply):
+    home = make_home(next=NextMeeting(meeting=make_meeting(), reply=reply))
+
+    text = summary.screen(home).text
+
+    assert ("Nothing needs your attention" in text) is bool(reply)
+    assert ("*Needs your attention*:\n*Next meeting:*" in text) is not bool(reply)
+
+
+def test_chair_alert_is_not_headed_by_all_clear():
+    text = summary.screen(make_home(alerts=ChairAlerts(without_minutes=(2,)))).text
+
+    assert "The minutes of M-2 are due" in text
+    assert "Nothing needs your attention" not in text
+
+
 def test_home_starts_with_summary_and_expands():
     upcoming = NextMeeting(
         meeting=make_meeting(),
