@@ -61,6 +61,11 @@ _SPELLED_REFERENCE = re.compile(
     re.IGNORECASE,
 )
 _SHORT_REQUEST = 4
+# On its own, such a word does not say what the question is about.
+_QUESTION_WORD = re.compile(
+    r"wh(?:en|ere|o|at|y|ich)|how|wann|wer|was|wie|wo|wanneer|wat|waar|[cq]uando?"
+    r"|qui(?:en)?|quoi|que|ou|donde|dove|chi|kiedy|kto|gdzie"
+)
 # Typed without a slash, only these run without confirmation.
 _SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
 # Letters that none of the supported languages uses.
@@ -151,7 +156,9 @@ def _classify(line: str, commands: Commands, context: Context | None) -> Recogni
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
         return Recognition(OTHER_LANGUAGE)
-    if _is_likely(predictions) and _is_familiar(line, best):
+    if _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?")):
+        predictions = [p for p in predictions if not p.intent.endswith("…")]
+    elif _is_likely(predictions) and _is_familiar(line, best):
         choices = [_choice(best, line, context)] if best.intent in INTENTS else []
         return Recognition(best.intent, choices)
     if not any(word in classifier.model().vocabulary for word in words):

@@ -166,6 +166,14 @@ def test_read_only_request_needs_no_confirmation(text, expected):
     assert wanted(text, ALL_COMMANDS)[0] == (*expected, False)
 
 
+@pytest.mark.parametrize("word", ["when", "When?", "wann", "wanneer", "¿quién?"])
+def test_bare_question_word_only_offers_choices(word):
+    recognition = recognise(word, ALL_COMMANDS)
+
+    assert not recognition.is_sure
+    assert not [c for c in recognition.choices if "search" in c.wish.line]
+
+
 def test_model_is_trained_on_current_sentences():
     assert classifier.model().source == classifier.source_hash(), "run `make intents`"
 
