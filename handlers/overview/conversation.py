@@ -13,6 +13,7 @@ from bot.domain.common.errors import (
     NotFoundError,
     UnavailableError,
 )
+from bot.domain.common.permissions import Permission
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
@@ -332,12 +333,16 @@ def _pause(request: Request, text: str) -> None:
 
 
 def _join_link(request: Request, text: str) -> None:
-    view = request.read(meeting_queries.show, text=text)
-    request.reply(
-        briefings.join_link(
-            request.caller.sig, view.meeting, may_change=view.may_change
-        )
-    )
+    sig = request.caller.sig
+    may_schedule = request.caller.may(request.deps.clock, Permission.SCHEDULE_MEETINGS)
+    try:
+        meeting = request.read(meeting_queries.show, text=text).meeting
+    except NotFoundError:
+        if text:
+            raise
+        request.reply(briefings.no_meeting(sig, may_schedule=may_schedule))
+    else:
+        request.reply(briefings.join_link(sig, meeting, may_change=may_schedule))
 
 
 def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> None:

@@ -220,6 +220,15 @@ def join_link(sig: Sig, meeting: Meeting, *, may_change: bool) -> Post:
     return paragraph(f"{head}\nThere's no join link yet.{place}", *elements)
 
 
+def no_meeting(sig: Sig, *, may_schedule: bool) -> Post:
+    """Say that there is no meeting to join."""
+    text = "No meeting is scheduled, so there's no join link yet."
+    if may_schedule:
+        return paragraph(text, _button(sig, "Schedule a meeting", "/meeting schedule"))
+    past = _button(sig, "Past meetings", "/meeting list past")
+    return paragraph(f"{text} The chair can schedule one.", past)
+
+
 def pause(sig: Sig, person: Person, today: date) -> Post:
     """Say whether someone gets reminders, with buttons to change that."""
     resume = _button(sig, "Resume reminders", "/sig pause off")

@@ -203,6 +203,17 @@ def test_join_link_request(convenor, chair, sig, meeting):
     assert "https://meet.example.org/a" in chair.say("link do spotkania").text
 
 
+def test_join_link_request_without_meeting_offers_next_step(slack, chair, member):
+    reply = member.say("where is the link for the meeting?")
+    assert "The chair can schedule one." in reply.text
+    assert "meetings" in member.press(reply, "Past meetings").text
+
+    chair.person.press(chair.say("/meeting join"), "Schedule a meeting")
+
+    slack.wait_until(lambda: chair.person.view)
+    assert chair.person.view["callback_id"] == "meeting_schedule"
+
+
 def test_who_has_not_answered_covers_everything_open(slack, chair, meeting):
     assert "Invitation to *M-1" in chair.say("who has not answered yet").text
     chair.form("ask all clusters how many members they have")
