@@ -4,10 +4,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from bot.domain.common.outbox import DeliveryLogEntry, MessageKind, MessageState
-from bot.domain.meetings import Meeting
 from bot.domain.overview.status import (
     DeliveryStats,
     GroupStatus,
@@ -35,6 +34,7 @@ _LINE = 250
 _TEXT = 4000
 # Prefix of a line that suggests what to do about the line above.
 _ADVICE_PREFIX = "→"
+# Kinds of gap, the advice for them, and the label and command of its button.
 _REMEDIES = (
     (
         {
@@ -43,18 +43,21 @@ _REMEDIES = (
             GapKind.FEW_PRACTICES,
             GapKind.FEW_COUNTRIES,
         },
-        "Add a practice on this theme, or from another country: `/practice`",
+        "Add a practice on this theme, or from another country.",
+        ("Share a practice", "/practice new"),
     ),
     (
         {GapKind.WITHHELD, GapKind.EVIDENCE_WITHHELD},
-        "See which practices are left out: `/practice list`",
+        "See which practices are left out.",
+        ("Show practices", "/practice list"),
     ),
     (
         {GapKind.OLD_FACTS, GapKind.NEVER_CITED},
         (
             "Ask authors to update their practices, and cite more of them in "
-            "recommendations: `/practice`"
+            "recommendations."
         ),
+        ("Show recommendations", "/whitepaper recommendations"),
     ),
     (
         {
@@ -67,10 +70,8 @@ _REMEDIES = (
             GapKind.PICTURE_LINKED,
             GapKind.NO_ADDRESSEE,
         },
-        (
-            "The editors need to revise the text. See the current version: "
-            "`/whitepaper draft`"
-        ),
+        "The editors need to revise the text.",
+        ("Open outline", "/whitepaper outline"),
     ),
 )
 
@@ -90,41 +91,36 @@ _REASON_LABELS: Mapping[str, str] = {
 }
 
 
+# Lines of text; a button stands beside the lines since the previous button.
+_Part = Iterator[str | ButtonElement]
+
+
 def screen(status: GroupStatus) -> Post:
     """Return the group's status on one screen."""
-    parts = [
-        (_head(status), None),
-        (_meeting(status.meeting), _schedule_button(status)),
-        (_practices(status), _practice_button(status)),
-        (_actions(status), None),
-        (_paper(status), None),
-        (_clusters(status), None),
-        (_networks(status), None),
-    ]
+    topics = (_head, _meeting, _practices, _actions, _paper, _clusters, _networks)
+    parts = [list(topic(status)) for topic in topics]
     if status.leaders is not None:
-        parts.append((_leaders(status.leaders), button("Delivery log", DELIVERY_LOG)))
-    rows = [
-        (truncate("\n".join(lines), SECTION_LIMIT), action) for lines, action in parts
-    ]
-    text = truncate("\n\n".join(text for text, _ in rows), _TEXT)
-    return Post(text=text, blocks=[section(*row) for row in rows])
-
-
-def _schedule_button(status: GroupStatus) -> ButtonElement | None:
-    if status.meeting is not None or status.leaders is None:
-        return None
-    return home_buttons.button(
-        "Schedule a meeting", home_buttons.SCHEDULE, status.sig.id
+        parts.append(list(_leaders(status, status.leaders)))
+    texts = ("\n".join(x for x in part if isinstance(x, str)) for part in parts)
+    return Post(
+        text=truncate("\n\n".join(truncate(t, SECTION_LIMIT) for t in texts), _TEXT),
+        blocks=[block for part in parts for block in _sections(part)],
     )
 
 
-def _practice_button(status: GroupStatus) -> ButtonElement | None:
-    sig_id = status.sig.id
-    if not status.practices:
-        return home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
-    if status.waiting and status.leaders is not None:
-        return home_buttons.button("Review practices", home_buttons.INBOX, sig_id)
-    return None
+def _sections(part: Iterable[str | ButtonElement]) -> Iterator[SectionBlock]:
+    lines: list[str] = []
+    for item in (*part, None):
+        if isinstance(item, str):
+            lines.append(item)
+        elif lines:
+            yield section(truncate("\n".join(lines), SECTION_LIMIT), item)
+            lines = []
+
+
+def _button(status: GroupStatus, label: str, command: str) -> ButtonElement:
+    action_id = home_buttons.INTENT_ACTIONS[0]
+    return home_buttons.button(label, action_id, status.sig.id, argument=command)
 
 
 def zoned_time(moment: datetime, zone: str) -> str:
@@ -156,7 +152,7 @@ def edition_summary(edition: LastEdition | None) -> str:
     return f"edition {mrkdwn(edition.version)} ({long_date(edition.as_of)})"
 
 
-def _head(status: GroupStatus) -> Iterator[str]:
+def _head(status: GroupStatus) -> _Part:
     yield f"*{mrkdwn(status.sig.name)}*: status on {long_date(status.today)}"
     if status.is_archived:
         yield (
@@ -169,30 +165,36 @@ def _head(status: GroupStatus) -> Iterator[str]:
         )
 
 
-def _meeting(meeting: Meeting | None) -> Iterator[str]:
+def _meeting(status: GroupStatus) -> _Part:
+    meeting = status.meeting
     if meeting is None:
         yield "*Next meeting:* none scheduled."
+        if status.leaders is not None:
+            yield _button(status, "Schedule a meeting", "/meeting schedule")
         return
     yield f"*Next meeting:* {meeting.ref} {truncate(mrkdwn(meeting.title), _LINE)}"
     local_time = zoned_time(meeting.starts_at, meeting.zone)
     yield f"{reader_time(meeting.starts_at)} your time ({local_time})"
 
 
-def _practices(status: GroupStatus) -> Iterator[str]:
+def _practices(status: GroupStatus) -> _Part:
     if not status.practices:
         yield "*Practices:* none yet."
+        yield _button(status, "Share a practice", "/practice new")
         return
-    states = ", ".join(f"{n} {labels.STATUSES[s]}" for s, n in status.by_status)
-    yield f"*Practices:* {len(status.practices)}; {states}."
-    if status.waiting:
-        verb = "is" if len(status.waiting) == 1 else "are"
-        yield (
-            f"{_ADVICE_PREFIX} {len(status.waiting)} {verb} waiting for a decision. "
-            f"Start with `/practice show {status.waiting[0]}`"
-        )
+    counts = [f"{n} {labels.STATUSES[s]}" for s, n in status.by_status]
+    total = "" if len(counts) == 1 else f"{len(status.practices)}; "
+    yield f"*Practices:* {total}{', '.join(counts)}."
+    if waiting := status.waiting:
+        verb = "is" if len(waiting) == 1 else "are"
+        yield f"{_ADVICE_PREFIX} {len(waiting)} {verb} waiting for a decision."
+        if status.leaders is not None:
+            yield _button(status, "Review practices", "/practice review")
+        else:
+            yield _button(status, f"Open {waiting[0]}", f"/practice show {waiting[0]}")
 
 
-def _actions(status: GroupStatus) -> Iterator[str]:
+def _actions(status: GroupStatus) -> _Part:
     actions = status.actions
     if not actions.open:
         yield "*Action items:* none open."
@@ -212,7 +214,7 @@ def _actions(status: GroupStatus) -> Iterator[str]:
         )
 
 
-def _paper(status: GroupStatus) -> Iterator[str]:
+def _paper(status: GroupStatus) -> _Part:
     edition, missing = edition_summary(status.edition), describe_gaps(status.missing)
     if not missing:
         yield f"*White paper:* {edition}; nothing is missing."
@@ -222,12 +224,13 @@ def _paper(status: GroupStatus) -> Iterator[str]:
         [f"• {truncate(mrkdwn(line), _LINE)}" for line in missing], _MAX_ITEMS
     )
     kinds = {gap.kind for gap in status.missing}
-    for gap_kinds, advice in _REMEDIES:
+    for gap_kinds, advice, (label, command) in _REMEDIES:
         if kinds & gap_kinds:
             yield f"{_ADVICE_PREFIX} {advice}"
+            yield _button(status, label, command)
 
 
-def _clusters(status: GroupStatus) -> Iterator[str]:
+def _clusters(status: GroupStatus) -> _Part:
     number, sig = len(status.clusters), status.sig
     expected = f"{sig.min_clusters} to {sig.max_clusters} expected"
     yield f"*Clusters:* {number} ({expected})."
@@ -244,18 +247,19 @@ def _clusters(status: GroupStatus) -> Iterator[str]:
     if status.without_contributions:
         names = _names(cluster.name for cluster in status.without_contributions)
         yield f"No practices yet from {names}."
-        yield (
-            f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers: "
-            "`/practice`"
-        )
+        yield f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers."
+        if status.leaders is not None:
+            action_id = home_buttons.ASK_FOR_PRACTICES
+            yield home_buttons.button("Ask for practices", action_id, sig.id)
     elif number:
         yield "Every cluster has shared a practice."
 
 
-def _networks(status: GroupStatus) -> Iterator[str]:
+def _networks(status: GroupStatus) -> _Part:
     if not status.networks:
         yield "*Networks:* none listed."
-        yield f"{_ADVICE_PREFIX} Add the ones you work with: `/sig networks`"
+        yield f"{_ADVICE_PREFIX} Add the ones you work with."
+        yield _button(status, "Show networks", "/sig networks")
         return
     if not status.due_for_contact:
         yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
@@ -263,21 +267,22 @@ def _networks(status: GroupStatus) -> Iterator[str]:
     names = _names(network.name for network in status.due_for_contact)
     overdue = f"{len(status.due_for_contact)} not contacted in the last 90 days"
     yield f"*Networks:* {status.networks}; {overdue}: {names}."
-    yield (
-        f"{_ADVICE_PREFIX} Get in touch with one of them and log the contact: `/sig "
-        "networks`"
-    )
+    yield f"{_ADVICE_PREFIX} Get in touch with one of them and log the contact."
+    yield _button(status, "Show networks", "/sig networks")
 
 
-def _leaders(leaders: LeaderStatus) -> Iterator[str]:
+def _leaders(status: GroupStatus, leaders: LeaderStatus) -> _Part:
     yield "*Visible only to the chair and secretariat:*"
     yield from _delivery(leaders.delivery)
+    yield button("Delivery log", DELIVERY_LOG)
     if leaders.without_cluster:
         yield f"Without a cluster: {_people(leaders.without_cluster)}."
-        yield f"{_ADVICE_PREFIX} Assign them to a cluster: `/sig members`"
+        yield f"{_ADVICE_PREFIX} Assign them to a cluster."
+        yield _button(status, "Show members", "/sig members")
     if leaders.leaving:
         yield f"Guest access ending within a month: {_people(leaders.leaving)}."
-        yield f"{_ADVICE_PREFIX} Extend it or let it expire: `/sig members`"
+        yield f"{_ADVICE_PREFIX} Extend it or let it expire."
+        yield _button(status, "Show members", "/sig members")
     if leaders.proposals:
         number = count(len(leaders.proposals), "proposed cluster")
         yield f"Waiting for your decision: {number} ({_names(leaders.proposals)})."

@@ -14,7 +14,7 @@ from bot.domain.group.networks import is_ended
 from bot.domain.group.successions import transitive_closure
 from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.practices.models import IN_REVIEW, REMOVED, PracticeStatus
-from bot.domain.whitepaper import Gap
+from bot.domain.whitepaper import Gap, GapKind
 
 CONTACT_INTERVAL = timedelta(days=90)
 DELIVERY_WINDOW = timedelta(days=30)
@@ -181,6 +181,14 @@ def without_contributions(
     contributors = {p.cluster_id for p in contributed if p.cluster_id is not None}
     credited = transitive_closure(contributors, lambda key: heirs.get(key, ()))
     return tuple(c for c in active_clusters(clusters) if c.id not in credited)
+
+
+def reportable_gaps(
+    gaps: Iterable[Gap], *, practices: int, themes: int
+) -> tuple[Gap, ...]:
+    """Omit the empty themes while a group has too few practices to cover them all."""
+    is_early = practices < themes
+    return tuple(g for g in gaps if not (is_early and g.kind is GapKind.THEME_EMPTY))
 
 
 def active_networks(networks: Iterable[Network], today: date) -> tuple[Network, ...]:

@@ -11,6 +11,7 @@ from bot.domain.overview.status import (
     active_networks,
     due_for_contact,
     next_meeting,
+    reportable_gaps,
     without_contributions,
 )
 from bot.domain.whitepaper import assemble
@@ -39,6 +40,7 @@ def read(work: UserUnitOfWork) -> GroupStatus:
         )
         for summary in summaries
     )
+    gaps, themes = assemble(snapshot, as_of=day).missing, len(snapshot.themes)
     return GroupStatus(
         sig=sig,
         today=day,
@@ -46,7 +48,7 @@ def read(work: UserUnitOfWork) -> GroupStatus:
         practices=practices,
         actions=status_rows.actions(*group, day),
         edition=status_rows.last_edition(*group),
-        missing=assemble(snapshot, as_of=day).missing,
+        missing=reportable_gaps(gaps, practices=len(practices), themes=themes),
         clusters=active_clusters(snapshot.clusters),
         without_contributions=without_contributions(
             snapshot.clusters, practices, heirs=status_rows.heirs(*group)

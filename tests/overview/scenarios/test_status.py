@@ -60,6 +60,25 @@ def test_chair_status_includes_people_and_delivery(slack, convenor):
     assert "Without a cluster: <@UCHAIR>, <@UMEMBER>, <@UOTHER>." in text
 
 
+def test_advice_has_buttons_instead_of_commands(slack, convenor):
+    chair = slack.person("UCHAIR")
+    message = ask(slack, chair, "status", answer="Visible only to the chair")
+    assert "`/" not in message.text
+
+    for label, expected in (
+        ("Review practices", "P-22"),
+        ("Show practices", "practices"),
+        ("Show recommendations", "R-1"),
+        ("Show networks", "ScanBalt"),
+        ("Show members", "<@UMEMBER>"),
+    ):
+        before = len(chair.messages(CHANNEL))
+        chair.press(message, label)
+        new = slack.wait_until(lambda n=before: chair.messages(CHANNEL)[n:])
+        assert expected in str(new[-1].blocks), label
+    assert slack.complaints == []
+
+
 def test_guest_and_outsider_cannot_see_status(slack, convenor):
     add_guest(convenor, "UGUEST")
     guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")

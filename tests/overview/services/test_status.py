@@ -12,14 +12,14 @@ from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import TABLE, Permission, Role
 from bot.domain.group.models import Membership, Person, Sig
 from bot.domain.overview.status import ActionCounts
-from bot.domain.whitepaper import assemble
+from bot.domain.whitepaper import GapKind, assemble
 from bot.services import exchange
 from bot.services.overview import status
 from storage import whitepaper
 from storage.common import outbox
 from storage.group import members, networks, sigs
 from storage.practices.summaries import list_summaries
-from storage.tables import ClusterProposalRow, OutboxRow
+from storage.tables import ClusterProposalRow, OutboxRow, ThemeRow
 
 from support.exchange_files import CORPUS
 from support.groups import TEAM, add_caller, import_sample_group
@@ -169,14 +169,22 @@ def test_status_and_leader_details_depend_on_role(database, sig, role):
         assert (read(database, caller).leaders is not None) is leads
 
 
+def test_empty_themes_are_no_gap_while_group_has_few_practices(database, sig, chair):
+    with database.begin() as session:
+        for position in (1, 2):
+            theme = {"slug": f"t{position}", "label": "AI", "position": position}
+            session.add(ThemeRow(sig_id=sig.id, **theme))
+
+    kinds = {gap.kind for gap in read(database, chair).missing}
+
+    assert GapKind.THEME_EMPTY not in kinds
+
+
 def test_empty_group_has_status(database, sig, chair):
     result = read(database, chair)
 
-    assert (result.practices, result.actions, result.meeting) == (
-        (),
-        ActionCounts(),
-        None,
-    )
+    assert (result.practices, result.meeting) == ((), None)
+    assert result.actions == ActionCounts()
     assert result.edition is None
     assert result.leaders.delivery.is_healthy
 

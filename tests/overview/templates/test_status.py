@@ -15,7 +15,9 @@ from bot.domain.overview.status import (
     GroupStatus,
     LeaderStatus,
     PersonRef,
+    PracticeState,
 )
+from bot.domain.practices import PracticeStatus
 from bot.domain.whitepaper import Gap, GapKind
 from bot.services.overview import status as services
 from templates.common.messages import SECTION_LIMIT
@@ -81,6 +83,14 @@ def test_empty_group_gets_first_steps():
     assert "Schedule a meeting" in content
     assert "Share a practice" in content
     assert "All messages in the last 30 days were delivered on time." in text
+
+
+def test_practices_with_one_status_are_counted_once():
+    accepted = PracticeState(number=1, status=PracticeStatus.ACCEPTED)
+
+    text = status_text(make_status(practices=(accepted,) * 5))
+
+    assert "*Practices:* 5 accepted." in text
 
 
 def test_worst_case_fits_one_message():
