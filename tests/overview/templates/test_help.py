@@ -46,7 +46,7 @@ def test_other_roles_subcommands_are_only_named():
     text = HELP.show("/practice", allowed(Role.MEMBER)).text
 
     assert text.splitlines()[-1] == (
-        "_For other roles: `review`, `accept`, `reject`, `supersede`._"
+        "_For other roles: `accept`, `reject`, `supersede`, `review`._"
     )
     assert "other roles" not in HELP.show("/practice", set(Permission)).text
 
