@@ -86,7 +86,7 @@ def assert_no_leak(scene, scenes, text):
     """Assert that the text has no other group's marker word."""
     for other in scenes:
         if other is not scene:
-            assert other.word not in text
+            assert other.marker not in text
 
 
 def test_every_text_column_has_marker_of_each_group(scenes):
@@ -179,7 +179,7 @@ def cross_group_leak(function, case, scene, other):
     try:
         result = checker.call(function, scene, caller, arguments)
     except ConvenorError as error:
-        return "names them in a refusal" if other.word in str(error) else None
+        return "names them in a refusal" if other.marker in str(error) else None
     if result:
         return "found what is somebody else's"
     # Another group's form nonce is simply unknown here; all else must be refused.
@@ -213,8 +213,8 @@ def test_exports_and_papers_contain_one_group(scenes, tmp_path, index):
 
     for text in outputs:
         assert_no_leak(scene, scenes, text)
-    assert scene.word in outputs[0]
-    assert scene.word in draft.markdown
+    assert scene.marker in outputs[0]
+    assert scene.marker in draft.markdown
 
 
 @pytest.mark.parametrize("index", range(3))
@@ -237,7 +237,7 @@ def test_newcomer_sees_only_own_groups_clusters(scenes):
         clusters = members.search_clusters(scene.database, origin, "cluster")
 
         assert_no_leak(scene, scenes, f"{arrival!r} {clusters!r}")
-        assert scene.word in repr(clusters)
+        assert scene.marker in repr(clusters)
 
 
 def test_same_user_id_is_separate_person_per_workspace(scenes):
@@ -253,7 +253,7 @@ def test_same_user_id_is_separate_person_per_workspace(scenes):
         caller = members.find(scene.database, origin)
 
         assert caller.sig.id == scene.sig.id
-        assert scene.word in caller.person.display_name
+        assert scene.marker in caller.person.display_name
 
 
 def test_admin_can_move_only_own_workspaces_groups(scenes):

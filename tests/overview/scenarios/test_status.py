@@ -69,7 +69,7 @@ def test_advice_has_buttons_instead_of_commands(slack, convenor):
         ("Review practices", "P-22"),
         ("Show practices", "practices"),
         ("Show recommendations", "R-1"),
-        ("Show networks", "ScanBalt"),
+        ("Show networks", "13 networks"),
         ("Show members", "<@UMEMBER>"),
     ):
         before = len(chair.messages(CHANNEL))

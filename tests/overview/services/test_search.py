@@ -69,17 +69,17 @@ def test_each_role_finds_exactly_records_it_can_open(scene):
     for kind in OPENERS:
         with scene.database.read() as session:
             stored = records.load(session, kind, range(1, 100))
-        matching = [r for r in stored if scene.word in r.zones()]
+        matching = [r for r in stored if scene.marker in r.zones()]
         assert matching, kind
         for role in ("chair", "member", "observer", "external"):
             readable = {r.id for r in matching if can_open(scene, role, r)}
-            hits = exact_hits(scene, role, f"in:{kind} {scene.word}")
-            nearest = scene.do(search, role, words=f"in:{kind} {scene.word}s").hits
+            hits = exact_hits(scene, role, f"in:{kind} {scene.marker}")
+            nearest = scene.do(search, role, words=f"in:{kind} {scene.marker}s").hits
 
             assert {hit.record.id for hit in hits} == readable, (kind, role)
             assert all(can_open(scene, role, hit.record) for hit in nearest)
     with pytest.raises(NotAllowedError):
-        scene.do(search, EXPIRED, words=scene.word)
+        scene.do(search, EXPIRED, words=scene.marker)
 
 
 def test_survey_answer_is_indexed_without_its_author(scene):

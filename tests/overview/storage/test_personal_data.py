@@ -175,7 +175,7 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
     remains += f"{dump(database)}{after.markdown}{caplog.text}".encode()
     assert [trace for trace in traces if trace in remains.lower()] == []
     assert preview.names == [NAME, ADDRESS]
-    assert {"answers to polls", "comments"} <= preview.goes.keys()
+    assert {"answers to polls", "comments"} <= preview.deleted.keys()
     assert after.counts.practices == before.counts.practices
 
 
