@@ -321,13 +321,15 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.CALL_OVER: _message(K.CALL_OVER, "call_over", to="channel"),
     K.CALL_RESULT: _message(K.CALL_RESULT, "call_over", to="channel"),
     K.EDITION_WITHDRAWN: _message(K.EDITION_WITHDRAWN, "edition_id", to="channel"),
-    K.ROUND_OPENED: _message(K.ROUND_OPENED, "advice_asked_id", to="channel"),
-    K.ROUND_REMINDER: _message(K.ROUND_REMINDER, "advice_asked_id", to="channel"),
-    K.ROUND_ENDED: _message(K.ROUND_ENDED, "advice_asked_id", to="channel"),
-    K.ROUND_DISPUTED: _message(K.ROUND_DISPUTED, "advice_asked_id", to="channel"),
-    K.RECOMMENDATION_RULED: _message(K.RECOMMENDATION_RULED, "advice_id", to="channel"),
+    K.ROUND_OPENED: _message(K.ROUND_OPENED, "consulted_id", to="channel"),
+    K.ROUND_REMINDER: _message(K.ROUND_REMINDER, "consulted_id", to="channel"),
+    K.ROUND_ENDED: _message(K.ROUND_ENDED, "consulted_id", to="channel"),
+    K.ROUND_DISPUTED: _message(K.ROUND_DISPUTED, "consulted_id", to="channel"),
+    K.RECOMMENDATION_RULED: _message(
+        K.RECOMMENDATION_RULED, "recommendation_id", to="channel"
+    ),
     K.RECOMMENDATION_PROPOSED: _message(
-        K.RECOMMENDATION_PROPOSED, "advice_id", to="chair"
+        K.RECOMMENDATION_PROPOSED, "recommendation_id", to="chair"
     ),
     K.COMMENTS_OPENED: _message(K.COMMENTS_OPENED, "window", to="channel"),
     K.COMMENTS_REMINDER: _message(K.COMMENTS_REMINDER, "window", to="channel"),

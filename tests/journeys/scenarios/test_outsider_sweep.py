@@ -15,7 +15,7 @@ from sqlmodel import select
 from bot import app as composition
 from bot.domain.common.outbox import MessageKind
 from bot.domain.imports.spreadsheets import columns
-from bot.features import CARRIER_KINDS
+from bot.features import CARRIER_KINDS, HELP
 from bot.playground.server import Playground
 from bot.settings import load
 from storage.common.database import open_database
@@ -24,7 +24,6 @@ from storage.tables import PersonRow
 from templates import inbox
 from templates.actions import previews
 from templates.common import buttons
-from templates.common import help as helps
 from templates.group import checklist
 from templates.imports import spreadsheets, uploads
 from templates.overview import conversation, search
@@ -106,7 +105,7 @@ def posts(group_file):
 def harness(group_file, posts):
     """A bot that has posted every kind of message where outsiders can click it."""
     path, scene = group_file
-    with Playground(commands=list(helps.COMMANDS)) as slack:
+    with Playground(commands=list(HELP.commands)) as slack:
         _add_users(slack, scene)
         convenor = composition.build(_settings(slack, path), clock=clock)
         convenor.start()
@@ -127,7 +126,7 @@ def _commands_by_user(scene):
         name: f"P-{scene.ids.number_of[getattr(scene.ids, name)]}"
         for name in ("waiting", "accepted", "edited")
     }
-    examples = [line.example for lines in helps.COMMANDS.values() for line in lines]
+    examples = [line.example for lines in HELP.commands.values() for line in lines]
     chair = [
         *(line for line in examples if not line.startswith(SLOW)),
         "/sig clusters show other",
@@ -358,8 +357,8 @@ def test_examples_cover_every_message_kind():
 
 
 @for_outsiders
-def test_outsider_cannot_use_posted_buttons(harness, who):
-    person = harness.slack.person(who)
+def test_outsider_cannot_use_posted_buttons(harness, user_id):
+    person = harness.slack.person(user_id)
     buttons = list(harness.pressable(person))
 
     for message, block, element in buttons:
@@ -375,8 +374,8 @@ def test_outsider_cannot_use_posted_buttons(harness, who):
 
 
 @for_outsiders
-def test_outsider_cannot_use_members_only_buttons(harness, who):
-    person, seen = harness.slack.person(who), harness.buttons()
+def test_outsider_cannot_use_members_only_buttons(harness, user_id):
+    person, seen = harness.slack.person(user_id), harness.buttons()
     forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
     payloads = {
@@ -393,8 +392,8 @@ def test_outsider_cannot_use_members_only_buttons(harness, who):
 
 
 @for_outsiders
-def test_outsider_cannot_submit_forms(harness, who):
-    person, views = harness.slack.person(who), harness.views()
+def test_outsider_cannot_submit_forms(harness, user_id):
+    person, views = harness.slack.person(user_id), harness.views()
     for callback_id in harness.listeners.views:
         bare = bare_view(callback_id, g=harness.scene.sig.id)
         for view in filter(None, (bare, views.get(callback_id))):
@@ -414,8 +413,8 @@ def test_menus_have_no_options_for_outsider(harness):
 
 
 @for_outsiders
-def test_outsider_cannot_use_commands(harness, who):
-    person = harness.slack.person(who)
+def test_outsider_cannot_use_commands(harness, user_id):
+    person = harness.slack.person(user_id)
     for name, command in harness.listeners.commands.items():
         for text in ("", "anything", *command.words):
             send = partial(harness.forge_command, person, name, text)
@@ -424,8 +423,8 @@ def test_outsider_cannot_use_commands(harness, who):
 
 
 @for_outsiders
-def test_outsider_cannot_use_shortcuts(harness, who):
-    person = harness.slack.person(who)
+def test_outsider_cannot_use_shortcuts(harness, user_id):
+    person = harness.slack.person(user_id)
     for callback_id in harness.listeners.shortcuts:
         for forge in (harness.forge_shortcut, harness.forge_message_shortcut):
             for sentence in harness.told(person, partial(forge, person, callback_id)):

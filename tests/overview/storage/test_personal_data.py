@@ -228,7 +228,7 @@ def test_consent_can_be_withdrawn_and_restored(scene, consent):
     for is_given in (False, True):
         scene.do(privacy.choose, "author", name=NAME, consents={consent: is_given})
 
-        assert scene.do(privacy.choices, "author").said[consent] is is_given
+        assert scene.do(privacy.choices, "author").consents[consent] is is_given
         assert (NAME in build_paper(scene).markdown) is is_given
 
 
