@@ -331,8 +331,8 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.RECOMMENDATION_PROPOSED: _message(
         K.RECOMMENDATION_PROPOSED, "recommendation_id", to="chair"
     ),
-    K.COMMENTS_OPENED: _message(K.COMMENTS_OPENED, "window", to="channel"),
-    K.COMMENTS_REMINDER: _message(K.COMMENTS_REMINDER, "window", to="channel"),
+    K.COMMENTS_OPENED: _message(K.COMMENTS_OPENED, "comment_period", to="channel"),
+    K.COMMENTS_REMINDER: _message(K.COMMENTS_REMINDER, "comment_period", to="channel"),
     K.COMMENT_ANSWERED: _message(K.COMMENT_ANSWERED, "comment_answered"),
     K.MEETING_ANNOUNCED: _change_notice(K.MEETING_ANNOUNCED, "coming_id", 0),
     K.MEETING_MOVED: _change_notice(K.MEETING_MOVED, "moved_id", 1),
