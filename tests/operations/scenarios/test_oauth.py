@@ -260,13 +260,13 @@ def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
     host.remove("B")
 
     for days in (9, 20):
-        clock.later(days=days)
+        clock.advance(days=days)
         tick(host.bot)
     assert (host.names(), host.bot.problems()) == (["Group A", "Group B"], [])
     assert "removed the app" in str(
         [*doctor._check_workspaces(load(None, **host.values))]
     )
-    clock.later(days=2)
+    clock.advance(days=2)
     tick(host.bot)
 
     assert host.names() == ["Group A"]
@@ -281,8 +281,8 @@ def test_reinstall_keeps_data_despite_late_event(host, clock):
     host.remove("A")
 
     host.install("A")
-    host.second_process().doubt("TEAMA")
-    clock.later(days=40)
+    host.second_process().verify_uninstall("TEAMA")
+    clock.advance(days=40)
     tick(host.bot)
 
     assert host.names() == ["Group A"]
@@ -298,7 +298,7 @@ def test_without_event_only_account_inactive_means_uninstall(
     slack.faults.refuse(error, 10, method="auth.test")
 
     for days in (1, 31):
-        clock.later(days=days)
+        clock.advance(days=days)
         tick(host.bot)
 
     assert host.names() == remaining
