@@ -293,12 +293,13 @@ _SECTION_LIMIT = 2900
 
 def split_for_sections(text: str) -> list[str]:
     """Split text at spaces into pieces that each fit a section once escaped."""
-    pieces = [""]
+    pieces, length = [""], 0
     for word in re.findall(rf"\S{{1,{_PIECE}}}\s*|\s+", text):
-        if (
-            len(pieces[-1]) + len(word) > _PIECE
-            and utf16_length(mrkdwn(pieces[-1] + word)) > _SECTION_LIMIT
-        ):
+        # Escaping word by word is exact to within the margin below Slack's limit.
+        escaped = utf16_length(mrkdwn(word))
+        if length and length + escaped > _SECTION_LIMIT:
             pieces.append("")
+            length = 0
         pieces[-1] += word
+        length += escaped
     return pieces

@@ -23,8 +23,10 @@ from templates.common.text import (
     prefilled,
     safe_url,
     slug,
+    split_for_sections,
     truncate,
     truncate_bytes,
+    utf16_length,
     yaml_string,
 )
 
@@ -169,6 +171,16 @@ def test_mrkdwn_round_trips_when_pasted_back(text):
 )
 def test_mrkdwn_breaks_only_active_formatting_characters(text, expected):
     assert mrkdwn(text) == expected
+
+
+@pytest.mark.parametrize("unit", ["a ", "&", "*", "@here", "🎉 ", "\n> *a* & b"])
+def test_long_text_is_split_into_sections_that_fit(unit):
+    text = unit * (40_000 // len(unit))
+
+    pieces = split_for_sections(text)
+
+    assert "".join(pieces) == text
+    assert max(utf16_length(mrkdwn(piece)) for piece in pieces) <= 3000
 
 
 def test_plain_text_is_not_escaped():
