@@ -7,7 +7,7 @@ import sys
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -15,7 +15,6 @@ from typing import Any
 from bot.playground.server import Playground
 
 from support import simulated_time
-from support.paths import ROOT
 
 
 def environment_of(
@@ -64,28 +63,6 @@ def run_process(
             yield child
         finally:
             child.kill()
-
-
-@contextmanager
-def bot_spawner(
-    environment: dict[str, str], folder: Path, *, lease: float
-) -> Iterator[Callable[[], int]]:
-    """Yield a function that starts a bot and returns its pid; stop all bots on exit."""
-    script = [str(ROOT / "tests" / "crash" / "fork_server.py"), str(lease)]
-    with run_process(script, environment, folder, stdin=subprocess.PIPE) as child:
-
-        def spawn() -> int:
-            child.stdin.write("another\n")
-            child.stdin.flush()
-            return int(child.stdout.readline())
-
-        try:
-            yield spawn
-        finally:
-            child.stdin.close()
-            child.wait()
-            log = folder / "bots.log"
-            print(log.read_text() if log.exists() else "no bot was started")  # noqa: T201
 
 
 def http_get(url: str) -> tuple[int, str]:
