@@ -27,8 +27,8 @@ from bot.slack import socket_mode
 from support.bot_process import REQUEST_MARKER
 from support.clocks import RunningClock
 from support.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
+from support.paths import ROOT
 from support.processes import (
-    ROOT,
     environment_of,
     free_port,
     http_get,
