@@ -6,6 +6,7 @@ import email.policy
 import socket
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import cache
 
 from sqlmodel import select
 
@@ -48,11 +49,12 @@ class SmtpHandler:
         return "250 OK"
 
     def read(self):
-        policy = email.policy.default
-        return [
-            email.message_from_bytes(envelope.content, policy=policy)
-            for envelope in self.mails
-        ]
+        return [_parse(envelope.content) for envelope in self.mails]
+
+
+@cache  # long scenarios read the same emails many times
+def _parse(content):
+    return email.message_from_bytes(content, policy=email.policy.default)
 
 
 def free_port():

@@ -77,8 +77,8 @@ class EmailGroup:
         return self.postbox.read()
 
     def link(self, purpose):
-        links = [links_in(mail).get(purpose) for mail in self.mails()]
-        return [*filter(None, links)][-1]
+        links = (links_in(mail).get(purpose) for mail in reversed(self.mails()))
+        return next(filter(None, links))
 
     def day(self, days):
         return str(self.deps.clock().date() + timedelta(days))

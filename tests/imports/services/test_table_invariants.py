@@ -10,12 +10,10 @@ import pytest
 from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
-from bot.services.group import setup
-from bot.services.imports.spreadsheets import apply_plan, operator_caller
+from bot.services.imports.spreadsheets import apply_plan
 from bot.uploads import spreadsheets
 from templates.imports.spreadsheets import plain_text
 
-from support.clocks import Clock
 from support.meeting_group import add_meeting as plan_meeting
 from support.sample_tables import bytes_of, to_file, workbook
 from who_may.checker import dump
@@ -25,15 +23,8 @@ FORMATS = ["xlsx", "docx", "csv;", "csv,", "tsv utf-16", "markdown"]
 MODES = {"online": "online", "in_person": "in person", "hybrid": "hybrid"}
 
 
-@pytest.fixture
-def clock():
-    return Clock()
-
-
-def run_import(convenor, data, meanwhile=lambda: None):
+def run_import(db, clock, chair, data, meanwhile=lambda: None):
     """Preview a file, store the plan as Slack does, save it, and return the preview."""
-    db, clock = convenor.deps.db_and_clock
-    chair = operator_caller(db, setup.get_or_only(db, None), None)
     plan = spreadsheets.plan(db, clock, chair, data)
     stored = spreadsheets.to_json(plan)
     meanwhile()
@@ -87,18 +78,18 @@ def random_action(random, at):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_meetings_are_saved_as_previewed(convenor, clock, seed):
-    random, db = Random(seed), convenor.deps.db
+def test_meetings_are_saved_as_previewed(db, clock, chair, seed):
+    random = Random(seed)
     rows = [["Meeting", "Date", "Time", "Duration", "Place", "Link"]]
     rows += [random_meeting(random, at) for at in range(12)]
 
     def meanwhile():
-        plan_meeting(
-            db, setup.get_or_only(db, None).id, title="Other", place="Elsewhere"
-        )
+        plan_meeting(db, chair.sig.id, title="Other", place="Elsewhere")
         clock.advance(days=1)
 
-    preview = run_import(convenor, to_file(rows, random.choice(FORMATS)), meanwhile)
+    preview = run_import(
+        db, clock, chair, to_file(rows, random.choice(FORMATS)), meanwhile
+    )
 
     stored = [describe(row) for row in dump(db)["meeting"] if row.title != "Other"]
     assert stored
@@ -106,16 +97,16 @@ def test_meetings_are_saved_as_previewed(convenor, clock, seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_actions_are_saved_as_previewed(convenor, clock, seed):
+def test_actions_are_saved_as_previewed(db, clock, chair, seed):
     random = Random(seed)
     rows = [["Action", "Owner", "Due", "Status"]]
     rows += [random_action(random, at) for at in range(12)]
 
     data = to_file(rows, random.choice(FORMATS))
-    preview = run_import(convenor, data, lambda: clock.advance(days=1))
+    preview = run_import(db, clock, chair, data, lambda: clock.advance(days=1))
 
     lines = section_lines(preview, "Will be saved")
-    stored = sorted(dump(convenor.deps.db)["action_item"], key=lambda row: row.number)
+    stored = sorted(dump(db)["action_item"], key=lambda row: row.number)
     assert stored
     for line, item in zip(lines, stored, strict=True):
         title, owner, due = re.fullmatch(r"(.*): (.*?)(?:, due (.*))?", line).groups()
@@ -188,7 +179,7 @@ def with_excel_features(random, rows, head, word):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("kind", TABLES)
-def test_every_word_is_saved_or_reported(convenor, kind, seed):
+def test_every_word_is_saved_or_reported(db, clock, chair, kind, seed):
     random = Random(f"{kind} {seed}")
 
     def word():
@@ -203,9 +194,9 @@ def test_every_word_is_saved_or_reported(convenor, kind, seed):
         else to_file(rows, fmt)
     )
 
-    preview = run_import(convenor, data)
+    preview = run_import(db, clock, chair, data)
 
-    stored = str(dump(convenor.deps.db))
+    stored = str(dump(db))
     reported = " ".join(
         [*section_lines(preview, "Please check"), *section_lines(preview, "Skipped")]
     )

@@ -13,12 +13,10 @@ from typer.testing import CliRunner
 from bot import cli
 from bot.domain.common import tables
 from bot.domain.common.errors import InvalidInputError
-from bot.services.group import setup
-from bot.services.imports.spreadsheets import apply_plan, operator_caller
+from bot.services.imports.spreadsheets import apply_plan
 from bot.uploads import spreadsheets, workbooks
 from templates.imports.spreadsheets import plain_text
 
-from support.clocks import Clock
 from support.sample_tables import bytes_of, to_file, workbook
 
 OUTLOOK = (
@@ -32,22 +30,11 @@ OUTLOOK = (
 
 
 @pytest.fixture
-def clock():
-    return Clock()
-
-
-@pytest.fixture
-def chair(convenor):
-    db = convenor.deps.db
-    return operator_caller(db, setup.get_or_only(db, None), None)
-
-
-@pytest.fixture
-def plan(convenor, chair):
+def plan(db, clock, chair):
     def make_plan(data):
         data = data if isinstance(data, bytes) else data.encode()
         assert workbooks.is_table(data)
-        return spreadsheets.plan(*convenor.deps.db_and_clock, chair, data)
+        return spreadsheets.plan(db, clock, chair, data)
 
     return make_plan
 
@@ -184,27 +171,18 @@ def test_unconfirmed_table_kind_is_flagged_as_guess(plan):
     assert "so I've assumed" not in plain_text(plan("Task;Due\nWrite;15.3.2027"))
 
 
-def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
+def test_resumed_import_counts_rows_already_saved(db, chair, plan, clock):
     result, started = plan("Task;Due\nWrite;15.3.2027"), clock()
-    apply_plan(*convenor.deps.db_and_clock, chair, plan=result)
+    apply_plan(db, clock, chair, plan=result)
     clock.advance(minutes=5)
 
     assert (
-        apply_plan(
-            *convenor.deps.db_and_clock, chair, plan=result, since=started
-        ).importable_count
-        == 1
+        apply_plan(db, clock, chair, plan=result, since=started).importable_count == 1
     )
     assert (
-        apply_plan(
-            *convenor.deps.db_and_clock, chair, plan=result, since=clock()
-        ).importable_count
-        == 0
+        apply_plan(db, clock, chair, plan=result, since=clock()).importable_count == 0
     )
-    assert (
-        apply_plan(*convenor.deps.db_and_clock, chair, plan=result).importable_count
-        == 0
-    )
+    assert apply_plan(db, clock, chair, plan=result).importable_count == 0
 
 
 @pytest.mark.parametrize(
@@ -223,11 +201,11 @@ def test_resumed_import_counts_rows_already_saved(convenor, chair, plan, clock):
     ],
     ids=["carriage returns", "no rows", "large", "larger than any file"],
 )
-def test_cli_import(convenor, database_url, tmp_path, content, expected):
+def test_cli_import(db, sqlite_url, tmp_path, content, expected):
     file = tmp_path / "actions.csv"
     file.write_bytes(content.encode())
 
-    arguments = ["import", str(file), "--yes", "--database-url", database_url]
+    arguments = ["import", str(file), "--yes", "--database-url", sqlite_url]
     result = CliRunner().invoke(cli.app, arguments)
 
     assert expected in f"{result.output}{result.exception}"
