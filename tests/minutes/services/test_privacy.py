@@ -14,7 +14,7 @@ NAME = "Harbour Quartermaster"
 def test_name_consent_for_practices_does_not_apply_to_minutes(database):
     group = seed_scene(Scene(database), "Group")
     group.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
-    assert group.do(privacy.choices, "author").said[Consent.NAME]
+    assert group.do(privacy.choices, "author").consents[Consent.NAME]
 
     with database.read() as session:
         work = UnitOfWork(session=session, sig=group.sig, now=clock())
