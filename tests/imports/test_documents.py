@@ -90,7 +90,7 @@ def test_slides_omit_hidden_slides_and_notes():
         slide = deck.slides.add_slide(deck.slide_layouts[1])
         slide.shapes.title.text = title
         slide.notes_slide.notes_text_frame.text = "Private"
-    deck.slides[1]._element.reset("show", "0")
+    deck.slides[1]._element.set("show", "0")
     slide.placeholders[1].text = "Fewer calls\nAt night"
     slide.placeholders[1].text_frame.paragraphs[1].level = 1
 
