@@ -22,7 +22,7 @@ from bot.domain.group.successions import (
     SuccessionKind,
     SuccessionPlan,
 )
-from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings import UPCOMING, MeetingStatus
 from bot.domain.mergers import (
     ClusterAssets,
     OpenAction,
@@ -74,7 +74,7 @@ _ACTIONS = TableQuery(
 )
 _SECTIONS = TableQuery(lambda row: row.title, SectionRow, "position")
 OPEN = (ActionStatus.OPEN, ActionStatus.IN_PROGRESS, ActionStatus.BLOCKED)
-_COMING = (MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
+_UNFINISHED = (*sorted(UPCOMING), MeetingStatus.IN_PROGRESS)
 # Responses that only the cluster itself can give, with the number of their subject.
 _RESPONSES: Mapping[DependentKind, tuple[Any, Any, RecordKind | None]] = {
     DependentKind.BALLOTS: (BallotRow, DecisionRow.number, RecordKind.DECISION),
@@ -115,7 +115,7 @@ class ClusterReference:
 @cache
 def cluster_references() -> Mapping[DependentKind, ClusterReference]:
     """Return the reference for each kind of item that a cluster can own."""
-    upcoming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_COMING))
+    upcoming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_UNFINISHED))
     always, member = sa.true(), MembershipRow
     return {
         # Only drafts move, since they will be submitted for the new cluster.

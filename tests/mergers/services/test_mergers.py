@@ -4,9 +4,12 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import date
 
+import pytest
+
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.clusters import Hub, OrganisationStatus
 from bot.domain.group.successions import Succession, SuccessionKind, SuccessionPlan
+from bot.domain.meetings import AgendaItem, MeetingStatus
 from bot.services import mergers
 from bot.services.group import clusters
 from storage import meetings as meeting_rows
@@ -371,3 +374,23 @@ def test_cluster_merges_into_existing_cluster(database, chair, tmp_path):
     assert get_action(database, chair, "A-2021-27").co_owners == ("biopeople",)
     undo(database, chair, change)
     assert snapshot(database, chair, tmp_path / "after") == before
+
+
+@pytest.mark.parametrize("status", [MeetingStatus.PLANNED, MeetingStatus.SCHEDULED])
+def test_agenda_items_of_upcoming_meeting_are_transferred(database, chair, status):
+    def last_meeting():
+        with database.read() as session:
+            return meeting_rows.all_meetings(session, chair.sig.id)[-1]
+
+    item = AgendaItem(
+        position=1, kind="discussion", title="Figures", minutes=10, presenter="mtic"
+    )
+    upcoming = replace(last_meeting(), status=status, agenda=(item,))
+    with database.begin() as session:
+        meeting_rows.save(session, chair.sig.id, [upcoming])
+
+    merger = merge(database, chair)
+    assert last_meeting().agenda[0].presenter == "danish-life-science-cluster"
+
+    undo(database, chair, merger)
+    assert last_meeting().agenda[0].presenter == "mtic"
