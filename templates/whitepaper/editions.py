@@ -98,7 +98,7 @@ def status(readiness: Readiness) -> Post:
     rows = [
         _section(stored, readiness)
         for stored in readiness.sections
-        if stored.section.is_protected
+        if _needs_tracking(stored)
     ]
     return Post.of(
         "\n".join(lines),
@@ -235,6 +235,13 @@ def _comments(readiness: Readiness) -> Iterator[str]:
     if readiness.comments:
         amount = count(readiness.comments, "comment")
         yield f":speech_balloon: {amount} awaiting a reply (`/whitepaper comments`)"
+
+
+def _needs_tracking(stored: StoredSection) -> bool:
+    """Whether people work on a section, unlike one with only automatic content."""
+    part = stored.section
+    is_in_use = part.has_words or part.due_on or part.locked or stored.needs_owner
+    return part.needs_author or (part.is_protected and bool(is_in_use))
 
 
 def _section(stored: StoredSection, readiness: Readiness) -> str:

@@ -139,8 +139,8 @@ def title_of(section: StoredSection) -> str:
 
 
 def state_of(part: Section) -> str:
-    """Return a section's status; a generated section is never shown as empty."""
-    if not part.is_protected and part.state is SectionState.EMPTY:
+    """Return a section's status; automatic content is never shown as empty."""
+    if not part.needs_author and part.state is SectionState.EMPTY:
         return ""
     return STATES[part.state]
 

@@ -112,12 +112,16 @@ class Section:
         return bool((self.body or "").strip())
 
     @property
-    def is_unwritten(self) -> bool:
-        """Whether the section should be written by hand and is still empty."""
-        needs_text = self.mode is SectionMode.HANDWRITTEN or (
+    def needs_author(self) -> bool:
+        """Whether someone is expected to write it, rather than merely able to."""
+        return self.mode is SectionMode.HANDWRITTEN or (
             self.mode is SectionMode.MIXED and self.key == SUMMARY
         )
-        return needs_text and not self.has_words and not self.is_optional
+
+    @property
+    def is_unwritten(self) -> bool:
+        """Whether the section should be written by hand and is still empty."""
+        return self.needs_author and not self.has_words and not self.is_optional
 
     @property
     def is_wanted(self) -> bool:

@@ -88,9 +88,10 @@ class StoredSection:
 
     @property
     def needs_owner(self) -> bool:
-        """Whether the section is hand-written and has no owner."""
-        has_owner = self.section.owner is not None
-        return self.section.is_protected and not (has_owner or self.section.is_opening)
+        """Whether the section has no owner although it needs writing or had one."""
+        part = self.section
+        is_expected = part.needs_author or (part.is_protected and self.has_lost_owner)
+        return is_expected and part.owner is None and not part.is_opening
 
     def is_owned_by(self, actor: Actor) -> bool:
         """Whether this person, or their cluster, owns the section."""

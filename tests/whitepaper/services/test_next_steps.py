@@ -7,8 +7,9 @@ import pytest
 
 from bot.domain.common.permissions import Permission, Role, may
 from bot.services import practices
-from bot.services.whitepaper import publishing
+from bot.services.whitepaper import outline, publishing
 from templates.whitepaper import editions
+from templates.whitepaper import outline as outline_views
 
 from support.factories import NOW, make_content
 from support.paper_group import seed_paper
@@ -124,7 +125,7 @@ def test_missing_section_is_suggested_to_its_writers(paper):
     other = paper.group.add(Role.MEMBER, "UOTHER", paper.group.latvia)
     missing = paper.do(publishing.status).empty
     assert missing[0].subject == "Summary"
-    paper.change("executive_summary", owner_cluster_id=paper.group.estonia.id)
+    paper.update_section("executive_summary", owner_cluster_id=paper.group.estonia.id)
 
     example = "Next: write the missing sections, for example with `/whitepaper edit "
     assert status_text(paper, owner)[1] == f"{example}executive_summary`."
@@ -132,7 +133,7 @@ def test_missing_section_is_suggested_to_its_writers(paper):
     assert status_text(paper, other)[1] == (
         "Next: the section owners and editors need to write the missing sections."
     )
-    paper.change("executive_summary", locked=True)
+    paper.update_section("executive_summary", locked=True)
     assert "`" not in status_text(paper, owner)[1]
 
 
@@ -147,3 +148,19 @@ def test_next_step_without_practices_depends_on_role(paper):
     assert (
         status_text(paper, paper.editor)[1] == "Next: resolve the items marked above."
     )
+
+
+def test_automatic_sections_are_not_empty_and_need_no_owner(paper):
+    text, _ = status_text(paper, paper.chair)
+    cards = paper.do(outline.outline).cards
+    unowned = {card.stored.section.key for card in cards if card.stored.needs_owner}
+    listing = outline_views.outline_list(paper.do(outline.outline)).text
+
+    assert ":white_circle: empty *Cross-cutting analysis* · needs an owner" in text
+    assert "References" not in text
+    assert unowned == {"executive_summary", "analysis"}
+    assert re.search(r"About the group\*.*\nautomatic plus own text\n", listing)
+
+    paper.write("annex_references", "More to read.")
+
+    assert ":pencil2: draft *References*\n" in status_text(paper, paper.chair)[0]
