@@ -75,12 +75,16 @@ _CONFLICT = (
     "again."
 )
 _TEXT_LIMIT = 1200
+_MAX_TITLES = 5
 
 
 def overview(comments_overview: CommentsOverview) -> Post:
     """Show which sections have comments, and any open comment periods."""
     lines = ["*Comments on the white paper*"]
-    lines += [f"• {_open_until(period)}" for period in comments_overview.periods]
+    sections = [stored for stored, _, _ in comments_overview.sections]
+    lines += [
+        f"• {_open_until(period, sections)}" for period in comments_overview.periods
+    ]
     if not comments_overview.periods:
         lines.append("No comment period is open, but comments are welcome at any time.")
     end_buttons = map(_end_button, comments_overview.periods[:1])
@@ -111,10 +115,14 @@ def _end_button(period: CommentPeriod) -> ButtonElement:
     return button("End comment period", END, period.id, confirm=confirm)
 
 
-def _open_until(period: CommentPeriod) -> str:
+def _open_until(period: CommentPeriod, sections: Sequence[StoredSection] = ()) -> str:
+    """Name the period's sections if they are among ``sections``, or count them."""
     scope = "the whole paper"
     if period.sections:
-        scope = ", ".join(f"`{key}`" for key in period.sections)
+        covered = [stored for stored in sections if period.covers(stored.section.key)]
+        scope = count(len(period.sections), "section")
+        if 0 < len(covered) <= _MAX_TITLES:
+            scope = ", ".join(map(title_of, covered))
     return f"Comments on {scope} are open until {reader_time(period.closes_at)}."
 
 

@@ -115,9 +115,7 @@ def _line(card: SectionCard, position: int | None = None) -> str:
         due = f":hourglass: {due}, overdue"
     mode = "theme introduction" if part.is_opening else _MODE_LABELS[part.mode]
     facts = filter(None, [state_of(part), mode, _owner(card), due])
-    return (
-        f"*{number}{mrkdwn(part.title)}*{lock_icon} `{part.key}`\n{' · '.join(facts)}"
-    )
+    return f"*{number}{mrkdwn(part.title)}*{lock_icon}\n{' · '.join(facts)}"
 
 
 def _outline_buttons(outline: OutlineView) -> Iterator[ButtonElement]:

@@ -178,7 +178,7 @@ def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
     """Show a section's text and one page of its revisions, newest first."""
     part = section_history.stored.section
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(section_history.owner)]
-    head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
+    head = f"*{mrkdwn(part.title)}*\n{' · '.join(filter(None, facts))}"
     page = pagination.ListPage(section_history.revisions, offset)
     rows = [_revision(section_history, revision) for revision in page.entries]
     paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.stored.id}:{at}"))

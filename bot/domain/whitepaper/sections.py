@@ -253,10 +253,7 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
 
 
 def _join_titles(sections: Sequence[StoredSection]) -> str:
-    first = sections[:5]
-    return ", ".join(
-        f"{stored.section.title} ({stored.section.key})" for stored in first
-    )
+    return ", ".join(stored.section.title for stored in sections[:5])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

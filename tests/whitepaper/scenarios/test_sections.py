@@ -125,7 +125,7 @@ def test_chair_rearranges_outline(slack, chair, member):
     for button, words in (
         ("Move up", "*11. Ethics*"),
         ("Lock", ":lock:"),
-        ("Unlock", "*11. Ethics* `ethics`"),
+        ("Unlock", "*11. Ethics*\n"),
         ("Remove", "has been removed"),
         ("Restore section", "have been restored"),
     ):

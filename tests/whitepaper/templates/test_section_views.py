@@ -264,3 +264,12 @@ def test_generated_section_is_not_labelled_empty():
 
     assert "empty" not in payload
     assert "automatic" in payload
+
+
+@pytest.mark.parametrize("name", ["outline", "card", "history", "overview"])
+def test_message_names_sections_by_title_not_key(name):
+    assert SECTION.key not in json.dumps(POSTS[name].arguments())
+
+
+def test_period_confirmation_shows_no_keys():
+    assert SECTION.key not in comments.period_opened(PERIOD).text
