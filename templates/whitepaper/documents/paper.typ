@@ -151,7 +151,9 @@
   set text(fill: white)
   show link: set text(fill: white)
   show title: set text(size: size, weight: 600, fill: white)
-  show title: set par(leading: 0.5em)
+  // Avoid a single word on the title's last line.
+  show title: set par(leading: 0.5em, linebreaks: "optimized")
+  show title: set text(costs: (runt: 10000%))
   set par(leading: 0.6em)
   title(walk(paper.cover.title))
   v(4mm)

@@ -137,8 +137,8 @@ def _results(results: Sequence[QuotedResult]) -> Iterator[str]:
     if results:
         yield "### Reported results"
         yield "\n".join(
-            f"- {markdown_inline(f'“{words.full_stop(quote)}”')} "
-            f"*{markdown_inline(box.content.title)}* {markdown_inline(_label(box))}"
+            f"- *{markdown_inline(box.content.title)}* {markdown_inline(_label(box))}: "
+            + markdown_inline(f"“{words.full_stop(quote)}”")
             for box, quote in results
         )
 

@@ -33,6 +33,7 @@ from support.paper_readers import Page
 from support.young_group import CLUSTERS, NAME, THEMES, short_practice, young_group
 
 PLACEHOLDER = re.compile(r"To be written|\byet\b|no idea|n/a|\bgap\b|None|<!--")
+LONG_TITLE = "White paper of the Digital Health SIG"
 
 
 def build_draft(snapshot):
@@ -273,3 +274,22 @@ def test_output_has_no_placeholders_and_all_handwritten_text(snapshot):
             assert not section.body or text.count(section.body) == 1
     letters = re.findall(r"<h2[^>]*>Annex (\w):", main)
     assert "".join(letters) == ascii_uppercase[: len(letters)]
+
+
+def test_summary_names_practice_before_quoting_it():
+    quote = "It cut waiting times by 55% in 2025."
+    practice = short_practice(1, title="A test lab", evidence=quote)
+
+    summary = summary_of(with_practices(practice).document)
+
+    assert f"- *A test lab* (Denmark, P-1): “{quote}”" in summary
+
+
+def test_cover_title_does_not_end_in_lone_word():
+    draft = build_draft(replace(young_group(), paper=Paper(title=LONG_TITLE)))
+    cover = PdfReader(BytesIO(export(draft.edition, ExportFormat.PDF).content)).pages[0]
+
+    first, second, *_ = cover.extract_text().splitlines()
+
+    assert f"{first} {second}".split() == LONG_TITLE.split()
+    assert len(second.split()) > 1
