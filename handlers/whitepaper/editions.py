@@ -124,7 +124,7 @@ def _submit_title(request: Request) -> Post:
 
 def _confirm_publish(request: Request, _: str) -> None:
     readiness = request.read(publishing.prepare_publication)[2]
-    # Pending clusters do not affect the paper.
+    # The editor's check already lists the unconfirmed clusters.
     pending = inbox_views.blocks(replace(request.read(inbox.read), clusters=()))
     request.reply(
         editions.publish_confirmation(readiness, request.caller.sig.id, pending)
@@ -237,7 +237,7 @@ def _compare(request: Request, text: str) -> None:
 
 def _show_coverage(request: Request, _: str) -> None:
     """Summarise the paper's coverage, and send the charts by DM."""
-    document = request.read(whitepaper.current_document)
+    document = request.read(whitepaper.current_document, with_unconfirmed=True)
     request.reply(coverage.coverage(document))
     if figures.alt_texts_by_name(document):
         request.send_files(

@@ -12,7 +12,7 @@ from bot.domain.whitepaper.outline import initial_paper
 from storage import funding, matching, meetings, practices
 from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
-from storage.group import clusters, networks, sigs, themes
+from storage.group import cluster_proposals, clusters, networks, sigs, themes
 from storage.group import successions as succession_rows
 from storage.group.directory import Directory, directory
 from storage.meetings import decisions
@@ -35,6 +35,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         paper=paper(session, sig_id, parties=parties) or initial_paper(sig),
         themes=themes.themes(session, sig_id),
         clusters=clusters.clusters(session, sig_id),
+        unconfirmed=frozenset(cluster_proposals.without_vote(session, sig_id)),
         externals=clusters.externals(session, sig_id),
         networks=networks.networks(session, sig_id),
         practices=tuple(

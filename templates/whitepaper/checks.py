@@ -76,6 +76,11 @@ _COMMANDS = {
     PaperProblem.NO_RECOMMENDATION: "/whitepaper recommend",
     PaperProblem.INTERNAL_SECTIONS: "/whitepaper outline",
 }
+# The commands that not every editor may run.
+_PERMISSIONS = {
+    "/whitepaper title": Permission.OUTLINE_WHITEPAPER,
+    "/practice review": Permission.MANAGE_CLUSTERS,
+}
 
 
 def command_button(
@@ -111,18 +116,22 @@ def blocks(readiness: Readiness, *, limit: int) -> list[Block]:
 
 
 def _items(readiness: Readiness) -> Iterator[tuple[str, ButtonElement | None]]:
-    """Yield publishing blockers, then other findings; only editors get buttons."""
-    is_editor = Permission.DRAFT_WHITEPAPER in readiness.allowed
-    is_leader = Permission.OUTLINE_WHITEPAPER in readiness.allowed
+    """Yield publishing blockers, then other findings; a button needs permission."""
     for text, label, command in (
         *_blockers(readiness),
+        *_unconfirmed_clusters(readiness),
         *map(_finding, readiness.findings),
     ):
-        is_allowed = is_leader if command == "/whitepaper title" else is_editor
-        yield (
-            text,
-            command_button(label, command, readiness.sig_id) if is_allowed else None,
-        )
+        permission = _PERMISSIONS.get(command, Permission.DRAFT_WHITEPAPER)
+        fix = command_button(label, command, readiness.sig_id)
+        yield text, fix if permission in readiness.allowed else None
+
+
+def _unconfirmed_clusters(readiness: Readiness) -> Iterator[tuple[str, str, str]]:
+    if names := [truncate(name, _NAME_LIMIT) for name in readiness.unconfirmed]:
+        clusters = mrkdwn(common_words.first_of(names, PREVIEW))
+        text = f"Not listed as members until they're confirmed: {clusters}."
+        yield text, "Review", "/practice review"
 
 
 def _blockers(readiness: Readiness) -> Iterator[tuple[str, str, str]]:

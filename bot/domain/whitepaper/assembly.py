@@ -360,6 +360,7 @@ def offer_entries(
         and offer.is_open(as_of)
         and offer.stated_on <= as_of
         and offer.cluster_id in names
+        and offer.cluster_id not in snapshot.unconfirmed
     )
 
     def place(offer: Offer) -> tuple[bool, int, str, date, str, int]:

@@ -28,7 +28,8 @@ class Readiness:
 
     ``conflicts`` and ``comments`` count the open ones, and ``practices`` those that
     would be printed. ``allowed`` holds the reader's permissions, and ``to_write`` the
-    keys of the empty sections that the reader may write.
+    keys of the empty sections that the reader may write. ``unconfirmed`` are the names
+    of the clusters that are not printed as members yet.
     """
 
     today: date
@@ -43,6 +44,7 @@ class Readiness:
     to_write: tuple[str, ...]
     findings: tuple[EditorFinding, ...] = ()
     sig_id: int = 0
+    unconfirmed: tuple[str, ...] = ()
 
     @property
     def empty(self) -> tuple[Gap, ...]:

@@ -212,6 +212,7 @@ class Snapshot:
     ``practices`` holds every numbered practice, printable or not; the assembly selects
     and counts. Lists have a stable order (number, position). ``decisions`` are those
     taken outside meetings. ``pictures`` are the images in hand-written text.
+    ``unconfirmed`` are the ids of newcomers' clusters that await the chair's decision.
     """
 
     group_name: str
@@ -232,6 +233,7 @@ class Snapshot:
     decisions: tuple[Decision, ...] = ()
     contributors: tuple[Contributor, ...] = ()
     pictures: tuple[Picture, ...] = ()
+    unconfirmed: frozenset[int] = frozenset()
 
     @cached_property
     def lineage(self) -> Lineage:
@@ -242,11 +244,12 @@ class Snapshot:
 
     @cached_property
     def current(self) -> Sequence[Cluster]:
-        """The group's current clusters; merged clusters count as one."""
+        """The group's confirmed current clusters; merged clusters count as one."""
         active = (
             cluster
             for cluster in self.clusters
             if cluster.status is OrganisationStatus.ACTIVE
+            and cluster.id not in self.unconfirmed
         )
         return [
             cluster for cluster in active if not self.lineage.has_ended(cluster.key)

@@ -1,6 +1,7 @@
 """Use cases for drafting the white paper and for reading and comparing editions."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from bot.domain.common.errors import InvalidInputError
@@ -50,11 +51,17 @@ def latest_published(
 
 
 @query(Permission.READ_WHITEPAPER)
-def current_document(work: UserUnitOfWork) -> Document:
-    """Return the document as it would be built today."""
-    return assemble(
-        whitepaper_rows.snapshot(work.session, work.sig.id), as_of=work.today
-    )
+def current_document(
+    work: UserUnitOfWork, *, with_unconfirmed: bool = False
+) -> Document:
+    """Return the document as it would be built today.
+
+    ``with_unconfirmed`` adds the clusters that take part but are not printed yet.
+    """
+    snapshot = whitepaper_rows.snapshot(work.session, work.sig.id)
+    if with_unconfirmed:
+        snapshot = replace(snapshot, unconfirmed=frozenset())
+    return assemble(snapshot, as_of=work.today)
 
 
 @command(Permission.DRAFT_WHITEPAPER)

@@ -166,6 +166,11 @@ def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:
         ),
         findings=check(document),
         sig_id=work.sig.id,
+        unconfirmed=tuple(
+            cluster.name
+            for cluster in snapshot.clusters
+            if cluster.id in snapshot.unconfirmed
+        ),
     )
 
 
