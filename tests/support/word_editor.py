@@ -21,11 +21,12 @@ class WordEditor:
     @property
     def paragraphs(self):
         """All editable paragraphs, excluding the generated table of contents."""
+        # Compare style ids: looking up each paragraph's style by name is very slow.
         return [
             paragraph
             for paragraph in self.document.paragraphs
             if paragraph.text.strip()
-            and not paragraph.style.name.lower().startswith("toc")
+            and not (paragraph._p.style or "").startswith("TOC")
         ]
 
     def find(self, words):
