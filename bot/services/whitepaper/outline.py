@@ -37,7 +37,6 @@ from bot.services.whitepaper.sections import (
     outline_query,
     owner_label,
     require_writer,
-    sections_by_key,
     set_title,
     switch_template,
 )
@@ -189,7 +188,8 @@ def add(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> StoredSectio
     _check_title(form, title, present)
     mode = form.choice("mode", list(SectionMode)) or SectionMode.HANDWRITTEN
     form.raise_errors()
-    by_key = sections_by_key(work.session, work.sig)
+    removed = list_sections(work, is_removed=True)
+    by_key = {stored.section.key: stored for stored in present + removed}
     new = Section(
         key=standard.key if standard else outlines.new_key(title, [*by_key]),
         title=title,
