@@ -15,6 +15,7 @@ from typing import Any
 from bot.playground.server import Playground
 
 from support import simulated_time
+from support.paths import ROOT  # noqa: F401 - the tools import it from here
 
 
 def environment_of(
