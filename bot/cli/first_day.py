@@ -17,6 +17,7 @@ from bot.domain.meetings.holidays import next_working_day
 from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
 from bot.slack.scopes import SAVE_SHORTCUT
+from templates.group.members import ADD_CLUSTER
 
 
 class Character(NamedTuple):
@@ -111,6 +112,12 @@ def play(stage: DemoStage) -> None:
     stage.type_command(chair, "/practice", "review")
     inbox = stage.ephemeral(chair, "Needs your decision", *_TITLES)
     stage.narrate(chair, "sees privately:", inbox.text)
+    for block in inbox.blocks:
+        if block.get("accessory", {}).get("action_id") == ADD_CLUSTER:
+            chair.press(inbox, ADD_CLUSTER, value=block["accessory"]["value"])
+    for member in members:
+        stage.wait_for(member.direct_messages, "now has a vote")
+    stage.narrate(chair, "presses [Confirm cluster] for each new cluster.")
     chair.press(inbox, "Accept all practices")
     confirmation = stage.ephemeral(chair, "5 practices accepted")
     stage.narrate(chair, "presses [Accept all practices] and sees:", confirmation.text)

@@ -306,7 +306,8 @@ def _deadlines(request: Request, _: str) -> None:
 def _pending(request: Request, text: str) -> None:
     """Show who hasn't replied to whatever is open, or who has shared no practice."""
     if text.lower().startswith(("practice", "contribution")):
-        contributions = request.read(whitepaper.current_document).contributions
+        document = request.read(whitepaper.current_document, with_unconfirmed=True)
+        contributions = document.contributions
         names = [row.name for row in contributions if not row.practices]
         post = briefings.without_practice(
             request.caller.sig, names, has_clusters=bool(contributions)
