@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from slack_bolt import App
@@ -44,9 +45,9 @@ class InteractionHarness:
     convenor: Convenor
     scene: Scene
 
-    @property
+    @cached_property
     def listeners(self) -> Listeners:
-        """Return the names of all listeners registered by any feature."""
+        """The listeners that all features register."""
         app = App(token="xoxb-none", token_verification_enabled=False)
         return features.register(app, self.convenor.deps)
 
@@ -119,7 +120,7 @@ class InteractionHarness:
         block_id = pressed.value if is_input else "forged"
         action |= {"block_id": block_id, "action_ts": workspace.new_ts()}
         if pressed.view is None:
-            message = self._first_message(person)
+            message = self._first_message
             payload = payloads.message_action(site, person.user, message, action)
         else:
             view = self._forge_modal(person, pressed.view)
@@ -147,7 +148,7 @@ class InteractionHarness:
 
     def forge_message_shortcut(self, person, callback_id: str) -> None:
         """Trigger a message shortcut."""
-        message = self._first_message(person)
+        message = self._first_message
         payload = payloads.message_shortcut(
             self.slack.site, person.user, message, callback_id
         )
@@ -175,8 +176,11 @@ class InteractionHarness:
             workspace.stack(person.id).append(view)
         return view
 
-    def _first_message(self, person) -> SlackMessage:
-        return self.slack.workspace.visible_to(person.id, CHANNEL)[0]
+    @cached_property
+    def _first_message(self) -> SlackMessage:
+        workspace = self.slack.workspace
+        with workspace.look():
+            return next(iter(workspace.channels[CHANNEL].messages.values())).snapshot()
 
     def private_replies(self, person) -> list[str]:
         """Return the user's private replies, oldest first."""

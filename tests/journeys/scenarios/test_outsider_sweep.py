@@ -47,7 +47,6 @@ _TABLE_ACTIONS = (
 _POLITE = (
     GUEST_REFUSAL,
     "You're no longer in this group.",
-    "You haven't joined a group yet.",
     "You're not in a group yet.",
     "This group hasn't stored any data about you.",
     "Only a workspace admin or owner can set up a group.",
@@ -364,7 +363,7 @@ def test_outsider_cannot_use_posted_buttons(harness, user_id):
     for message, block, element in buttons:
         selector = {"value": element.get("value"), "block_id": block["block_id"]}
         action_id = element["action_id"]
-        replies = harness.told(
+        replies = harness.replies_to(
             person, partial(person.press, message, action_id, **selector)
         )
         assert replies == [GUEST_REFUSAL], action_id
@@ -387,7 +386,7 @@ def test_outsider_cannot_use_members_only_buttons(harness, user_id):
     for action_id, presses in payloads.items():
         for pressed in presses:
             press = partial(harness.forge_press, person, action_id, pressed)
-            for sentence in harness.told(person, press):
+            for sentence in harness.replies_to(person, press):
                 assert_polite(sentence, action_id)
 
 
@@ -416,9 +415,9 @@ def test_menus_have_no_options_for_outsider(harness):
 def test_outsider_cannot_use_commands(harness, user_id):
     person = harness.slack.person(user_id)
     for name, command in harness.listeners.commands.items():
-        for text in ("", "anything", *command.words):
+        for text in ("", "anything", *command.subcommands):
             send = partial(harness.forge_command, person, name, text)
-            for sentence in harness.told(person, send):
+            for sentence in harness.replies_to(person, send):
                 assert_polite(sentence, f"{name} {text}")
 
 
@@ -427,5 +426,7 @@ def test_outsider_cannot_use_shortcuts(harness, user_id):
     person = harness.slack.person(user_id)
     for callback_id in harness.listeners.shortcuts:
         for forge in (harness.forge_shortcut, harness.forge_message_shortcut):
-            for sentence in harness.told(person, partial(forge, person, callback_id)):
+            for sentence in harness.replies_to(
+                person, partial(forge, person, callback_id)
+            ):
                 assert_polite(sentence, callback_id)
