@@ -48,6 +48,7 @@ def smtp():
     controller = Controller(RecordingHandler(), hostname="127.0.0.1", port=port)
     controller.start()
     yield controller
+    controller.handler.is_ready.set()  # a stalled handler would block the exit
     controller.stop()
 
 
@@ -180,7 +181,7 @@ def test_slow_smtp_server_does_not_block_slack(slack, start, settings, smtp):
 
     slack.wait_until(lambda: messages_with(member, CHANNEL, "Second"))
     assert smtp.handler.mails == []
-    smtp.handler.is_ready.clear()
+    smtp.handler.is_ready.set()
     slack.wait_until(lambda: len(smtp.handler.mails) == 2)
 
 
