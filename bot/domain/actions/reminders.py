@@ -1,7 +1,8 @@
 """The schedule of action reminders and weekly digests, as pure functions.
 
 An owner is reminded three days before the due date and on the day, or on the Friday
-before if that is a weekend. After that the action only appears in the weekly digest.
+before if that is a weekend and the Friday has not passed. After that the action only
+appears in the weekly digest.
 Planning is idempotent: each message's key identifies its recipient and date.
 """
 
@@ -108,15 +109,16 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
 
 
 def plan_reminders(
-    task: ReminderTask, member: Member, sig: Sig
+    task: ReminderTask, member: Member, sig: Sig, *, on_weekend: bool = False
 ) -> Iterator[PlannedMessage]:
     """Yield an owner's reminders for an action, earliest first.
 
-    Each expires when quiet hours start on its day.
+    Each expires when quiet hours start on its day. With ``on_weekend``, the last one
+    stays on a weekend due date instead of moving to the Friday before.
     """
     if task.status not in ACTIVE or not owns(task, member):
         return
-    for step, day in reminder_days(task):
+    for step, day in reminder_days(task, on_weekend=on_weekend):
         begin, end = _delivery_window(day, sig, sig.zone_for(member.person.zone))
         if is_reachable(member, sig, day):
             name = f"action:{task.id}:{step}:{day:%F}:{task.due_on:%F}"
@@ -124,14 +126,16 @@ def plan_reminders(
             yield PlannedMessage(key=key, due_at=begin, not_after=end)
 
 
-def reminder_days(task: ReminderTask) -> Iterator[tuple[ReminderStep, date]]:
+def reminder_days(
+    task: ReminderTask, *, on_weekend: bool = False
+) -> Iterator[tuple[ReminderStep, date]]:
     """Yield the days on which an action's reminders are sent, respecting its snooze."""
     if task.due_on is None:
         return
     wakes = task.snoozed_until or date.min
     first = max(_weekday(task.due_on - REMINDED_BEFORE, -_DAY), _weekday(wakes, _DAY))
-    # Only a snooze that ends on the weekend of the due date is reminded on a weekend.
-    last = max(_weekday(task.due_on, -_DAY), wakes)
+    # A snooze that ends on the weekend of the due date is also reminded on a weekend.
+    last = max(task.due_on if on_weekend else _weekday(task.due_on, -_DAY), wakes)
     if first < last:
         yield ReminderStep.SOON, first
     if last <= task.due_on:

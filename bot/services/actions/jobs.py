@@ -15,8 +15,10 @@ from bot.domain.common.message_limits import WEEK
 from bot.domain.common.outbox import MessageKind
 from bot.domain.group.members import Member
 from bot.domain.group.models import Sig
+from bot.domain.meetings.reminders import PlannedMessage
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.actions import reminders as action_rows
+from storage.common import outbox
 from storage.common.database import Database
 from storage.common.outbox_plans import OutboxPlan, apply_plan
 from storage.group.sigs import all_sigs
@@ -84,12 +86,28 @@ def _reminders(
         due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks
         for member in rules.owners(task, members)
-        for due in rules.plan_reminders(task, member, work.sig)
-        if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
+        for due in _unexpired(work, task, member)
+        if due.due_at <= now + rules.PLANNED_AHEAD
     ]
     return action_rows.plan(
         work.session, work.sig.id, wanted, kind=kind, object_ids=action_ids, now=now
     )
+
+
+def _unexpired(
+    work: UnitOfWork, task: ReminderTask, member: Member
+) -> list[PlannedMessage]:
+    """Return an owner's reminders that can still be sent.
+
+    An action that got its weekend due date too late for Friday's reminder is reminded
+    on the due date itself.
+    """
+    planned = list(rules.plan_reminders(task, member, work.sig))
+    if planned and planned[-1].not_after <= work.now:
+        weekend = rules.plan_reminders(task, member, work.sig, on_weekend=True)
+        late = [due for due in weekend if due.not_after > work.now]
+        return late if late and not outbox.by_key(work.session, planned[-1].key) else []
+    return [due for due in planned if due.not_after > work.now]
 
 
 def _digests(work: UnitOfWork, members: Collection[Member]) -> OutboxPlan:

@@ -31,7 +31,9 @@ def load_reminder(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | 
         work.session, work.sig.id, numbers=[view.action.number]
     )
     is_current = key in {
-        due.key for due in rules.plan_reminders(task, reader, work.sig)
+        due.key
+        for on_weekend in (False, True)
+        for due in rules.plan_reminders(task, reader, work.sig, on_weekend=on_weekend)
     }
     if not is_current and message.kind is MessageKind.ACTION_REMINDER:
         return None

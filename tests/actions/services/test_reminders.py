@@ -248,3 +248,24 @@ def test_missed_reminder_is_not_sent_at_night(database, sig, owner):
     action_jobs.plan_all(database, lambda: at_night)
 
     assert planned(database) == [("UOWNER", "2026-11-24 08:00")]
+
+
+@pytest.mark.parametrize("recorded", ["2026-11-20 21:00", "2026-11-21 12:00"])
+def test_action_recorded_on_its_due_weekend_is_reminded(database, sig, owner, recorded):
+    now = datetime.fromisoformat(f"{recorded}Z")
+    add_action(database, sig, owner, date(2026, 11, 22), now=now)
+
+    sunday = datetime.fromisoformat("2026-11-22 12:00Z")
+    action_jobs.plan_all(database, lambda: sunday)
+
+    assert planned(database) == [("UOWNER", "2026-11-22 08:00")]
+    ((_, post),) = deliver(database, sunday)
+    assert "*A reminder about your action" in post.text
+
+
+def test_friday_reminder_is_not_repeated_at_weekend(database, sig, owner):
+    add_action(database, sig, owner, date(2026, 11, 22))
+
+    sent = run_between(database, START, START + timedelta(days=4))
+
+    assert [day[:10] for day, _, _ in sent] == ["2026-11-19", "2026-11-20"]
