@@ -153,6 +153,7 @@ class ActionView:
     sig_id: int = 0
     owner: str = ""
     owner_user_id: str | None = None
+    owner_person_id: int | None = None
     co_owner_names: tuple[str, ...] = ()
     co_owner_user_ids: tuple[str | None, ...] = ()
     people: tuple[int, ...] = ()

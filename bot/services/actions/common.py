@@ -154,6 +154,7 @@ def views_of(
             sig_id=sig_id,
             owner=parties.names.get(owner, ""),
             owner_user_id=users.get(owner),
+            owner_person_id=people.get(owner),
             co_owner_names=tuple(
                 parties.names.get(key, key) for key in action.co_owners
             ),
@@ -298,7 +299,7 @@ def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     return {
         person_id
         for member in members
-        if member.person.id in view.people[:1]
+        if member.person.id == view.owner_person_id
         and member.membership.role is Role.EXTERNAL
         for person_id in representative_ids(
             (member.membership.sponsor_cluster_id or 0,), members

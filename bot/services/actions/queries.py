@@ -204,7 +204,6 @@ def load_unowned(work: UnitOfWork, _: OutboxMessage) -> EscalatedActions | None:
     unowned = tuple(
         view
         for view in common.views_where(work, lambda item: item.is_open)
-        if not view.owner
-        or (view.owner_user_id is None and inactive.intersection(view.people[:1]))
+        if not view.owner or view.owner_person_id in inactive
     )
     return EscalatedActions(actions=unowned, today=work.today) if unowned else None

@@ -206,3 +206,13 @@ def test_action_unowned_after_merger_alerts_chair(group):
         "1 open action needs a new owner because someone has left or the "
         "clusters have changed."
     ) in rendered(group, TO_ASSIGN)["UCHAIR"].text
+
+
+def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
+    group.add()
+    group.add("Owned by a cluster", owner="pt", co_owners=(group.key("member"),))
+    event = AccountEvent(team_id=TEAM, user_id="UMEMBER", is_deactivated=True)
+
+    members.apply_account_event(group.database, group.meeting.clock, event)
+
+    assert "1 open action needs" in rendered(group, TO_ASSIGN)["UCHAIR"].text

@@ -111,3 +111,16 @@ def test_deactivated_member_cannot_be_assigned(group):
         group.do(action_commands.assign, "chair", number=1, user_id="UOTHER")
 
     assert group.read().owner == group.key("member")
+
+
+def test_sponsor_of_guest_co_owner_is_not_told_that_guest_is_owner(group):
+    cluster = group.meeting.people["member"].actor.cluster_id
+    guest = add_caller(
+        group.database, group.sig, Role.EXTERNAL, "UEXT", sponsor_cluster_id=cluster
+    )
+    group.meeting.people["external"] = guest
+    group.add(co_owners=(group.key("external"),))
+
+    group.do(action_commands.assign, "chair", number=1, cluster="pt")
+
+    assert {verb for verb, _ in group.notifications()} == {"assigned", "taken_away"}
