@@ -346,7 +346,7 @@ def _with_group_owners(
         owner = line.owner if line.owner in people else ""
         return replace(line, owner=owner, co_owners=co_owners[:MAX_CO_OWNERS])
     mentioned_members = [user_id for user_id in message.mentions if user_id in people]
-    is_one = line.cluster is None and len(mentioned_members) == 1
+    is_one = not (line.cluster or line.is_for_all) and len(mentioned_members) == 1
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
 

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.drafts import SourceMessage
 from bot.services.actions import creation
 
@@ -132,3 +133,11 @@ def test_date_only_message_has_empty_title(group):
     assert (result.draft.title, result.draft.owner) == ("", "UOTHER")
     assert result.draft.due_on == date(2027, 2, 19)
     assert result.draft.detail
+
+
+def test_mention_does_not_become_owner_of_action_for_all(group):
+    line = "All: send the figures to <@UOTHER|other>"
+
+    draft = draft_from(group, line, mentions=("UOTHER",)).draft
+
+    assert (draft.cluster, draft.owner) == (ALL_CLUSTERS, "")
