@@ -287,9 +287,9 @@ def _message_form(request: Request, message: drafts.SourceMessage, source: str) 
 
 
 def _list(request: Request, filters: ActionFilter) -> None:
-    request.reply(
-        cards.listing(request.read(action_queries.list_actions, filters=filters))
-    )
+    listing = request.read(action_queries.list_actions, filters=filters)
+    may_add = request.caller.may(request.deps.clock, Permission.RECORD_ACTION)
+    request.reply(cards.listing(listing, may_add=may_add))
 
 
 def _turn_page(request: Request) -> None:

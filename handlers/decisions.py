@@ -58,7 +58,9 @@ def _show_or_open(request: Request, text: str) -> None:
 
 
 def _list(request: Request) -> None:
-    request.reply(cards.listing(request.read(decisions.list_decisions)))
+    recorded = request.read(decisions.list_decisions)
+    may_add = request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
+    request.reply(cards.listing(recorded, may_add=may_add))
 
 
 def _show(request: Request, name: str) -> None:

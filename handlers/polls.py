@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from slack_sdk.models.views import View
 
 from bot.domain.common.dates.times import day_and_time
+from bot.domain.common.permissions import Permission
 from bot.domain.polls import Poll
 from bot.domain.polls.drafts import PollDraft
 from bot.services import polls
@@ -47,11 +48,9 @@ def _poll_command(request: Request, text: str) -> None:
             )
             request.open_modal(poll_modals.collapsed(state, draft))
         case ["list"]:
-            request.reply(
-                cards.listing(
-                    request.read(polls.list_polls), sig_id=request.caller.sig.id
-                )
-            )
+            all_polls, sig_id = request.read(polls.list_polls), request.caller.sig.id
+            may_add = request.caller.may(request.deps.clock, Permission.POLL_DATES)
+            request.reply(cards.listing(all_polls, sig_id=sig_id, may_add=may_add))
         case _:
             request.reply(cards.card(request.read(polls.get_by_number, text=text)))
 

@@ -29,6 +29,7 @@ from templates.common.messages import Confirm, Content, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, plain_words, sentence_case
 from templates.meetings.attendance import MARK
+from templates.meetings.cards import DECISION
 
 _TEXT = 2400
 _ASIDE = 1200
@@ -153,11 +154,14 @@ def decided(view: DecisionView) -> Post:
     return Post.of(text, post.blocks, text=f"{text} {post.text}")
 
 
-def listing(decisions: Sequence[RecordedDecision], *, offset: int = 0) -> Post:
+def listing(
+    decisions: Sequence[RecordedDecision], *, offset: int = 0, may_add: bool = False
+) -> Post:
     """Show one page of decisions, newest first."""
     if not decisions:
-        return paragraph(
-            "No decisions have been recorded yet. Use `/decision` to record one."
+        return Post.of(
+            "No decisions have been recorded yet. Use `/decision` to record one.",
+            button("Record a decision", DECISION, "new") if may_add else None,
         )
     page, rows = pagination.ListPage(decisions, offset), []
     for entry in page.entries:

@@ -16,7 +16,7 @@ from bot.domain.actions.lists import (
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
 from templates.actions import formatting
-from templates.common import forms, pagination
+from templates.common import buttons, forms, pagination
 from templates.common.messages import (
     SECTION_LIMIT,
     Post,
@@ -181,7 +181,7 @@ class ActionListPage:
     offset: int = 0
 
 
-def listing(action_list: ActionList, *, offset: int = 0) -> Post:
+def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) -> Post:
     """Show a page of action items, with warnings and paging that keeps the filter."""
     title, total = _heading(action_list), len(action_list.actions)
     if not total:
@@ -191,7 +191,8 @@ def listing(action_list: ActionList, *, offset: int = 0) -> Post:
                 "To add one, type something like `/action @name send the list by 3 "
                 "December`."
             )
-        return paragraph(f"{title}: none. {hint}")
+        new = buttons.button("New action", buttons.NEW_ACTION, action_list.sig_id)
+        return Post.of(f"{title}: none. {hint}", new if may_add else None)
     page, rows = pagination.ListPage(action_list.actions, offset), []
     text = f"*{title}: {total}*{page.range_text}"
     is_alone = action_list.filters.is_mine and all(

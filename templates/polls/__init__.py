@@ -9,6 +9,8 @@ from bot.domain.common.zones import place_of
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
 from bot.domain.polls.suggestions import outside_hours as find_outside_hours
 from templates.common import forms, pagination, words
+from templates.common.buttons import INTENT_ACTIONS
+from templates.common.buttons import button as run_button
 from templates.common.messages import (
     SECTION_LIMIT,
     Confirm,
@@ -205,10 +207,16 @@ def answered(poll: Poll) -> Post:
     )
 
 
-def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
+def listing(
+    polls: Sequence[Poll], *, sig_id: int, offset: int = 0, may_add: bool = False
+) -> Post:
     """Show one page of polls."""
     if not polls:
-        return paragraph("No polls yet. The chair can start one with `/meeting poll`.")
+        text = "No polls yet. The chair can start one with `/meeting poll`."
+        new = run_button(
+            "Start a poll", INTENT_ACTIONS[0], sig_id, argument="/meeting poll"
+        )
+        return Post.of(text, new if may_add else None)
     page, lines, rows = pagination.ListPage(polls, offset), [], []
     head = f"*{words.count(page.total, 'poll')}*{page.range_text}"
     for poll in page.entries:

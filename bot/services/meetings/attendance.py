@@ -25,7 +25,10 @@ from storage.group import successions
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import rsvps as rsvp_rows
 
-_NONE_STARTED = "No meeting has started yet, so there's no attendance to record."
+_NONE_STARTED = (
+    "No meeting has started yet, so there's no attendance to record. Use /meeting list "
+    "to see what's planned."
+)
 
 
 @query(Permission.READ_RSVP)
