@@ -17,14 +17,8 @@ from storage.common.database import open_database
 from storage.tables import metadata
 
 from support.groups import onboard
-from support.processes import (
-    ROOT,
-    environment_of,
-    free_port,
-    http_get,
-    run_process,
-    wait_for,
-)
+from support.paths import ROOT
+from support.processes import environment_of, free_port, http_get, run_process, wait_for
 
 CHANNEL = "CSIG"
 WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{number}" for number in range(10)]

@@ -34,7 +34,7 @@ from templates.overview.home import page
 from support import postgres
 from support.groups import TEAM, add_caller, onboard
 from support.home_group import add_workload
-from support.processes import ROOT
+from support.paths import ROOT
 from tools import bench_papers, bench_records, bench_requests
 from tools.timing import percentiles, timed
 

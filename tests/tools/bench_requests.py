@@ -14,7 +14,8 @@ from storage import migrate
 
 from support.costly_files import FILES
 from support.forms import STEP_1, STEP_2, open_more_questions, submit_welcome
-from support.processes import ROOT, environment_of, resident_megabytes, run_process
+from support.paths import ROOT
+from support.processes import environment_of, resident_megabytes, run_process
 from tools.timing import median, percentile, print_header, print_row
 
 CHANNEL = "CSIG"
@@ -157,6 +158,8 @@ def open_form(slack, person, text=""):
 
 def bench_file_parsing(folder, rounds):
     """Time a command until its form opens, when idle and while each file is parsed."""
+    # Start from a new database: after `bench_acks`, nobody gets the welcome form.
+    (folder := folder / "files").mkdir()
     with running_bot(folder, CONVENOR) as (slack, bot, _):
         user, sender = map(slack.person, PEOPLE[:2])
         for person in (user, sender):

@@ -49,7 +49,7 @@ def find_crashes(sandbox, name, seed):
         except LimitExceededError:
             finding = "over the sandbox's limit"
         if finding:
-            yield finding, f"damaged({name!r}, {case_seed})"
+            yield finding, f"corrupt({name!r}, {case_seed})"
 
 
 def fuzz(sandbox, name, seeds):
@@ -71,7 +71,7 @@ def fuzz(sandbox, name, seeds):
 
 
 def main():
-    parser = argparse.ArgumentParser(change=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", nargs="+", choices=TARGETS, default=TARGETS)
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--cases", type=int, default=100, help="seeds for each target")

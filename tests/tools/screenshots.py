@@ -14,7 +14,8 @@ import pypdfium2
 from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
-from support.processes import ROOT, run_process
+from support.paths import ROOT
+from support.processes import run_process
 
 HOME = ROOT / "docs" / "home.png"
 PAPER = ROOT / "docs" / "paper.png"

@@ -18,7 +18,8 @@ from PIL import Image, ImageDraw
 
 from support import postgres
 from support.fault_injection import CHANNEL, READERS, start_deployment
-from support.processes import ROOT, http_get
+from support.paths import ROOT
+from support.processes import http_get
 from tools.slack_failures import COMMANDS
 from tools.timing import percentiles
 
