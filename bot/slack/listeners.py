@@ -15,7 +15,7 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import decode_slack
 from bot.metrics import Metrics
-from bot.services.group.callers import Caller
+from bot.services.group.callers import Caller, NoGroupError
 from bot.slack.callers import NewcomerError
 from bot.slack.files import SharedFile
 from bot.slack.payloads import channel_of, is_on_home
@@ -38,6 +38,8 @@ ContentHandler = Callable[[Args, Caller, SharedFile, str], None]
 # The sender's permissions, without calling Slack; None for a non-member.
 PermissionsLookup = Callable[[Args], Collection[Permission] | None]
 WelcomeHandler = Callable[[Args, NewcomerError], None]
+# Offers to set up a group in the channel; returns whether the user may do so.
+SetupOffer = Callable[[Args], bool]
 # Publishes a user's Home tab with a notice at the top, which may be empty.
 HomePublisher = Callable[[Args, str], None]
 # The parts of a request that are stored to replay it after onboarding.
@@ -136,6 +138,7 @@ class Listeners:
     follow_ups: dict[str, BoltHandler] = field(default_factory=dict)
     option_loaders: dict[str, BoltHandler] = field(default_factory=dict)
     welcomes: list[WelcomeHandler] = field(default_factory=list)
+    setup_offers: list[SetupOffer] = field(default_factory=list)
     homes: list[HomePublisher] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
     contents: dict[ContentKind, ContentHandler] = field(default_factory=dict)
@@ -147,7 +150,8 @@ class Listeners:
         def dispatch(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
             return self._timed(_dispatcher(handlers))
 
-        command = guarded(self._with_onboarding(dispatch(self.commands)))
+        command = self._with_onboarding(dispatch(self.commands))
+        command = guarded(self._with_setup_offer(command))
         app.command(ANYTHING, _matcher(self.commands))(ack=_acknowledge, lazy=[command])
         press = guard_button_value(self._with_onboarding(dispatch(self.actions)))
         press = self._with_home_refresh(guarded(press))
@@ -254,6 +258,18 @@ class Listeners:
             if is_on_home(args.body) or notice:
                 for show in self.homes:
                     show(args, notice)
+
+        return run
+
+    def _with_setup_offer(self, handler: BoltHandler) -> BoltHandler:
+        """Offer to set up a group if a command needs one and the channel has none."""
+
+        def run(args: Args) -> None:
+            try:
+                handler(args)
+            except NoGroupError:
+                if not any(offer(args) for offer in self.setup_offers):
+                    raise
 
         return run
 

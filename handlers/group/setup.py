@@ -69,6 +69,7 @@ def register(on: Router) -> None:
     on.subcommand(
         COMMAND, "setup", handler=lambda request, _: _set_up(request), anybody=True
     )
+    on.listeners.setup_offers.append(lambda args: _offer_setup(on.request(args)))
     on.form(*group_modals.SETUP, on_submit=_submit_setup, anybody=True)
     on.action(group_modals.BACK, handler=_go_back, anybody=True)
     on.action(
@@ -103,6 +104,17 @@ def explain_no_group(request: Request, origin: Origin) -> None:
     members.require_may_join(profile)
     may_set_up = profile.is_admin and _is_in_channel(request)
     request.reply(picker.NO_GROUP_FOR_ADMIN if may_set_up else picker.NO_GROUP)
+
+
+def _offer_setup(request: Request) -> bool:
+    """Show the setup button to an admin in a channel; return whether it was shown."""
+    if request.origin.is_outside or not _is_in_channel(request):
+        return False
+    profile = profile_of(request.args, request.origin)
+    if profile.is_outside or not profile.is_admin:
+        return False
+    request.reply(picker.SETUP_OFFER)
+    return True
 
 
 def _set_up(request: Request, *, is_new: bool = False) -> None:

@@ -14,6 +14,11 @@ from templates.group.messages import setup_button
 
 NO_GROUP = paragraph(NOT_IN_A_GROUP)
 NO_GROUP_FOR_ADMIN = paragraph(NOT_IN_A_GROUP, setup_button())
+SETUP_OFFER = paragraph(
+    "There's no group in this channel. You can set one up here, or run the command in "
+    "your group's channel.",
+    setup_button(),
+)
 
 
 def group_modal(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:

@@ -18,6 +18,17 @@ from storage.common.mapping import record_of
 from storage.group import sigs as sig_rows
 
 
+class NoGroupError(SetupNeededError):
+    """The channel has no group, and the user is not in one elsewhere."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "There's no group in this channel. Please run the command in your group's "
+            "channel, or ask a workspace admin or owner to set up a group here with "
+            "/sig setup."
+        )
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Origin:
     """The workspace, user and channel that a request comes from.
@@ -158,7 +169,13 @@ def sig_of(session: Session, origin: Origin) -> Sig:
     candidates = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
     if len(candidates) == 1:
         return candidates[0]
-    raise SetupNeededError(_no_group_message(candidates))
+    if not candidates:
+        raise NoGroupError
+    names = ", ".join(sig.name for sig in candidates)
+    raise SetupNeededError(
+        f"You're in several groups ({names}). Please run this in the channel of the "
+        "one you mean."
+    )
 
 
 def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
@@ -176,20 +193,6 @@ def groups_at(session: Session, origin: Origin) -> tuple[Sig, ...]:
 def _channel_group(session: Session, origin: Origin) -> Sig | None:
     channel = origin.channel_id
     return sig_rows.by_channel(session, origin.team_id, channel) if channel else None
-
-
-def _no_group_message(sigs: tuple[Sig, ...]) -> str:
-    if sigs:
-        names = ", ".join(sig.name for sig in sigs)
-        return (
-            f"You're in several groups ({names}). Please run this in the channel of "
-            "the one you mean."
-        )
-    return (
-        "There's no group in this channel. Please run the command in your group's "
-        "channel, or ask a workspace admin or owner to set up a group here with /sig "
-        "setup."
-    )
 
 
 def groups_for(db: Database, origin: Origin) -> tuple[Sig, ...]:

@@ -409,3 +409,22 @@ def test_admin_without_group_is_offered_setup_in_channel(slack, admin):
     slack.wait_until(lambda: admin.view is not None)
     assert admin.view["callback_id"] == "sig_setup_1"
     assert "sig_setup_new" not in str(explanation.blocks)
+
+
+@pytest.mark.parametrize(("command", "text"), [("/practice", ""), ("/action", "list")])
+def test_command_without_group_offers_setup_to_admin(slack, admin, command, text):
+    member = slack.person("UMEMBER")
+    for person in (admin, member):
+        person.command(command, text, channel=OTHER_CHANNEL)
+    (offer,), (explanation,) = (
+        slack.wait_until(lambda p=person: messages_with(p, OTHER_CHANNEL, "no group"))
+        for person in (admin, member)
+    )
+
+    admin.press(offer, "Set up a group")
+
+    slack.wait_until(lambda: admin.view is not None)
+    assert admin.view["callback_id"] == "sig_setup_1"
+    assert "ask a workspace admin" not in offer.text
+    assert "ask a workspace admin" in explanation.text
+    assert "sig_setup_new" not in str(explanation.blocks)
