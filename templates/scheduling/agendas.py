@@ -146,7 +146,8 @@ def posted(agenda: Agenda) -> Post:
     ]
     lines = lines or ["No agenda items yet. You can propose one below."]
     if agenda.proposed:
-        total = count(len(agenda.proposed), "more item has", "more items have")
+        noun = "more item" if agenda.accepted else "item"
+        total = count(len(agenda.proposed), f"{noun} has", f"{noun}s have")
         lines.append(f"{total} been proposed but not yet accepted.")
     head, note = _head(agenda), None
     if practice := agenda.suggestion:

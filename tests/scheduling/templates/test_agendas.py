@@ -203,3 +203,11 @@ def test_attendance_fits_with_many_hostile_names():
     state = RecordModalState(nonce="n", channel="C1", record_id=1)
     view = attendance.form(state, sheet, unsaved=marked)
     assert len(view.to_dict()["blocks"]) < 50
+
+
+def test_proposals_on_empty_agenda_are_not_called_more():
+    meeting = make_meeting(agenda=(make_item(1, state=AgendaState.PROPOSED),))
+
+    post = agendas.posted(Agenda(meeting=meeting, timing=timing(meeting)))
+
+    assert "1 item has been proposed" in post.text
