@@ -55,7 +55,7 @@ def superseded(meeting: Meeting) -> Post:
     if meeting.is_cancelled:
         return _post(f"{name} has been cancelled (see below).")
     return _post(
-        f"{name} has been updated (see below). It's now on", meetings.when(meeting)
+        f"{name} has been updated (see below). It's on", meetings.when(meeting)
     )
 
 

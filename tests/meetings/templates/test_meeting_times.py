@@ -88,3 +88,9 @@ def test_channel_post_shows_time_once(render):
 
     assert text.count("<!date^") == 1
     assert LOCAL_TIME not in text
+
+
+def test_superseded_post_does_not_imply_new_time():
+    text = meeting_messages.superseded(MEETING).text
+
+    assert "has been updated (see below). It's on\n<!date^" in text
