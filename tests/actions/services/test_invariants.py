@@ -51,10 +51,10 @@ def count(group, table):
         st.tuples(st.sampled_from(NAMES), st.sampled_from(sorted(STEPS))), max_size=8
     )
 )
-def test_invariants_hold_after_any_commands(group, said):
+def test_invariants_hold_after_any_commands(group, steps):
     number = group.add(due_on=days(5)).number
 
-    for name, step in said:
+    for name, step in steps:
         before, logged = group.read(number), count(group, AuditEventRow)
         use_case, arguments = STEPS[step]
         try:
