@@ -75,13 +75,13 @@ class OutboxWorker:
             if until <= now:
                 del self.blocked[recipient]
         with self.db.begin() as session:
-            without = list(self.blocked)
+            blocked_recipients = list(self.blocked)
             return outbox.claim(
                 session,
                 now,
                 self.lease,
                 self.worker,
-                without=without,
+                without=blocked_recipients,
                 by_mail=self.by_mail,
             )
 

@@ -10,7 +10,7 @@ from bot.services.actions import jobs
 from bot.services.actions import notifications as action_notifications
 from bot.services.actions import queries as action_queries
 from handlers import actions as actions_handlers
-from templates.actions import confirmations as action_answers
+from templates.actions import confirmations as action_confirmations
 from templates.actions import create_modal as action_views
 from templates.actions import reminders as action_reminders
 from templates.common.help import HelpLine
@@ -25,7 +25,7 @@ FEATURE = Feature(
             actions.load_announcement, action_views.announcement
         ),
         MessageKind.ACTION_CHANGED: renderer(
-            action_commands.load_notification, action_answers.notice
+            action_commands.load_notification, action_confirmations.notice
         ),
         MessageKind.ACTIONS_ASSIGNED: renderer(
             action_notifications.load_assignments, action_reminders.assigned

@@ -16,13 +16,13 @@ from handlers.group import themes as themes_handlers
 from storage.common.database import Database
 from templates.common.help import HelpLine
 from templates.common.messages import Post
-from templates.group import members as people
-from templates.group import messages as group_notices
+from templates.group import members as member_views
+from templates.group import messages as group_messages
 
 
 def _greeting(db: Database, message: OutboxMessage) -> Post | None:
     is_free = setup.is_free(db, message.recipient)
-    return group_notices.greeting() if is_free else None
+    return group_messages.greeting() if is_free else None
 
 
 _group = partial(renderer, setup.load_message)
@@ -43,23 +43,23 @@ FEATURE = Feature(
     ),
     renderers={
         MessageKind.BOT_GREETING: _greeting,
-        MessageKind.GROUP_SET_UP: _group(group_notices.group_created),
-        MessageKind.CHANNEL_ARCHIVED: _group(group_notices.archived),
-        MessageKind.CHANNEL_DELETED: _group(group_notices.deleted),
-        MessageKind.CHANNEL_LEFT: _group(group_notices.left),
-        MessageKind.CHANNEL_SHARED: _group(group_notices.shared),
-        MessageKind.CHAIRS_CHANNEL_LOST: _group(group_notices.chairs_channel_lost),
-        MessageKind.CLUSTER_PROPOSED: _proposal(people.proposed),
-        MessageKind.CLUSTER_PROPOSAL_REFRESH: _proposal(people.proposed),
-        MessageKind.CLUSTER_PROPOSAL_DECIDED: _proposal(people.decided),
+        MessageKind.GROUP_SET_UP: _group(group_messages.group_created),
+        MessageKind.CHANNEL_ARCHIVED: _group(group_messages.archived),
+        MessageKind.CHANNEL_DELETED: _group(group_messages.deleted),
+        MessageKind.CHANNEL_LEFT: _group(group_messages.left),
+        MessageKind.CHANNEL_SHARED: _group(group_messages.shared),
+        MessageKind.CHAIRS_CHANNEL_LOST: _group(group_messages.chairs_channel_lost),
+        MessageKind.CLUSTER_PROPOSED: _proposal(member_views.proposed),
+        MessageKind.CLUSTER_PROPOSAL_REFRESH: _proposal(member_views.proposed),
+        MessageKind.CLUSTER_PROPOSAL_DECIDED: _proposal(member_views.decided),
         MessageKind.EXTERNAL_INVITED: renderer(
-            members.load_invitation_message, people.invited
+            members.load_invitation_message, member_views.invited
         ),
         MessageKind.EXTERNAL_ENDING: renderer(
-            members.load_expiry_message, people.access_expiring
+            members.load_expiry_message, member_views.access_expiring
         ),
         MessageKind.CHAIR_GONE: renderer(
-            members.load_vacancy_message, people.chair_deactivated
+            members.load_vacancy_message, member_views.chair_deactivated
         ),
     },
     updates={

@@ -8,7 +8,7 @@ from bot.features.base import Feature, renderer
 from bot.services import mergers
 from handlers import mergers as mergers_handlers
 from templates.common.help import HelpLine
-from templates.mergers import messages as succession_views
+from templates.mergers import messages as merger_messages
 
 _succession = partial(renderer, mergers.load_message)
 
@@ -16,8 +16,8 @@ _succession = partial(renderer, mergers.load_message)
 FEATURE = Feature(
     listeners=(mergers_handlers.register,),
     renderers={
-        MessageKind.CLUSTERS_CHANGED: _succession(succession_views.announcement),
-        MessageKind.CLUSTERS_RESTORED: _succession(succession_views.restoration),
+        MessageKind.CLUSTERS_CHANGED: _succession(merger_messages.announcement),
+        MessageKind.CLUSTERS_RESTORED: _succession(merger_messages.restoration),
     },
     help=(
         HelpLine(

@@ -11,7 +11,7 @@ from handlers.minutes import approval as approval_handlers
 from handlers.minutes import live as live_handlers
 from templates import minutes as minutes_views
 from templates.common.help import HelpLine
-from templates.minutes import live as thread
+from templates.minutes import live as live_views
 from templates.minutes import notes as notes_views
 from templates.minutes import requests
 
@@ -24,11 +24,17 @@ FEATURE = Feature(
         MessageKind.MINUTES_MISSING: renderer(
             meeting_reminders.load_missing_minutes, requests.minutes_request
         ),
-        MessageKind.MEETING_STARTED: renderer(live.load_started, thread.thread_header),
-        MessageKind.MEETING_CLOSED: renderer(live.load_ended, thread.thread_header),
-        MessageKind.MEETING_ENDED: renderer(live.load_ended, thread.closing_summary),
-        MessageKind.MEETING_NOTE: renderer(live.load_note, thread.thread_note),
-        MessageKind.MEETING_NOTE_REFRESH: renderer(live.load_note, thread.thread_note),
+        MessageKind.MEETING_STARTED: renderer(
+            live.load_started, live_views.thread_header
+        ),
+        MessageKind.MEETING_CLOSED: renderer(live.load_ended, live_views.thread_header),
+        MessageKind.MEETING_ENDED: renderer(
+            live.load_ended, live_views.closing_summary
+        ),
+        MessageKind.MEETING_NOTE: renderer(live.load_note, live_views.thread_note),
+        MessageKind.MEETING_NOTE_REFRESH: renderer(
+            live.load_note, live_views.thread_note
+        ),
         MessageKind.NOTES_FORWARDED: renderer(
             drafts.load_forwarded, notes_views.forwarded
         ),

@@ -5,23 +5,29 @@ from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
-from templates import recommendations as advice
+from templates import recommendations as recommendation_views
 from templates.common.help import HelpLine
 
 FEATURE = Feature(
     listeners=(recommendations_handlers.register,),
     renderers={
-        MessageKind.ROUND_OPENED: renderer(rounds.load_message, advice.round_opened),
-        MessageKind.ROUND_REMINDER: renderer(rounds.load_message, advice.reminder),
-        MessageKind.ROUND_ENDED: renderer(rounds.load_message, advice.round_adopted),
+        MessageKind.ROUND_OPENED: renderer(
+            rounds.load_message, recommendation_views.round_opened
+        ),
+        MessageKind.ROUND_REMINDER: renderer(
+            rounds.load_message, recommendation_views.reminder
+        ),
+        MessageKind.ROUND_ENDED: renderer(
+            rounds.load_message, recommendation_views.round_adopted
+        ),
         MessageKind.ROUND_DISPUTED: renderer(
-            rounds.load_message, advice.round_disputed
+            rounds.load_message, recommendation_views.round_disputed
         ),
         MessageKind.RECOMMENDATION_PROPOSED: renderer(
-            rounds.load_message, advice.proposal_notice
+            rounds.load_message, recommendation_views.proposal_notice
         ),
         MessageKind.RECOMMENDATION_RULED: renderer(
-            rounds.load_message, advice.decision_announcement
+            rounds.load_message, recommendation_views.decision_announcement
         ),
     },
     jobs=(rounds.close_overdue_rounds,),

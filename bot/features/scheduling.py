@@ -12,7 +12,7 @@ from bot.domain.meetings.views import MeetingView
 from bot.features.base import Feature, MessageRenderer, renderer
 from bot.services.actions import notifications as action_notifications
 from bot.services.group.unit_of_work import MessageLoader
-from bot.services.meetings import calendars as enclosing
+from bot.services.meetings import calendars as calendar_service
 from bot.services.meetings import notifications as meeting_notifications
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings import reminders as meeting_reminders
@@ -25,7 +25,7 @@ from templates.actions import reminders as action_reminders
 from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.meetings import calendars
-from templates.meetings import messages as meeting_notices
+from templates.meetings import messages as meeting_messages
 from templates.scheduling import agendas as agenda_views
 
 
@@ -58,13 +58,13 @@ def _reminder(db: Database, message: OutboxMessage) -> Post | None:
         work := action_notifications.load_open_actions(db, message)
     ):
         return action_reminders.with_open_actions(
-            meeting_notices.reminder(reminder), work
+            meeting_messages.reminder(reminder), work
         )
     if reminder.stage is not ReminderStage.AGENDA:
-        return meeting_notices.reminder(reminder)
+        return meeting_messages.reminder(reminder)
     agenda = agendas.load_agenda(db, message)
     return (
-        meeting_notices.agenda(reminder, agenda_views.posted(agenda))
+        meeting_messages.agenda(reminder, agenda_views.posted(agenda))
         if agenda
         else None
     )
@@ -81,32 +81,34 @@ FEATURE = Feature(
         agendas_handlers.register,
     ),
     renderers={
-        MessageKind.MEETING_ANNOUNCED: _meeting(meeting_notices.announced),
+        MessageKind.MEETING_ANNOUNCED: _meeting(meeting_messages.announced),
         MessageKind.MEETING_NUDGE: _meeting(
-            meeting_notices.rsvp_reminder, rsvps.load_nudge
+            meeting_messages.rsvp_reminder, rsvps.load_nudge
         ),
-        MessageKind.MEETING_MOVED: _meeting(meeting_notices.moved),
-        MessageKind.MEETING_CHANGED: _meeting(meeting_notices.changed),
-        MessageKind.MEETING_REOPENED: _meeting(meeting_notices.reopened),
-        MessageKind.MEETING_CANCELLED: _meeting(meeting_notices.cancelled),
+        MessageKind.MEETING_MOVED: _meeting(meeting_messages.moved),
+        MessageKind.MEETING_CHANGED: _meeting(meeting_messages.changed),
+        MessageKind.MEETING_REOPENED: _meeting(meeting_messages.reopened),
+        MessageKind.MEETING_CANCELLED: _meeting(meeting_messages.cancelled),
         MessageKind.MEETING_OVERTAKEN: renderer(
-            meeting_notifications.load_superseded, meeting_notices.superseded
+            meeting_notifications.load_superseded, meeting_messages.superseded
         ),
         MessageKind.MEETING_HOLIDAY: renderer(
             meeting_notifications.load_holiday_question,
-            meeting_notices.holiday_question,
+            meeting_messages.holiday_question,
         ),
         MessageKind.SERIES_ANNOUNCED: renderer(
-            meeting_notifications.load_series, meeting_notices.series
+            meeting_notifications.load_series, meeting_messages.series
         ),
         MessageKind.SERIES_ENDED: renderer(
-            meeting_notifications.load_series, meeting_notices.series_ended
+            meeting_notifications.load_series, meeting_messages.series_ended
         ),
         MessageKind.MEETING_REMINDER: _reminder,
         MessageKind.MEETING_LINK_MISSING: renderer(
-            meeting_reminders.load_missing_link, meeting_notices.missing_link
+            meeting_reminders.load_missing_link, meeting_messages.missing_link
         ),
-        MessageKind.MEETING_FILE_NOTE: renderer(enclosing.load_note, calendars.note),
+        MessageKind.MEETING_FILE_NOTE: renderer(
+            calendar_service.load_note, calendars.note
+        ),
         MessageKind.MEETING_ANSWERS: _rerender,
         MessageKind.AGENDA_PROPOSED: renderer(
             agendas.load_proposals, agenda_views.proposals

@@ -3,7 +3,7 @@
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
-from bot.services.whitepaper import comments as comment_periods
+from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import imports, publishing
 from handlers import whitepaper as whitepaper_handlers
 from templates.common.help import HelpLine
@@ -13,16 +13,16 @@ FEATURE = Feature(
     listeners=(whitepaper_handlers.register,),
     renderers={
         MessageKind.PRACTICE_PROPOSAL: renderer(
-            comment_periods.load_proposal, comments.proposal
+            comment_service.load_proposal, comments.proposal
         ),
         MessageKind.COMMENTS_OPENED: renderer(
-            comment_periods.load_period_notice, comments.period_announcement
+            comment_service.load_period_notice, comments.period_announcement
         ),
         MessageKind.COMMENTS_REMINDER: renderer(
-            comment_periods.load_period_notice, comments.reminder
+            comment_service.load_period_notice, comments.reminder
         ),
         MessageKind.COMMENT_ANSWERED: renderer(
-            comment_periods.load_reply_notice, comments.reply_notification
+            comment_service.load_reply_notice, comments.reply_notification
         ),
         MessageKind.EDITION_WITHDRAWN: renderer(
             publishing.load_message, editions.withdrawal_announcement

@@ -81,7 +81,10 @@ class JobFileUpload(FileUpload):
     job: Job = field(kw_only=True)
 
     def start(self, post: Post) -> None:
-        """Post the progress message, or reuse that of an earlier attempt."""
+        """Post the progress message, or reuse that of an earlier attempt.
+
+        Nothing is posted if another process has taken over the job.
+        """
         job = self.job
         self.location = job.earlier_message or self._find_message()
         if self.location is not None:

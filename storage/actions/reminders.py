@@ -48,7 +48,7 @@ def plan(
     object_ids: Collection[int] | None,
     now: datetime,
 ) -> OutboxPlan:
-    """Diff the wanted messages against those planned ``object_ids`` these rows, or any.
+    """Diff the wanted messages against those planned for ``object_ids`` (None: all).
 
     Claimed and sent rows are left alone, and expired ones are left for the worker to
     mark as missed. A missed row is revived if it has a new delivery window.

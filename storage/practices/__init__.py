@@ -142,7 +142,7 @@ def get(session: Session, sig_id: int, number: int) -> Practice:
     """Return the practice with this number, with its newest text.
 
     Raises:
-        NotFoundError: the group has none.
+        NotFoundError: no practice has this number.
     """
     matches = load(session, sig_id=sig_id, number=number)
     return first_or_raise(

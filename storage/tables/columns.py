@@ -119,12 +119,12 @@ def json_field(*, default: Any = None) -> Any:
     return Field(default_factory=lambda: default, sa_type=sa.JSON)
 
 
-def parent(column: str, **options: Any) -> Any:
+def parent_fk(column: str, **options: Any) -> Any:
     """Return a foreign key with ON DELETE CASCADE."""
     return Field(foreign_key=column, ondelete="CASCADE", **options)
 
 
-def mention(column: str, **options: Any) -> Any:
+def optional_fk(column: str, **options: Any) -> Any:
     """Return a nullable foreign key with ON DELETE SET NULL."""
     return Field(default=None, foreign_key=column, ondelete="SET NULL", **options)
 

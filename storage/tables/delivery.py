@@ -13,8 +13,8 @@ from storage.tables.columns import (
     WithId,
     choice,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import RetentionPolicy, Secret, SystemText, UserText
 
@@ -52,7 +52,7 @@ class OutboxRow(Table, WithId, table=True):
 
     key: SystemText[str] = Field(unique=True)
     kind: SystemText[str]
-    sig_id: int | None = parent("sig.id", default=None)
+    sig_id: int | None = parent_fk("sig.id", default=None)
     object_id: int
     recipient: SystemText[str]
     due_at: datetime
@@ -91,8 +91,8 @@ class HomeTabRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
-    person_id: int = parent("person.id", primary_key=True)
-    sig_id: int | None = mention("sig.id")
+    person_id: int = parent_fk("person.id", primary_key=True)
+    sig_id: int | None = optional_fk("sig.id")
     places: SystemText[Json] = json_field(default={})
     opened_at: datetime = Field(index=True)
     read_at: datetime | None = None
@@ -106,8 +106,8 @@ class DigestPauseRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     until: date | None = None
 
 
@@ -120,8 +120,8 @@ class UnsentFormRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "unsent texts")
 
-    person_id: int = parent("person.id", primary_key=True)
-    sig_id: int = parent("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
     form: SystemText[str] = Field(primary_key=True)
     view: SystemText[str]
     typed: UserText[Json] = json_field(default={})
@@ -136,8 +136,8 @@ class MailboxRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True)
     secret: Secret[str] = Field(repr=False)
     agreed_at: datetime | None = None
 
@@ -147,7 +147,7 @@ class GroupPageRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING)
 
-    sig_id: int = parent("sig.id", primary_key=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
     channel_id: SystemText[str]
     canvas_id: SystemText[str]
     fingerprint: SystemText[str]

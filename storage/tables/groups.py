@@ -22,8 +22,8 @@ from storage.tables.columns import (
     WithId,
     choice,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import (
     Author,
@@ -73,8 +73,8 @@ class SigObjectivesRow(Table, OfGroup, table=True):
     revision: int
     text: UserText[str]
     set_on: date
-    author_id: Author = mention("person.id")
-    decision_id: int | None = mention("decision.id")
+    author_id: Author = optional_fk("person.id")
+    decision_id: int | None = optional_fk("decision.id")
 
 
 class SigCounterRow(Table, table=True):
@@ -82,7 +82,7 @@ class SigCounterRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
-    sig_id: int = parent("sig.id", primary_key=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
     kind: SystemText[str] = Field(primary_key=True)
     last: int = 0
 
@@ -146,18 +146,18 @@ class MembershipRow(Table, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "role, cluster and address")
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     role: Role = choice(Role, "role")
-    cluster_id: int | None = mention("cluster.id")
-    sponsor_cluster_id: int | None = mention("cluster.id")
-    organisation_id: int | None = mention("organisation.id")
+    cluster_id: int | None = optional_fk("cluster.id")
+    sponsor_cluster_id: int | None = optional_fk("cluster.id")
+    organisation_id: int | None = optional_fk("organisation.id")
     purpose: UserText[str] = ""
     expires_on: date | None = None
     email: UserText[str] = ""
     may_submit: bool = True
     meetings: SystemText[list[int] | None] = json_field()
-    invited_by: int | None = mention("person.id")
+    invited_by: int | None = optional_fk("person.id")
     key: SystemText[str | None] = None
     title: UserText[str | None] = None
     listed_as: SystemText[str] = "members"
@@ -173,10 +173,10 @@ class FormerMemberRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "role, cluster and address")
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     ended_at: datetime
-    ended_by: int | None = mention("person.id")
+    ended_by: int | None = optional_fk("person.id")
     place: UserText[Json] = json_field(default={})
 
 
@@ -189,13 +189,13 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "proposed clusters")
     __table_args__ = (sa.UniqueConstraint("sig_id", "person_id"),)
 
-    person_id: int = parent("person.id")
+    person_id: int = parent_fk("person.id")
     name: UserText[str]
     country: SystemText[str]
     website: UserText[str | None] = None
     state: ProposalState = choice(ProposalState, "state")
-    cluster_id: int | None = mention("cluster.id")
-    decided_by: int | None = mention("person.id")
+    cluster_id: int | None = optional_fk("cluster.id")
+    decided_by: int | None = optional_fk("person.id")
 
 
 class ErasureRow(Table, WithId, table=True):

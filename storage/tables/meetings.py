@@ -24,8 +24,8 @@ from storage.tables.columns import (
     WithId,
     choice,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import (
     Author,
@@ -63,7 +63,7 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     minutes_status: MinutesStatus = choice(MinutesStatus, "minutes_status")
     note: UserText[str | None] = None
     moved_from: date | None = None
-    series_id: int | None = mention("meeting_series.id")
+    series_id: int | None = optional_fk("meeting_series.id")
     occurs_on: date | None = None
     uid: SystemText[str | None] = None
     sequence: int = 0
@@ -86,18 +86,18 @@ class AgendaItemRow(Table, WithId, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "agenda points")
 
-    meeting_id: int = parent("meeting.id", index=True)
+    meeting_id: int = parent_fk("meeting.id", index=True)
     position: int
     kind: SystemText[str]
     title: UserText[str]
     minutes: int
-    presenter_person_id: int | None = mention("person.id")
-    presenter_cluster_id: int | None = mention("cluster.id")
-    practice_id: int | None = mention("practice.id")
-    network_id: int | None = mention("network.id")
+    presenter_person_id: int | None = optional_fk("person.id")
+    presenter_cluster_id: int | None = optional_fk("cluster.id")
+    practice_id: int | None = optional_fk("practice.id")
+    network_id: int | None = optional_fk("network.id")
     state: AgendaState = choice(AgendaState, "state", default=AgendaState.ACCEPTED)
-    proposed_by: Author = mention("person.id")
-    carried_from_id: int | None = mention("agenda_item.id")
+    proposed_by: Author = optional_fk("person.id")
+    carried_from_id: int | None = optional_fk("agenda_item.id")
 
 
 class AttendanceRow(Table, WithId, table=True):
@@ -110,9 +110,9 @@ class AttendanceRow(Table, WithId, table=True):
         sa.CheckConstraint("state IN ('present', 'apologies', 'absent')", name="state"),
     )
 
-    meeting_id: int = parent("meeting.id")
-    cluster_id: int | None = parent("cluster.id", default=None)
-    person_id: int | None = parent("person.id", default=None)
+    meeting_id: int = parent_fk("meeting.id")
+    cluster_id: int | None = parent_fk("cluster.id", default=None)
+    person_id: int | None = parent_fk("person.id", default=None)
     state: SystemText[str]
     position: int
 
@@ -130,9 +130,9 @@ class RsvpRow(Table, table=True):
         "meeting_id IN (SELECT id FROM meeting WHERE starts_at < :before)",
     )
 
-    meeting_id: int = parent("meeting.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
-    cluster_id: int | None = mention("cluster.id")
+    meeting_id: int = parent_fk("meeting.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
+    cluster_id: int | None = optional_fk("cluster.id")
     answer: Rsvp = choice(Rsvp, "answer")
     represented_by: UserText[str] = ""
 
@@ -142,11 +142,11 @@ class MeetingNoteRow(Table, WithId, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
-    meeting_id: int = parent("meeting.id", index=True)
-    agenda_item_id: int | None = mention("agenda_item.id")
+    meeting_id: int = parent_fk("meeting.id", index=True)
+    agenda_item_id: int | None = optional_fk("agenda_item.id")
     position: int
     text: UserText[str]
-    author_id: Author = mention("person.id")
+    author_id: Author = optional_fk("person.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
 
 
@@ -160,11 +160,11 @@ class MinutesRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
     __table_args__ = (sa.UniqueConstraint("meeting_id", "revision"),)
 
-    meeting_id: int = parent("meeting.id")
+    meeting_id: int = parent_fk("meeting.id")
     revision: int
     body: UserText[str]
     sha256: SystemText[str]
-    author_id: Author = mention("person.id")
+    author_id: Author = optional_fk("person.id")
     reason: UserText[str] = ""
     takes_in: SystemText[Json] = json_field(default={})
 
@@ -174,9 +174,9 @@ class MinutesAnswerRow(Table, WithId, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
-    meeting_id: int = parent("meeting.id", index=True)
+    meeting_id: int = parent_fk("meeting.id", index=True)
     revision: int
-    person_id: Author = mention("person.id")
+    person_id: Author = optional_fk("person.id")
     text: UserText[str] = ""
     is_settled: bool = False
     source: SystemText[str] = Field(unique=True)
@@ -187,11 +187,11 @@ class MinutesApprovalRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")
 
-    meeting_id: int = parent("meeting.id", primary_key=True)
+    meeting_id: int = parent_fk("meeting.id", primary_key=True)
     revision: int
     approved_on: date
-    approved_in_id: int | None = mention("meeting.id")
-    person_id: int | None = mention("person.id")
+    approved_in_id: int | None = optional_fk("meeting.id")
+    person_id: int | None = optional_fk("person.id")
 
 
 class DecisionRow(Table, OfGroup, Versioned, table=True):
@@ -207,8 +207,8 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
         sa.UniqueConstraint("sig_id", "key"),
     )
 
-    meeting_id: int | None = parent("meeting.id", default=None, index=True)
-    agenda_item_id: int | None = mention("agenda_item.id")
+    meeting_id: int | None = parent_fk("meeting.id", default=None, index=True)
+    agenda_item_id: int | None = optional_fk("agenda_item.id")
     position: int
     number: int
     key: SystemText[str | None] = None
@@ -218,12 +218,12 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
     votes_for: int | None = None
     votes_against: int | None = None
     votes_abstain: int | None = None
-    supersedes_id: int | None = mention("decision.id")
+    supersedes_id: int | None = optional_fk("decision.id")
     dissent: UserText[str] = ""
     decided_on: date | None = None
     due_at: datetime | None = None
     quorum_met: bool | None = None
-    author_id: int | None = mention("person.id")
+    author_id: int | None = optional_fk("person.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
     extra: UserText[Json | None] = json_field()
 
@@ -236,10 +236,10 @@ class BallotRow(Table, table=True):
         sa.CheckConstraint("choice IN ('for', 'against', 'abstain')", name="choice"),
     )
 
-    decision_id: int = parent("decision.id", primary_key=True)
-    cluster_id: int = parent("cluster.id", primary_key=True, index=True)
+    decision_id: int = parent_fk("decision.id", primary_key=True)
+    cluster_id: int = parent_fk("cluster.id", primary_key=True, index=True)
     choice: SystemText[str]
-    person_id: Author = mention("person.id")
+    person_id: Author = optional_fk("person.id")
 
 
 class MeetingSeriesRow(Table, WithId, Versioned, table=True):
@@ -252,7 +252,7 @@ class MeetingSeriesRow(Table, WithId, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
 
-    sig_id: int = parent("sig.id", index=True)
+    sig_id: int = parent_fk("sig.id", index=True)
     title: UserText[str]
     cadence: Cadence = choice(Cadence, "cadence")
     every: int = 1
@@ -272,7 +272,7 @@ class MeetingSeriesRow(Table, WithId, Versioned, table=True):
     on_holiday: OnHoliday = choice(OnHoliday, "on_holiday")
     ahead: int = 3
     reminder_minutes: SystemText[list[int] | None] = json_field()
-    replaces_id: int | None = mention("meeting_series.id")
+    replaces_id: int | None = optional_fk("meeting_series.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
 
 
@@ -294,8 +294,8 @@ class PollRow(Table, OfGroup, Versioned, table=True):
     place: UserText[str] = ""
     deadline_at: datetime
     state: PollState = choice(PollState, "state")
-    author_id: int | None = mention("person.id")
-    meeting_id: int | None = mention("meeting.id")
+    author_id: int | None = optional_fk("person.id")
+    meeting_id: int | None = optional_fk("meeting.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
 
 
@@ -305,7 +305,7 @@ class PollSlotRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
     __table_args__ = (sa.UniqueConstraint("poll_id", "starts_local"),)
 
-    poll_id: int = parent("poll.id")
+    poll_id: int = parent_fk("poll.id")
     position: int
     starts_local: NaiveDatetime
     starts_at: datetime
@@ -321,9 +321,9 @@ class PollAnswerRow(Table, table=True):
         "slot_id IN (SELECT id FROM poll_slot WHERE starts_at < :before)",
     )
 
-    slot_id: int = parent("poll_slot.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
-    cluster_id: int | None = mention("cluster.id")
+    slot_id: int = parent_fk("poll_slot.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
+    cluster_id: int | None = optional_fk("cluster.id")
     answer: PollAnswer = choice(PollAnswer, "answer")
 
 
@@ -332,6 +332,6 @@ class CalendarFeedRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING, "own settings")
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     token_sha256: Secret[str] = Field(unique=True)

@@ -18,8 +18,8 @@ from storage.tables.columns import (
     choice,
     columns_of,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
 
@@ -53,8 +53,8 @@ class ClusterRow(Table, WithId, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
-    sig_id: int = parent("sig.id", index=True)
-    organisation_id: int = parent("organisation.id", unique=True)
+    sig_id: int = parent_fk("sig.id", index=True)
+    organisation_id: int = parent_fk("organisation.id", unique=True)
     scope: SystemText[str | None] = None
     members_total: int | None = None
     members_companies: int | None = None
@@ -88,7 +88,7 @@ class NetworkRow(Table, OfGroup, Versioned, table=True):
     acronym: UserText[str | None] = None
     website: UserText[str | None] = None
     scope: SystemText[str | None] = None
-    liaison_person_id: int | None = mention("person.id")
+    liaison_person_id: int | None = optional_fk("person.id")
     last_contact_on: date | None = None
     next_step: UserText[str | None] = None
     ended_on: date | None = None
@@ -111,8 +111,8 @@ class ClusterNetworkRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
-    cluster_id: int = parent("cluster.id", primary_key=True)
-    network_id: int = parent("network.id", primary_key=True)
+    cluster_id: int = parent_fk("cluster.id", primary_key=True)
+    network_id: int = parent_fk("network.id", primary_key=True)
     position: int
 
 
@@ -128,7 +128,7 @@ class ThemeRow(Table, OfGroup, Versioned, table=True):
     slug: SystemText[str]
     label: UserText[str]
     description: UserText[str] = ""
-    merged_into_id: int | None = mention("theme.id")
+    merged_into_id: int | None = optional_fk("theme.id")
     moved: SystemText[Json | None] = json_field()
     position: int
     extra: UserText[Json | None] = json_field()
@@ -148,7 +148,7 @@ class SuccessionRow(Table, OfGroup, Versioned, table=True):
     effective_on: date
     note: UserText[str] = ""
     nonce: SystemText[str]
-    made_by: int | None = mention("person.id")
+    made_by: int | None = optional_fk("person.id")
     made_at: datetime
     undone_at: datetime | None = None
     moved: SystemText[Json | None] = json_field()
@@ -166,9 +166,9 @@ class SuccessionPartRow(Table, WithId, table=True):
         sa.UniqueConstraint("succession_id", "predecessor_id", "successor_id"),
     )
 
-    succession_id: int = parent("succession.id")
-    predecessor_id: int | None = mention("cluster.id", index=True)
-    successor_id: int | None = mention("cluster.id", index=True)
+    succession_id: int = parent_fk("succession.id")
+    predecessor_id: int | None = optional_fk("cluster.id", index=True)
+    successor_id: int | None = optional_fk("cluster.id", index=True)
     predecessor_name: UserText[str]
     successor_name: UserText[str]
 
@@ -179,13 +179,13 @@ class OfferRow(Table, WithId, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    sig_id: int = parent("sig.id", index=True)
+    sig_id: int = parent_fk("sig.id", index=True)
     nonce: SystemText[str]
     kind: OfferKind = choice(OfferKind, "kind")
-    cluster_id: int = parent("cluster.id", index=True)
-    person_id: Author = mention("person.id", index=True)
-    theme_id: int | None = mention("theme.id")
-    practice_id: int | None = mention("practice.id")
+    cluster_id: int = parent_fk("cluster.id", index=True)
+    person_id: Author = optional_fk("person.id", index=True)
+    theme_id: int | None = optional_fk("theme.id")
+    practice_id: int | None = optional_fk("practice.id")
     text: UserText[str]
     until: date
     stated_on: date
@@ -200,12 +200,12 @@ class IntroductionRow(Table, WithId, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)
 
-    sig_id: int = parent("sig.id", index=True)
-    need_id: int = parent("offer.id")
-    offer_id: int = parent("offer.id", index=True)
-    need_person_id: int | None = mention("person.id")
-    offer_person_id: int | None = mention("person.id")
+    sig_id: int = parent_fk("sig.id", index=True)
+    need_id: int = parent_fk("offer.id")
+    offer_id: int = parent_fk("offer.id", index=True)
+    need_person_id: int | None = optional_fk("person.id")
+    offer_person_id: int | None = optional_fk("person.id")
     need_answer: bool | None = None
     offer_answer: bool | None = None
-    proposed_by: int | None = mention("person.id")
+    proposed_by: int | None = optional_fk("person.id")
     introduced_at: datetime | None = None

@@ -28,8 +28,8 @@ from storage.tables.columns import (
     choice,
     columns_of,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import (
     AuthoredBy,
@@ -74,8 +74,8 @@ class PracticeRow(Table, OfGroup, Versioned, table=True):
     nonce: SystemText[str | None] = None
     submission_nonce: SystemText[str | None] = None
     cluster_id: int | None = Field(default=None, foreign_key="cluster.id", index=True)
-    author_id: Annotated[int | None, AuthoredBy(erase_if="number IS NULL")] = mention(
-        "person.id", index=True
+    author_id: Annotated[int | None, AuthoredBy(erase_if="number IS NULL")] = (
+        optional_fk("person.id", index=True)
     )
     submitted_at: datetime | None = None
     accepted_at: datetime | None = None
@@ -93,7 +93,7 @@ class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "texts of practices")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
-    practice_id: int = parent("practice.id")
+    practice_id: int = parent_fk("practice.id")
     revision: int
     country: SystemText[str | None] = None
     nuts_version: SystemText[str | None] = None
@@ -112,7 +112,7 @@ class PracticeThemeRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    revision_id: int = parent("practice_revision.id", primary_key=True)
+    revision_id: int = parent_fk("practice_revision.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
     position: int
 
@@ -122,7 +122,7 @@ class PracticeNetworkRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    revision_id: int = parent("practice_revision.id", primary_key=True)
+    revision_id: int = parent_fk("practice_revision.id", primary_key=True)
     network_id: int = Field(primary_key=True, foreign_key="network.id", index=True)
     position: int
 
@@ -137,8 +137,8 @@ class PracticeEditRow(Table, table=True):
         DataPurpose.PAPER, "unsent texts", RetentionCategory.DRAFTS
     )
 
-    practice_id: int = parent("practice.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    practice_id: int = parent_fk("practice.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     version: int
     revision: int
     content: UserText[Json] = json_field(default=())
@@ -149,8 +149,8 @@ class ConsentRow(Table, WithId, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "consents")
 
-    practice_id: int = parent("practice.id", index=True)
-    person_id: Pseudonymised = mention("person.id")
+    practice_id: int = parent_fk("practice.id", index=True)
+    person_id: Pseudonymised = optional_fk("person.id")
     publish: bool
     licence: SystemText[str]
     attribution: Attribution = choice(Attribution, "attribution")
@@ -170,13 +170,13 @@ class ReviewRow(Table, WithId, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "reviews")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision", "reviewer_id"),)
 
-    sig_id: int = parent("sig.id", index=True)
-    practice_id: int = parent("practice.id")
+    sig_id: int = parent_fk("sig.id", index=True)
+    practice_id: int = parent_fk("practice.id")
     revision: int
     reviewer_id: Annotated[int | None, AuthoredBy(erase_if="given_at IS NULL")] = (
-        mention("person.id", index=True)
+        optional_fk("person.id", index=True)
     )
-    cluster_id: int | None = mention("cluster.id")
+    cluster_id: int | None = optional_fk("cluster.id")
     kind: ReviewKind = choice(ReviewKind, "kind")
     state: ReviewState = choice(ReviewState, "state")
     verdict: Verdict | None = choice(Verdict, "verdict", default=None)
@@ -203,7 +203,7 @@ class PracticeSearchRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
-    practice_id: int = parent("practice.id")
+    practice_id: int = parent_fk("practice.id")
     revision: int
     visibility: Visibility = choice(Visibility, "visibility")
     words: SystemText[str | None] = Field(

@@ -11,8 +11,8 @@ from storage.tables.columns import (
     Table,
     Versioned,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
 
@@ -32,7 +32,7 @@ class CallRow(Table, OfGroup, Versioned, table=True):
     closes_at: datetime
     is_for_practices: bool = False
     is_withdrawn: bool = False
-    author_id: Author = mention("person.id")
+    author_id: Author = optional_fk("person.id")
     extra: UserText[Json | None] = json_field()
 
 
@@ -41,9 +41,9 @@ class CallAnswerRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "answers for the cluster")
 
-    call_id: int = parent("call.id", primary_key=True)
-    cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    person_id: Author = mention("person.id")
+    call_id: int = parent_fk("call.id", primary_key=True)
+    cluster_id: int = parent_fk("cluster.id", primary_key=True, index=True)
+    person_id: Author = optional_fk("person.id")
     text: UserText[str] = ""
     is_named: bool = False
     said_at: datetime
@@ -54,5 +54,5 @@ class CallPracticeRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
 
-    call_id: int = parent("call.id", primary_key=True)
-    practice_id: int = parent("practice.id", primary_key=True, index=True)
+    call_id: int = parent_fk("call.id", primary_key=True)
+    practice_id: int = parent_fk("practice.id", primary_key=True, index=True)

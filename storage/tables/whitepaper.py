@@ -22,8 +22,8 @@ from storage.tables.columns import (
     WithId,
     choice,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import (
     Author,
@@ -39,7 +39,7 @@ class WhitePaperRow(Table, WithId, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    sig_id: int = parent("sig.id", unique=True)
+    sig_id: int = parent_fk("sig.id", unique=True)
     key: SystemText[str | None] = None
     title: UserText[str]
     subtitle: UserText[str]
@@ -66,13 +66,13 @@ class SectionRow(Table, WithId, Versioned, table=True):
         ),
     )
 
-    paper_id: int = parent("white_paper.id")
+    paper_id: int = parent_fk("white_paper.id")
     key: SystemText[str]
     title: UserText[str]
     position: int
     mode: SectionMode = choice(SectionMode, "mode")
-    owner_person_id: int | None = mention("person.id")
-    owner_cluster_id: int | None = mention("cluster.id")
+    owner_person_id: int | None = optional_fk("person.id")
+    owner_cluster_id: int | None = optional_fk("cluster.id")
     due_on: date | None = None
     locked: bool = False
     revision: int = 1
@@ -87,11 +87,11 @@ class SectionRevisionRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("section_id", "revision"),)
 
-    section_id: int = parent("section.id")
+    section_id: int = parent_fk("section.id")
     revision: int
     body: UserText[str]
     sha256: SystemText[str]
-    author_id: Author = mention("person.id")
+    author_id: Author = optional_fk("person.id")
     reason: UserText[str] = ""
 
 
@@ -122,7 +122,7 @@ class EditionPictureRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
     __table_args__ = (sa.UniqueConstraint("edition_id", "name"),)
 
-    edition_id: int = parent("edition.id")
+    edition_id: int = parent_fk("edition.id")
     position: int
     name: SystemText[str]
     alt: UserText[str]
@@ -135,10 +135,10 @@ class ContributorCreditRow(Table, Versioned, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "credits")
 
-    sig_id: int = parent("sig.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     roles: SystemText[list[str]] = json_field(default=())
-    changed_by: int | None = mention("person.id")
+    changed_by: int | None = optional_fk("person.id")
 
 
 class SectionDraftRow(Table, table=True):
@@ -148,8 +148,8 @@ class SectionDraftRow(Table, table=True):
         DataPurpose.PAPER, "unsent texts", RetentionCategory.DRAFTS
     )
 
-    section_id: int = parent("section.id", primary_key=True)
-    person_id: int = parent("person.id", primary_key=True, index=True)
+    section_id: int = parent_fk("section.id", primary_key=True)
+    person_id: int = parent_fk("person.id", primary_key=True, index=True)
     body: UserText[str]
     reason: UserText[str] = ""
     base_revision: int
@@ -161,13 +161,13 @@ class CommentWindowRow(Table, WithId, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    sig_id: int = parent("sig.id", index=True)
+    sig_id: int = parent_fk("sig.id", index=True)
     nonce: SystemText[str]
     sections: SystemText[list[str]] = json_field(default=())
     note: UserText[str] = ""
     opened_at: datetime
     closes_at: datetime
-    opened_by: int | None = mention("person.id")
+    opened_by: int | None = optional_fk("person.id")
 
 
 class SectionCommentRow(Table, OfGroup, Versioned, table=True):
@@ -177,20 +177,20 @@ class SectionCommentRow(Table, OfGroup, Versioned, table=True):
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     nonce: SystemText[str]
-    section_id: int = parent("section.id", index=True)
-    window_id: int | None = mention("comment_window.id")
+    section_id: int = parent_fk("section.id", index=True)
+    window_id: int | None = optional_fk("comment_window.id")
     kind: CommentKind = choice(CommentKind, "kind")
     person_id: Annotated[int | None, AuthoredBy(erase_if="kind <> 'position'")] = (
-        mention("person.id", index=True)
+        optional_fk("person.id", index=True)
     )
-    cluster_id: int | None = mention("cluster.id", index=True)
+    cluster_id: int | None = optional_fk("cluster.id", index=True)
     text: UserText[str]
     proposal: UserText[str] = ""
     consolidates: SystemText[list[int]] = json_field(default=())
     is_late: bool = False
     state: CommentState = choice(CommentState, "state")
     answer: UserText[str] = ""
-    answered_by: int | None = mention("person.id")
+    answered_by: int | None = optional_fk("person.id")
 
 
 class PaperImportRow(Table, WithId, table=True):
@@ -203,8 +203,8 @@ class PaperImportRow(Table, WithId, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
 
-    sig_id: int = parent("sig.id", index=True)
-    person_id: int | None = mention("person.id")
+    sig_id: int = parent_fk("sig.id", index=True)
+    person_id: int | None = optional_fk("person.id")
     name: UserText[str]
     sha256: SystemText[str]
     text: UserText[str]
@@ -223,9 +223,9 @@ class SectionConflictRow(Table, WithId, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("import_id", "section_key"),)
 
-    sig_id: int = parent("sig.id", index=True)
-    import_id: int = parent("paper_import.id")
-    section_id: int | None = mention("section.id")
+    sig_id: int = parent_fk("sig.id", index=True)
+    import_id: int = parent_fk("paper_import.id")
+    section_id: int | None = optional_fk("section.id")
     section_key: SystemText[str]
     title: UserText[str]
     fate: MergeOutcome = choice(MergeOutcome, "fate")
@@ -234,7 +234,7 @@ class SectionConflictRow(Table, WithId, Versioned, table=True):
     edited: UserText[str]
     revision: int
     state: ConflictState = choice(ConflictState, "state")
-    settled_by: int | None = mention("person.id")
+    settled_by: int | None = optional_fk("person.id")
 
 
 class PictureRow(Table, table=True):
@@ -242,7 +242,7 @@ class PictureRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    sig_id: int = parent("sig.id", primary_key=True)
+    sig_id: int = parent_fk("sig.id", primary_key=True)
     name: SystemText[str] = Field(primary_key=True)
     alt: UserText[str]
     content: SystemText[bytes]

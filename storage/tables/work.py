@@ -17,8 +17,8 @@ from storage.tables.columns import (
     WithId,
     choice,
     json_field,
-    mention,
-    parent,
+    optional_fk,
+    parent_fk,
 )
 from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
 
@@ -41,9 +41,9 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
     number: int
     key: SystemText[str | None] = None
     title: UserText[str]
-    owner_person_id: Author = mention("person.id", index=True)
-    owner_cluster_id: int | None = mention("cluster.id")
-    meeting_id: int | None = mention("meeting.id")
+    owner_person_id: Author = optional_fk("person.id", index=True)
+    owner_cluster_id: int | None = optional_fk("cluster.id")
+    meeting_id: int | None = optional_fk("meeting.id")
     due_on: date | None = None
     status: ActionStatus = choice(ActionStatus, "status")
     done_on: date | None = None
@@ -53,15 +53,15 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
     detail: UserText[str] = ""
     reason: UserText[str] = ""
     snoozed_until: date | None = None
-    decision_id: int | None = mention("decision.id")
-    practice_id: int | None = mention("practice.id", index=True)
-    section_id: int | None = mention("section.id")
-    agenda_item_id: int | None = mention("agenda_item.id")
+    decision_id: int | None = optional_fk("decision.id")
+    practice_id: int | None = optional_fk("practice.id", index=True)
+    section_id: int | None = optional_fk("section.id")
+    agenda_item_id: int | None = optional_fk("agenda_item.id")
     permalink: SystemText[str] = ""
-    said_by_id: int | None = mention("person.id")
+    said_by_id: int | None = optional_fk("person.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
-    recorded_by_id: int | None = mention("person.id")
-    done_by_id: int | None = mention("person.id")
+    recorded_by_id: int | None = optional_fk("person.id")
+    done_by_id: int | None = optional_fk("person.id")
     extra: UserText[Json | None] = json_field()
 
 
@@ -70,8 +70,8 @@ class ActionCarryRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS)
 
-    action_id: int = parent("action_item.id", primary_key=True)
-    meeting_id: int = parent("meeting.id", primary_key=True, index=True)
+    action_id: int = parent_fk("action_item.id", primary_key=True)
+    meeting_id: int = parent_fk("meeting.id", primary_key=True, index=True)
     read_out: bool = False
 
 
@@ -85,9 +85,9 @@ class ActionCoOwnerRow(Table, WithId, table=True):
         ),
     )
 
-    action_id: int = parent("action_item.id", index=True)
-    person_id: int | None = parent("person.id", default=None)
-    cluster_id: int | None = parent("cluster.id", default=None)
+    action_id: int = parent_fk("action_item.id", index=True)
+    person_id: int | None = parent_fk("person.id", default=None)
+    cluster_id: int | None = parent_fk("cluster.id", default=None)
     position: int
 
 
@@ -112,12 +112,12 @@ class RecommendationRow(Table, OfGroup, Versioned, table=True):
     addressees: SystemText[list[str]] = json_field(default=())
     horizon: SystemText[str | None] = None
     status: RecommendationStatus = choice(RecommendationStatus, "status")
-    decision_id: int | None = mention("decision.id")
+    decision_id: int | None = optional_fk("decision.id")
     dissent: UserText[str | None] = None
     provenance: UserText[list[Json]] = json_field(default=())
-    author_id: Author = mention("person.id")
-    author_cluster_id: int | None = mention("cluster.id")
-    other_id: int | None = mention("recommendation.id")
+    author_id: Author = optional_fk("person.id")
+    author_cluster_id: int | None = optional_fk("cluster.id")
+    other_id: int | None = optional_fk("recommendation.id")
     reason: UserText[str] = ""
     source: SystemText[str | None] = Field(default=None, unique=True)
     extra: UserText[Json | None] = json_field()
@@ -128,8 +128,8 @@ class RecommendationPracticeRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    recommendation_id: int = parent("recommendation.id", primary_key=True)
-    practice_id: int = parent("practice.id", primary_key=True, index=True)
+    recommendation_id: int = parent_fk("recommendation.id", primary_key=True)
+    practice_id: int = parent_fk("practice.id", primary_key=True, index=True)
     position: int
 
 
@@ -138,7 +138,7 @@ class RecommendationThemeRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    recommendation_id: int = parent("recommendation.id", primary_key=True)
+    recommendation_id: int = parent_fk("recommendation.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
     position: int
 
@@ -148,7 +148,7 @@ class RecommendationRoundRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
 
-    recommendation_id: int = parent("recommendation.id", primary_key=True)
+    recommendation_id: int = parent_fk("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
     opened_at: datetime
     closes_at: datetime
@@ -160,10 +160,10 @@ class RecommendationPositionRow(Table, table=True):
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "recommendations")
 
-    recommendation_id: int = parent("recommendation.id", primary_key=True)
+    recommendation_id: int = parent_fk("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
-    cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    person_id: Author = mention("person.id")
+    cluster_id: int = parent_fk("cluster.id", primary_key=True, index=True)
+    person_id: Author = optional_fk("person.id")
     stance: Stance = choice(Stance, "stance")
     reason: UserText[str] = ""
     is_printed: bool = False

@@ -132,10 +132,12 @@ def reminder_days(
     """Yield the days on which an action's reminders are sent, respecting its snooze."""
     if task.due_on is None:
         return
-    wakes = task.snoozed_until or date.min
-    first = max(_weekday(task.due_on - REMINDED_BEFORE, -_DAY), _weekday(wakes, _DAY))
+    snooze_end = task.snoozed_until or date.min
+    first = max(
+        _weekday(task.due_on - REMINDED_BEFORE, -_DAY), _weekday(snooze_end, _DAY)
+    )
     # A snooze that ends on the weekend of the due date is also reminded on a weekend.
-    last = max(task.due_on if on_weekend else _weekday(task.due_on, -_DAY), wakes)
+    last = max(task.due_on if on_weekend else _weekday(task.due_on, -_DAY), snooze_end)
     if first < last:
         yield ReminderStep.SOON, first
     if last <= task.due_on:

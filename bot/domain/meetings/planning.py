@@ -33,9 +33,9 @@ MAX_COUNTRIES = 30
 # Bounds for a meeting's duration in minutes, and for meetings created in advance.
 DURATION_RANGE, AHEAD_RANGE = (5, 24 * 60), (1, 12)
 # The reminder lead times on offer, in minutes.
-_HOUR, _A_DAY = 60, 24 * 60
+_HOUR, _DAY = 60, 24 * 60
 LEAD_TIME_OPTIONS = (
-    *(_A_DAY * days for days in (28, 21, 14, 10, 7, 5, 3, 2, 1)),
+    *(_DAY * days for days in (28, 21, 14, 10, 7, 5, 3, 2, 1)),
     *(3 * _HOUR, _HOUR, 30, 15, 5),
 )
 _MAX_ADVANCE = timedelta(days=365 * 10)

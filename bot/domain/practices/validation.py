@@ -54,7 +54,7 @@ _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Declaration:
-    """The author's declarations on submission.
+    """The author's confirmation of rights and publication, and the name to print.
 
     ``names_no_patient`` confirms that no patient can be identified from the text.
     """

@@ -45,8 +45,6 @@ _EXAMPLE = "For example: Regions should allow vouchers to be spent across border
 
 
 class RecommendationStatus(StrEnum):
-    """The status of a recommendation."""
-
     PROPOSED = "proposed"
     DISCUSSED = "discussed"
     ADOPTED = "adopted"

@@ -22,7 +22,7 @@ from bot.services.group.members import queries as member_queries
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.calendars import catch_up
 from storage.common.database import Database
-from storage.group import guests as external_rows
+from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
 from storage.meetings.calendars import EmailRecipient
@@ -43,7 +43,7 @@ def list_guests(work: UserUnitOfWork) -> EmailGuestList:
     No one else sees their addresses.
     """
     group = member_queries.load(work.session, work.sig)
-    organisations = external_rows.organisations(work.session, work.sig.id)
+    organisations = guest_rows.organisations(work.session, work.sig.id)
     reader = group.member(work.caller.person.id)
     guests = [
         _view(guest, organisations.get(guest.member.person.id, ""))
@@ -158,7 +158,7 @@ def _store(
     )
     member_rows.set_membership(session, membership)
     calendar_rows.set_email(session, sig_id, person.id, email)
-    external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
+    guest_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     return person.id
 
 

@@ -29,7 +29,7 @@ from storage import practices as practice_rows
 from storage.common.database import Database
 from storage.group import sigs
 from storage.group import themes as theme_rows
-from storage.practices import duplicates as index
+from storage.practices import duplicates as duplicate_rows
 from storage.practices import queries as practice_queries
 from storage.practices.queries import load_by_revision
 
@@ -334,8 +334,10 @@ def possible_duplicates(
     something about the others. ``exclude`` is the id of the practice being checked.
     """
     session, reach = work.session, readable_states(work.clock, work.caller)
-    others = index.visible_versions(session, work.sig.id, reach=reach, exclude=exclude)
-    gists = index.folded_gists(session, others)
+    others = duplicate_rows.visible_versions(
+        session, work.sig.id, reach=reach, exclude=exclude
+    )
+    gists = duplicate_rows.folded_gists(session, others)
     matches = most_similar(fold_gist(gist_of(content)), gists)
     loaded = load_by_revision(session, [match.practice_id for match in matches])
     return tuple(
@@ -354,6 +356,6 @@ def warm_duplicate_cache(db: Database) -> None:
     reach = ReadableStates(person_id=0, own=EVERY_STATE, others=EVERY_STATE)
     with db.read() as session:
         for sig in sigs.all_sigs(session):
-            index.folded_gists(
-                session, index.visible_versions(session, sig.id, reach=reach)
+            duplicate_rows.folded_gists(
+                session, duplicate_rows.visible_versions(session, sig.id, reach=reach)
             )
