@@ -35,7 +35,7 @@ OPENERS = {
         recommendations.get_recommendation,
         {"text": hit.ref},
     ),
-    RecordKind.SURVEY: lambda hit: (surveys.get_survey, {"call_id": hit.id}),
+    RecordKind.SURVEY: lambda hit: (surveys.get_survey, {"survey_id": hit.id}),
     RecordKind.SECTION: lambda hit: (sections.history, {"name": hit.key}),
 }
 
