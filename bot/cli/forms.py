@@ -43,8 +43,8 @@ from storage import practices as practice_rows
 from storage.common.database import Database
 from storage.group.directory import directory
 from templates.actions import files as action_tables
-from templates.imports import reimport as returned_views
-from templates.imports import spreadsheets as table_views
+from templates.imports import reimport as reimport_views
+from templates.imports import spreadsheets as spreadsheet_views
 from templates.practices import exports as practice_files
 from templates.practices import imports as practice_views
 from templates.practices import offline_form as offline_form_views
@@ -228,10 +228,10 @@ class FileImport:
         plan = spreadsheets.plan(
             db, system_clock, caller, data, mapping=mapping, page=self.encoding
         )
-        typer.echo(table_views.plain_text(plan))
+        typer.echo(spreadsheet_views.plain_text(plan))
         if plan.importable_count and (self.yes or typer.confirm("Save?")):
             typer.echo(
-                table_views.saved_message(
+                spreadsheet_views.saved_message(
                     plan, apply_plan(db, system_clock, caller, plan=plan)
                 )
             )
@@ -242,7 +242,7 @@ class FileImport:
         """Preview the changes in an edited table, ask for confirmation and save."""
         sig = setup.get_or_only(db, self.sig_id)
         edits = _read_edited_table(db, sig, self.source[1])
-        typer.echo(returned_views.plain_text(self.file.name, edits))
+        typer.echo(reimport_views.plain_text(self.file.name, edits))
         if edits.problems:
             raise typer.Exit(1)
         if not edits.changes or not (self.yes or typer.confirm("Save?")):
