@@ -39,7 +39,6 @@ from templates.whitepaper.documents.word_reimport import (
 )
 
 from support import filled_forms
-from support.exchange_small import small_group
 from support.printed_paper import paper
 
 TODAY = date(2027, 3, 10)
@@ -188,6 +187,14 @@ def read_exchange(data):
     )
 
 
+def exchange_target():
+    # Imported late because it loads the storage layer. The sandbox replaces a child
+    # whose job took seconds, so with slow imports every case would need a new one.
+    from support.exchange_small import small_group  # noqa: PLC0415
+
+    return Target(json.dumps(small_group(), indent=1), read_exchange)
+
+
 def read_form(name):
     return lambda data: offline_form.read(name, data, filled_forms.QUESTIONS)
 
@@ -231,7 +238,7 @@ TARGETS = {
         ",".join(action_files.COLUMNS) + "\n,Send the draft,,Ada,,2027-04-15,open\n",
         lambda data: action_files.read(data, [], {"ada": "Ada"}, today=TODAY),
     ),
-    "exchange": lambda: Target(json.dumps(small_group(), indent=1), read_exchange),
+    "exchange": exchange_target,
     "draft": lambda: Target(paper("One paragraph."), markers.parse_draft),
     "word-return": word_import_target,
     "manuscript": lambda: zipped_target(word_file(), MAIN, read_manuscript),
