@@ -7,7 +7,7 @@ from sqlmodel import Session, select
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations.rounds import tally_round
-from bot.domain.whitepaper import Paper, Snapshot
+from bot.domain.whitepaper import DRAFTING, Paper, Snapshot
 from bot.domain.whitepaper.outline import initial_paper
 from storage import funding, matching, meetings, practices
 from storage import recommendations as recommendation_rows
@@ -56,6 +56,10 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         successions=succession_rows.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
+    # The stored status stays "published" when further drafts are made.
+    is_released = [edition.is_published for edition in snapshot.editions]
+    if snapshot.paper.is_published and any(is_released) and not is_released[-1]:
+        snapshot = replace(snapshot, paper=replace(snapshot.paper, status=DRAFTING))
     # Add the endorsing clusters, taking mergers into account.
     recommendations = tuple(
         replace(

@@ -13,7 +13,6 @@ from bot.domain.whitepaper import (
     DRAFTING,
     Document,
     Edition,
-    EditionState,
     ExclusionReason,
     Gap,
     GapKind,
@@ -111,11 +110,10 @@ def build_draft(
     document = assemble(snapshot, as_of=as_of)
     write = _writer(document, custom)
     fingerprint = digest(write(BLANK))
-    if newest and newest.is_published and newest.fingerprint != fingerprint:
+    is_changed = newest and newest.is_published and newest.fingerprint != fingerprint
+    if paper.is_published and is_changed:
         # The content has changed since publication, so this is a new draft.
-        paper = replace(paper, status=DRAFTING) if paper.is_published else paper
-        editions = (*snapshot.editions[:-1], replace(newest, state=EditionState.DRAFT))
-        reopened = replace(snapshot, paper=paper, editions=editions)
+        reopened = replace(snapshot, paper=replace(paper, status=DRAFTING))
         return build_draft(reopened, as_of=as_of, custom=custom, draw=draw)
     new_stamp = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
     text = write(new_stamp)

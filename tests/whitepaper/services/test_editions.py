@@ -206,6 +206,21 @@ def test_only_chair_and_secretariat_publish(paper):
         paper.do(publishing.publish, paper.editor, publication=request)
 
 
+def test_later_drafts_are_not_marked_as_published(paper):
+    accept_practice(paper)
+    publish(paper)
+    paper.write("outlook", "Two editions follow.\n")
+    first = paper.draft()
+
+    assert paper.draft() == first
+
+    paper.write("outlook", "Three editions follow.\n")
+
+    assert 'status: "drafting"' in paper.draft()
+    assert paper.do(whitepaper.list_editions)[0].summary == "Edited: Outlook."
+    assert 'status: "published"' in publish(paper).markdown
+
+
 # --- Withdrawing ---
 
 
