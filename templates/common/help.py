@@ -83,7 +83,7 @@ class Help:
     def nearest(self, command: str, word: str) -> str | None:
         """Return the subcommand that is closest to a mistyped word."""
         words = self.subcommands(command)
-        return next(iter(get_close_matches(word.lower(), words, n=1, cutoff=0.5)), None)
+        return next(iter(get_close_matches(word.lower(), words, n=1, cutoff=0.6)), None)
 
     def unknown(self, command: str, word: str) -> Post:
         """Reply to an unknown subcommand with the closest one and how to get help."""

@@ -268,6 +268,7 @@ def test_duplicate_button_presses_cause_no_messages(slack, convenor):
         ("lsit", "Did you mean `/practice list`"),
         ("serach bees", "Did you mean `/practice search`"),
         ("acept P-1", "Did you mean `/practice accept`"),
+        ("Video wound care", "wound care`. Would you like to share"),
         ("p-9", "There is no practice P-9"),
         ("R&D", "`/practice R&amp;D`"),
         ("help", "/practice show P-7"),
