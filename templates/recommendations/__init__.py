@@ -135,13 +135,15 @@ def round_disputed(view: RecommendationView) -> Post:
 def decision_announcement(view: RecommendationView) -> Post:
     """Announce the chair's decision and its reason."""
     record = view.record
-    text = f"{heading(record)}\nIt has been *{record.status}*"
+    is_reopened = record.status is RecommendationStatus.PROPOSED
+    outcome = "reopened" if is_reopened else record.status
+    text = f"{heading(record)}\nIt has been *{outcome}*"
     if record.other:
         into = "into" if record.status is RecommendationStatus.MERGED else "by"
         text += f" {into} R-{record.other}"
     if record.reason:
         text += f": {mrkdwn(record.reason)}"
-    return paragraph(f"{text}.")
+    return paragraph(text if text.endswith((".", "!", "?")) else f"{text}.")
 
 
 def reply_confirmation(result: RecommendationResult) -> Post:

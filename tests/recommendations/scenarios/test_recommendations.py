@@ -152,6 +152,23 @@ def test_stale_decision_reopens_modal_with_reason(slack, convenor):
     assert slack.complaints == []
 
 
+def test_reopening_is_announced_as_reopened(slack, convenor):
+    chair = slack.person("UCHAIR")
+    chair.press(propose(slack, chair), "Reject…")
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({"reason": "Too early."})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*rejected*: Too early"))
+    (card,) = slack.wait_until(
+        lambda: [m for m in chair.messages(CHANNEL) if "Reopen" in str(m.blocks)]
+    )
+
+    chair.press(card, "Reopen")
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "It has been *reopened*."))
+    assert not messages_with(chair, CHANNEL, "Too early..")
+
+
 def test_conflicting_edit_asks_before_overwriting(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.press(propose(slack, chair), "Edit")
