@@ -272,8 +272,9 @@ def welcome(
     ``chairs`` is None.
     """
     name = mrkdwn(group)
-    head = f"*Welcome to {name}.*" if is_new else f"*{name}*"
     question = "" if clusters is None else "One quick question before you continue."
+    label = f"*{name}:*" if question else f"*{name}*"
+    head = f"*Welcome to {name}.*" if is_new else label
     blocks = (
         f"{head} {question}",
         None if clusters is None else cluster_input(clusters),

@@ -227,6 +227,17 @@ def test_welcome_heading_includes_group_name(name):
     assert text.startswith(f"*Welcome to {name}.* ")
 
 
+def test_cluster_question_is_separated_from_group_name():
+    state = member_modals.MemberModalState(sig_id=1)
+
+    view = member_modals.welcome(
+        state, group="Health SIG", clusters=(), chairs=None, is_new=False
+    )
+
+    text = view.to_dict()["blocks"][0]["text"]["text"]
+    assert text.startswith("*Health SIG:* One quick question")
+
+
 @pytest.mark.parametrize("entry", [None, make_entry(), make_entry(role=Role.EXTERNAL)])
 @pytest.mark.parametrize("number", [0, 1, 100, 101])
 def test_member_modals_are_valid_and_keep_state(entry, number):
