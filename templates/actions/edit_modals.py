@@ -191,8 +191,8 @@ def link(details: ActionDetails) -> View:
         titles = {str(item.id): item.title for item in details.meeting.agenda}
         selected = str(details.agenda_item.id) if details.agenda_item else None
         fields.insert(1, forms.menu("point", "Agenda item", titles, selected))
-    hint = "Enter its short name, as shown by /whitepaper."
+    hint = "Enter its title, as shown by /whitepaper outline."
     paper = forms.text(
-        "section", "White paper section", action.section, limit=100, hint=hint
+        "section", "White paper section", details.section or None, limit=200, hint=hint
     )
     return _modal(LINK, details.view, *fields, paper, title="Edit links")

@@ -251,6 +251,8 @@ def unlink(work: UserUnitOfWork, *, number: int, to: str) -> ActionResult:
 
     def change(action: ActionItem) -> ActionItem:
         field, target = _parse_link(to)
+        if isinstance(target, str):
+            target = _section_key(work, target) or target
         is_linked = getattr(action, field) == target
         return _with_links(action, {field: None}) if is_linked else action
 
@@ -344,6 +346,17 @@ def _parse_link(text: str) -> tuple[str, int | str]:
     return "section", rest[0] if rest and first.lower() == "section" else name
 
 
+def _section_key(work: UserUnitOfWork, name: str) -> str | None:
+    """Return the key of the white paper section with this key or title."""
+    for key in section_ids(work.session, work.sig.id):
+        if key.lower() == name.lower():
+            return key
+    for key, title in action_rows.section_titles(work.session, work.sig.id).items():
+        if title.casefold() == name.casefold():
+            return key
+    return None
+
+
 def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
     """Parse a reference and check that its record exists.
 
@@ -354,8 +367,7 @@ def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
     field, target = _parse_link(text)
     session, sig_id = work.session, work.sig.id
     if isinstance(target, str):
-        keys = section_ids(session, sig_id)
-        key = next((key for key in keys if key.lower() == target.lower()), None)
+        key = _section_key(work, target)
         if key is None:
             raise NotFoundError(
                 f"The white paper has no section “{target}”. {_LINK_HELP}"

@@ -21,6 +21,7 @@ from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
 from bot.services.actions import commands as action_commands
 from bot.services.actions import queries as action_queries
+from bot.services.whitepaper import outline as outline_service
 from storage import actions
 from storage.group import sigs
 from storage.group.directory import directory
@@ -297,6 +298,20 @@ def test_relink_reports_errors_per_field(group):
     assert sorted(caught.value.fields) == ["decision", "meeting"]
     group.do(action_commands.relink, "member", number=1, values={"meeting": "1"})
     assert group.read().meeting == 1
+
+
+def test_section_is_linked_and_unlinked_by_title(group):
+    group.add()
+    values = {"title": "Care at home"}
+    added = group.do(outline_service.add, "chair", nonce="1", values=values)
+
+    group.do(action_commands.link, "member", number=1, to="CARE AT HOME")
+    assert group.read().section == added.section.key
+    group.do(action_commands.unlink, "member", number=1, to="Care at home")
+    assert group.read().section is None
+    links = {"section": "Care at home"}
+    group.do(action_commands.relink, "member", number=1, values=links)
+    assert group.read().section == added.section.key
 
 
 def test_action_of_other_group_is_not_found(group):
