@@ -67,7 +67,7 @@ def heading(name: str) -> str:
 
 
 def field_options(name: str) -> dict[str, str]:
-    """Return a field's options as a mapping of value to label."""
+    """Return a practice field's options as a mapping of value to label."""
     if name in _OPTIONS:
         return {str(slug): label for slug, label in _OPTIONS[name].items()}
     return FIELDS[name].option_labels

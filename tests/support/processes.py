@@ -15,7 +15,6 @@ from typing import Any
 from bot.playground.server import Playground
 
 from support import simulated_time
-from support.paths import ROOT  # noqa: F401 - the tools import it from here
 
 
 def environment_of(
