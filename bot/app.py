@@ -361,12 +361,7 @@ def build(
     periodic_jobs = PeriodicJobs(db, clock)
     homes = HomeRefresher(db=db, clock=clock, workspaces=workspaces)
     metrics = Metrics()
-    outbox_worker = BackgroundWorker(
-        slack_outbox.deliver_due,
-        periodic_jobs.due_tasks,
-        before=metrics.in_flight.yield_to_requests,
-        after=homes.worker.wake,
-    )
+    outbox_worker = _outbox_worker(slack_outbox, periodic_jobs, homes, metrics)
     deps = Deps(
         workspaces=workspaces,
         db=db,
@@ -390,6 +385,18 @@ def build(
         mails=email_outbox,
         upkeep=periodic_jobs,
         homes=homes,
+    )
+
+
+def _outbox_worker(
+    outbox: OutboxWorker, jobs: PeriodicJobs, homes: HomeRefresher, metrics: Metrics
+) -> BackgroundWorker:
+    """Return the worker that yields to requests, delivers, then refreshes Home tabs."""
+    return BackgroundWorker(
+        outbox.deliver_due,
+        jobs.due_tasks,
+        before=metrics.in_flight.yield_to_requests,
+        after=homes.worker.wake,
     )
 
 
